@@ -10,13 +10,13 @@ from apiglot.document.briefs import build_briefs
 from apiglot.document.localize import Locale, localize
 from apiglot.document.nodes import Outline
 from apiglot.document.outline import build_outline
-from apiglot.document.query import Reference, build_reference, resolve_query
+from apiglot.document.query import Reference, build_reference, list_fields, resolve_query
 from apiglot.errors import QueryError
 from apiglot.i18n.translations import Translations
 from apiglot.model.api import Api
 from apiglot.sources import import_documents
 from apiglot.workspace.state import ProjectState
-from apiglot.writers.explain import format_json, format_markdown
+from apiglot.writers.explain import flatten_fields, format_json, format_markdown
 from apiglot.writers.terminal import format_answer
 
 from tests.conftest import ROOT, Golden
@@ -141,6 +141,29 @@ def test_all_fields_below_end_where_a_type_leads_to_itself():
     lines = [strip_styles(line) for line in format_answer(reference, resolve_query(reference, "thing"), recursive=True)]
 
     assert ["  inner  Thing array", "    inner  Thing array", "    size  integer", "  size  integer"] == lines[6:10]
+
+
+def list_recursively(given: Api) -> list[tuple[int, str]]:
+    reference = reference_of(given, build_outline(given), Translations("en"))
+    fields = list_fields(reference, resolve_query(reference, "thing"), recursive=True)
+    return [(depth, brief.name) for depth, brief in flatten_fields(fields)]
+
+
+def test_a_short_listing_repeats_a_type_at_each_use():
+    thing = definition("g.v1.Thing", field("left", "g.v1.Part"), field("right", "g.v1.Part"))
+    given = api(resource("Thing", thing, definition("g.v1.Part", field("size", "integer"))))
+
+    assert [(0, "left"), (1, "size"), (0, "right"), (1, "size")] == list_recursively(given)
+
+
+def test_types_that_all_link_to_each_other_are_expanded_once():
+    names = ["Thing", *(f"Item{number}" for number in range(1, 12))]
+    links = [field(f"to{name}", f"g.v1.{name}") for name in names]
+    given = api(resource("Thing", *(definition(f"g.v1.{name}", *links) for name in names)))
+
+    depths = [depth for depth, _ in list_recursively(given)]
+
+    assert (12, 11 * 12, 12 * 12) == (depths.count(0), depths.count(1), len(depths))
 
 
 @pytest.mark.parametrize("width", [40, 80, 120])

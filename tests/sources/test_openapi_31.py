@@ -60,13 +60,11 @@ def test_a_3_1_document_is_imported():
     assert (True, 0, True) == (lamp["room"].nullable, lamp["watts"].minimum, lamp["watts"].exclusive_minimum)
 
 
-def test_the_additions_of_3_2_are_named():
-    paths = {"/a": {"query": {}, "get": {"responses": {"200": {"content": {"a/b": {"itemSchema": {}}}}}}}}
-    found = left_out(
-        document({"openapi": "3.2.0", "$self": "a", "tags": [{"name": "a", "parent": "b"}], "paths": paths})
-    )
+def test_the_unsupported_additions_of_3_2_are_named():
+    paths = {"/a": {"get": {"responses": {"200": {"content": {"a/b": {"itemEncoding": {}}}}}}}}
+    found = left_out(document({"openapi": "3.2.0", "$self": "a", "tags": [{"name": "a", "kind": "b"}], "paths": paths}))
 
-    assert ["$self", "itemSchema", "parent", "query"] == [what for _, what in found]
+    assert ["$self", "itemEncoding", "kind"] == [what for _, what in found]
 
 
 @pytest.mark.parametrize("key", ["openapi", '"openapi"'])

@@ -26,6 +26,7 @@ from apiglot.changes.nodes import Node
 from apiglot.changes.rules import classify
 from apiglot.changes.schemas import FIELD, SchemaComparer
 from apiglot.changes.tables import Comparison, compare_records, flag_row, value_row
+from apiglot.changes.unread_parts import drop_unread_parts
 from apiglot.model.api import Body, Facts, Field, Operation, Parameter, Response
 from apiglot.model.types import Array, IntOrString, Map, Object, OneOf, Scalar
 
@@ -119,6 +120,7 @@ def _compare_operation(
     """Yield the changes to one operation, with paths relative to it."""
     if _has_derived_id(base) and _has_derived_id(revision):
         base = replace(base, id=revision.id)
+    revision = drop_unread_parts(base, revision, models)
     if _mixes_model_formats(base, revision):
         base, revision = _strip_to_format_1(base), _strip_to_format_1(revision)
     if base.tag and revision.tag and base.is_rest != revision.is_rest:
@@ -356,6 +358,6 @@ OPERATION: tuple[Comparison, ...] = (
     media_type_row("produces"),
     (("servers", "server_defaults", "security"), None),
     (("method", "path", "parameters", "body", "responses", "tag", "other_tags", "badges", "source"), None),
-    (("api_type",), None),
+    (("api_type", "unread_parameters"), None),
 )
 """How each attribute of an operation is compared."""

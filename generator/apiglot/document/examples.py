@@ -25,17 +25,23 @@ def example_blocks(example: Example) -> Iterator[Block]:
             yield CodeBlock(text=normalize_text(value).strip("\n"))
         else:
             yield CodeBlock(text=normalize_text(json.dumps(value, indent=2, ensure_ascii=False)), language="json")
+    if example.serialized:
+        yield CodeBlock(text=normalize_text(example.serialized).strip("\n"))
     if example.url:
         yield CodeBlock(text=example.url)
 
 
 def described_examples(of: Facts) -> tuple[Block, ...]:
     """Return the examples that need more than a line. They follow the description."""
-    return tuple(block for each in of.examples if each.description or each.url for block in example_blocks(each))
+    return tuple(block for each in of.examples if _needs_blocks(each) for block in example_blocks(each))
 
 
 def plain_examples(of: Facts) -> tuple[Phrase, ...]:
     """Return the other examples as one constraint."""
-    plain = (each.value for each in of.examples if not (each.description or each.url))
+    plain = (each.value for each in of.examples if not _needs_blocks(each))
     values = tuple(format_value(value) for value in plain if value is not UNSET)
     return (phrases.EXAMPLE.filled(value=values),) if values else ()
+
+
+def _needs_blocks(example: Example) -> bool:
+    return bool(example.description or example.serialized or example.url)

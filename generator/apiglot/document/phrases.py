@@ -524,6 +524,10 @@ OPERATION_ID = N_("Operation ID: {id}")
 BASE_URL = N_("Base URL: {urls}")
 # Translators: formats of a response, such as `application/json`
 RESPONSE_TYPES = N_("Response types: {types}")
+# Translators: {types} are formats of a body whose items arrive one by one, such as `text/event-stream`
+STREAM_TYPES = N_("Stream of items: {types}")
+# Translators: {names} are parameters that the API has, but that neither the page nor its command shows
+UNREAD_PARAMETERS = N_("Parameters not shown here: {names}")
 # Translators: {scheme} is a way to authenticate that an operation requires
 AUTHENTICATED_BY = N_("Authentication: {scheme}")
 # Translators: continues "Authentication:" with a scheme that is needed too

@@ -116,6 +116,7 @@ def _iter_example_texts(
 
 def _iter_payload_texts(payload: Body | Response, where: Path, place: TextPlace, label: str) -> Iterator[Described]:
     schemas: dict[str, Facts] = {"schema": payload.facts} if payload.facts else {}
+    schemas.update((f"schema.{media.name}", media.facts) for media in payload.content if media.facts)
     if isinstance(payload, Response):
         schemas.update((f"header.{header.name}", header) for header in payload.headers)
     if isinstance(payload, Body) or not payload.is_reason:

@@ -74,6 +74,8 @@ class Example(Record, frozen=True, kw_only=True):
     media_type: str = ""
     description: str = ""
     value: Json | UnsetType = UNSET
+    serialized: str = ""
+    """For a parameter or header, the text that is sent: `color=blue,black`."""
     url: str = ""
     """The location of an example that is not part of the document."""
 
@@ -102,7 +104,8 @@ class Xml(Record, frozen=True, kw_only=True):
     """How a value is written in XML."""
 
     name: str = ""
-    """The name of its element or attribute, if that is not the name of the field."""
+    """The name of its element or attribute, if that is not the name of the field. As in the DOM, `#text` is the text
+    of the enclosing element, and `#document-fragment` is an object without an element of its own."""
     namespace: str = ""
     prefix: str = ""
     attribute: bool = False
@@ -250,7 +253,7 @@ class Parameter(Facts, frozen=True, kw_only=True):
     def serialization(self) -> tuple[str, bool]:
         """The style and the explode flag, with the defaults of OpenAPI filled in."""
         style = self.style or ("form" if self.location in ("query", "cookie") else "simple")
-        return style, style in ("form", "deepObject") if self.explode is None else self.explode
+        return style, style in ("form", "deepObject", "cookie") if self.explode is None else self.explode
 
 
 class MediaType(Record, frozen=True, kw_only=True):
@@ -264,6 +267,8 @@ class MediaType(Record, frozen=True, kw_only=True):
     """Constraints on the whole body in this format. They need `type`."""
     xml_root: str = ""
     """The root element in an XML format, unless the type's `xml` names it. Without either, there is no XML sample."""
+    stream: bool = False
+    """Whether the items of its list type are sent one after another (`itemSchema`)."""
 
 
 class Encoding(Record, frozen=True, kw_only=True):
@@ -335,7 +340,7 @@ class Operation(Record, frozen=True, kw_only=True):
     action: str = ""
     """x-kubernetes-action: get, list, watch, watchlist, post, put, patch, delete, deletecollection, connect; or ''."""
     method: str
-    """`GET`, in capitals."""
+    """As it is sent: `GET`."""
     path: str
     kind: GroupVersionKind | None = None
     """The kind that is sent or returned. For a subresource it can differ from the kind of the page."""
@@ -354,6 +359,8 @@ class Operation(Record, frozen=True, kw_only=True):
     parameters: tuple[str, ...] = ()
     """Keys into model/parameters.yaml, in the order of the page: path parameters (name, namespace, others), then
     query parameters, those of the path before those of the operation, each in the document's order."""
+    unread_parameters: tuple[str, ...] = ()
+    """The parameters that the import left out. A REST page names them, because its command lacks them."""
     body: Body | None = None
     responses: tuple[Response, ...] = ()
     """Sorted by code."""
@@ -567,14 +574,14 @@ class Tag(Record, frozen=True, kw_only=True):
 
     name: str
     title: str = ""
-    """The title of the page, if it is not the name (x-displayName)."""
+    """The title of the page, if it is not the name (x-displayName or `summary`)."""
     description: str = ""
     operations: tuple[str, ...] = ()
     """The order of its operations on the page, such as `GET /pets`. Others follow, sorted by path."""
 
 
 class TagGroup(Record, frozen=True, kw_only=True):
-    """A heading above several tags (x-tagGroups)."""
+    """A heading above several tags (x-tagGroups, or their outermost `parent`)."""
 
     name: str
     tags: tuple[str, ...] = ()

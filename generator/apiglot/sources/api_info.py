@@ -24,9 +24,10 @@ from apiglot.sources.keywords import join_paragraphs
 from apiglot.sources.options import ReadContext
 from apiglot.sources.position import Position
 from apiglot.sources.references import Resolver
+from apiglot.sources.tag_parents import group_by_root
 
 _INFO_KEYS = {"title", "version", "summary", "description", "contact", "license", "termsOfService"}
-_FLOW_KEYS = {"authorizationUrl", "tokenUrl", "refreshUrl", "scopes"}
+_FLOW_KEYS = {"authorizationUrl", "deviceAuthorizationUrl", "tokenUrl", "refreshUrl", "scopes"}
 _SCHEME_KEYS = {"type", "description", "name", "in", "scheme", "bearerFormat", "openIdConnectUrl", "flows", "flow"}
 _SCHEME_TYPES = ("apiKey", "http", "mutualTLS", "oauth2", "openIdConnect")
 _SWAGGER_FLOWS = {"application": "clientCredentials", "accessCode": "authorizationCode"}
@@ -77,14 +78,7 @@ class InfoReader:
         info, at = self._data.get("info"), self._at.child("info")
         info = info if isinstance(info, dict) else {}
         self._context.omit_keys(info.keys() - _INFO_KEYS, at)
-        tags = {tag.name: tag for tag in self.source.tags}
-        for tag, here in self._at.read_items(self._data, "tags"):
-            self._context.omit_keys(tag.keys() - {"name", "description", "externalDocs", "x-displayName"}, here)
-            name = _string(tag, "name")
-            known = tags.get(name) or Tag(name=name)
-            title = known.title or _string(tag, "x-displayName")
-            description = join_paragraphs(known.description, here.read_text(tag), here.read_link(tag))
-            tags[name] = Tag(name=name, title="" if title == name else title, description=description)
+        tags = self._read_tags()
         text = join_paragraphs(at.read_text(info, "summary"), at.read_text(info), self._at.read_link(self._data))
         self.source = replace(
             self.source,
@@ -92,13 +86,36 @@ class InfoReader:
             version=self.source.version or _string(info, "version").removeprefix("unversioned"),
             description=join_paragraphs(self.source.description, "" if text in self.source.description else text),
             tags=tuple(tags.values()),
-            tag_groups=self._read_tag_groups(),
+            tag_groups=self._read_tag_groups(tags),
             license=self.source.license or _list_values(info.get("license"), "name", "identifier", "url"),
             contact=self.source.contact or _list_values(info.get("contact"), "name", "email", "url"),
             terms_of_service=self.source.terms_of_service or _string(info, "termsOfService"),
         )
 
-    def _read_tag_groups(self) -> tuple[TagGroup, ...]:
+    def _read_tags(self) -> dict[str, Tag]:
+        tags = {tag.name: tag for tag in self.source.tags}
+        for tag, here in self._at.read_items(self._data, "tags"):
+            title_key = "x-displayName" if "x-displayName" in tag else "summary"
+            self._context.omit_keys(tag.keys() - {"name", "description", "externalDocs", "parent", title_key}, here)
+            name = _string(tag, "name")
+            known = tags.get(name) or Tag(name=name)
+            title = known.title or _string(tag, title_key)
+            description = join_paragraphs(known.description, here.read_text(tag), here.read_link(tag))
+            tags[name] = Tag(name=name, title="" if title == name else title, description=description)
+        return tags
+
+    def _read_tag_parents(self) -> dict[str, list[str]]:
+        """Return the tags under each outermost one, and report those whose `parent` leads to none."""
+        declared = {_string(tag, "name"): (tag, here) for tag, here in self._at.read_items(self._data, "tags")}
+        parents = {name: _string(tag, "parent") for name, (tag, _) in declared.items()}
+        groups = group_by_root(parents)
+        grouped = set(chain(*groups.values()))
+        for name, (_, here) in declared.items():
+            if parents[name] and name not in grouped:
+                self._context.omit("annotation", "parent", "leads to no declared tag, or in a circle", here)
+        return groups
+
+    def _read_tag_groups(self, tags: dict[str, Tag]) -> tuple[TagGroup, ...]:
         groups = {group.name: group.tags for group in self.source.tag_groups}
         stated = self._data.get("x-tagGroups") or []
         for group in stated if isinstance(stated, list) else [None]:
@@ -107,7 +124,10 @@ class InfoReader:
             else:
                 explanation = "not a list of groups, each with a name and tags"
                 self._context.omit("operation-keyword", "x-tagGroups", explanation, self._at.child("x-tagGroups"))
-        return tuple(TagGroup(name=name, tags=tags) for name, tags in groups.items())
+        for root, nested in self._read_tag_parents().items():
+            heading = tags[root].title or root
+            groups[heading] = tuple(dict.fromkeys((*groups.get(heading, ()), *nested)))
+        return tuple(TagGroup(name=name, tags=members) for name, members in groups.items())
 
     def _read_server(self, server: dict[str, Any], at: Position) -> Server:
         self._context.omit_keys(server.keys() - {"url", "description", "variables"}, at)
@@ -169,7 +189,7 @@ def _read_flow(name: str, data: dict[str, Any], at: Position) -> OAuthFlow:
     scopes = at.read_mapping(data, "scopes")
     return OAuthFlow(
         name=name,
-        authorization_url=_string(data, "authorizationUrl"),
+        authorization_url=_string(data, "authorizationUrl") or _string(data, "deviceAuthorizationUrl"),
         token_url=_string(data, "tokenUrl"),
         refresh_url=_string(data, "refreshUrl"),
         scopes=tuple(

@@ -216,6 +216,7 @@ def _as_kubernetes(operation: Operation) -> Operation:
         source="",
         tag="",
         other_tags=(),
+        unread_parameters=(),
         body=operation.body and replace(operation.body, content=()),
         responses=tuple(replace(each, content=()) for each in operation.responses),
     )

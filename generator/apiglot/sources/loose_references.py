@@ -18,12 +18,12 @@ _TEXTS = ("description", "summary", "title", "termsOfService", "pattern")
 _LISTS = ("allOf", "anyOf", "enum", "oneOf", "parameters", "required", "security", "servers", "tags", "x-tagGroups")
 _NAME_MAPS = (
     "$defs", "content", "definitions", "examples", "headers", "parameters", "patternProperties", "properties",
-    "requestBodies", "responses", "schemas", "securityDefinitions", "securitySchemes", "variables",
+    "requestBodies", "responses", "schemas", "securityDefinitions", "securitySchemes", "variables", "mediaTypes",
 )  # fmt: skip
 """Mappings whose keys are the author's names. A field called `description` is a schema, not a text."""
 _OBJECTS = ("components", "contact", "externalDocs", "info", "license", "x-enumDescriptions")
 _LISTED_OBJECTS = ("servers", "tags")
-_EXAMPLES = ("example", "value")
+_EXAMPLES = ("example", "value", "dataValue")
 _DATA = frozenset({*_EXAMPLES, "const", "default", "enum", "x-examples"})
 _KEYS = frozenset({*_TEXTS, *_LISTS, *_NAME_MAPS, *_OBJECTS, *_EXAMPLES})
 _MAX_HOPS = 16

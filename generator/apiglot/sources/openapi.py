@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import re
 from collections.abc import Iterator
 from typing import Any, NamedTuple, TypeVar
 
@@ -19,7 +20,8 @@ from apiglot.sources.references import Registry, Resolver, Target
 from apiglot.sources.schema import SchemaPath, SchemaReader
 from apiglot.sources.zero_values import ZeroPolicy, is_generated_from_go
 
-METHODS = ("get", "put", "post", "delete", "options", "head", "patch", "trace")
+METHODS = ("get", "put", "post", "delete", "options", "head", "patch", "trace", "query")
+_HTTP_TOKEN = re.compile(r"[\w!#$%&'*+.^`|~-]+", re.ASCII)
 _FIRST = {"name": 0, "namespace": 1}
 _DOCUMENT_KEYS = frozenset(
     {
@@ -28,7 +30,7 @@ _DOCUMENT_KEYS = frozenset(
         "parameters", "responses", "x-tagGroups",
     },
 )  # fmt: skip
-_PATH_KEYS = frozenset({*METHODS, "parameters", "servers", "summary", "description"})
+_PATH_KEYS = frozenset({*METHODS, "additionalOperations", "parameters", "servers", "summary", "description"})
 _OPERATION_KEYS = frozenset(
     {
         "operationId", "description", "summary", "externalDocs", "parameters", "requestBody", "responses", "consumes",
@@ -38,8 +40,9 @@ _OPERATION_KEYS = frozenset(
 )  # fmt: skip
 
 _Payload = TypeVar("_Payload", Body, Response)
-_Input = Parameter | Target
-"""An entry of `parameters`. The body and form fields of Swagger 2 stay unread until their operation is known."""
+_Input = Parameter | Target | str
+"""An entry of `parameters`. The body and form fields of Swagger 2 stay unread until their operation is known. A
+string is the name of a parameter that is left out."""
 
 
 class ParsedOperation(NamedTuple):
@@ -157,13 +160,26 @@ class OpenApiReader:
                 servers=self._info.read_servers(data, at) or self._info.default_servers,
                 description=join_paragraphs(at.read_text(data, "summary"), at.read_text(data)),
             )
-            for method in filter(data.__contains__, METHODS):
-                operation, here = self._resolver.follow(data[method], at.child(method))
+            for method, (operation, here), place in self._iter_methods(data, at):
                 parsed = self._read_operation(operation or {}, here, method, item)
-                parsed = parsed._replace(position=(item.webhook, number, list(data).index(method)))
+                parsed = parsed._replace(position=(item.webhook, number, *place))
                 if self._has_callbacks(item) and "callbacks" in (operation or {}):
                     self._callers.append(_Caller(parsed, operation, here))
                 yield parsed
+
+    def _iter_methods(self, data: dict[str, Any], at: Position) -> Iterator[tuple[str, Target, tuple[int, int]]]:
+        """Yield each method of a path as it is sent, with its operation and a sort key for the author's order."""
+        keys = list(data)
+        for key in filter(data.__contains__, METHODS):
+            yield key.upper(), self._resolver.follow(data[key], at.child(key)), (keys.index(key), 0)
+        for index, (method, stated) in enumerate(at.read_mapping(data, "additionalOperations").items()):
+            here = at.child("additionalOperations").child(method)
+            if method.lower() in METHODS:
+                self._context.omit("operation-keyword", method, "belongs directly under the path, in lowercase", here)
+            elif not _HTTP_TOKEN.fullmatch(method):
+                self._context.omit("operation-keyword", method, "not the name of an HTTP method", here)
+            else:
+                yield method, self._resolver.follow(stated, here), (keys.index("additionalOperations"), index)
 
     def _has_callbacks(self, item: _PathItem) -> bool:
         return not item.webhook and self._document.format != "openapi-v2"
@@ -202,14 +218,13 @@ class OpenApiReader:
         description = join_paragraphs(at.read_text(data, "summary"), at.read_text(data))
         inputs = self._read_inputs(data, at, owner)
         item = _PathItem(path, webhook=True, inputs=inputs, servers=(), description=description, owner=owner)
-        for method in filter(data.__contains__, METHODS):
-            operation, here = self._resolver.follow(data[method], at.child(method))
+        for method, (operation, here), _ in self._iter_methods(data, at):
             yield self._read_operation(operation or {}, here, method, item)
 
     def _read_operation(self, data: dict[str, Any], at: Position, method: str, item: _PathItem) -> ParsedOperation:
         read_elsewhere = {"callbacks"} if self._has_callbacks(item) else set()
         self._context.omit_keys(data.keys() - _OPERATION_KEYS - read_elsewhere, at)
-        id_ = str(data.get("operationId") or f"{method}{item.path}")
+        id_ = str(data.get("operationId") or f"{method.lower()}{item.path}")
         owner = str(data.get("operationId") or item.owner or id_)
         inputs = item.inputs + self._read_inputs(data, at, owner)
         body, consumes = self._read_body(data, at, owner, [each for each in inputs if isinstance(each, Target)])
@@ -227,7 +242,7 @@ class OpenApiReader:
         operation = Operation(
             id=id_,
             action=str(data.get("x-kubernetes-action") or ""),
-            method=method.upper(),
+            method=method,
             path=item.path,
             webhook=item.webhook,
             kind=next(iter(at.read(data, "x-kubernetes-group-version-kind", read_kinds) or ()), None),
@@ -237,6 +252,7 @@ class OpenApiReader:
             servers=tuple(server.url for server in servers),
             server_defaults=self._info.list_own_defaults(servers[0]) if servers else (),
             security=self._info.read_security(data, at) if "security" in data else security,
+            unread_parameters=tuple(dict.fromkeys(each for each in inputs if isinstance(each, str))),
             body=body and _with_content(body, consumes),
             responses=tuple(_with_content(response, produces) for response in responses),
             consumes=consumes,
@@ -287,7 +303,9 @@ class OpenApiReader:
             return None
         if data.get("in") != "body" and not isinstance(data.get("name"), str):
             raise at.error("a parameter has no name")
-        return target if data.get("in") in ("body", "formData") else self._payloads.read_parameter(data, at, owner)
+        if data.get("in") in ("body", "formData"):
+            return target
+        return self._payloads.read_parameter(data, at, owner) or str(data["name"])
 
 
 def _is_kind(schema: Any) -> bool:

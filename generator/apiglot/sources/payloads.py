@@ -5,11 +5,12 @@ from __future__ import annotations
 from collections.abc import Iterator
 from typing import Any, NamedTuple
 
-from msgspec import UNSET
 from msgspec.structs import replace
 
 from apiglot.model.api import Body, Definition, Encoding, Example, Facts, Field, MediaType, Parameter, Response
-from apiglot.model.types import AnyType, Json, OneOf, Ref, Type
+from apiglot.model.media_types import find_syntax
+from apiglot.model.types import AnyType, Array, Json, OneOf, Ref, Type
+from apiglot.sources.examples import EXAMPLE_KEYS, read_example
 from apiglot.sources.keywords import join_paragraphs
 from apiglot.sources.options import ReadContext
 from apiglot.sources.position import Position
@@ -25,7 +26,7 @@ _NOT_SCHEMA = frozenset(
 )
 _NOT_FORM_SCHEMA = ("name", "in", "required", "collectionFormat")
 _COLLECTION_STYLES = {"ssv": "spaceDelimited", "pipes": "pipeDelimited", "tsv": "tabDelimited"}
-_RESPONSE_KEYS = frozenset({"schema", "example", "examples"})
+_RESPONSE_KEYS = frozenset({"schema", "itemSchema", "example", "examples"})
 _REQUEST_KEYS = _RESPONSE_KEYS | {"encoding"}
 """The keys that are read in each media type of a body."""
 _MAY_NEST = frozenset({"properties", "items", "additionalProperties", "allOf", "oneOf", "anyOf"})
@@ -41,12 +42,25 @@ class _Content(NamedTuple):
     media_types: tuple[MediaType, ...]
 
 
+class _ItemSchema(NamedTuple):
+    """The `itemSchema` of a format, and the `schema` beside it."""
+
+    item: Any
+    whole: Any
+
+
 def name_xml_root(media: MediaType, body_type: Type | None) -> MediaType:
     """Give an XML format the root element that OpenAPI implies: the name of the schema that it refers to."""
     type_ = media.type or body_type
     if "xml" in media.name.lower() and isinstance(type_, Ref) and not type_.name.startswith(INLINE_PREFIX):
         return replace(media, xml_root=type_.name)
     return media
+
+
+def _only_limits_stream(schema: dict[str, Any], item_schema: Any) -> bool:
+    """Return whether the `schema` beside an `itemSchema` only adds facts about the whole list, such as `maxItems`."""
+    is_list = schema.get("type", "array") == "array" and schema.get("items", item_schema) == item_schema
+    return is_list and schema.keys().isdisjoint({"$ref", *_MAY_NEST} - {"items"})
 
 
 class PayloadReader:
@@ -61,6 +75,12 @@ class PayloadReader:
 
     def read_parameter(self, data: dict[str, Any], at: Position, owner: str) -> Parameter | None:
         """Return a parameter without a key, or None if its location is not supported."""
+        if data.get("in") == "querystring" and (form := self._find_query_form(data, at)):
+            # A form in the query string is the same as one parameter with an exploded object.
+            own = {key: value for key, value in data.items() if key != "content"}
+            self._context.omit_keys(form.value.keys() - {"schema", "example", "examples"}, form.at)
+            shared = {key: form.value[key] for key in ("schema", "example", "examples") if key in form.value}
+            data = shared | own | {"in": "query"}
         location, name = data.get("in"), data["name"]
         if location not in _LOCATIONS:
             explanation = "only path, query, header and cookie parameters are supported"
@@ -82,6 +102,13 @@ class PayloadReader:
             allow_reserved=location == "query" and at.is_set(data, "allowReserved"),
             **facts,
         )
+
+    def _find_query_form(self, data: dict[str, Any], at: Position) -> Target | None:
+        """Return the format of a `querystring` parameter, if it is a form whose fields have the default encoding."""
+        for media, content, here in self._follow_entries(data, "content", at):
+            if find_syntax(media) == "form" and "schema" in content and not content.get("encoding"):
+                return Target(content, here)
+        return None
 
     def read_body(self, data: dict[str, Any], at: Position, owner: str) -> Body:
         """Return a `requestBody`, or a body parameter of Swagger 2."""
@@ -132,7 +159,9 @@ class PayloadReader:
         """Return the response for one status code."""
         data, at = self._resolver.follow(stated, position)
         data, label = data or {}, f"{owner}.response.{code}"
-        self._context.omit_keys(data.keys() - {"description", "schema", "content", "headers", "examples"}, at)
+        self._context.omit_keys(
+            data.keys() - {"summary", "description", "schema", "content", "headers", "examples"}, at
+        )
         type_, facts, text, examples, media_types = self._read_content(data, at, label, _RESPONSE_KEYS)
         for media, value in sorted(at.read_mapping(data, "examples").items()):
             examples += (Example(media_type=media, value=Json(value, keep_order=True)),)
@@ -177,21 +206,25 @@ class PayloadReader:
     def _read_content(self, data: dict[str, Any], at: Position, label: str, media_keys: frozenset[str]) -> _Content:
         schemas = [Target(data["schema"], at.child("schema"))] if "schema" in data else []
         examples: list[Example] = []
-        stated = {}
+        stated: dict[str, Any] = {}
         for media, content, here in self._follow_entries(data, "content", at):
             self._context.omit_keys(content.keys() - media_keys, here)
-            stated[media] = content.get("schema")
+            is_stream = content.get("itemSchema") is not None
+            stated[media] = (
+                _ItemSchema(content["itemSchema"], content.get("schema")) if is_stream else content.get("schema")
+            )
             if "example" in content:
                 examples.append(Example(media_type=media, value=Json(content["example"], keep_order=True)))
             examples += self._read_examples(content, here, media)
-            if content.get("schema") is not None and all(content["schema"] != each.value for each in schemas):
-                schemas.append(Target(content["schema"], here.child("schema")))
+            if stated[media] is not None and all(stated[media] != each.value for each in schemas):
+                schemas.append(Target(stated[media], here if is_stream else here.child("schema")))
         types: dict[Type, None] = {}
-        texts = [at.read_text(data)]
+        texts = [at.read_text(data, "summary") if media_keys is _RESPONSE_KEYS else "", at.read_text(data)]
         facts: Attributes = {}
         media_types = {name: MediaType(name=name) for name in stated}
         for number, (schema, here) in enumerate(schemas, 1):
-            type_, facts = self._read_schema(schema, here, label if number == 1 else f"{label}.{number}")
+            read = self._read_stream if isinstance(schema, _ItemSchema) else self._read_schema
+            type_, facts = read(schema, here, label if number == 1 else f"{label}.{number}")
             types[type_] = None
             if len(schemas) > 1:
                 texts.append(facts.pop("description", ""))
@@ -200,6 +233,8 @@ class PayloadReader:
                 facts = {}
         for name in (name for name in stated if schemas and stated[name] is None):
             media_types[name] = MediaType(name=name, type=AnyType())
+        for name in (name for name in stated if isinstance(stated[name], _ItemSchema) and find_syntax(name) != "json"):
+            media_types[name] = replace(media_types[name], stream=True)
         if not any(texts):
             texts.append(facts.pop("description", ""))
         return _Content(
@@ -216,14 +251,21 @@ class PayloadReader:
             self._context.omit("annotation", "examples", "not a mapping of Example objects", at.child("examples"))
             return
         for name, example, here in self._follow_entries(data, "examples", at):
-            self._context.omit_keys(example.keys() - {"summary", "description", "value", "externalValue"}, here)
-            yield Example(
-                name=name,
-                media_type=media_type,
-                description=join_paragraphs(here.read_text(example, "summary"), here.read_text(example)),
-                value=Json(example["value"], keep_order=True) if "value" in example else UNSET,
-                url=here.read_text(example, "externalValue"),
-            )
+            self._context.omit_keys(example.keys() - EXAMPLE_KEYS, here)
+            yield read_example(name, example, here, media_type)
+
+    def _read_stream(self, stated: _ItemSchema, at: Position, label: str) -> tuple[Type, Attributes]:
+        """Read a format with an `itemSchema` as a list, which is how OpenAPI 3.2 maps a stream to JSON Schema."""
+        item_type, item_facts = self._read_schema(stated.item, at.child("itemSchema"), label)
+        facts: Attributes = {}
+        whole = stated.whole
+        if isinstance(whole, dict) and _only_limits_stream(whole, stated.item):
+            _, facts = self._read_schema(whole | {"type": "array", "items": {}}, at.child("schema"), f"{label}.stream")
+        elif whole is not None:
+            self._context.omit("operation-keyword", "schema", "`itemSchema` is used instead", at.child("schema"))
+        if item_facts:
+            facts["items"] = Facts(**item_facts)
+        return Array(item_type), facts
 
     def _read_schema(self, schema: Any, at: Position, *labels: str) -> tuple[Type, Attributes]:
         """Read an inline schema. Its types get the first label that no different schema has."""

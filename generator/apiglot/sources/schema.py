@@ -225,7 +225,7 @@ class SchemaReader:
         facts: Attributes = {}
         for key, value in schema.items():
             if self._is_rest and (key == "example" or (key == "xml" and isinstance(value, dict))):
-                facts[key] = Json(value, keep_order=True) if key == "example" else _read_xml(value, path.at.child(key))
+                facts[key] = Json(value, keep_order=True) if key == "example" else _read_xml(schema, path.at.child(key))
             elif known := keywords.FACTS.get(key):
                 facts[known[0]] = path.at.read(schema, key, known[1])
             elif key in _VALUE_DESCRIPTIONS and (values := _read_value_descriptions(value, schema.get("enum"))):
@@ -285,6 +285,8 @@ class SchemaReader:
     def _add_discriminator(self, facts: Attributes, value: Any, path: SchemaPath) -> None:
         """Keep it as a rule in a Kubernetes type, where `unions` serve that purpose, and if it is malformed."""
         if self._is_rest and (discriminator := read_discriminator(value)):
+            if isinstance(value, dict) and "defaultMapping" in value:
+                self._context.omit_keys(["defaultMapping"], path.at.child("discriminator"))
             facts["discriminator"] = discriminator
         else:
             self._add_rule(facts, {"discriminator": value}, path)
@@ -427,9 +429,18 @@ class SchemaReader:
         return name
 
 
-def _read_xml(stated: dict[str, Any], at: Position) -> Xml:
+def _read_xml(schema: dict[str, Any], at: Position) -> Xml:
+    """Read the `xml` of a schema. `nodeType` is OpenAPI 3.2's replacement for `attribute` and `wrapped`."""
+    stated = schema["xml"]
+    node_type = stated.get("nodeType")
+    if node_type in ("text", "cdata"):
+        return Xml(name="#text")
+    if node_type == "none" and "properties" in schema:
+        return Xml(name="#document-fragment")
     names = {key: str(stated.get(key) or "") for key in ("name", "namespace", "prefix")}
-    return Xml(**names, attribute=at.is_set(stated, "attribute"), wrapped=at.is_set(stated, "wrapped"))
+    is_attribute = node_type == "attribute" or at.is_set(stated, "attribute")
+    is_wrapped = (node_type == "element" and schema.get("type") == "array") or at.is_set(stated, "wrapped")
+    return Xml(**names, attribute=is_attribute, wrapped=is_wrapped)
 
 
 def as_object_meta(schema: dict[str, Any]) -> dict[str, Any]:

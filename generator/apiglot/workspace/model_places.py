@@ -7,7 +7,7 @@ from collections.abc import Iterator, Sequence
 from apiglot.i18n.texts import Path, find_untrimmed_descriptions, iter_descriptions
 from apiglot.model.api import Api, Operation
 from apiglot.model.types import Array, Map, OneOf, Ref, Type
-from apiglot.sources.prose.places import DISPLAY_NAME, METHODS, REF, Place, ProseDocument
+from apiglot.sources.prose.places import DISPLAY_NAME, REF, Place, ProseDocument, split_request
 
 
 def index_texts(api: Api) -> dict[Path, str]:
@@ -35,17 +35,20 @@ class ModelPlaces:
 
         operation, rest = self._find_operation(trail)
         if operation:
-            owner, part = f"operations/{operation.id}", _find_operation_part([*rest, place.key])
+            # The summary of a response stands in for a missing description.
+            is_only_text = place.owner.kind == "response" and "description" not in place.owner.value
+            if is_only_text and "summary" in place.owner.value and place.key == "description":
+                return []
+            key = "description" if is_only_text and place.key == "summary" else place.key
+            owner, part = f"operations/{operation.id}", _find_operation_part([*rest, key])
         else:
             owner, part = f"sources/{document.root.file.document.source}", _find_source_part([*trail, place.key])
         return [] if part is None else [Path(owner=owner, part=part)]
 
     def _find_operation(self, trail: Sequence[str]) -> tuple[Operation | None, list[str]]:
         """Return the operation that a trail starts with, and the rest of the trail."""
-        match [step for step in trail if step != REF]:
-            case ["paths" | "webhooks" | "x-webhooks", path, method, *rest] if method in METHODS:
-                return self._operations.get(f"{method.upper()} {path}"), rest
-        return None, []
+        request, rest = split_request(trail)
+        return self._operations.get(request), rest
 
     def _find_parameters(self, place: Place, trail: Sequence[str]) -> Iterator[Path]:
         stated = place.owner.value
@@ -111,10 +114,13 @@ class ModelPlaces:
                 return next((Ref(each.definitions[0].name) for each in kinds), None), rest
 
         operation, steps = self._find_operation(trail)
-        if operation is None or "schema" not in steps:
+        key = next((step for step in steps if step in ("schema", "itemSchema")), "")
+        if operation is None or not key:
             return None, ()
-        inside = trail[trail.index("schema") + 1 :]
-        if steps[0] == "responses" and "headers" not in steps[: steps.index("schema")]:
+        inside = trail[trail.index(key) + 1 :]
+        if key == "itemSchema":
+            inside = ("items", *inside)
+        if steps[0] == "responses" and "headers" not in steps[: steps.index(key)]:
             return next((each.type for each in operation.responses if each.code == steps[1]), None), inside
         is_body = steps[0] == "requestBody" or steps[1].startswith("body ")
         return operation.body.type if operation.body and is_body else None, inside
@@ -139,7 +145,7 @@ def _find_source_part(steps: Sequence[str]) -> str | None:
             return ""
         case ["tags", name, "description"]:
             return f"tag.{name}"
-        case ["tags", name, key] if key == DISPLAY_NAME:
+        case ["tags", name, key] if key in (DISPLAY_NAME, "summary"):
             return f"tag.{name}.title"
         case ["components", "securitySchemes", name, "description"] | ["securityDefinitions", name, "description"]:
             return f"security.{name}"

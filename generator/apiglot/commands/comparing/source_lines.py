@@ -97,8 +97,9 @@ class SourceLines:
         for root in self._roots:
             for path, item in (root.list_below("webhooks") | root.list_below("paths")).items():
                 operations[path] = item
-                for method, operation in item.list_children().items():
-                    operations[f"{method.upper()} {path}"] = operation
+                methods = {key.upper(): operation for key, operation in item.list_children().items()}
+                for method, operation in (methods | item.list_below("additionalOperations")).items():
+                    operations[f"{method} {path}"] = operation
                     operations[f"operations.{operation.read_text('operationId')}"] = operation
         return operations
 

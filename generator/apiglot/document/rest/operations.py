@@ -89,6 +89,8 @@ class RestSections:
             yield phrases.OPERATION_ID.filled(id=operation.id)
         if operation.servers:
             yield (phrases.CALLBACK_URL if cause else phrases.BASE_URL).filled(urls=operation.servers)
+        if operation.unread_parameters:
+            yield phrases.UNREAD_PARAMETERS.filled(names=operation.unread_parameters)
         yield from self._callbacks.list_callbacks(operation)
         if operation.produces and not any(each.type or each.content for each in operation.responses):
             yield phrases.RESPONSE_TYPES.filled(types=operation.produces)

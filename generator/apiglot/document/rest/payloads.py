@@ -26,8 +26,8 @@ from apiglot.schema.conversion import Side
 from apiglot.text.description import parse_description
 
 _NO_OWNER = Definition(name="")
-_Format = tuple[Type, Facts | None, tuple[str, ...]]
-"""A schema of a body, and the media types that share it."""
+_Format = tuple[Type, Facts | None, tuple[str, ...], bool]
+"""A schema of a body, the media types that share it, and whether those are streams."""
 
 
 class PayloadGroups:
@@ -91,10 +91,11 @@ class PayloadGroups:
     def _build_body(
         self, label: Phrase, format_: _Format, side: Side, anchor: str, *, is_open: bool = True
     ) -> ParameterGroup:
-        type_, facts, media_types = format_
+        type_, facts, media_types, is_stream = format_
         own = self.describe_schema(type_, facts and replace(facts, example=UNSET, examples=()))
         named = self._fields.describe(type_)
-        media = (phrases.CONTENT_TYPES.filled(types=media_types),) if media_types else ()
+        media_label = phrases.STREAM_TYPES if is_stream else phrases.CONTENT_TYPES
+        media = (media_label.filled(types=media_types),) if media_types else ()
         constraints = tuple(dict.fromkeys((*media, *own.constraints, *named.constraints)))
         fields = self._fields.find(type_, facts, side, anchor, is_open=is_open)
         details = replace(
@@ -180,7 +181,7 @@ class PayloadGroups:
             return tuple(show_example(example, anchor, number) for number, example in enumerate(examples, 1))
         bodies = [
             ShownBody(media_types=media_types, alternatives=self._fields.list_alternatives(type_, facts))
-            for type_, facts, media_types in _list_formats(operation, payload)
+            for type_, facts, media_types, _ in _list_formats(operation, payload)
         ]
         entries = SampleEntries(anchor, bodies, examples, write_command)
         return entries.build(self._samples.list_choices(operation, payload))
@@ -190,7 +191,7 @@ def _list_examples(operation: Operation, payload: Body | Response) -> list[Examp
     """Return the author's examples of a body, then those in its schema."""
     examples = list(payload.examples)
     if operation.is_rest or isinstance(payload, Response):
-        for _, facts, media_types in _list_formats(operation, payload):
+        for _, facts, media_types, _ in _list_formats(operation, payload):
             if facts:
                 single = () if facts.example is UNSET else (Example(value=facts.example),)
                 media_type = next(iter(media_types), "")
@@ -200,12 +201,12 @@ def _list_examples(operation: Operation, payload: Body | Response) -> list[Examp
 
 def _list_formats(operation: Operation, payload: Body | Response) -> list[_Format]:
     """Return the distinct schemas of a body."""
-    names: defaultdict[tuple[Type, Facts | None], list[str]] = defaultdict(list)
+    names: defaultdict[tuple[Type, Facts | None, bool], list[str]] = defaultdict(list)
     for media in operation.list_content(payload):
-        names[media.type or AnyType(), media.facts] += [media.name] if media.name != "*/*" else []
-    formats = [(type_, facts, tuple(found)) for (type_, facts), found in names.items()]
+        names[media.type or AnyType(), media.facts, media.stream] += [media.name] if media.name != "*/*" else []
+    formats = [(type_, facts, tuple(found), is_stream) for (type_, facts, is_stream), found in names.items()]
     own = (payload.type or AnyType(), payload.facts)
-    return sorted(formats, key=lambda each: each[:2] != own) or [(*own, ())]
+    return sorted(formats, key=lambda each: each[:2] != own) or [(*own, (), False)]
 
 
 def _drop_mapping(constraints: tuple[Phrase, ...], fields: tuple[BodyFields, ...]) -> tuple[Phrase, ...]:

@@ -15,6 +15,7 @@ from apiglot.document.rest.bodies.choices import BodySample, Choices
 from apiglot.document.rest.bodies.labels import list_labels
 from apiglot.document.rest.body_fields import Alternative
 from apiglot.model.api import Example
+from apiglot.model.media_types import find_syntax
 from apiglot.record import Record
 from apiglot.text.blocks import Block, CodeBlock
 from apiglot.text.description import parse_description
@@ -61,6 +62,8 @@ class SampleEntries:
         """Return an entry for each sample that has something to show, and for each example that is no sample."""
         entries: list[Sample] = []
         for sample in choices.samples:
+            if sample.example and sample.origin == "none" and find_syntax(sample.media_type) == "other":
+                continue  # Its data cannot be written in that format, and is shown as it is below.
             entry = self._show_sample(sample, is_default=sample is choices.default)
             if entry.details.blocks or entry.command:
                 entries.append(replace(entry, anchor=self._take_example_anchor(sample) if entry.details.blocks else ""))

@@ -15,7 +15,6 @@ from typing import Any, NamedTuple
 from apiglot.sources.prose.files import Pointer, SourceFile
 from apiglot.sources.prose.places import (
     LIST,
-    METHODS,
     REF,
     TEXTS,
     Node,
@@ -24,6 +23,7 @@ from apiglot.sources.prose.places import (
     Trail,
     format_trail,
     list_operation_tags,
+    split_request,
 )
 
 _VARIABLE = re.compile(r"\{[^{}]*\}")
@@ -132,6 +132,8 @@ class Pairing:
             key = "tags" if node.kind == "operation" else "name"
             own.pop(key, None)
             other.pop(key, None)
+            if isinstance(parent := other.get("parent"), str):
+                other["parent"] = self._tag_names.get(parent, parent)
         elif node.kind == "tag group" and isinstance(other.get("tags"), list):
             other["tags"] = [self._tag_names.get(str(name), name) for name in other["tags"]]
         self._note_differences(node.trail, own, other)
@@ -227,6 +229,15 @@ class Pairing:
             if other_name not in self._tag_names and own_name not in self._tag_names.values():
                 self._tag_names[other_name] = own_name
 
+        # A parent may have no operations, and is then known by its children.
+        matched = list(self._tag_names.items())
+        for other_name, own_name in matched:
+            own_parent, other_parent = _find_parent(own_tags, own_name), _find_parent(other_tags, other_name)
+            is_new = other_parent not in self._tag_names and own_parent not in self._tag_names.values()
+            if own_parent and other_parent and is_new:
+                self._tag_names[other_parent] = own_parent
+                matched.append((other_parent, own_parent))
+
         for other_name, own_name in self._tag_names.items():
             self.places.append((own_tags[own_name], other_tags[other_name]))
         for one, other in self._operations:
@@ -243,12 +254,19 @@ def count_shared_parts(first: ProseDocument, second: ProseDocument) -> int:
 def _list_parts(document: ProseDocument) -> set[str]:
     parts = set()
     for node in document.iter_nodes():
+        request, rest = split_request(node.trail)
+        if request and not rest:
+            parts.add(_VARIABLE.sub("{}", request))
         match [step for step in node.trail if step != REF]:
-            case ["paths" | "webhooks" | "x-webhooks", path, method] if method in METHODS:
-                parts.add(f"{method} {_VARIABLE.sub('{}', path)}")
             case ["components", "schemas", name] | ["definitions", name]:
                 parts.add(name)
     return parts
+
+
+def _find_parent(tags: dict[str, Place], name: str) -> str:
+    """Return the declared tag that a tag is nested under, or ""."""
+    parent = tags[name].owner.value.get("parent")
+    return parent if isinstance(parent, str) and parent in tags else ""
 
 
 def _is_shared_section(trail: Trail) -> bool:

@@ -34,6 +34,7 @@ _DESCRIBED = ("description",)
 _SUMMARIZED = ("summary", "description")
 _ENUM_TEXTS = dict.fromkeys(("x-enumDescriptions", "x-enum-descriptions"), TEXTS)
 _PAYLOAD = {"schema": "schema", "content": MAP + "media type", "examples": MAP + "example"}
+_ENCODINGS = {"encoding": MAP + "encoding", "prefixEncoding": LIST + "encoding", "itemEncoding": "encoding"}
 _SCHEMA_MAPS = ("properties", "patternProperties", "dependentSchemas", "$defs", "definitions")
 _SUBSCHEMAS = (
     "items", "additionalProperties", "additionalItems", "unevaluatedItems", "unevaluatedProperties", "contains",
@@ -102,8 +103,8 @@ _SHAPES = {
         "headers": MAP + "parameter",
         "links": MAP + "link",
     }),
-    "media type": _Shape(_DESCRIBED, {**_PAYLOAD, "itemSchema": "schema", "encoding": MAP + "encoding"}),
-    "encoding": _Shape((), {"headers": MAP + "parameter"}),
+    "media type": _Shape(_DESCRIBED, {**_PAYLOAD, "itemSchema": "schema", **_ENCODINGS}),
+    "encoding": _Shape((), {"headers": MAP + "parameter", **_ENCODINGS}),
     "example": _Shape(_SUMMARIZED),
     "schema": _Shape(("title", "description"), {
         **dict.fromkeys(_SCHEMA_MAPS, MAP + "schema"),
@@ -157,10 +158,18 @@ class Place(NamedTuple):
 def format_trail(trail: Trail) -> str:
     """Return a trail as users read it."""
     steps = [step for step in trail if step != REF]
-    match steps:
-        case ["paths", path, method, *rest] if method in METHODS:
-            return f"{method.upper()} {path} {'.'.join(rest)}".rstrip()
-    return ".".join(steps)
+    request, rest = split_request(steps)
+    return f"{request} {'.'.join(rest)}".rstrip() if request and steps[0] == "paths" else ".".join(steps)
+
+
+def split_request(trail: Sequence[str]) -> tuple[str, list[str]]:
+    """Return the operation that a trail starts with, such as `GET /pets`, and the rest. Both are empty without one."""
+    match [step for step in trail if step != REF]:
+        case ["paths" | "webhooks" | "x-webhooks", path, "additionalOperations", method, *rest]:
+            return f"{method} {path}", rest
+        case ["paths" | "webhooks" | "x-webhooks", path, method, *rest] if method in METHODS:
+            return f"{method.upper()} {path}", rest
+    return "", []
 
 
 class ProseDocument:

@@ -26,7 +26,7 @@ const MOST_READINGS = 8;
 const PARAMETER_DEPTH = 6;
 // The anchors under which a guide explains the badges.
 const LEGEND = /^(required|default|immutable|read-only|deprecated|alpha|beta|off-by-default|since)$/;
-const REQUEST = /^(?:(GET|PUT|POST|PATCH|DELETE|HEAD|OPTIONS)\s+)?(\/[^\s?]*)/i;
+const REQUEST = /^(?:(GET|PUT|POST|PATCH|DELETE|HEAD|OPTIONS|QUERY)\s+)?(\/[^\s?]*)/i;
 // What kubectl calls some operations.
 const VERBS = { __proto__: null, get: ["read", "list"], describe: ["read"], apply: ["patch"], edit: ["patch", "replace"], update: ["replace"], remove: ["delete"] };
 // Words that say how somebody asks, not what for.

@@ -41,6 +41,8 @@ class ExampleReader:
         if example.value is UNSET:
             return sample
         value = _parse_embedded_json(example.value.value, serializer)
+        if serializer.media.stream and isinstance(value, dict):
+            value = [value]  # Authors often show a single item.
         if isinstance(value, str) and not (serializer.syntax == "json" and _may_be_scalar(serializer)):
             return self._read_verbatim(sample, value, serializer)
 

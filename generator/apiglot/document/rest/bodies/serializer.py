@@ -9,6 +9,7 @@ from typing import Any, NamedTuple
 from apiglot.document.rest.bodies.choices import Part
 from apiglot.document.rest.bodies.forms import Form, UnwritableError, format_plain
 from apiglot.document.rest.bodies.shapes import ShapeFinder
+from apiglot.document.rest.bodies.streams import format_records, is_event_stream
 from apiglot.document.rest.bodies.xml_text import format_xml
 from apiglot.kubernetes.schema import NO_FACTS
 from apiglot.model.api import Encoding, MediaType
@@ -43,7 +44,7 @@ class Serializer:
         self.type = media.type or AnyType()
         self.facts = media.facts or NO_FACTS
         self.shapes = finder.list_shapes(self.type, self.facts)
-        self.syntax = find_syntax(media.name)
+        self.syntax = "json-lines" if is_event_stream(media) else find_syntax(media.name)
         self.language = self.syntax if self.syntax in _HIGHLIGHTED else ""
         self._finder = finder
         self._form = Form(finder, media.name, encodings)
@@ -68,8 +69,7 @@ class Serializer:
             case "yaml" if isinstance(value, dict | list):
                 text = dump_data(value)
             case "json-lines" if isinstance(value, dict | list):
-                records = value if isinstance(value, list) else [value]
-                text = "".join(f"{json.dumps(record, ensure_ascii=False)}\n" for record in records)
+                text = format_records(self.media, value if isinstance(value, list) else [value])
             case "text" if not isinstance(value, dict | list):
                 text = format_plain(value)
         return None if text is None else Written(text)

@@ -53,9 +53,12 @@ class _XmlWriter:
         if isinstance(value, list):
             self._add_list(parent, shape, value, name, is_root=is_root)
         elif isinstance(value, dict):
-            element = _create_element(parent, hints.name or name, hints)
+            is_fragment = hints.name == "#document-fragment"
+            element = parent if is_fragment else _create_element(parent, hints.name or name, hints)
             for key, inner in value.items():
                 self.add(element, self._list_field_shapes(shape, key), inner, key)
+        elif hints.name == "#text":
+            _append_text(parent, _format_text(value))
         elif hints.attribute and not is_root:
             parent.set(_qualify(parent, hints.name or name, hints), _format_text(value))
         else:
@@ -97,6 +100,13 @@ def _create_element(parent: _Element, name: str, hints: Xml) -> _Element:
 
     declared: Any = {hints.prefix or None: hints.namespace} if hints.namespace else None
     return etree.SubElement(parent, _qualify(parent, name, hints), nsmap=declared)
+
+
+def _append_text(parent: _Element, text: str) -> None:
+    if len(parent):
+        parent[-1].tail = (parent[-1].tail or "") + text
+    else:
+        parent.text = (parent.text or "") + text
 
 
 def _format_text(value: Any) -> str:
