@@ -187,8 +187,8 @@ def test_an_xrd_v1_has_a_cluster_kind_and_a_namespaced_claim():
 
 def test_every_unsupported_key_is_named():
     keys = [f"future{letter}" for letter in "ABCDEFGHIJ"]
-    found = result(v3({}, {"/lamps": {"get": dict.fromkeys(keys, "value"), "query": {}}}))
+    found = result(v3({}, {"/lamps": {"get": dict.fromkeys(keys, "value"), "search": {}}}))
 
     (line,) = left_out_lines(found.left_out)
 
-    assert line.startswith(", ".join([*keys, "query"]))
+    assert line.startswith(", ".join([*keys, "search"]))
