@@ -7,6 +7,7 @@ from apiglot.changes.diff import find_changes
 from apiglot.cli import main
 from apiglot.model.api import Api, Operation
 from apiglot.model.files import load_model
+from apiglot.model.merging import merge_import
 from click.testing import CliRunner
 from msgspec.structs import replace
 
@@ -109,3 +110,12 @@ def test_credentials_that_an_earlier_import_dropped_are_no_change():
     stored = replace(operation, api_type="", servers=(), security=(), body=replace(operation.body, content=()))
 
     assert [] == list(find_changes(replace(new, discovery=(stored,)), new))
+
+
+def test_an_import_adds_the_record_only_where_a_stored_operation_changes():
+    new = api(gateway(other_paths={"/plans": {"get": {}}}))
+    stored = replace(new, discovery=tuple(replace(operation, api_type="") for operation in new.discovery))
+
+    merged = merge_import(stored, new, frozenset({"test"}), lambda _: False).api
+
+    assert {ENTRY: "rest", "/plans": ""} == {operation.path: operation.api_type for operation in merged.discovery}

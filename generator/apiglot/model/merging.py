@@ -45,6 +45,7 @@ def merge_import(
         parameter.key for parameter in current.parameters if is_handwritten(("parameters", parameter.key))
     }
     imported = _rename_clashes(imported, _find_reserved_parameters(kept, handwritten_keys))
+    imported = _keep_unchanged_operations(current, imported)
 
     resources = kept.resources + imported.resources
     common = kept.common + imported.common
@@ -104,6 +105,19 @@ def _keep_operations(
         is_removed = possible_sources <= replaced_sources and not is_handwritten(("operations", operation.request))
         if not is_removed and operation.request not in imported_requests:
             yield operation
+
+
+def _keep_unchanged_operations(current: Api, imported: Api) -> Api:
+    """Add no `api_type` to a stored operation that is right without it, so that an upgrade does not fail `check`."""
+    stored = {operation.request: operation for operation in current.discovery if not operation.api_type}
+    operations = []
+    for operation in imported.discovery:
+        old = stored.get(operation.request)
+        if old and old.is_rest == operation.is_rest and old == replace(operation, api_type=""):
+            operations.append(old)
+        else:
+            operations.append(operation)
+    return replace(imported, discovery=tuple(operations))
 
 
 def _merge_sources(current: Api, imported: Api, needed: set[str]) -> tuple[Source, ...]:
