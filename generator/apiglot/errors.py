@@ -68,12 +68,23 @@ class CatalogError(ApiglotError):
         super().__init__(message, where=f"{where}:{lineno}" if lineno else where)
 
 
+class DuplicateMessageError(CatalogError):
+    """A PO file has two entries for one message."""
+
+
 class RenderError(ApiglotError):
     """A template fails; `where` names the template and its line, the message the page."""
 
 
 class QueryError(ApiglotError):
     """A requested kind or field is unknown or ambiguous."""
+
+
+class UnknownKindError(QueryError):
+    """No kind or type has a name, or a similar one."""
+
+    def __init__(self, advice: str = "Run `apiglot explain` to list the kinds.", *, where: str = "") -> None:
+        super().__init__(f"Unknown kind. {advice}", where=where)
 
 
 class OutputError(ApiglotError):

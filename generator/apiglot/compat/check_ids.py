@@ -10,13 +10,14 @@ class MergedCheck(NamedTuple):
 
     ids: tuple[str, ...]
     file_suffixes: tuple[str, ...]
-    message_pattern: str = ""
+    cause: str = ""
+    """If set, the `cause` that a finding must have."""
 
 
 MERGED_CHECKS = {
     "catalog-uncanonical": MergedCheck(("catalog-stale",), (".po",)),
     "pot-outdated": MergedCheck(("catalog-stale", "catalog-missing", "catalog-orphaned"), (".pot",)),
-    "message-duplicate": MergedCheck(("catalog-broken",), (".po", ".pot"), "(?i)duplicate|keep one of the two"),
+    "message-duplicate": MergedCheck(("catalog-broken",), (".po", ".pot"), "duplicate"),
 }
 
 MOVED_PATHS = dict.fromkeys(

@@ -13,7 +13,7 @@ from msgspec.structs import replace
 from apiglot.document import phrases
 from apiglot.document.briefs import Brief, TypeBrief
 from apiglot.document.sitemap import group_versions
-from apiglot.errors import QueryError
+from apiglot.errors import QueryError, UnknownKindError
 from apiglot.i18n.translations import Translations
 from apiglot.kubernetes.kinds import known_kind
 from apiglot.model.api import Api, Resource
@@ -283,7 +283,9 @@ def _find_type(reference: Reference, names: list[str]) -> _Start:
     if len(full_names) > 1:
         raise QueryError(f"The name is ambiguous. Use one of: {', '.join(sorted(full_names))}", where=name)
     if not full_names:
-        raise QueryError(f"Unknown kind. {_suggest_kind(reference, name)}", where=name)
+        if suggestion := _suggest_kind(reference, name):
+            raise QueryError(f"Unknown kind. Did you mean {suggestion!r}?", where=name)
+        raise UnknownKindError(where=name)
     return _Start(_answer_with_type(reference.types[full_names[0]]), names[1:])
 
 
@@ -295,8 +297,7 @@ def _suggest_kind(reference: Reference, name: str) -> str:
     kind_by_name: dict[str, str] = {}
     for kind in reversed(reference.kinds):  # The first kind wins a name that several have.
         kind_by_name |= dict.fromkeys(kind.names, kind.kind)
-    suggestion = _find_similar(name, kind_by_name) or _find_by_prefix(name, kind_by_name)
-    return f"Did you mean {suggestion!r}?" if suggestion else "Run `apiglot explain` to list the kinds."
+    return _find_similar(name, kind_by_name) or _find_by_prefix(name, kind_by_name)
 
 
 def _follow_path(reference: Reference, start: Answer, field_names: list[str]) -> Answer:

@@ -13,7 +13,7 @@ from apiglot.document.briefs import build_briefs
 from apiglot.document.localize import Document
 from apiglot.document.nodes import DefinitionPage, Entry, Link, Page, ResourcePage, Section
 from apiglot.document.query import Reference, build_reference, resolve_query
-from apiglot.errors import QueryError
+from apiglot.errors import QueryError, UnknownKindError
 from apiglot.hosting.directive import PAGE_PREFIX, Options, page_target
 from apiglot.model.api import Api
 from apiglot.output import format_list
@@ -144,12 +144,11 @@ class ExcerptBuilder:
         """Return the full name of the kind or type that a target starts with, and the field names after it."""
         try:
             answer = resolve_query(self._reference, target)
-        except QueryError as error:
+        except UnknownKindError as error:
             # `apiglot explain` needs a project, which a site with `sources` does not have.
             kinds = dict.fromkeys(kind.kind for kind in self._reference.kinds)
             names = format_list(kinds or [each.title for each in self._sections.values()], _MAX_LISTED)
-            message = error.message.replace("Run `apiglot explain` to list the kinds.", f"Use one of: {names}")
-            raise QueryError(message, where=error.where) from None
+            raise UnknownKindError(f"Use one of: {names}", where=error.where) from None
         if answer.kind:
             return answer.kind.definition, answer.path
         matches = [name for name, brief in self._reference.types.items() if brief.itself.name == answer.start]

@@ -10,7 +10,7 @@ import re
 from collections.abc import Callable, Iterable
 from functools import lru_cache
 
-from apiglot.errors import CatalogError
+from apiglot.errors import CatalogError, DuplicateMessageError
 from apiglot.i18n.entries import DOUBTFUL, Catalog, Entry, Header, MessageKey
 from apiglot.i18n.headers import language_code, names_other_language
 from apiglot.i18n.po_syntax import ESCAPES, parse_entries
@@ -90,7 +90,7 @@ def _reject_duplicates(entries: Iterable[Entry], where: str) -> None:
     for entry in entries:
         if not entry.obsolete and (first := seen.setdefault(entry.key, entry)) is not entry:
             message = f"duplicate of the message on line {first.lineno}; keep one of the two"
-            raise CatalogError(message, where=where, lineno=entry.lineno)
+            raise DuplicateMessageError(message, where=where, lineno=entry.lineno)
 
 
 def format_po(catalog: Catalog) -> str:

@@ -54,7 +54,7 @@ def check_constraints(schema: Schema, value: Any) -> Iterator[Problem]:
     if isinstance(value, dict):
         for name, field in schema.fields.items():
             if field.required and name not in value:
-                yield Problem(keyword="required", message=f"{name!r} is a required property")
+                yield Problem(keyword="required", message=f"{name!r} is a required property", missing=(name,))
     # Built-in kinds declare list keys for merging, but many accept duplicates, as in a container's `env`.
     if isinstance(value, list) and schema.list_type in {"set", "map"} and not schema.built_in:
         yield from _check_unique(list(map(schema.item_key, value)), "x-kubernetes-list-type")

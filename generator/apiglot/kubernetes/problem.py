@@ -15,5 +15,7 @@ class Problem(Record, frozen=True, kw_only=True):
     message: str
     rule: str = ""
     """The CEL rule, pattern or format, if the keyword has one."""
+    missing: tuple[str, ...] = ()
+    """The required fields that the value lacks."""
     unchecked: bool = False
     """The constraint could not be evaluated, so the value may well be valid."""

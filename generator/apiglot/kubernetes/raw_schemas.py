@@ -35,7 +35,10 @@ def check_raw_schema(fragment: Json, value: Any) -> Iterator[Problem]:
     if errors is None:
         yield Problem(keyword=keyword, rule=fragment.text, message=f"{fragment} was not checked", unchecked=True)
     for error in errors or ():
-        yield Problem(path=tuple(error.absolute_path), keyword=keyword, rule=fragment.text, message=error.message)
+        required = error.validator_value if error.validator == "required" else ()
+        missing = tuple(name for name in required if name not in error.instance)
+        path = tuple(error.absolute_path)
+        yield Problem(path=path, keyword=keyword, rule=fragment.text, message=error.message, missing=missing)
 
 
 @lru_cache(maxsize=1024)

@@ -123,7 +123,8 @@ def _check(schema: Schema, value: Any, old: Any, path: Path) -> list[Problem]:
         if path and schema.embedded and isinstance(value, dict):
             missing = (key for key in ("apiVersion", "kind") if not value.get(key))
             problems += (
-                Problem(path=path, keyword="required", message=f"{key!r} is a required property") for key in missing
+                Problem(path=path, keyword="required", message=f"{key!r} is a required property", missing=(key,))
+                for key in missing
             )
         for step, child, previous in _children(schema, value, old):
             problems += _check(child, value[step], previous, (*path, step))

@@ -2,9 +2,12 @@ from __future__ import annotations
 
 import pytest
 from apiglot.config import Ignore
+from apiglot.errors import CatalogError
 from apiglot.i18n.checks.finding import Finding, create_finding
+from apiglot.i18n.checks.locale import report_catalog_error
 from apiglot.i18n.checks.registry import CHECKS
 from apiglot.i18n.checks.suppression import apply_ignores
+from apiglot.i18n.po import parse_po
 
 FOUND = Finding(
     check="length-unusual",
@@ -61,13 +64,25 @@ def test_an_ignore_of_a_check_that_there_is_not_is_wrong():
         ("catalog-uncanonical", "catalog-stale", "a.pot", "", ["catalog-stale", "ignore-unused"]),
         ("pot-outdated", "catalog-stale", "a.pot", "", []),
         ("pot-outdated", "catalog-missing", "a.pot", "", []),
-        ("message-duplicate", "catalog-broken", "a.po", "duplicate of line 3", []),
-        ("message-duplicate", "catalog-broken", "a.po", "conflict markers", ["catalog-broken", "ignore-unused"]),
         ("lines-windows", "lines-windows", "a.po", "CRLF", []),
         ("crlf-line-endings", "lines-windows", "a.po", "CRLF", []),
     ],
 )
 def test_former_ids_and_new_names_select_their_findings(name, check, file, advice, expected):
     remaining = apply_ignores([create_finding(check, file, advice)], (Ignore(id=name, reason="known"),), {}, CHECKS)
+
+    assert expected == [finding.check for finding in remaining]
+
+
+@pytest.mark.parametrize(
+    ("content", "expected"),
+    [(b'msgid "a"\nmsgstr ""\n\n' * 2, []), (b"<<<<<<< HEAD\n", ["catalog-broken", "ignore-unused"])],
+)
+def test_the_former_id_for_duplicates_selects_only_those(content, expected):
+    with pytest.raises(CatalogError) as raised:
+        parse_po(content, where="a.po")
+    ignores = (Ignore(id="message-duplicate", reason="known"),)
+
+    remaining = apply_ignores([report_catalog_error(raised.value)], ignores, {}, CHECKS)
 
     assert expected == [finding.check for finding in remaining]

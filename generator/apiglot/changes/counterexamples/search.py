@@ -234,7 +234,7 @@ class _Search:
         if problem.keyword == "format" and problem.rule == "int32":
             return False  # The server does not enforce it.
         if self._is_about_absence or change.rule.startswith("nullable-"):
-            is_missing = problem.keyword == "required" and problem.message.startswith(repr(change.field))
+            is_missing = problem.keyword == "required" and change.field in problem.missing
             counts_fields = change.adjustment == "undecided" and problem.keyword.endswith(("Properties", "Of", "not"))
             is_null = change.rule.startswith("nullable-") and _is_at(problem.path, route, 0)
             return is_null or ((is_missing or counts_fields) and _is_at(problem.path, route[:-1], 0))

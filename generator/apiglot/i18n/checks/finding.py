@@ -49,6 +49,8 @@ class Finding(Record, frozen=True, kw_only=True):
     """Additional lines, such as a short diff."""
     term: str = ""
     """The glossary term or phrase that the finding is about. Reports group findings by it."""
+    cause: str = ""
+    """Tells apart the findings of a check that replaced several, for `checks.ignore`. Reports do not show it."""
 
 
 def create_finding(check: str, file: str, advice: str = "", **fields: Any) -> Finding:

@@ -12,7 +12,7 @@ from typing import NamedTuple
 
 from msgspec.structs import replace
 
-from apiglot.errors import CatalogError
+from apiglot.errors import CatalogError, DuplicateMessageError
 from apiglot.i18n.checks.claims import check_claims
 from apiglot.i18n.checks.code import check_code, check_identifiers, check_markup
 from apiglot.i18n.checks.consistency import check_consistency
@@ -228,7 +228,8 @@ def _locate(hits: Iterable[Hit], file: str, entry: Entry | None, context: Contex
 def report_catalog_error(error: CatalogError, locale: str = "") -> Finding:
     """Return the finding for a file that cannot be parsed."""
     file = error.where.removesuffix(f":{error.lineno}") if error.lineno else error.where
-    return create_finding("catalog-broken", file, error.message, locale=locale, line=error.lineno)
+    cause = "duplicate" if isinstance(error, DuplicateMessageError) else ""
+    return create_finding("catalog-broken", file, error.message, locale=locale, line=error.lineno, cause=cause)
 
 
 def _check_msgids(entries: list[_CatalogEntry], context: Context) -> Iterator[Finding]:

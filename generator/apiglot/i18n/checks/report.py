@@ -147,7 +147,7 @@ def format_json(findings: Iterable[Finding]) -> str:
 
 
 def _to_dict(finding: Finding) -> dict[str, object]:
-    return {name: getattr(finding, name) for name in Finding.__struct_fields__}
+    return {name: getattr(finding, name) for name in Finding.__struct_fields__ if name != "cause"}
 
 
 def _format_location(finding: Finding) -> str:

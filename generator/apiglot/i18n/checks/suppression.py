@@ -78,9 +78,7 @@ def _matches(ignore: Ignore, finding: Finding, paths: tuple[str, ...]) -> bool:
     if finding.check not in IDS_BY_NAME.get(ignore.id, ()):
         return False
     merged = MERGED_CHECKS.get(ignore.id)
-    if merged and not (
-        finding.file.endswith(merged.file_suffixes) and re.search(merged.message_pattern, finding.advice)
-    ):
+    if merged and not (finding.file.endswith(merged.file_suffixes) and merged.cause in ("", finding.cause)):
         return False
     current = (finding.file, finding.path, *paths)
     released = (MOVED_PATHS[path] for path in current if path in MOVED_PATHS)
