@@ -114,7 +114,7 @@ def diff(
       apiglot diff v1.35 --record 1.36
     """
     from apiglot.changes.reports.content import reaches_threshold
-    from apiglot.commands.comparing.locations import create_locator
+    from apiglot.commands.comparing.api.locations import create_locator
     from apiglot.commands.comparing.output import render_report, write_report
     from apiglot.commands.comparing.request import DiffRequest
     from apiglot.project import Project

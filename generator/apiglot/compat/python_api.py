@@ -12,7 +12,7 @@ ALIASES = {
     "answer": "apiglot.document.query:resolve_query",
     "apply": "apiglot.file_plan:apply_plan",
     "build_site": "apiglot.site.assembly.build:build_site",
-    "compared": "apiglot.commands.comparing.compare:compare_sides",
+    "compared": "apiglot.commands.comparing.api.compare:compare_sides",
     "covered": "apiglot.commands.publishing.coverage:measure_coverage",
     "find_project": "apiglot.config:find_project",
     "findings": "apiglot.commands.checking.runner:run_checks",
@@ -28,7 +28,7 @@ ALIASES = {
     "reference": "apiglot.commands.publishing.explaining:load_reference",
     "schemas_plan": "apiglot.commands.publishing.schema_files:plan_schemas",
     "serve_site": "apiglot.site.assembly.serve:serve_site",
-    "sides": "apiglot.commands.comparing.sides:load_sides",
+    "sides": "apiglot.commands.comparing.sides.arguments:load_sides",
     "site": "apiglot.commands.publishing.building:describe_site",
     "template_plan": "apiglot.commands.starting.planning:plan_template_override",
 }

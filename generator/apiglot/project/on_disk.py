@@ -23,8 +23,8 @@ from apiglot.workspace.state import ProjectState
 if TYPE_CHECKING:
     from apiglot.changes.reports.content import Report
     from apiglot.commands.checking.runner import CheckPart
+    from apiglot.commands.comparing.api.history import History
     from apiglot.commands.comparing.comparison import Comparison
-    from apiglot.commands.comparing.history import History
     from apiglot.commands.comparing.request import DiffRequest
     from apiglot.commands.importing.adopting import Adopted
     from apiglot.commands.importing.edit_guard import EditPolicy
@@ -629,7 +629,7 @@ class Project(ProjectState):
 
     def record_release(self, name: str, report: Report) -> Release:
         """Save a report of `diff` in the model for the "What changed" page, like `apiglot diff --record NAME`."""
-        from apiglot.commands.comparing.releases import record_release, shorten_base_name
+        from apiglot.commands.comparing.api.releases import record_release, shorten_base_name
         from apiglot.workspace.model_writing import plan_model
 
         if not name.strip():
@@ -654,7 +654,7 @@ class Project(ProjectState):
         Returns:
             The recorded `releases`, oldest first, and the `skipped` tags.
         """
-        from apiglot.commands.comparing.history import collect_history
+        from apiglot.commands.comparing.api.history import collect_history
         from apiglot.workspace.model_writing import plan_model
 
         with self.writing():

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from apiglot.changes.reports.content import Cost, MessageImpact, TranslationImpact
-from apiglot.commands.comparing.translations import find_translation_impacts
+from apiglot.commands.comparing.api.translations import find_translation_impacts
 
 from tests.i18n.builders import LAYOUT, message, started, translated
 

@@ -7,7 +7,7 @@ from apiglot.i18n.checks.finding import Finding, create_finding
 from apiglot.i18n.checks.locale import report_catalog_error
 from apiglot.i18n.checks.registry import CHECKS
 from apiglot.i18n.checks.suppression import apply_ignores
-from apiglot.i18n.po import parse_po
+from apiglot.i18n.po import read_po
 
 FOUND = Finding(
     check="length-unusual",
@@ -80,7 +80,7 @@ def test_former_ids_and_new_names_select_their_findings(name, check, file, advic
 )
 def test_the_former_id_for_duplicates_selects_only_those(content, expected):
     with pytest.raises(CatalogError) as raised:
-        parse_po(content, where="a.po")
+        read_po(content, where="a.po")
     ignores = (Ignore(id="message-duplicate", reason="known"),)
 
     remaining = apply_ignores([report_catalog_error(raised.value)], ignores, {}, CHECKS)

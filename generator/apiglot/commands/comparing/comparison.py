@@ -13,7 +13,7 @@ from apiglot.changes.reports.content import FailOn, Report
 from apiglot.changes.verdicts.acknowledgements import Ack
 from apiglot.changes.verdicts.ownership import mark_embedded_changes
 from apiglot.changes.verdicts.policy import check_policy
-from apiglot.commands.comparing.compare import (
+from apiglot.commands.comparing.api.compare import (
     add_translations,
     build_report,
     find_policy,
@@ -21,17 +21,17 @@ from apiglot.commands.comparing.compare import (
     read_acknowledgements,
     read_former_acknowledgements,
 )
-from apiglot.commands.comparing.gate import (
+from apiglot.commands.comparing.api.gate import (
     keep_api_notices,
     lacks_stable_version,
     list_notices,
     report_missing_pages,
     report_other_edits,
 )
-from apiglot.commands.comparing.last_release import judge_by_release
-from apiglot.commands.comparing.loading import Side
+from apiglot.commands.comparing.api.last_release import judge_by_release
 from apiglot.commands.comparing.request import DiffRequest
-from apiglot.commands.comparing.sides import load_request
+from apiglot.commands.comparing.sides.arguments import load_request
+from apiglot.commands.comparing.sides.loading import Side
 from apiglot.config import FILE_NAME, Diff, Stability, require_choice
 from apiglot.errors import ConfigError
 from apiglot.workspace.state import ProjectState

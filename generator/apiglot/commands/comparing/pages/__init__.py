@@ -2,6 +2,7 @@
 
 snapshots.py        the inputs of one side, from a folder or from git
 sites.py            the URLs and hand-written pages of a side's site
+host_site.py        the same for a site that embeds the reference
 editions.py         a series of projects from the base to the revision, each with one more kind of input replaced
 reading.py          renders the pages of an edition in one locale
 passages.py         splits a rendered page into passages, and aligns two lists of them

@@ -11,12 +11,12 @@ from contextlib import suppress
 from functools import cache, partial
 
 from apiglot.changes.pages import EditedPage
-from apiglot.commands.comparing.git import GitRevision
-from apiglot.commands.comparing.loading import load_git_revision
 from apiglot.commands.comparing.pages.editions import plan_steps
 from apiglot.commands.comparing.pages.hand_edits import decode_page, find_edited_pages, list_changed_files
 from apiglot.commands.comparing.pages.reading import PageReader
 from apiglot.commands.comparing.pages.snapshots import Snapshot
+from apiglot.commands.comparing.sides.git import GitRevision
+from apiglot.commands.comparing.sides.loading import load_git_revision
 from apiglot.errors import ApiglotError
 from apiglot.workspace.state import ProjectState
 

@@ -9,18 +9,19 @@ from msgspec.structs import replace
 
 from apiglot.changes.notices import Notice, report_base_fault
 from apiglot.changes.pages import PAGE_RULES, EditedPage, PageChange, PageDiff, PageState, Skipped
-from apiglot.commands.comparing.loading import Side
 from apiglot.commands.comparing.pages.committed_edits import review_edits
 from apiglot.commands.comparing.pages.editions import Edition, Step, plan_steps
 from apiglot.commands.comparing.pages.hand_edits import find_edited_pages
+from apiglot.commands.comparing.pages.host_site import HostSite
 from apiglot.commands.comparing.pages.locales import LocaleComparison, describe_page
 from apiglot.commands.comparing.pages.mixed_pages import compare_mixed_pages
 from apiglot.commands.comparing.pages.problems import find_lost_urls, list_other_problems
 from apiglot.commands.comparing.pages.reading import PageReader
-from apiglot.commands.comparing.pages.sites import Location, open_site
+from apiglot.commands.comparing.pages.sites import Location, OwnSite, Site
 from apiglot.commands.comparing.pages.skipped import list_skipped
 from apiglot.commands.comparing.pages.snapshots import Snapshot
 from apiglot.commands.comparing.pages.translations import compare_translations, count_unpublished_drafts
+from apiglot.commands.comparing.sides.loading import Side
 from apiglot.config import SOURCE_LANGUAGE
 from apiglot.errors import ApiglotError, RenderError
 from apiglot.output import format_count
@@ -64,7 +65,7 @@ def _blame_failure(error: ApiglotError, revision: Side) -> Notice:
     try:
         side = Snapshot(revision)
         edition = plan_steps(side, side)[0].edition
-        for locale in open_site(side).locales:
+        for locale in _open_site(side).locales:
             PageReader(edition, locale, use_overrides=False)
     except ApiglotError as own_error:
         explanation = "the revision cannot be rendered; fix this error"
@@ -79,7 +80,7 @@ class _Comparison:
 
     def __init__(self, base: Snapshot, revision: Snapshot) -> None:
         self._base, self._revision = base, revision
-        self._old_site, self._new_site = open_site(base), open_site(revision)
+        self._old_site, self._new_site = _open_site(base), _open_site(revision)
         self._steps = plan_steps(base, revision)
         self._open_reader = cache(_open_reader)
 
@@ -186,3 +187,8 @@ def _add_translations(diff: PageDiff, steps: Sequence[Step], readers: Sequence[P
         skipped = Skipped(reason="drafts", what=what, explanation="new or changed, but not shown to readers")
         return replace(diff, not_compared=(skipped,))
     return diff
+
+
+def _open_site(side: Snapshot) -> Site:
+    """Return the site that embeds a side's reference, or else the one that Apiglot builds for it."""
+    return HostSite(side.inputs.host, side.config) if side.inputs.host else OwnSite(side)

@@ -12,7 +12,7 @@ from mkdocs.exceptions import PluginError
 from apiglot.commands.comparing.pages.editions import Edition
 from apiglot.commands.comparing.pages.reading import PageReader
 from apiglot.commands.comparing.pages.snapshots import Snapshot
-from apiglot.commands.comparing.site_config import list_redirected_pages, read_site_url
+from apiglot.commands.comparing.sides.site_config import list_redirected_pages, read_site_url
 from apiglot.config import PSEUDO_LOCALE
 from apiglot.document.sitemap import folder_uri
 from apiglot.mkdocs_helpers import PathSpec, get_data
@@ -70,11 +70,6 @@ class Site(Protocol):
 
     def list_mixed_pages(self, locale: str) -> Iterable[MixedPage]:
         """Return the hand-written pages that have a generated part."""
-
-
-def open_site(side: Snapshot) -> Site:
-    """Return the site that embeds a side's reference, or else the one that Apiglot builds for it."""
-    return side.inputs.host.open_site(side.config) if side.inputs.host else OwnSite(side)
 
 
 def select_published(paths: Iterable[str], settings: Mapping[str, Any]) -> list[str]:

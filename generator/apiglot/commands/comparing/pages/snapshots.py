@@ -10,9 +10,9 @@ from typing import Any
 
 from apiglot.changes.notices import Notice, report_base_fault
 from apiglot.changes.pages import Cause, Skipped
-from apiglot.commands.comparing.loading import Side, read_side_catalogs
-from apiglot.commands.comparing.site_config import read_site_config
-from apiglot.commands.comparing.trees import CommitTree, strip_glob
+from apiglot.commands.comparing.sides.loading import Side, read_side_catalogs
+from apiglot.commands.comparing.sides.site_config import read_site_config
+from apiglot.commands.comparing.sides.trees import CommitTree, strip_glob
 from apiglot.config import FILE_NAME, ConfigFile, load_config
 from apiglot.errors import ApiglotError, ConfigError
 from apiglot.file_plan import is_generated_page, read_tree

@@ -13,7 +13,7 @@ from apiglot.changes.pages import PAGE_RULES
 from apiglot.changes.reports.content import FailOn, Report, list_failing_levels
 from apiglot.changes.rules import get_rule
 from apiglot.changes.verdicts.acknowledgements import fingerprint_subtree, list_subtree
-from apiglot.commands.comparing.loading import Side
+from apiglot.commands.comparing.sides.loading import Side
 from apiglot.config import Diff
 from apiglot.model.api import Api
 

@@ -10,7 +10,7 @@ from typing import NamedTuple
 import yaml
 
 from apiglot.changes.change import Change
-from apiglot.commands.comparing.moves import looks_like_api
+from apiglot.commands.comparing.sides.moves import looks_like_api
 from apiglot.model.types import GroupVersionKind
 from apiglot.model.yaml_reader import Loader
 from apiglot.sources import Document

@@ -1,7 +1,4 @@
-"""Describe a host's site to `apiglot diff`: its sources, its URLs and the pages that embed a part of the reference.
-
-Nothing here runs the host's plugins or evaluates its configuration, because either side can be a stranger's branch.
-"""
+"""Describe a host's site to the page diff: its URLs, and the pages that embed a part of the reference."""
 
 from __future__ import annotations
 
@@ -12,7 +9,6 @@ from collections.abc import Callable, Iterator, Mapping
 from contextlib import suppress
 from functools import cached_property, partial
 from pathlib import Path
-from typing import Any
 from urllib.parse import unquote
 
 from mkdocs.structure.files import File
@@ -20,15 +16,19 @@ from mkdocs.structure.files import File
 from apiglot.commands.comparing.pages.editions import Edition
 from apiglot.commands.comparing.pages.reading import PageReader
 from apiglot.commands.comparing.pages.sites import PAGE_SUFFIXES, Location, MixedPage, read_title, select_published
-from apiglot.commands.comparing.site_config import find_options, list_redirected_pages, read_site_config, read_site_url
-from apiglot.commands.comparing.trees import Tree
+from apiglot.commands.comparing.sides.hosts import Host
+from apiglot.commands.comparing.sides.site_config import (
+    find_options,
+    list_redirected_pages,
+    read_site_url,
+)
 from apiglot.config import SOURCE_LANGUAGE, ConfigFile
 from apiglot.document.sitemap import INDEX
 from apiglot.errors import ConfigError, QueryError
 from apiglot.file_plan import read_tree
 from apiglot.hosting.directive import DIRECTIVE, is_stub, parse_options
 from apiglot.hosting.excerpt import ExcerptBuilder
-from apiglot.hosting.settings import GuestSettings, complete_settings, match_locales, parse_settings, selects_guest_mode
+from apiglot.hosting.settings import match_locales
 from apiglot.writers.forwarding import is_forwarding_page
 
 _FENCED_CODE = re.compile(r"^ *(`{3,}|~{3,}).*?^ *\1", re.MULTILINE | re.DOTALL)
@@ -36,48 +36,10 @@ _NESTED_DIRECTIVE = re.compile(r"^( +)::: *apiglot.*(?:\n\1 +\S.*)*", re.MULTILI
 """A directive inside an admonition, a tab or a list."""
 
 
-def read_host_config(tree: Tree, file: Path) -> HostConfig | None:
-    """Return a site's configuration, or None unless it embeds the reference.
-
-    Raises:
-        ConfigError: The file or the options in it are invalid.
-    """
-    values = read_site_config(tree, file)
-    extension = find_options(values.get("markdown_extensions"), "apiglot.guest")
-    options = extension or find_options(values.get("plugins"), "apiglot") or {}
-    if not selects_guest_mode(options):
-        return None
-    try:
-        return HostConfig(tree, file, values, parse_settings(options))
-    except ConfigError as error:
-        raise ConfigError(error.message, where=tree.describe(file)) from None
-
-
-class HostConfig:
-    """The configuration of a host on one side. It is the `Host` of the diff."""
-
-    def __init__(self, tree: Tree, file: Path, values: Mapping[str, Any], guest: GuestSettings) -> None:
-        self.tree = tree
-        self.file = file
-        self.values = values
-        self.guest = guest
-        self.sources = guest.sources
-        self.project = guest.project
-        self.settings = complete_settings(guest)
-
-    def relocate(self, tree: Tree, file: Path) -> HostConfig:
-        """Return the same configuration, applied to the files of another tree."""
-        return HostConfig(tree, file, self.values, self.guest)
-
-    def open_site(self, config: ConfigFile) -> HostSite:
-        """Return the site's pages and URLs, given the settings of its reference."""
-        return HostSite(self, config)
-
-
 class HostSite:
     """The pages of a host on one side. It is the `Site` of the page diff."""
 
-    def __init__(self, host: HostConfig, config: ConfigFile) -> None:
+    def __init__(self, host: Host, config: ConfigFile) -> None:
         self._host = host
         self._codes = config.locale_codes
         self._i18n = find_options(host.values.get("plugins"), "i18n") or {}

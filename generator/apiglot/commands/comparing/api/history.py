@@ -11,11 +11,11 @@ from pathlib import Path
 
 from msgspec.structs import replace
 
-from apiglot.commands.comparing.compare import compare_sides
-from apiglot.commands.comparing.git import GitRevision
-from apiglot.commands.comparing.loading import Side, load_git_revision, load_side
-from apiglot.commands.comparing.releases import record_release, shorten_base_name
-from apiglot.commands.comparing.tags import VERSION_TAG, load_sources_at_tag, parse_version
+from apiglot.commands.comparing.api.compare import compare_sides
+from apiglot.commands.comparing.api.releases import record_release, shorten_base_name
+from apiglot.commands.comparing.sides.git import GitRevision
+from apiglot.commands.comparing.sides.loading import Side, load_git_revision, load_side
+from apiglot.commands.comparing.sides.tags import VERSION_TAG, load_sources_at_tag, parse_version
 from apiglot.errors import ConfigError
 from apiglot.kubernetes.stages.release import add_recognized_release, states_version
 from apiglot.model.api import Api, Release

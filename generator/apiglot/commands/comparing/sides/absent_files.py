@@ -9,12 +9,12 @@ from pathlib import Path
 from msgspec.structs import replace
 
 from apiglot.changes.notices import Notice, report_unchecked_api
-from apiglot.commands.comparing.git import list_untracked_files
-from apiglot.commands.comparing.loading import Inputs, Side, import_api
-from apiglot.commands.comparing.moves import list_deleted_documents, looks_like_api
 from apiglot.commands.comparing.request import DiffRequest
-from apiglot.commands.comparing.source_sides import Imported, read_source
-from apiglot.commands.comparing.trees import CommitTree, strip_glob
+from apiglot.commands.comparing.sides.git import list_untracked_files
+from apiglot.commands.comparing.sides.loading import Inputs, Side, import_api
+from apiglot.commands.comparing.sides.moves import list_deleted_documents, looks_like_api
+from apiglot.commands.comparing.sides.source_sides import Imported, read_source
+from apiglot.commands.comparing.sides.trees import CommitTree, strip_glob
 from apiglot.errors import SourceError
 from apiglot.model.api import Api
 from apiglot.output import format_list

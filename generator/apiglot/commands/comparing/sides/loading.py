@@ -11,16 +11,16 @@ from msgspec.structs import replace
 
 from apiglot.changes.notices import API_RULES, Notice, report_base_fault, report_empty_base, report_unread_submodule
 from apiglot.changes.pages import PAGE_RULES
-from apiglot.commands.comparing.base_faults import (
+from apiglot.commands.comparing.sides.base_faults import (
     MISSING,
     Faults,
     find_missing_pages,
     parse_sound_files,
     replace_faulty_catalogs,
 )
-from apiglot.commands.comparing.hosts import Host
-from apiglot.commands.comparing.moves import choose_former_project, list_lost_projects
-from apiglot.commands.comparing.trees import CommitTree, Tree
+from apiglot.commands.comparing.sides.hosts import Host
+from apiglot.commands.comparing.sides.moves import choose_former_project, list_lost_projects
+from apiglot.commands.comparing.sides.trees import CommitTree, Tree
 from apiglot.config import FILE_NAME, SOURCE_LANGUAGE, ConfigFile, load_config
 from apiglot.errors import ApiglotError, CatalogError, ConfigError, SourceError
 from apiglot.file_plan import read_tree

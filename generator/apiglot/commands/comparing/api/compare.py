@@ -15,9 +15,9 @@ from apiglot.changes.reports.content import NotCompared, Report
 from apiglot.changes.rules import TEXT_RULES
 from apiglot.changes.verdicts.acknowledgements import Ack, apply_acknowledgements, parse_acks
 from apiglot.changes.verdicts.policy import apply_policy
-from apiglot.commands.comparing.loading import Side
-from apiglot.commands.comparing.translations import find_side_impacts
-from apiglot.commands.comparing.trees import CommitTree
+from apiglot.commands.comparing.api.translations import find_side_impacts
+from apiglot.commands.comparing.sides.loading import Side
+from apiglot.commands.comparing.sides.trees import CommitTree
 from apiglot.config import Diff
 from apiglot.errors import ApiglotError, ConfigError
 from apiglot.model.api import Api, Omission

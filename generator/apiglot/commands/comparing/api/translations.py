@@ -6,7 +6,7 @@ from collections.abc import Iterable, Iterator, Mapping
 from contextlib import suppress
 
 from apiglot.changes.reports.content import Cost, MessageImpact, TranslationImpact
-from apiglot.commands.comparing.loading import Side
+from apiglot.commands.comparing.sides.loading import Side
 from apiglot.errors import ConfigError
 from apiglot.i18n.catalogs import Layout
 from apiglot.i18n.merge import merge_catalogs

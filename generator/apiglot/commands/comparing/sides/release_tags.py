@@ -6,8 +6,8 @@ import re
 from collections.abc import Iterable
 from typing import NamedTuple
 
-from apiglot.commands.comparing.git import GitRevision
-from apiglot.commands.comparing.tags import VERSION_TAG
+from apiglot.commands.comparing.sides.git import GitRevision
+from apiglot.commands.comparing.sides.tags import VERSION_TAG
 
 _DOTTED_VERSION = re.compile(r"(?P<prefix>.*?)v?(?P<version>\d+(?:\.\d+)+)(?P<suffix>.*)")
 _PRE_RELEASE = re.compile(r"alpha|beta|rc|pre|dev|snapshot|nightly|^[-.]?[abm]\d", re.IGNORECASE)

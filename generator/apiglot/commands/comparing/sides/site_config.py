@@ -13,7 +13,7 @@ from typing import Any
 
 import yaml
 
-from apiglot.commands.comparing.trees import Tree
+from apiglot.commands.comparing.sides.trees import Tree
 from apiglot.errors import ConfigError
 
 _MAX_PARENTS = 8

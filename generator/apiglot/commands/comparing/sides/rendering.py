@@ -10,8 +10,8 @@ from pathlib import Path
 from string import Template
 
 from apiglot.changes.notices import report_unchecked_api
-from apiglot.commands.comparing.loading import Side
-from apiglot.commands.comparing.trees import CommitTree, Tree
+from apiglot.commands.comparing.sides.loading import Side
+from apiglot.commands.comparing.sides.trees import CommitTree, Tree
 from apiglot.errors import ConfigError, SourceError
 from apiglot.git_process import copy_environment, run_git
 from apiglot.model.api import Api

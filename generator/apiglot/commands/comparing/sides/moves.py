@@ -6,7 +6,7 @@ import re
 from collections.abc import Collection, Sequence
 from pathlib import Path
 
-from apiglot.commands.comparing.trees import CommitTree, Tree
+from apiglot.commands.comparing.sides.trees import CommitTree, Tree
 from apiglot.config import FILE_NAME
 from apiglot.workspace.source_files import SUFFIXES
 

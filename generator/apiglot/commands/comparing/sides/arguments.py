@@ -7,11 +7,17 @@ from pathlib import Path
 
 from msgspec.structs import replace
 
-from apiglot.commands.comparing.baseline import resolve_range, warn_if_behind
-from apiglot.commands.comparing.embedded import attach_hosts, find_host, load_embedded_sources, load_former_sources
-from apiglot.commands.comparing.git import GitRevision
-from apiglot.commands.comparing.hosts import Host
-from apiglot.commands.comparing.loading import (
+from apiglot.commands.comparing.request import DiffRequest
+from apiglot.commands.comparing.sides.baseline import resolve_range, warn_if_behind
+from apiglot.commands.comparing.sides.embedded import (
+    attach_hosts,
+    find_host,
+    load_embedded_sources,
+    load_former_sources,
+)
+from apiglot.commands.comparing.sides.git import GitRevision
+from apiglot.commands.comparing.sides.hosts import Host
+from apiglot.commands.comparing.sides.loading import (
     NULL_COMMIT,
     Inputs,
     Side,
@@ -21,11 +27,10 @@ from apiglot.commands.comparing.loading import (
     load_project,
     load_side,
 )
-from apiglot.commands.comparing.named_sources import load_named_sources, read_settings
-from apiglot.commands.comparing.request import DiffRequest
-from apiglot.commands.comparing.source_sides import check_skipped_files, import_path
-from apiglot.commands.comparing.trees import Tree
-from apiglot.commands.comparing.unread_sources import add_unread_sources
+from apiglot.commands.comparing.sides.named_sources import load_named_sources, read_settings
+from apiglot.commands.comparing.sides.source_sides import check_skipped_files, import_path
+from apiglot.commands.comparing.sides.trees import Tree
+from apiglot.commands.comparing.sides.unread_sources import add_unread_sources
 from apiglot.config import FILE_NAME, SOURCE_LANGUAGE, find_project
 from apiglot.errors import ConfigError, ProjectInSubfolderError
 from apiglot.workspace.state import ProjectState

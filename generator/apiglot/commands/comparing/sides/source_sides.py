@@ -9,9 +9,9 @@ from pathlib import Path
 from typing import NamedTuple
 
 from apiglot.changes.notices import API_RULES, Notice, report_base_fault, report_unchecked_api
-from apiglot.commands.comparing.loading import Inputs, Side, import_api
-from apiglot.commands.comparing.moves import looks_like_api
-from apiglot.commands.comparing.trees import CommitTree, strip_glob
+from apiglot.commands.comparing.sides.loading import Inputs, Side, import_api
+from apiglot.commands.comparing.sides.moves import looks_like_api
+from apiglot.commands.comparing.sides.trees import CommitTree, strip_glob
 from apiglot.errors import ConfigError, ModelError, SourceError
 from apiglot.model.adoption import IN_MODEL, STANDALONE, parse_adoption
 from apiglot.model.encoding import decode_unicode

@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterator
 from pathlib import Path, PurePosixPath
 
-from apiglot.commands.comparing.loading import Inputs
+from apiglot.commands.comparing.sides.loading import Inputs
 from apiglot.model.api import Api
 
 

@@ -10,8 +10,8 @@ from collections.abc import Sequence
 from itertools import takewhile
 from pathlib import Path
 
-from apiglot.commands.comparing.git import GitRevision
-from apiglot.commands.comparing.loading import Side
+from apiglot.commands.comparing.sides.git import GitRevision
+from apiglot.commands.comparing.sides.loading import Side
 from apiglot.errors import SourceError
 from apiglot.sources import ImportOptions, import_documents
 from apiglot.workspace.source_files import read_documents

@@ -11,15 +11,15 @@ from msgspec.structs import replace
 
 from apiglot.changes.change import Change
 from apiglot.changes.unreleased import find_unreleased_changes
-from apiglot.commands.comparing.base_sources import import_base
-from apiglot.commands.comparing.git import GitRevision
-from apiglot.commands.comparing.loading import Inputs, Side, load_git_revision, load_side
-from apiglot.commands.comparing.release_tags import find_release_tags
-from apiglot.commands.comparing.rendering import open_commit
 from apiglot.commands.comparing.request import DiffRequest
-from apiglot.commands.comparing.source_sides import Imported
-from apiglot.commands.comparing.tags import load_sources_at_tag
-from apiglot.commands.comparing.trees import CommitTree
+from apiglot.commands.comparing.sides.base_sources import import_base
+from apiglot.commands.comparing.sides.git import GitRevision
+from apiglot.commands.comparing.sides.loading import Inputs, Side, load_git_revision, load_side
+from apiglot.commands.comparing.sides.release_tags import find_release_tags
+from apiglot.commands.comparing.sides.rendering import open_commit
+from apiglot.commands.comparing.sides.source_sides import Imported
+from apiglot.commands.comparing.sides.tags import load_sources_at_tag
+from apiglot.commands.comparing.sides.trees import CommitTree
 from apiglot.commands.importing.tracking import list_tracked_sources
 from apiglot.errors import ApiglotError, ConfigError
 from apiglot.model.api import Api

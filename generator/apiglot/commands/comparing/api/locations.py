@@ -8,8 +8,8 @@ from functools import cache
 from apiglot.changes.change import Change
 from apiglot.changes.reports.content import Locator, locate_nothing
 from apiglot.changes.rules import TEXT_RULES
-from apiglot.commands.comparing.loading import Side
-from apiglot.commands.comparing.source_lines import SourceLines
+from apiglot.commands.comparing.api.source_lines import SourceLines
+from apiglot.commands.comparing.sides.loading import Side
 from apiglot.model.api import Page, Resource
 from apiglot.model.overlay import FOLDER as OVERLAYS
 from apiglot.model.paths import Stems

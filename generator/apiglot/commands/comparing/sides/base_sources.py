@@ -9,13 +9,13 @@ from pathlib import Path
 from msgspec.structs import replace
 
 from apiglot.changes.notices import API_RULES, Notice, report_base_fault, report_unread_submodule
-from apiglot.commands.comparing.absent_files import drop_sparse_documents, follow_moved_documents
-from apiglot.commands.comparing.base_faults import MISSING
-from apiglot.commands.comparing.loading import Inputs, Side, create_empty_side, import_api
-from apiglot.commands.comparing.moves import is_openapi
-from apiglot.commands.comparing.referenced_files import find_absent_files, list_missing_references, restore_file
-from apiglot.commands.comparing.source_sides import Imported, check_skipped_files, read_adoption, read_source
-from apiglot.commands.comparing.trees import CommitTree
+from apiglot.commands.comparing.sides.absent_files import drop_sparse_documents, follow_moved_documents
+from apiglot.commands.comparing.sides.base_faults import MISSING
+from apiglot.commands.comparing.sides.loading import Inputs, Side, create_empty_side, import_api
+from apiglot.commands.comparing.sides.moves import is_openapi
+from apiglot.commands.comparing.sides.referenced_files import find_absent_files, list_missing_references, restore_file
+from apiglot.commands.comparing.sides.source_sides import Imported, check_skipped_files, read_adoption, read_source
+from apiglot.commands.comparing.sides.trees import CommitTree
 from apiglot.config import ConfigFile
 from apiglot.errors import ConfigError, ModelError, SourceConflictError, SourceError
 from apiglot.model.adoption import STANDALONE

@@ -7,14 +7,19 @@ from pathlib import Path
 from msgspec.structs import replace
 
 from apiglot.changes.notices import report_base_fault
-from apiglot.commands.comparing.absent_files import report_generated_sources
-from apiglot.commands.comparing.base_sources import import_base
-from apiglot.commands.comparing.git import GitRevision
-from apiglot.commands.comparing.loading import NULL_COMMIT, Inputs, Side, create_empty_side
-from apiglot.commands.comparing.rendering import RenderFailedError, create_unrendered_side, open_commit, open_revision
 from apiglot.commands.comparing.request import DiffRequest
-from apiglot.commands.comparing.source_sides import WORKING_TREE, import_revision
-from apiglot.commands.comparing.trees import CommitTree, Tree
+from apiglot.commands.comparing.sides.absent_files import report_generated_sources
+from apiglot.commands.comparing.sides.base_sources import import_base
+from apiglot.commands.comparing.sides.git import GitRevision
+from apiglot.commands.comparing.sides.loading import NULL_COMMIT, Inputs, Side, create_empty_side
+from apiglot.commands.comparing.sides.rendering import (
+    RenderFailedError,
+    create_unrendered_side,
+    open_commit,
+    open_revision,
+)
+from apiglot.commands.comparing.sides.source_sides import WORKING_TREE, import_revision
+from apiglot.commands.comparing.sides.trees import CommitTree, Tree
 from apiglot.config import ConfigFile, parse_config
 from apiglot.errors import ConfigError
 from apiglot.model.encoding import decode_unicode

@@ -14,7 +14,7 @@ from itertools import takewhile
 from pathlib import Path
 from typing import NamedTuple
 
-from apiglot.commands.comparing.git import GitRevision, list_sparse_files, list_submodules
+from apiglot.commands.comparing.sides.git import GitRevision, list_sparse_files, list_submodules
 from apiglot.errors import SourceError
 from apiglot.file_plan import read_tree
 from apiglot.workspace.state import path_in_repository

@@ -9,8 +9,8 @@ from msgspec.structs import replace
 
 from apiglot.changes.notices import API_RULES, Notice
 from apiglot.commands.checking.model import check_sources
-from apiglot.commands.comparing.loading import Inputs, Side
-from apiglot.commands.comparing.trees import CommitTree, strip_glob
+from apiglot.commands.comparing.sides.loading import Inputs, Side
+from apiglot.commands.comparing.sides.trees import CommitTree, strip_glob
 from apiglot.commands.importing.origins import read_origins
 from apiglot.commands.importing.tracking import iter_unchecked_sources, list_missing_sources, list_tracked_sources
 from apiglot.errors import ApiglotError

@@ -6,7 +6,7 @@ import re
 from pathlib import Path
 from typing import NamedTuple
 
-from apiglot.commands.comparing.git import GitRevision
+from apiglot.commands.comparing.sides.git import GitRevision
 from apiglot.errors import ConfigError
 from apiglot.output import format_count
 

@@ -1,0 +1,1 @@
+"""The API comparison: its report, its gate, and the history of releases."""
