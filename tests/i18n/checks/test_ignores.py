@@ -80,7 +80,7 @@ def test_former_ids_and_new_names_select_their_findings(name, check, file, advic
 )
 def test_the_former_id_for_duplicates_selects_only_those(content, expected):
     with pytest.raises(CatalogError) as raised:
-        read_po(content, where="a.po")
+        read_po(content, "a.po", "a")
     ignores = (Ignore(id="message-duplicate", reason="known"),)
 
     remaining = apply_ignores([report_catalog_error(raised.value)], ignores, {}, CHECKS)
