@@ -123,7 +123,8 @@ def test_the_layers_cover_every_module_without_exemptions():
     contracts = project()["tool"]["importlinter"]["contracts"]
 
     assert contracts[0]["exhaustive"]
-    assert [] == [each["name"] for each in contracts if "ignore_imports" in each or ":" in "".join(each["layers"])]
+    assert [] == [each["name"] for each in contracts if "ignore_imports" in each]
+    assert [] == [each["name"] for each in contracts if ":" in "".join(each.get("layers", ()))]
 
 
 def test_layers_point_down():
