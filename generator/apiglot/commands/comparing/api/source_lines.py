@@ -10,7 +10,7 @@ from typing import NamedTuple
 import yaml
 
 from apiglot.changes.change import Change
-from apiglot.commands.comparing.moves import looks_like_api
+from apiglot.commands.comparing.sides.moves import looks_like_api
 from apiglot.model.types import GroupVersionKind
 from apiglot.model.yaml_reader import Loader
 from apiglot.sources import Document
@@ -97,8 +97,9 @@ class SourceLines:
         for root in self._roots:
             for path, item in (root.list_below("webhooks") | root.list_below("paths")).items():
                 operations[path] = item
-                for method, operation in item.list_children().items():
-                    operations[f"{method.upper()} {path}"] = operation
+                methods = {key.upper(): operation for key, operation in item.list_children().items()}
+                for method, operation in (methods | item.list_below("additionalOperations")).items():
+                    operations[f"{method} {path}"] = operation
                     operations[f"operations.{operation.read_text('operationId')}"] = operation
         return operations
 
