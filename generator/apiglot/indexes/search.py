@@ -144,7 +144,9 @@ def _list_targets(type_: TypeText) -> tuple[str, ...]:
 
 def _index_operations(operations: Iterable[OperationSection], document: Document) -> Iterator[SearchEntry]:
     """Index each parameter once per page: under the first GET operation that has it, or else the first operation."""
-    shown = sorted((each for each in operations if each.responses), key=lambda each: each.deprecated)
+    # In the compact layout, most operations are only rows of a table, which leaves out the deprecated ones.
+    shown = [each for each in operations if each.responses or (document.outline.is_compact and not each.deprecated)]
+    shown.sort(key=lambda each: each.deprecated)
     owners: dict[str, str] = {}
     for operation in sorted(shown, key=lambda each: each.method != "GET"):
         for entry in _iter_parameters(operation):
