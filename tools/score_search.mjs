@@ -20,10 +20,8 @@ const readText = (...path) => readFileSync(join(...path), "utf8");
 
 /** Load the scripts and the index of one locale, as the worker does. */
 export function openSearch(folder) {
-  const files = JSON.parse(readText(folder, "search/first-query.json"));
-  const scripts = files.filter((name) => name.endsWith(".js") && !name.endsWith("worker.js"));
-  const later = ["vocabulary", "sentences", "actions", "operations"].map((name) => `assets/search/${name}.js`);
-  const source = [...scripts, ...later].map((name) => readText(folder, name));
+  const imports = readText(folder, "assets/search/worker.js").match(/(?<=importScripts\().*(?=\))/g);
+  const source = JSON.parse(`[${imports}]`).map((name) => readText(folder, "assets/search", name));
   const { SearchIndex, Results } = new Function(`${source.join("\n")}\nreturn { SearchIndex, Results };`)();
   const index = new SearchIndex(JSON.parse(readText(folder, "search/index.json")));
   index.add(JSON.parse(readText(folder, "search/texts.json")));

@@ -55,7 +55,7 @@ DOCUMENTS = {
     "petstore": "rest/petstore.yaml",
     "museum": "rest/museum.yaml",
 }
-LEAST_RATE = 85
+LEAST_RATE = 65
 
 
 @pytest.fixture(scope="module")

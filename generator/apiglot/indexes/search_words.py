@@ -1,4 +1,4 @@
-"""Encode the everyday words with which templates/theme/assets/search/sentences.js reads a sentence."""
+"""Encode the everyday words with which templates/theme/assets/search/vocabulary.js reads a sentence."""
 
 from __future__ import annotations
 

@@ -55,7 +55,7 @@ class SearchIndex {
     this.#say(rest, "rest");
     for (const entry of this.entries) {
       const isCut = this.strings[entry.text].text.endsWith("…");
-      entry.sentence = isCut ? this.#string(this.strings[entry.rest].text.split(/\.\s/, 1)[0]) : entry.text;
+      entry.sentence = isCut ? this.#string(this.strings[entry.rest].text.split(/\.\s|。/, 1)[0]) : entry.text;
     }
     this.answered.clear();
     this.whole = true;
@@ -278,7 +278,7 @@ class SearchIndex {
     // `pvcs`: several of what has a short name.
     if (word.endsWith("s") && !this.called.has(word) && this.called.has(word.slice(0, -1))) return word.slice(0, -1);
     const known = this.tokens.has(word) || this.language.translations([word]).length || this.#answer(word).some((answer) => answer);
-    if (known || lettersOf(word).length < SHORTEST_MISTYPED) return word;
+    if (known || UNSPACED.test(word) || lettersOf(word).length < SHORTEST_MISTYPED) return word;
     const letters = lettersOf(word);
     // A word that differs more may be one of the texts that are not here yet.
     let [best, least] = [word, this.whole && letters.length > 7 ? 3 : 2];

@@ -96,7 +96,7 @@ class Query {
       if (!this.index.whole) return { groups, certain: false, known: false };
       const isOneTerm = this.isTerm || this.terms.filter(({ optional }) => !optional).length <= 1;
       const { sentences } = this.index;
-      const isSentence = !isOneTerm || !groups.length || sentences.isEverydayWord(this.text) || sentences.isAmbiguousTerm(this.text);
+      const isSentence = !isOneTerm || !groups.length || this.words.some(({ word }) => UNSPACED.test(word)) || sentences.isEverydayWord(this.text) || sentences.isAmbiguousTerm(this.text);
       const found = isSentence && sentences.search(this.text);
       if (found && found.groups.length) return { groups: found.groups, certain: true, sentence: found.terms };
     }
@@ -114,14 +114,10 @@ class Query {
     const asked = this.terms.filter(({ optional }) => !optional);
     const hits = [...group.hits].sort(([, one], [, other]) => other - one).map(([entry]) => entry);
     const [best] = hits;
-    // `patch deployment image`: the last word says what is patched.
-    if (best.anchor === "patch" && group.scoped && asked[0].word === "patch") return true;
     if (group.partial || (this.hasQualifier && asked.length > 1)) return false;
     const hasMark = (term, entry) => entry.marks.some((mark) => term.answers[mark] === 1);
     const isNamed = (entry) => asked.every((term) => hasMark(term, entry) || [entry, entry.section ?? entry, group.page.entry].some((each) => matches(term, each)));
-    // `load balancer service` spells a field of the status, but asks for something to write.
-    const isStatus = best.kind === FIELD && this.index.textOf(best.section).endsWith("Status") && asked.some((term) => !matches(term, best)) && !asked.some(({ word }) => word === "status");
-    if (group.best >= EXACT && !isStatus) return true;
+    if (group.best >= EXACT) return true;
     if (asked.length === 1) return hits.some((entry) => matches(asked[0], entry) || hasMark(asked[0], entry));
     // Within a kind: a request, the permission for an operation, a badge or a parameter.
     const isRequest = best.kind === OPERATION && /^(GET|PUT|POST|PATCH|DELETE) /.test(this.text);

@@ -7,7 +7,7 @@ const MOST_PLACES = [20, 5, 1];
 const [FIRST_PAGES, LATER_PAGES] = [10, 50];
 const MOST_UNFOLDED = 5;
 const MOST_LETTERS = 160;
-const PIECE = /((?:['’‘ʼ`´]|[\p{L}\p{N}$_])+)/gu;
+const PIECE = `(?:['’‘ʼ\`´]|(?![${HAN_KANA}])[\\p{L}\\p{N}$_])+`;
 
 class Results {
   constructor(index, query) {
@@ -21,6 +21,9 @@ class Results {
     this.useful = known && groups.length > 0;
     this.terms = this.query.words.filter(({ word }) => !OPTIONAL.has(word) || this.query.words.length === 1);
     if (sentence) this.terms = sentence.flatMap(({ words, meanings }) => [...words, ...meanings.flat()].map((word) => ({ word })));
+    // In Chinese and Japanese, only the words of the query are marked, and not the clauses that have them.
+    const unspaced = this.terms.filter(({ word }) => UNSPACED.test(word)).map(({ word }) => word);
+    this.piece = new RegExp(`(${[...unspaced, PIECE].join("|")})`, "gu");
     this.items = groups.map((group, at) => {
       const most = MOST_PLACES[at < FIRST_PAGES ? 0 : at < LATER_PAGES ? 1 : 2];
       // Enter opens the highest score in the whole list, so the scores must follow the order of the groups.
@@ -135,24 +138,26 @@ class Results {
   }
 
   #holds(text) {
-    return (text.match(PIECE) ?? []).some((piece) => this.#isAnswer(piece));
+    return (text.match(this.piece) ?? []).some((piece) => this.#isAnswer(piece));
   }
 
   // What a row says of a long text: from a little before the first word that answers the query, in whole words.
   #excerpt(text) {
     if (text.length <= MOST_LETTERS) return text;
-    const found = [...text.matchAll(PIECE)].find(([word]) => this.#isAnswer(word))?.index ?? 0;
-    const from = found < MOST_LETTERS / 2 ? 0 : text.lastIndexOf(" ", found - MOST_LETTERS / 4) + 1;
+    const found = [...text.matchAll(this.piece)].find(([word]) => this.#isAnswer(word))?.index ?? 0;
+    // Chinese and Japanese can be cut anywhere.
+    const cut = (some, at) => (UNSPACED.test(some[at]) ? at : some.lastIndexOf(" ", at));
+    const from = found < MOST_LETTERS / 2 ? 0 : cut(text, found - MOST_LETTERS / 4) + 1;
     const rest = text.slice(from);
     if (rest.length <= MOST_LETTERS) return `… ${rest}`;
-    const end = rest.lastIndexOf(" ", MOST_LETTERS);
+    const end = cut(rest, MOST_LETTERS);
     return `${from ? "… " : ""}${rest.slice(0, end > 0 ? end : MOST_LETTERS)} …`;
   }
 
   // The text as HTML, with the words that answer the query marked.
   #marked(text) {
     return text
-      .split(PIECE)
+      .split(this.piece)
       .map((piece, at) => (at % 2 && this.#isAnswer(piece) ? `<mark data-md-highlight>${escaped(piece)}</mark>` : escaped(piece)))
       .join("");
   }

@@ -1,6 +1,6 @@
-// Reads a sentence as a list of terms: it drops filler words, splits Korean compounds and translates through the glossary.
-// Needs words.js.
-/* global CYRILLIC, HANGUL, JOINED, PARTICLES, english, plain, wordsOf */
+// Reads a sentence as a list of terms: it drops filler words, splits unspaced text and translates through the glossary.
+// Needs words.js and unspaced.js.
+/* global CYRILLIC, HANGUL, JOINED, PARTICLES, UNSPACED, Unspaced, english, plain, wordsOf */
 "use strict";
 
 globalThis.Vocabulary = (() => {
@@ -23,10 +23,6 @@ globalThis.Vocabulary = (() => {
     시키기 싶어요 싶다 싶을 있는 있게 있도록 있나요 수 것 때 좀 및 또는 내 안에 안의 위한 위해 대한 대해 통해 설정 지정 사용 쓰기 두기 걸기 정하기
     기 게 고 지 서 면 도록 는지 인지 할지 별로 적 용 쿠버네티스 필드 시 어느 어떤 주는 있는지 방식 기준 기반 여부 유무 된 인 당
   `)]);
-  // `주기` is an interval, but means "giving" after an object or a verb.
-  const BEFORE_GIVING = /(?:권한|[을를만게아어여해])$/;
-  // Filler words that say, at the start or the end of a sentence, what sort of value is asked for.
-  const QUESTIONS = [[/^(?:коли|언제)(?= )/, "time"], [/(?<= )수$/, "number"]];
   const SUFFIXES = /(?:ically|ability|ation|e?ment|ful|able|ator|ing|ion|ity|ive|ly|er|or|al|at|ed|y|i|e)$/;
 
   /** Reduce an English word further than `english` does, so that `tolerate` meets `toleration`. */
@@ -44,10 +40,12 @@ globalThis.Vocabulary = (() => {
      * @param language the `Language` of the index, which holds the glossary's terms.
      * @param rows everyday words, as [English, word, ...]. A word that ends with `*` stands for all that start with it.
      * @param isIndexed tells whether some text has a word.
+     * @param countTexts tells how many texts contain a string.
      */
-    constructor(language, rows, isIndexed = () => false) {
+    constructor(language, rows, isIndexed, countTexts) {
       this.language = language;
       this.isIndexed = isIndexed;
+      this.countTexts = countTexts;
       this.phrases = new Map();
       this.joined = new Map();
       this.wordsByMeaning = new Map();
@@ -69,6 +67,7 @@ globalThis.Vocabulary = (() => {
 
     /** Return the form in which words are compared. */
     findRoot(word) {
+      if (UNSPACED.test(word)) return Unspaced.stem(word);
       return CYRILLIC.test(word) || JOINED.test(word) ? this.language.stem(word) : findEnglishRoot(word);
     }
 
@@ -87,15 +86,20 @@ globalThis.Vocabulary = (() => {
       const words = wordsOf(sentence.replace(/n['’]t\b/g, " not"));
       const terms = [];
       for (let at = 0; at < words.length; ) {
-        const { length, found } = HANGUL.test(words[at].word) ? this.#readKorean(words.slice(at)) : this.#readPhrase(words.slice(at));
+        const { length, found } = this.#readNext(words.slice(at));
         terms.push(...found);
         at += length;
       }
-      for (const [pattern, meaning] of QUESTIONS) {
-        const [text] = sentence.trim().toLowerCase().match(pattern) ?? [];
-        if (text && terms.length) terms.push({ text, words: [meaning], meanings: [[meaning]] });
-      }
       return terms.filter(({ text }, at) => terms.findIndex((other) => other.text === text) === at);
+    }
+
+    /** Return the terms that some words start with, and the number of words that they take. */
+    #readNext(rest) {
+      const [{ word: first }] = rest;
+      if (HANGUL.test(first)) return this.#readKorean(rest);
+      if (!UNSPACED.test(first)) return this.#readPhrase(rest);
+      const words = Unspaced.split(first, this.countTexts, (word) => this.joined.has(word));
+      return { length: 1, found: words.map((word) => ({ text: word, words: [word], meanings: this.joined.get(word) ?? Unspaced.translateVerb(word) })) };
     }
 
     /** Read the longest phrase that the glossary knows at the start of some words, or else one word. */
@@ -141,8 +145,7 @@ globalThis.Vocabulary = (() => {
           if (worth && best[from].score + worth > best[to].score) best[to] = { score: best[from].score + worth, pieces: [...best[from].pieces, piece] };
         }
       }
-      const isFiller = (piece, at, all) => KOREAN_FILLERS.has(piece) || (piece === "주기" && BEFORE_GIVING.test(all[at - 1] ?? ""));
-      const pieces = best.at(-1).pieces.filter((...each) => !isFiller(...each));
+      const pieces = best.at(-1).pieces.filter((piece) => !KOREAN_FILLERS.has(piece));
       return { length: words.length, found: pieces.map((piece) => ({ text: piece, words: [piece], meanings: this.joined.get(piece) ?? [] })) };
     }
 

@@ -3,7 +3,12 @@
 "use strict";
 
 const APOSTROPHES = /(?<=\p{L})['’‘ʼ`´](?=\p{L})/gu;
-const WORD = /[A-Za-z0-9$_]+|\p{Script=Cyrillic}+|\p{Script=Hangul}+|[\p{L}\p{N}]+/gu;
+// Chinese and Japanese have no spaces. A run of their letters is one word here, and unspaced.js splits those of a query.
+const HAN_KANA = String.raw`\p{Script=Han}\p{Script=Hiragana}\p{Script=Katakana}ー`;
+const UNSPACED = new RegExp(`^[${HAN_KANA}]`, "u");
+const WORD = new RegExp(String.raw`[A-Za-z0-9$_]+|\p{Script=Cyrillic}+|\p{Script=Hangul}+|[${HAN_KANA}]+|(?:(?![${HAN_KANA}])[\p{L}\p{N}])+`, "gu");
+// What an input method may type for Latin letters, digits and katakana: Ｐｏｄ, ﾎﾟｰﾄ.
+const OTHER_WIDTH = /[\uFF01-\uFF9F]+/g;
 // `attachRequired`, `CSIDriver`, `podIPs`: a run of capitals ends before the capital that begins the next word.
 const PARTS = /[A-Z]{2,}s(?![a-z])|[A-Z]+(?![a-z])|[A-Z]?[a-z]+|[0-9]+/g;
 const HANGUL = /^\p{Script=Hangul}/u;
@@ -11,7 +16,7 @@ const CYRILLIC = /^\p{Script=Cyrillic}/u;
 // Scripts that write compounds, or everything, without spaces: a word is found inside a longer one.
 const JOINED = /^[\p{Script=Hangul}\p{Script=Han}\p{Script=Hiragana}\p{Script=Katakana}\p{Script=Thai}]/u;
 
-const plain = (text) => text.normalize("NFC").replace(APOSTROPHES, "");
+const plain = (text) => text.normalize("NFC").replace(OTHER_WIDTH, (run) => run.normalize("NFKC")).replace(APOSTROPHES, "");
 
 // The letters and digits of a name alone: `CSI driver`, `CSIDriver` and `csi-driver` have the same key.
 const keyOf = (text) => plain(text).toLowerCase().replace(/[^\p{L}\p{N}$]+/gu, "");

@@ -1,0 +1,143 @@
+// The score of a result for a sentence or a task. sentences.js and operations.js describe their candidates; this weighs them.
+//
+// A candidate has:
+// - `own`: its strings by place, such as {name: [4], summary: [17]}. One of them must have a term of the query;
+// - `around`: the same for what it belongs to, which can only supply the other terms;
+// - `names`: what it is called, each name as a list of roots;
+// - `traits`: evidence that does not depend on the query, by the names in WEIGHT.
+"use strict";
+
+globalThis.Scorer = (() => {
+  /** What a term is worth in each place. */
+  const PLACE = { name: 1, owner: 0.9, alias: 0.8, summary: 0.6, text: 0.4, context: 0.3 };
+  /** What each piece of evidence adds to the worth of the terms. Check a change with tools/score_search.mjs. */
+  const WEIGHT = {
+    complete: 0.15, // It has all the terms.
+    summary: 0.15, // Its summary has them.
+    phrase: 0.25, // They stand together, as in the query.
+    named: 0.27, // The query has the whole of its name.
+    onlyName: 0.22, // The query has little else.
+    subject: 0.2, // It belongs to the kind, or acts on the object, that the query names.
+    intent: 0.35, // It does what the query asks for.
+    common: 0.03, // Many readers need it.
+    depth: -0.04, // For each level of nesting.
+    secondary: -0.18, // Readers seldom look for this sort of entry.
+    unstable: -0.45, // It is alpha, beta, deprecated or superseded.
+  };
+  /** A result is shown if it has this share of the best score. */
+  const LEAST_SHARE = 0.4;
+
+  const sumShares = (terms) => terms.reduce((sum, { share }) => sum + share, 0);
+
+  function findBest(found, strings = []) {
+    let best = 0;
+    for (const string of strings) if (found[string] > best) best = found[string];
+    return best;
+  }
+
+  function weighPlaces(found, places) {
+    let best = 0;
+    for (const place in places) best = Math.max(best, PLACE[place] * findBest(found, places[place]));
+    return best;
+  }
+
+  /** Return a term's worth at its best place. The words of one meaning may be in different places. */
+  function weighTerm({ found, spread }, { own, around }) {
+    const weigh = (each) => Math.max(weighPlaces(each, own), weighPlaces(each, around));
+    let best = weigh(found);
+    for (const words of spread) {
+      if (!words.some((each) => weighPlaces(each, own))) continue;
+      const worths = words.map(weigh);
+      if (!worths.includes(0)) best = Math.max(best, worths.reduce((sum, worth) => sum + worth) / worths.length);
+    }
+    return best;
+  }
+
+  /** Scores the candidates of one query. */
+  return class {
+    /**
+     * @param finder the `TermFinder` that found the terms.
+     * @param candidates those among which the rarity of a term is counted: a rare term has a larger share of the query.
+     */
+    constructor(finder, terms, candidates) {
+      this.finder = finder;
+      this.terms = terms;
+      this.matching = new Set();
+      for (const term of terms) {
+        const having = candidates.filter((candidate) => this.hasTerm(term, candidate));
+        for (const candidate of having) this.matching.add(candidate);
+        term.share = having.length ? Math.log(2 + candidates.length / (having.length + 8)) : 1;
+      }
+      const total = sumShares(terms);
+      for (const term of terms) term.share /= total;
+      this.roots = new Map(terms.flatMap(({ roots }) => [...roots]).sort(([, one], [, other]) => one - other));
+      this.pairs = terms.slice(1).map((term, at) => this.#joinPair(terms[at], term));
+    }
+
+    /** Whether a candidate has a term in one of its own places. */
+    hasTerm({ found, spread }, candidate) {
+      if (weighPlaces(found, candidate.own)) return true;
+      return spread.length > 0 && weighTerm({ found: [], spread }, candidate) > 0;
+    }
+
+    /** Return two neighbors with a pattern for them. An ending or a particle may come between. */
+    #joinPair(first, second) {
+      const [start, end] = [first.words.at(-1), second.words[0]].map((word) => this.finder.vocabulary.findRoot(word).replaceAll("$", "\\$"));
+      return { first, second, pattern: new RegExp(`${start}(?:[a-zа-яєії]{0,4}|\\p{L})[\\s_-]*${end}`, "iu") };
+    }
+
+    /**
+     * Return a hit as {entry, score, missing}.
+     * @param fit the caller's evidence for this query: `subject` and `intent`, each from -1 to 1.
+     */
+    score(candidate, fit) {
+      const { terms } = this;
+      const worths = terms.map((term) => weighTerm(term, candidate));
+      const covered = sumShares(terms.filter((_, at) => worths[at]));
+      const evidence = {
+        ...candidate.traits,
+        ...this.#weighNames(candidate, covered),
+        complete: covered ** 2,
+        summary: terms.reduce((sum, { share, found }) => sum + share * findBest(found, candidate.own.summary), 0),
+        phrase: this.#weighPhrase(candidate),
+        // The right action does not make up for the wrong words.
+        subject: fit.subject * Math.sqrt(covered),
+        intent: fit.intent * Math.sqrt(covered),
+      };
+      let score = terms.reduce((sum, { share }, at) => sum + share * worths[at], 0);
+      for (const name in evidence) score += WEIGHT[name] * evidence[name];
+      return { entry: candidate.entry, score, missing: terms.filter((_, at) => !worths[at]).map(({ text }) => text) };
+    }
+
+    #weighNames({ names }, covered) {
+      let best = 0;
+      const naming = new Map();
+      for (const roots of names) {
+        const part = (roots.reduce((sum, root) => sum + (this.roots.get(root) ?? 0), 0) / roots.length) ** 2;
+        if (!part) continue;
+        best = Math.max(best, part);
+        for (const term of this.terms) {
+          if (roots.some((root) => term.roots.has(root))) naming.set(term, Math.max(part, naming.get(term) ?? 0));
+        }
+      }
+      let share = 0;
+      for (const [term, part] of naming) share += term.share * part;
+      return { named: best * covered, onlyName: share ** 2 };
+    }
+
+    #weighPhrase({ own }) {
+      let worth = 0;
+      for (const { first, second, pattern } of this.pairs) {
+        const hasPair = (string) => first.found[string] && second.found[string] && pattern.test(this.finder.texts[string]);
+        if (Object.values(own).some((strings) => strings.some(hasPair))) worth += 1 / this.pairs.length;
+      }
+      return worth;
+    }
+
+    /** Return the hits that are worth showing, the best first. */
+    static keepBest(hits, most) {
+      hits.sort((one, other) => other.score - one.score);
+      return hits.filter(({ score }, at) => at === 0 || score >= hits[0].score * LEAST_SHARE).slice(0, most);
+    }
+  };
+})();
