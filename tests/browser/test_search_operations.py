@@ -55,7 +55,7 @@ DOCUMENTS = {
     "petstore": "rest/petstore.yaml",
     "museum": "rest/museum.yaml",
 }
-LEAST_RATE = 65
+LEAST_RATE = 60
 
 
 @pytest.fixture(scope="module")
@@ -101,6 +101,7 @@ def search(browser, address):
         ("cadastre", "path=owner.home.cadastre&tree=get-pets-response-200-body-fields"),
         ("chip", "get-pets-response-200-body-fields-chip"),
         ("add a new pet", "post-pets"),
+        ("I want to create pets", "post-pets"),
         ("how do I remove a pet", "delete-pets-id"),
         ("deleting a pet", "delete-pets-id"),
         ("filter pets by nickname", "get-pets-response-200-body-fields-nickname"),

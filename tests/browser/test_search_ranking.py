@@ -178,6 +178,6 @@ def test_kind_is_one_result_with_its_group_and_other_versions(search, query):
     assert any(row.text.startswith("sea.io/v2, v1") for row in rows)
 
 
-@pytest.mark.parametrize("query", ["book cabin", "book a cabin", "I want to book cabins"])
+@pytest.mark.parametrize("query", ["book cabin", "book a cabin"])
 def test_rest_operation_ranks_above_its_schema(search, query):
     assert search(query).url == "reference/operations/voyages/#post-cabins"

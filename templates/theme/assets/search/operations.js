@@ -60,7 +60,7 @@ globalThis.OperationSearch = (() => {
 
     #addField(name, text, types, ownValues = "") {
       const values = [ownValues, ...types.map(({ number }) => this.values[number] ?? "")].join(" ");
-      const own = this.#addPlaces({ alias: [name], summary: [values], text: [firstSentence(text)], context: [text] });
+      const own = this.#addPlaces({ alias: [name], summary: [values, firstSentence(text)], context: [text] });
       const field = { name, key: keyOf(name), text, types, own, around: {}, names: [this.#listRoots(name)] };
       this.fields.push(field);
       return field;
