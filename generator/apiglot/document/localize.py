@@ -27,6 +27,7 @@ from apiglot.document.nodes import (
     GroupPage,
     GroupRow,
     Link,
+    OperationPage,
     OperationSection,
     Outline,
     Page,
@@ -258,6 +259,9 @@ class Document:
             changes |= self._translate_tags(node)
             if "groups" in changes:
                 changes["groups"] = self._sort_groups(changes["groups"])
+            if isinstance(node, OperationPage):
+                title = self.locale.phrase(changes["subject"].operation.title)
+                changes["title"] = f"{title} ({node.part})" if node.part > 1 else title
         elif isinstance(node, OperationSection) and changes.get("summary"):
             (summary,) = changes["summary"]
             title = self.locale.label_title(plain_text(summary.text), is_draft=summary.state == "draft")
@@ -312,6 +316,8 @@ class Document:
             pages = ((link, self._sources[link.src_uri]) for link in links)
             return tuple(replace(link, text=translate(link.text)) if _has_tag_title(of) else link for link, of in pages)
 
+        if isinstance(page, OperationPage):
+            return {"tag": translate_links((page.tag,))[0]}
         if isinstance(page, DiscoveryPage):
             return (
                 {"title": translate(page.title), "tag_group": translate(page.tag_group)} if page.has_tag_title else {}

@@ -564,7 +564,7 @@ class ResourcePage(Page, frozen=True, kw_only=True):
 
 
 class SplitPage(Page, frozen=True, kw_only=True):
-    """A subpage with the types below some fields of a very large kind."""
+    """A subpage with the types below some fields of a very large kind or shared type."""
 
     kind: Link
     """The page of the kind."""
@@ -587,6 +587,7 @@ class DefinitionPage(Page, frozen=True, kw_only=True):
     go_import: str = ""
     further: tuple[WebLink, ...] = ()
     sections: tuple[Section, ...] = ()
+    moved: tuple[MovedTypes, ...] = ()
 
 
 class GroupPage(Page, frozen=True, kw_only=True):
@@ -603,7 +604,7 @@ class DefinitionsPage(Page, frozen=True, kw_only=True):
 
 
 class LinkedOperation(Record, frozen=True, kw_only=True):
-    """An operation that is described on the page of another of its tags."""
+    """An operation that is described on another page: its own, or that of another of its tags."""
 
     link: Link
     """Its place."""
@@ -625,6 +626,25 @@ class DiscoveryPage(Page, frozen=True, kw_only=True):
     """The operations that have this tag after another one."""
     source: str = ""
     """The name of the source that it documents; empty if there are several."""
+    subpages: tuple[LinkedOperation, ...] = ()
+    """The operations of a very large tag, which have a page each. `operations` is then empty."""
+
+
+class OperationPage(DiscoveryPage, frozen=True, kw_only=True):
+    """One operation of a very large tag, or the `topics` that did not fit on that operation's page."""
+
+    tag: Link
+    subject: LinkedOperation
+    """The operation and its first page."""
+    back: Phrase
+    part: int = 1
+    moved: tuple[MovedTypes, ...] = ()
+    """The samples, fields and parameters on further pages. The `count` of each list is its title."""
+
+    @property
+    def above(self) -> Link:
+        """The page that it belongs to."""
+        return self.subject.link if self.part > 1 else self.tag
 
 
 class ChangeRow(Record, frozen=True, kw_only=True):

@@ -43,6 +43,7 @@ from apiglot.document.operations import OperationSections, is_inline, partial_na
 from apiglot.document.redirects import build_redirects, find_former_title_anchor
 from apiglot.document.releases import CHANGES, Releases
 from apiglot.document.rest.inline_types import SharedPage, nest_sections
+from apiglot.document.rest.large_tags import TagSplitter
 from apiglot.document.rest.links import find_link_targets
 from apiglot.document.rest.overview import build_overviews, describe_tags
 from apiglot.document.rest.tags import Tags, link_operations, list_tagged_operations
@@ -55,6 +56,7 @@ from apiglot.document.sitemap import (
     Family,
     SiteMap,
     group_operations_by_page,
+    locate_subpage,
 )
 from apiglot.document.splitting import MAX_PAGE_SIZE, Part
 from apiglot.document.website.names import is_built_in_kind
@@ -87,7 +89,7 @@ def build_outline(
     Args:
         api: The model, without the elements that the project hides.
         settings: The project's settings.
-        max_page_size: The estimated bytes of HTML above which a kind is split into subpages.
+        max_page_size: The estimated bytes of HTML above which a page is split into subpages.
         whole: The model with those elements, which examples must satisfy. Default: `api`.
         subsets: The types whose fields another type describes, by full name.
     """
@@ -100,6 +102,7 @@ class _OutlineBuilder:
         self, api: Api, settings: ConfigFile, max_page_size: int, whole: Api, subsets: Mapping[str, Subset]
     ) -> None:
         self._api = api
+        self._max_page_size = max_page_size
         self._overviews = tuple(build_overviews(api))
         self._common_names = Counter(page.definitions[0].short_name for page in api.common)
         self._contexts = split_texts(api, settings.splits)
@@ -122,20 +125,24 @@ class _OutlineBuilder:
         """Every page, partial and redirect."""
         pages: tuple[Page, ...] = (
             *self._resource_pages(),
-            *self._definition_pages(),
+            *self._type_pages(),
             *self._overviews,
             *self._discovery_pages(),
             *self._releases.pages(),
             *self._index_pages(),
         )
+        partials = tuple(sorted(self._build_partials(pages), key=lambda partial: partial.name))
+        tags = TagSplitter({partial.name: partial.entry.details for partial in partials}, self._max_page_size)
+        pages = tags.split(pages)
+        redirects = (*build_redirects(self._api, self._sitemap, (page.src_uri for page in pages)), *tags.redirects)
         return Outline(
             pages=tuple(sorted(map(add_header, pages), key=lambda page: page.src_uri)),
-            partials=tuple(sorted(self._build_partials(pages), key=lambda partial: partial.name)),
+            partials=partials,
             kinds=tuple(self._references.words()),
             commonmark=find_commonmark_texts(self._api),
             link_targets=tuple(sorted(find_link_targets(self._api, pages).items())),
             is_compact=self._settings.layout == "compact",
-            redirects=build_redirects(self._api, self._sitemap, (page.src_uri for page in pages)),
+            redirects=tuple(sorted(redirects, key=lambda redirect: redirect.uri)),
         )
 
     def _build_partials(self, pages: Iterable[Page]) -> Iterator[Partial]:
@@ -152,8 +159,8 @@ class _OutlineBuilder:
     def _resource_pages(self) -> Iterator[Page]:
         for family in self._sitemap.families:
             for resource in family:
-                yield self._resource_page(resource, family)
-                yield from self._split_pages(resource)
+                page = self._resource_page(resource, family)
+                yield from self._add_subpages(page, self._sitemap.splits[resource.gvk].parts)
 
     def _resource_page(self, resource: Resource, family: Family) -> ResourcePage:
         versions = self._link_versions(family)
@@ -186,34 +193,34 @@ class _OutlineBuilder:
             further=resource.links,
             changes=self._releases.of_kind(resource.definitions[0].name),
             sections=sections,
-            moved=tuple(self._link_moved_types(resource, part) for part in layout.parts),
             path_facts=tuple(self._types.path_facts(resource)),
             example=build_example(resource, self._definitions, self._sitemap, self._whole),
             operations=self._operations.build(resource),
         )
 
-    def _link_moved_types(self, resource: Resource, part: Part) -> MovedTypes:
+    def _add_subpages(self, page: ResourcePage | DefinitionPage, parts: tuple[Part, ...]) -> Iterator[Page]:
+        """Yield a page with links to the types of its parts, and then the subpage of each part."""
+        yield replace(page, moved=tuple(self._link_moved_types(page, part) for part in parts))
+        for part in parts:
+            yield SplitPage(
+                src_uri=_locate_part(page, part),
+                template="split.md.j2",
+                title=f"{page.title} {part.title}",
+                kind=Link(text=page.title, src_uri=page.src_uri),
+                summary=phrases.SPLIT_SUMMARY.filled(field=part.title, kind=page.title),
+                back=phrases.SPLIT_BACK,
+                sections=self._types.build(part.definitions),
+                moved=tuple(self._link_moved_types(page, inner) for inner in parts if inner.is_below(part)),
+            )
+
+    def _link_moved_types(self, page: Page, part: Part) -> MovedTypes:
         links = (self._sitemap.link(definition.name) for definition in part.definitions)
-        above = f"{resource.kind}.{part.paths[0]}."
+        above = f"{page.title}.{part.paths[0]}."
         return MovedTypes(
-            page=Link(text=part.title, src_uri=self._sitemap.part(resource, part.slug)),
+            page=Link(text=part.title, src_uri=_locate_part(page, part)),
             count=phrases.MOVED_TYPES.filled(count=str(len(part.definitions))),
             types=tuple(replace(link, text=link.text.removeprefix(above)) for link in links),
         )
-
-    def _split_pages(self, resource: Resource) -> Iterator[SplitPage]:
-        parts = self._sitemap.splits[resource.gvk].parts
-        for part in parts:
-            yield SplitPage(
-                src_uri=self._sitemap.part(resource, part.slug),
-                template="split.md.j2",
-                title=f"{resource.kind} {part.title}",
-                kind=Link(text=resource.kind, src_uri=self._sitemap.page(resource)),
-                summary=phrases.SPLIT_SUMMARY.filled(field=part.title, kind=resource.kind),
-                back=phrases.SPLIT_BACK,
-                sections=self._types.build(part.definitions),
-                moved=tuple(self._link_moved_types(resource, inner) for inner in parts if inner.is_below(part)),
-            )
 
     def _resource_badges(self, resource: Resource) -> tuple[Badge, ...]:
         return label_badges(self._badges.for_resource(resource), VERSION_LABELS)
@@ -237,10 +244,17 @@ class _OutlineBuilder:
             wide=column.priority > 0,
         )
 
+    def _type_pages(self) -> Iterator[Page]:
+        for page in self._definition_pages():
+            yield from self._add_subpages(page, self._sitemap.type_parts.get(page.src_uri, ()))
+
     def _definition_pages(self) -> Iterator[DefinitionPage]:
         shared: defaultdict[SharedPage, list[Section]] = defaultdict(list)
         for common in self._api.common:
-            sections = self._types.build(common.definitions)
+            kept = [each for each in common.definitions if not self._sitemap.is_moved(each.name)]
+            if not kept:
+                continue
+            sections = self._types.build(kept)
             if page := self._sitemap.shared_pages.get(common.definitions[0].name):
                 shared[page] += nest_sections(sections)
                 continue
@@ -375,7 +389,7 @@ class _OutlineBuilder:
             title=self._common_title(common),
             package=common.package,
             badges=self._common_badges(common),
-            src_uri=self._sitemap.page(common),
+            src_uri=self._sitemap.link(first.name).src_uri,
             section=self._sitemap.link(first.name).anchor if first.name in self._sitemap.shared_pages else "",
             blocks=parse_description(first.description).blocks,
         )
@@ -394,6 +408,10 @@ class _OutlineBuilder:
             )
             for resource in family
         )
+
+
+def _locate_part(page: Page, part: Part) -> str:
+    return locate_subpage(page.src_uri.removesuffix("/index.md"), part.slug)
 
 
 def _storage_version(family: Family) -> str:

@@ -9,14 +9,14 @@ from itertools import groupby
 
 from msgspec.structs import replace
 
-from apiglot.document import phrases
+from apiglot.document import nodes, phrases
 from apiglot.document.anchors import anchor_id, claim_anchor
 from apiglot.document.nodes import Link, Phrase, Shape, TypeText, TypeWord
 from apiglot.document.operation_titles import operation_anchors
 from apiglot.document.rest.inline_types import find_shared_pages
-from apiglot.document.splitting import MAX_PAGE_SIZE, split_resource
+from apiglot.document.splitting import MAX_PAGE_SIZE, Part, split_resource, split_shared_type, split_type_list
 from apiglot.document.type_words import join_words
-from apiglot.model.api import Api, Operation, Page, Resource
+from apiglot.model.api import Api, CommonDefinition, Operation, Page, Resource
 from apiglot.model.named_values import find_base_type
 from apiglot.model.paths import Stems, operation_stem
 from apiglot.model.rest import find_rest_pages
@@ -115,8 +115,33 @@ class SiteMap:
             parts = self.splits[resource.gvk].parts
             moved = {each.name: self.part(resource, part.slug) for part in parts for each in part.definitions}
             self._assign_anchors(resource, moved, self.taken[resource.gvk])
+        self.type_parts = self._split_rest_types(api, max_page_size)
+        """The subpages of each page of REST types, by its `src_uri`."""
+        self._moved_types = {
+            each.name: locate_subpage(src_uri, part.slug)
+            for src_uri, parts in self.type_parts.items()
+            for part in parts
+            for each in part.definitions
+        }
         for common in api.common:
-            self._assign_anchors(common, {}, ())
+            self._assign_anchors(common, self._moved_types, ())
+
+    def _split_rest_types(self, api: Api, max_page_size: int) -> dict[str, tuple[Part, ...]]:
+        pages: dict[str, list[CommonDefinition]] = {}
+        for common in api.common:
+            if common.definitions[0].name in self._rest:
+                pages.setdefault(self.page(common), []).append(common)
+        parts = {}
+        for src_uri, types in pages.items():
+            if types[0].definitions[0].name in self.shared_pages:
+                parts[src_uri] = split_type_list(types, max_page_size)
+            else:
+                parts[src_uri] = split_shared_type(types[0], max_page_size)
+        return parts
+
+    def is_moved(self, name: str) -> bool:
+        """Return whether a type of a REST API is on a subpage."""
+        return name in self._moved_types
 
     def _assign_anchors(self, page: Page, moved: Mapping[str, str], taken: Iterable[str]) -> None:
         """Give each type its short name as an anchor, or its full name if that is taken."""
@@ -308,6 +333,23 @@ def _relink(words: Iterable[Link | TypeWord], link: Link) -> tuple[Link | TypeWo
 
 def _gloss(phrase: Phrase, link: Link) -> tuple[Link | TypeWord, ...]:
     return replace(link, text=" ("), TypeWord(phrase=phrase, link=link), replace(link, text=")")
+
+
+def locate_subpage(src_uri: str, slug: str) -> str:
+    """Return the path of a subpage of a tag or a shared type. That page keeps its file, to which users may link."""
+    return f"{src_uri.removesuffix('.md')}/{slug}.md"
+
+
+def find_parent(page: nodes.Page) -> str:
+    """Return the `src_uri` of the tag or shared type that a subpage belongs to, or "".
+
+    A split kind needs none, because it is the index page of its subpages' folder.
+    """
+    if isinstance(page, nodes.OperationPage):
+        return page.tag.src_uri
+    if isinstance(page, nodes.SplitPage) and not page.kind.src_uri.endswith("/index.md"):
+        return page.kind.src_uri
+    return ""
 
 
 def folder_uri(src_uri: str) -> str:

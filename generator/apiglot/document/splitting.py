@@ -1,4 +1,4 @@
-"""Split a very large kind into a main page and subpages.
+"""Split a very large kind or shared type into a main page and subpages.
 
 A subpage has the types below one or more fields. The largest branches move first, and a subpage that is still too large
 is split again.
@@ -7,10 +7,12 @@ is split again.
 from __future__ import annotations
 
 from collections import Counter
-from collections.abc import Iterable, Iterator, Mapping
+from collections.abc import Iterable, Iterator, Mapping, Sequence
+
+import msgspec
 
 from apiglot.document.anchors import anchor_id
-from apiglot.model.api import Definition, Resource
+from apiglot.model.api import CommonDefinition, Definition, Resource
 from apiglot.model.order import claim_reachable, is_list, sort_for_reading
 from apiglot.model.types import iter_references
 from apiglot.record import Record
@@ -21,7 +23,10 @@ _PREVIOUS_MAX_PAGE_SIZE = 640_000
 """A kind above this size may have been published with one subpage per spec field."""
 _SMALL_DIVISOR = 8
 """A branch below this fraction of the maximum size shares a subpage with its neighbours."""
-_FRAME, _OPERATION, _TYPE, _FIELD, _LISTED = 40_000, 4_000, 700, 130, 70
+FRAME_SIZE = 40_000
+"""The theme around a page's content."""
+_OPERATION, _TYPE, _FIELD, _LISTED = 4_000, 700, 130, 70
+_USES, _FACTS, _VALUE = 300, 100, 20
 _RESERVED_SLUGS = frozenset({"index", "readme", "print"})
 
 
@@ -65,7 +70,7 @@ class _Branch(Record, frozen=True, kw_only=True):
 
 def estimate_page_size(resource: Resource) -> int:
     """Estimate the bytes of HTML of a kind's page, in a language with two-byte letters."""
-    return _FRAME + _OPERATION * len(resource.operations) + sum(map(_section_size, resource.definitions))
+    return FRAME_SIZE + _OPERATION * len(resource.operations) + sum(map(_section_size, resource.definitions))
 
 
 def _section_size(definition: Definition) -> int:
@@ -76,6 +81,16 @@ def _section_size(definition: Definition) -> int:
         for field in definition.fields
     )
     return 8 * title + 2 * len(definition.description) + _TYPE + sum(fields)
+
+
+def _rest_section_size(definition: Definition) -> int:
+    """Also count valid values and examples, which can be most of a REST type."""
+    size = _section_size(definition) + _USES
+    for facts in (definition, *definition.fields):
+        size += _FACTS + _VALUE * (len(facts.enum) + len(facts.values))
+        for shown in (facts.enum, facts.values, facts.examples, facts.example, facts.items):
+            size += 2 * len(msgspec.json.encode(shown)) if shown else 0
+    return size
 
 
 def _link_size(definition: Definition) -> int:
@@ -95,32 +110,72 @@ def split_resource(resource: Resource, max_page_size: int = MAX_PAGE_SIZE) -> Sp
     total_size = estimate_page_size(resource)
     splitter = _Splitter(own, max_page_size)
     kept = splitter.split(heads, own.keys(), total_size) if total_size > max_page_size else own.keys()
-    slugs = make_slugs(paths[0] for paths, _ in splitter.parts)
-    parts = tuple(
-        Part(paths=paths, slug=slug, definitions=splitter.ordered(names))
-        for (paths, names), slug in zip(splitter.parts, slugs, strict=True)
-    )
+    parts = splitter.name_parts()
+    slugs = [part.slug for part in parts]
     former = tuple(_list_previous_subpages(heads, own, slugs)) if total_size > _PREVIOUS_MAX_PAGE_SIZE or parts else ()
     return Split(kept=tuple(each for each in own.values() if each.name in kept), parts=parts, former=former)
 
 
-class _Splitter:
-    """Gathers the parts of one kind."""
+def split_shared_type(page: CommonDefinition, max_page_size: int) -> tuple[Part, ...]:
+    """Return the subpages that a type of a REST API needs for its nested types."""
+    total_size = FRAME_SIZE + sum(map(_rest_section_size, page.definitions))
+    if total_size <= max_page_size:
+        return ()
+    own = {definition.name: definition for definition in page.definitions}
+    splitter = _Splitter(own, max_page_size, is_rest=True)
+    splitter.split({page.definitions[0].name: ""}, own.keys(), total_size)
+    return splitter.name_parts()
 
-    def __init__(self, own: Mapping[str, Definition], max_page_size: int) -> None:
+
+def split_type_list(pages: Sequence[CommonDefinition], max_page_size: int) -> tuple[Part, ...]:
+    """Return the subpages for those of some unrelated REST types that do not fit on one page with the first."""
+    batches: list[list[CommonDefinition]] = []
+    # The first page also links to all the others' types.
+    links = sum(_link_size(each) for page in pages for each in page.definitions)
+    room = 0
+    for page in pages:
+        size = sum(map(_rest_section_size, page.definitions))
+        if size > room:
+            room = max_page_size - FRAME_SIZE - (0 if batches else links)
+            batches.append([])
+        batches[-1].append(page)
+        room -= size
+    parts = []
+    for batch in batches[1:]:
+        names = tuple(page.definitions[0].short_name for page in batch)
+        definitions = tuple(each for page in batch for each in page.definitions)
+        parts.append(Part(paths=names, slug=f"part-{len(parts) + 2}", definitions=definitions))
+    return tuple(parts)
+
+
+class _Splitter:
+    """Gathers the parts of one kind or shared type."""
+
+    def __init__(self, own: Mapping[str, Definition], max_page_size: int, *, is_rest: bool = False) -> None:
+        self._is_rest = is_rest
+        self._measure = _rest_section_size if is_rest else _section_size
         self._own = own
         self._max_page_size = max_page_size
         self.parts: list[tuple[tuple[str, ...], frozenset[str]]] = []
         """(paths, names of the types), a part before those that it gave away."""
 
-    def ordered(self, names: Iterable[str]) -> tuple[Definition, ...]:
+    def name_parts(self) -> tuple[Part, ...]:
+        """Return the parts with their URL segments."""
+        slugs = make_slugs(paths[0] for paths, _ in self.parts)
+        return tuple(
+            Part(paths=paths, slug=slug, definitions=self._order(names))
+            for (paths, names), slug in zip(self.parts, slugs, strict=True)
+        )
+
+    def _order(self, names: Iterable[str]) -> tuple[Definition, ...]:
         """Types in the order of a page."""
         chosen = frozenset(names)
         return sort_for_reading(definition for name, definition in self._own.items() if name in chosen)
 
     def split(self, heads: Mapping[str, str], names: Iterable[str], total_size: int) -> frozenset[str]:
         """Move branches to subpages and return the types that stay, which always include `heads`."""
-        branches = tuple(_list_branches(heads, {name: self._own[name] for name in names}))
+        types = {name: self._own[name] for name in names}
+        branches = tuple(_list_branches(heads, types, has_choices=self._is_rest))
         moved = self._choose_branches_to_move(branches, total_size)
         for shared in self._group_by_page(branch for branch in branches if branch in moved):
             place = len(self.parts)
@@ -133,13 +188,13 @@ class _Splitter:
         return frozenset(names) - {name for branch in moved for name in branch.names}
 
     def _page_size(self, names: Iterable[str]) -> int:
-        return _FRAME + sum(_section_size(self._own[name]) for name in names)
+        return FRAME_SIZE + sum(self._measure(self._own[name]) for name in names)
 
     def _choose_branches_to_move(self, branches: tuple[_Branch, ...], total_size: int) -> tuple[_Branch, ...]:
         """Choose branches until the page fits: the largest first, then small ones from the end."""
         small = self._max_page_size // _SMALL_DIVISOR
         saved = {
-            branch.path: sum(_section_size(self._own[name]) - _link_size(self._own[name]) for name in branch.names)
+            branch.path: sum(self._measure(self._own[name]) - _link_size(self._own[name]) for name in branch.names)
             for branch in branches
         }
         large = sorted(
@@ -161,9 +216,9 @@ class _Splitter:
         shared: tuple[_Branch, ...] = ()
         total = 0
         for branch in branches:
-            size = self._page_size(branch.names) - _FRAME
+            size = self._page_size(branch.names) - FRAME_SIZE
             is_small = size < self._max_page_size // _SMALL_DIVISOR
-            if shared and not (is_small and total + size <= self._max_page_size - _FRAME):
+            if shared and not (is_small and total + size <= self._max_page_size - FRAME_SIZE):
                 yield shared
                 shared, total = (), 0
             shared += (branch,)
@@ -172,19 +227,26 @@ class _Splitter:
             yield shared
 
 
-def _list_branches(heads: Mapping[str, str], own: Mapping[str, Definition]) -> Iterator[_Branch]:
-    """Yield a branch for each field of `heads`, which maps type names to their field paths."""
+def _list_branches(
+    heads: Mapping[str, str], own: Mapping[str, Definition], *, has_choices: bool = False
+) -> Iterator[_Branch]:
+    """Yield a branch for each field of `heads`, which maps type names to their field paths.
+
+    With `has_choices`, each alternative of those types is a branch too.
+    """
     taken = set(heads)
     for head, path in heads.items():
-        for field in own[head].fields:
-            first = tuple(
-                name for name in dict.fromkeys(iter_references(field.type)) if name in own and name not in taken
-            )
+        ways = [(field.name, tuple(iter_references(field.type))) for field in own[head].fields]
+        if has_choices:
+            options = (own[name] for name in iter_references(own[head].type) if name in own)
+            ways += [(each.label or each.short_name, (each.name,)) for each in options]
+        for step, targets in ways:
+            first = tuple(name for name in dict.fromkeys(targets) if name in own and name not in taken)
             if not first:
                 continue
             taken.update(first)
             names = (*first, *claim_reachable(first, own, taken))
-            yield _Branch(path=f"{path}.{field.name}".lstrip("."), heads=first, names=names)
+            yield _Branch(path=f"{path}.{step}".lstrip("."), heads=first, names=names)
 
 
 def _list_previous_subpages(

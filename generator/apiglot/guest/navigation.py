@@ -46,6 +46,15 @@ def insert_reference(nav: Navigation, files: Files, title: str, titles: Mapping[
             previous.next_page, following.previous_page = following, previous
 
 
+def place_subpages(files: Files, parents: Mapping[str, str]) -> None:
+    """Let each unlisted subpage open the section of the page that it belongs to. `parents` has that page's path."""
+    pages = {file.src_uri: file.page for file in files.documentation_pages()}
+    for src_uri, parent_uri in parents.items():
+        page, parent = pages.get(src_uri), pages.get(parent_uri)
+        if page and parent and page.parent is None:
+            page.parent = parent.parent
+
+
 def unindent_navigation(html: str) -> str:
     """Remove the indentation of the menus above the reference on a large page. In Material, it is a third of them."""
     content = html.find('<div class="apiglot') if len(html) > _LARGE_PAGE else -1

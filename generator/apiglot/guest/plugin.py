@@ -18,6 +18,7 @@ from mkdocs.structure.files import File, Files, InclusionLevel
 from mkdocs.structure.nav import Navigation
 from mkdocs.structure.pages import Page
 
+from apiglot.document.sitemap import find_parent
 from apiglot.errors import ApiglotError
 from apiglot.fragments.originals import move_originals_to_files
 from apiglot.fragments.theme_strings import API_REFERENCE
@@ -25,7 +26,7 @@ from apiglot.fragments.tree import move_tree_types_to_files
 from apiglot.guest.assets import ASSETS, SCRIPT, STYLES, read_assets
 from apiglot.guest.extension import ApiglotExtension
 from apiglot.guest.hosts import create_page_file, label_search_entries, site_language, site_root, uses_static_i18n
-from apiglot.guest.navigation import insert_reference, unindent_navigation
+from apiglot.guest.navigation import insert_reference, place_subpages, unindent_navigation
 from apiglot.guest.reference import load_reference
 from apiglot.guest.stubs import iter_titles, render_stubs
 from apiglot.hosting.directive import embeds_page
@@ -132,8 +133,15 @@ class GuestPlugin(BasePlugin[_NoOptions]):
     def on_nav(self, nav: Navigation, /, *, files: Files, **_: Any) -> None:
         """Add the reference to the navigation."""
         if self._settings.pages:
-            titles = {self._settings.host_uri(src_uri): title for src_uri, title in iter_titles(self._document)}
+            # Most themes repeat the whole navigation on every page, so only their index lists these subpages.
+            titles, parents = {}, {}
+            for src_uri, title in iter_titles(self._document):
+                if parent := find_parent(self._document.page(src_uri)):
+                    parents[self._settings.host_uri(src_uri)] = self._settings.host_uri(parent)
+                else:
+                    titles[self._settings.host_uri(src_uri)] = title
             insert_reference(nav, files, escape(self._document.locale.translations.ui(API_REFERENCE)), titles)
+            place_subpages(files, parents)
 
     def on_page_content(self, html: str, /, *, page: Page, config: MkDocsConfig, **_: Any) -> str:
         """Let the page load its originals and large trees on demand, and keep the search results of languages apart."""

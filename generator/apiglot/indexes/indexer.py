@@ -9,7 +9,7 @@ from msgspec.structs import replace
 from apiglot.document import phrases
 from apiglot.document.localize import Document
 from apiglot.document.nodes import ReferencePage
-from apiglot.document.sitemap import folder_uri
+from apiglot.document.sitemap import find_parent, folder_uri
 from apiglot.indexes.coverage import LinkFinder, measure_page
 from apiglot.indexes.field_tree import TreeBuilder
 from apiglot.indexes.home import build_home
@@ -54,6 +54,7 @@ class Indexer:
             if src_uri == self._overview
             else self._titles[src_uri],
             nav_group=getattr(page, "tag_group", ""),
+            nav_parent=find_parent(page),
             toc_parents={each.anchor: each.under for each in getattr(page, "sections", ()) if each.under},
             fields=trees.build_types(),
             tree=trees.build_tree(self._filters),

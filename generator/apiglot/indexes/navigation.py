@@ -5,7 +5,17 @@ from __future__ import annotations
 from collections import defaultdict
 from collections.abc import Iterator
 
-from apiglot.document.nodes import DefinitionPage, GroupPage, GroupRow, Outline, Page, ReferencePage, SplitPage
+from apiglot.document.nodes import (
+    DefinitionPage,
+    DiscoveryPage,
+    GroupPage,
+    GroupRow,
+    OperationPage,
+    Outline,
+    Page,
+    ReferencePage,
+    SplitPage,
+)
 from apiglot.model.types import version_priority
 
 
@@ -36,11 +46,24 @@ def _iter_entries(
             for uri in dict.fromkeys((kind.src_uri, *(version.src_uri for version in kind.versions))):
                 yield uri, ""
                 yield from parts[uri]
-    yield from ((tag.src_uri, "") for tag in root.tags)
+    for tag in root.tags:
+        yield from _iter_tag(tag.src_uri, pages)
     yield root.definitions, ""
-    yield from _iter_definitions([page for page in pages.values() if isinstance(page, DefinitionPage)])
-    yield root.discovery, ""
+    for uri, title in _iter_definitions([page for page in pages.values() if isinstance(page, DefinitionPage)]):
+        yield uri, title
+        yield from parts[uri]
+    yield from _iter_tag(root.discovery, pages)
     yield root.changes, ""
+
+
+def _iter_tag(src_uri: str, pages: dict[str, Page]) -> Iterator[tuple[str, str]]:
+    """Yield a page of operations, then the pages of its operations if they have their own."""
+    yield src_uri, ""
+    tag = pages.get(src_uri)
+    for linked in tag.subpages if isinstance(tag, DiscoveryPage) else ():
+        yield linked.link.src_uri, ""
+        page = pages[linked.link.src_uri]
+        yield from ((each.page.src_uri, "") for each in (page.moved if isinstance(page, OperationPage) else ()))
 
 
 def _iter_definitions(pages: list[DefinitionPage]) -> Iterator[tuple[str, str]]:

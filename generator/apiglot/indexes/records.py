@@ -67,6 +67,8 @@ class SearchEntry(Record, frozen=True, kw_only=True):
     """Set for a REST operation."""
     values: str = ""
     """The valid values of a type or field, separated by spaces. Only REST operations are found by them."""
+    url: str = ""
+    """The page of an operation that is listed under its tag, if it has one of its own."""
 
 
 class SearchPage(Record, frozen=True, kw_only=True):
@@ -88,6 +90,8 @@ class SearchPage(Record, frozen=True, kw_only=True):
     older: bool = False
     """Whether another version of the kind is preferred."""
     entries: tuple[SearchEntry, ...] = ()
+    tag: str = ""
+    """The `src_uri` of the tag under which the entries of an operation's own page are listed."""
 
 
 class TreeExample(Record, frozen=True, kw_only=True):
@@ -218,6 +222,8 @@ class PageIndex(Record, frozen=True, kw_only=True):
     """Set for the index of the reference."""
     nav_group: str = ""
     """The title of the group that a tag's page belongs to."""
+    nav_parent: str = ""
+    """The `src_uri` of the tag or shared type that a subpage belongs to."""
     methods: dict[str, str] = msgspec.field(default_factory=dict)
     """The method of each REST operation, by its anchor."""
     webhooks: dict[str, str] = msgspec.field(default_factory=dict)

@@ -15,6 +15,7 @@ from apiglot.document.nodes import (
     Details,
     Entry,
     GroupPage,
+    OperationPage,
     OperationSection,
     Page,
     ResourcePage,
@@ -65,6 +66,7 @@ def build_search_page(page: Page, document: Document) -> SearchPage:
         # A bare `v1` or `apps` would match too many queries.
         apis=tuple(api for api in apis if "/" in api or "." in api),
         older=isinstance(page, ResourcePage) and bool(page.canonical),
+        tag=page.tag.src_uri if isinstance(page, OperationPage) else "",
         entries=(
             *(_index_section(section, page, document) for section in getattr(page, "sections", ())),
             *(_index_topic(topic, document) for topic in getattr(page, "topics", ())),

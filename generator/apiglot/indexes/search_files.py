@@ -6,6 +6,7 @@ import re
 from collections.abc import Iterable, Iterator, Mapping
 
 import msgspec
+from msgspec.structs import replace
 
 from apiglot.i18n.glossary import Glossary
 from apiglot.indexes.records import SearchBadge, SearchEntry, SearchPage
@@ -27,7 +28,7 @@ _SHAPES = ("", "[]", "{}")
 
 def build_search_files(pages: Iterable[SearchPage], glossary: Glossary) -> dict[str, bytes]:
     """Return the data files of one locale's search, by path."""
-    ordered = sorted(pages, key=lambda page: (page.older, not page.url.startswith(REFERENCE), page.url))
+    ordered = sorted(_gather_tags(pages), key=lambda page: (page.older, not page.url.startswith(REFERENCE), page.url))
     index, texts = encode_pages(ordered)
     words = {"synonyms": encode_synonyms(ordered), "translations": encode_translations(glossary, ordered)}
     files = {
@@ -38,6 +39,32 @@ def build_search_files(pages: Iterable[SearchPage], glossary: Glossary) -> dict[
         FIRST_QUERY: [INDEX, WORKER, *SCRIPTS],
     }
     return {path: msgspec.json.encode(content) for path, content in files.items()}
+
+
+def _gather_tags(pages: Iterable[SearchPage]) -> list[SearchPage]:
+    """List the operations that have their own pages under their tag, so that a tag's size does not affect results."""
+    pages = list(pages)
+    moved: dict[str, list[SearchEntry]] = {page.src_uri: [] for page in pages if page.src_uri}
+    gathered = []
+    for page in pages:
+        if page.tag in moved:
+            moved[page.tag] += (replace(entry, url=page.url) for entry in page.entries)
+        else:
+            gathered.append(page)
+    for number, page in enumerate(gathered):
+        if entries := moved.get(page.src_uri):
+            gathered[number] = replace(page, entries=(*page.entries, *_drop_repeated_parameters(entries)))
+    return gathered
+
+
+def _drop_repeated_parameters(entries: list[SearchEntry]) -> Iterator[SearchEntry]:
+    """Keep each parameter under one operation, preferably a GET, as on the page of a small tag."""
+    owners: dict[str, str] = {}
+    for entry in sorted(entries, key=lambda each: not each.text.startswith("GET ")):
+        for child in entry.children:
+            owners.setdefault(child.name, entry.anchor)
+    for entry in entries:
+        yield replace(entry, children=tuple(each for each in entry.children if owners[each.name] == entry.anchor))
 
 
 def encode_pages(pages: Iterable[SearchPage]) -> tuple[dict[str, object], dict[str, object]]:
@@ -53,6 +80,7 @@ def encode_pages(pages: Iterable[SearchPage]) -> tuple[dict[str, object], dict[s
     - `texts`: each distinct text once.
     - `says`: per entry, 0 for the next unused text, the 1-based number of an earlier text, or -1 for none.
     - `hasRestOperations` in index.json, and `operations` in texts.json, only for a site with a REST API.
+    - `subpages`: the URL of each section that is not on the page that lists it, by entry number; only if there are any.
     """
     pages = tuple(pages)
     entries = tuple(_iter_entries(pages))
@@ -77,6 +105,8 @@ def encode_pages(pages: Iterable[SearchPage]) -> tuple[dict[str, object], dict[s
     if any(entry.inputs is not None for entry in sections.values()):
         index["hasRestOperations"] = True
         texts["operations"] = _encode_rest_operations(sections, numbers)
+    if subpages := {number: entry.url for number, entry in sections.items() if entry.url}:
+        index["subpages"] = subpages
     return index, texts
 
 

@@ -11,7 +11,7 @@ import msgspec
 from msgspec.structs import replace
 
 from apiglot.document.nodes import DefinitionPage, Link, Outline, Page, ResourcePage, SplitPage
-from apiglot.document.sitemap import ROOT
+from apiglot.document.sitemap import ROOT, find_parent
 from apiglot.writers.commonmark import ExportLocation
 from apiglot.writers.export_titles import shorten_paths
 
@@ -60,6 +60,9 @@ def name_files(outline: Outline) -> dict[str, str]:
     for page in outline.pages:
         files[page.src_uri] = _name_file(page, taken)
         taken.add(files[page.src_uri])
+    # A page with subpages is a section, which has the same URL.
+    for parent in {find_parent(page) for page in outline.pages} - {""}:
+        files[parent] = f"{files[parent].removesuffix('.md')}/{INDEX_FILE}"
     return files
 
 

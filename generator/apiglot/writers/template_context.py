@@ -28,6 +28,7 @@ from apiglot.document.nodes import (
     GroupRow,
     LegendRow,
     Link,
+    OperationPage,
     OperationSection,
     ParameterGroup,
     Phrase,
@@ -227,7 +228,7 @@ class PageMarkdown(ReleasedLayouts):
         rest = markdown.blocks(rule.message[1:] if has_title else rule.message, self._unlinked)
         return (rest + self.draft_source(rule.message, expanded=True)).lstrip("\n")
 
-    def quoted(self, phrase: Phrase) -> str:
+    def quoted(self, phrase: Phrase | str) -> str:
         """Format a UI string as a quoted title."""
         return markdown.details_title(mark_direction(self.title(phrase)))
 
@@ -380,10 +381,13 @@ class PageMarkdown(ReleasedLayouts):
         return markdown.heading(unescaped(text), level, anchor, under)
 
     def operation_heading(self, operation: OperationSection) -> str:
-        """Format the heading of a REST operation, which is directly below the title of its page."""
+        """Format the heading of a REST operation, which is directly below the title of its page, or is that title."""
         classes = ("operation", "webhook") if operation.is_webhook else ("operation",)
         attributes = self.attr(operation.anchor, *classes, data_original=self._identify_title(operation))
-        return f"{self.heading(self.operation_title(operation), 2)} {attributes}"
+        is_title = self._document.has_page(self.src_uri) and isinstance(
+            self._document.page(self.src_uri), OperationPage
+        )
+        return f"{self.heading(self.operation_title(operation), 1 if is_title else 2)} {attributes}"
 
     def _identify_title(self, operation: OperationSection) -> str:
         """Return the `original_id` of the summary that an operation has as its title."""

@@ -15,11 +15,13 @@
       return null;
     }
   };
-  // A type that moved to another page left its anchor on a link to it; an address of one of its fields is on that page, too.
+  // A type or an operation that moved to another page left its anchor on a link to it. The anchors of its fields start
+  // with that one, and so does the name of a body's tree.
   const moved = () => {
-    for (let hash = location.hash; hash; hash = hash.slice(0, Math.max(hash.lastIndexOf("-"), 0))) {
+    const tree = new URLSearchParams(location.hash.slice(1)).get("tree");
+    for (let hash = tree ? `#${tree}` : location.hash; hash; hash = hash.slice(0, Math.max(hash.lastIndexOf("-"), 0))) {
       const place = named(document, hash);
-      if (place) return place.matches(".apiglot .moved a[id]") ? new URL(location.hash, place.href).href : "";
+      if (place) return place.matches(".apiglot :is(.moved a, a.moved)[id]") ? new URL(location.hash, place.href).href : "";
     }
     return "";
   };

@@ -12,7 +12,10 @@ from collections.abc import Callable, Collection, Iterable, Iterator
 from pathlib import Path
 
 from apiglot.config import Output
+from apiglot.document.operation_titles import title_operations_by_path
 from apiglot.document.rest.inline_types import shared_page_stem
+from apiglot.document.rest.large_tags import name_operation_pages
+from apiglot.document.sitemap import ROOT, group_operations_by_page
 from apiglot.document.splitting import make_slugs
 from apiglot.document.website.names import parse_type_name
 from apiglot.file_plan import is_generated_page, read_tree
@@ -26,6 +29,7 @@ _FIXED_STEMS = ("changes", "discovery")
 _WEBSITE_STEMS = ("discovery-endpoints", "group-versions")
 _INDEX_NAMES = ("index.md", "_index.md")
 _SUBPAGE_TITLE = re.compile(r"^title: [\"']?\S+ (?P<field>[^\s\"']+)", re.MULTILINE)
+_CONTINUATION = re.compile(r"[~/]part-\d+$")
 _GO_TYPE = re.compile(r'^  import: "k8s\.io/(?P<package>\S+)"\s+kind: "(?P<name>\w+)"', re.MULTILINE)
 _TYPE_IN_GROUP = re.compile(r"definitions/(?P<group>[^-]+)-(?P<name>.+)-(?P<version>v\d\w*)")
 
@@ -72,7 +76,7 @@ def _read_generated_pages(root: Path, folder: str, known: Collection[str]) -> di
 
 
 def _is_own_page(path: str, content: bytes, stems: set[str]) -> bool:
-    stem = path.removesuffix(".md")
+    stem = _CONTINUATION.sub("", path.removesuffix(".md"))
     folder, name = posixpath.split(path)
     if name in _INDEX_NAMES:
         return folder in stems or any(each.startswith(f"{folder}/") for each in stems)
@@ -128,3 +132,7 @@ def _iter_stems(api: Api) -> Iterator[str]:
     for operation in api.discovery:
         yield from (stem for stem, _ in iter_tag_stems(operation))
         yield former_operation_stem(operation)
+    for src_uri, operations in group_operations_by_page(api).items():
+        tag_stem = src_uri.removeprefix(f"{ROOT}/").removesuffix(".md")
+        slugs = name_operation_pages(anchor for _, _, anchor in title_operations_by_path(operations))
+        yield from (f"{tag_stem}/{slug}" for slug in slugs.values())

@@ -13,7 +13,7 @@ from urllib.parse import unquote
 from msgspec.structs import replace
 
 from apiglot.document.anchors import anchor_id, claim_anchor
-from apiglot.document.nodes import DefinitionPage, DiscoveryPage, Page
+from apiglot.document.nodes import DefinitionPage, DiscoveryPage, OperationPage, Page
 from apiglot.document.sitemap import ROOT
 from apiglot.model.api import Api
 from apiglot.model.paths import iter_tag_stems
@@ -105,12 +105,14 @@ def _list_places(page: Page, tags: Mapping[str, str]) -> Iterator[tuple[str, str
     ]
     headings += [(topic.anchor, topic.anchor) for topic in page.topics]
     yield from {_make_key("section", title): anchor for title, anchor in reversed(headings)}.items()
+    for each in (*page.operations, *(linked.operation for linked in page.subpages)):
+        if (tag := tags.get(f"{each.method} {each.path}")) is not None and not isinstance(page, OperationPage):
+            yield _make_key("tag", tag), ""
     for topic in page.topics:
         if topic.anchor == "Tags":
             yield from ((_make_key("tag", each.name), each.anchor) for each in topic.entries)
     for operation in page.operations:
         request = f"{operation.method} {operation.path}"
         if request in tags:
-            yield _make_key("tag", tags[request]), ""
             yield _make_key("operation", operation.id), operation.anchor
             yield _make_key("request", operation.path, operation.method), operation.anchor

@@ -31,18 +31,25 @@ def link_operations(pages: Mapping[str, Iterable[OperationSection]]) -> dict[str
     links = {}
     for src_uri, sections in pages.items():
         for section in sections:
-            request = f"{section.method} {section.path}"
-            heading = OperationSection(
-                anchor=section.anchor,
-                title=section.title,
-                summary=section.summary,
-                method=section.method,
-                path=section.path,
-                badges=section.badges,
-            )
-            place = Link(text=request, src_uri=src_uri, anchor=section.anchor)
-            links[request] = LinkedOperation(link=place, operation=heading)
+            linked = link_operation(section, src_uri)
+            links[linked.link.text] = linked
     return links
+
+
+def link_operation(section: OperationSection, src_uri: str) -> LinkedOperation:
+    """Return a link to an operation on a page, with what a list shows of it."""
+    heading = OperationSection(
+        anchor=section.anchor,
+        title=section.title,
+        summary=section.summary,
+        method=section.method,
+        path=section.path,
+        badges=section.badges,
+        deprecated=section.deprecated,
+        is_webhook=section.is_webhook,
+    )
+    place = Link(text=f"{section.method} {section.path}", src_uri=src_uri, anchor=section.anchor)
+    return LinkedOperation(link=place, operation=heading)
 
 
 class Tags:

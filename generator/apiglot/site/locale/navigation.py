@@ -8,14 +8,14 @@ from html import escape
 import msgspec
 from mkdocs.plugins import get_plugin_logger
 from mkdocs.structure import StructureItem
-from mkdocs.structure.nav import Navigation, Section
+from mkdocs.structure.nav import Link, Navigation, Section
 from mkdocs.structure.pages import Page
 from mkdocs.structure.toc import TableOfContents
 
 from apiglot.document import phrases
 from apiglot.document.sitemap import DEFINITIONS
 from apiglot.fragments.theme_strings import HOME, Translator
-from apiglot.indexes.records import Indexes
+from apiglot.indexes.records import Indexes, PageIndex
 from apiglot.indexes.urls import OPERATIONS, REFERENCE
 from apiglot.model.suggestions import suggest_name
 from apiglot.site.coverage import COVERAGE_PAGE
@@ -24,6 +24,8 @@ from apiglot.site.locale.home import INTRODUCTION
 _log = get_plugin_logger(__name__)
 MAX_LISTED = 50
 """The sidebar is part of every page. It lists no more types than this, and no more tags at its top level."""
+MAX_SUBPAGES = 300
+"""Only the index of a tag lists more operations than this."""
 
 
 class _TagGroup(Section):
@@ -41,19 +43,42 @@ class _IndexedSection(Section):
             child.parent = self
 
 
+class _SubpageSection(_IndexedSection):
+    """A tag or a shared type with its subpages. The sidebar has plain links to them, so it is the same on each."""
+
+    def __init__(self, page: Page, subpages: list[Page], indexes: Indexes) -> None:
+        section = Section(str(page.title), [page, *subpages])
+        section.parent = page.parent
+        super().__init__(section)
+        # The theme takes an index page for the link of its section. The page's URL is already settled.
+        page.file.name = "index"
+        for subpage in subpages if len(subpages) <= MAX_SUBPAGES else ():
+            link = Link(_title_subpage(subpage, indexes[subpage.file.src_uri]), subpage.url)
+            link.parent = self
+            self.children.append(link)
+
+
 def arrange_navigation(nav: Navigation, indexes: Indexes, translate: Translator) -> None:
     """Sort and name the navigation in place: the home page, the reference, then users' pages by title.
 
     The groups replace the `reference` folder, which saves readers a click. The coverage page is left out, because every
     page's footer links to it. All pages must have been read, since their titles are needed.
     """
+    subpages: dict[str, list[Page]] = {}
+    shown = {page.file.src_uri: page for page in iter_pages(nav.items)}
+    for src_uri, index in sorted(indexes.items(), key=lambda each: each[1].position):
+        if src_uri in shown and index.nav_parent in shown:
+            subpages.setdefault(index.nav_parent, []).append(shown[src_uri])
+    nested = {page.file.src_uri for pages in subpages.values() for page in pages}
+
     items: list[StructureItem] = []
-    for item in _drop_unlisted_pages(nav.items):
+    for item in _drop_unlisted_pages(nav.items, nested):
         if isinstance(item, Section) and _first_path(item).startswith(REFERENCE):
             items += _lift_tags(item.children, indexes)
         elif _first_path(item) != COVERAGE_PAGE:
             items.append(item)
-    nav.items = [_shorten(item) for item in _arrange(items, None, indexes, translate)]
+    items = _nest_subpages(_arrange(items, None, indexes, translate), subpages, indexes)
+    nav.items = [_shorten(item) for item in items]
     nav.pages = pages = list(iter_pages(nav.items))
     if nav.homepage:
         nav.homepage.title = translate(phrases.OVERVIEW.msgid if INTRODUCTION in nav.homepage.meta else HOME)
@@ -87,17 +112,44 @@ def _shorten(item: StructureItem) -> StructureItem:
     return item
 
 
-def _drop_unlisted_pages(items: list[StructureItem]) -> list[StructureItem]:
-    """Remove the pages that only forward old links or repeat the home page, and the folders that have no other."""
+def _nest_subpages(
+    items: list[StructureItem], subpages: Mapping[str, list[Page]], indexes: Indexes
+) -> list[StructureItem]:
+    """Replace each page that has subpages with a section."""
+    nested: list[StructureItem] = []
+    for item in items:
+        if isinstance(item, Section):
+            item.children = _nest_subpages(item.children, subpages, indexes)
+        if isinstance(item, Page) and item.file.src_uri in subpages:
+            nested.append(_SubpageSection(item, subpages[item.file.src_uri], indexes))
+        else:
+            nested.append(item)
+    return nested
+
+
+def _title_subpage(page: Page, index: PageIndex) -> str:
+    title = escape(index.nav_title) or str(page.title)
+    for anchor in index.methods:
+        title = _label_operation(title, anchor, index.methods, index.webhooks)
+    return title
+
+
+def is_linked_subpage(page: Page) -> bool:
+    """Return whether the sidebar has a plain link to a page, which the theme does not mark as the current one."""
+    return isinstance(page.parent, _SubpageSection) and not page.is_index
+
+
+def _drop_unlisted_pages(items: list[StructureItem], subpages: set[str]) -> list[StructureItem]:
+    """Remove subpages, the pages that only forward old links or repeat the home page, and the folders left empty."""
     kept = []
     for item in items:
         if isinstance(item, Section):
-            item.children = _drop_unlisted_pages(item.children)
+            item.children = _drop_unlisted_pages(item.children, subpages)
             if not item.children:
                 continue
         if isinstance(item, Page) and "on_home_page" in item.meta:
             item.parent = item.previous_page = item.next_page = None
-        elif not (isinstance(item, Page) and "forwards_anchors" in item.meta):
+        elif not (isinstance(item, Page) and ("forwards_anchors" in item.meta or item.file.src_uri in subpages)):
             kept.append(item)
     return kept
 
@@ -194,10 +246,14 @@ def label_operations(page: Page, methods: Mapping[str, str], webhooks: Mapping[s
     while pending:
         entry = pending.pop()
         pending += entry.children
-        if (method := methods.get(entry.id)) and not entry.title.startswith("<b "):
-            label = escape(method)
-            kind, word = ("event", escape(webhooks[entry.id])) if entry.id in webhooks else (label, label)
-            entry.title = f'<b data-method="{kind}">{word}</b> <span>{entry.title.removeprefix(f"{label} ")}</span>'
+        if entry.id in methods and not entry.title.startswith("<b "):
+            entry.title = _label_operation(entry.title, entry.id, methods, webhooks)
+
+
+def _label_operation(title: str, anchor: str, methods: Mapping[str, str], webhooks: Mapping[str, str]) -> str:
+    label = escape(methods[anchor])
+    kind, word = ("event", escape(webhooks[anchor])) if anchor in webhooks else (label, label)
+    return f'<b data-method="{kind}">{word}</b> <span>{title.removeprefix(f"{label} ")}</span>'
 
 
 def nest_contents(contents: TableOfContents, parents: Mapping[str, str]) -> None:

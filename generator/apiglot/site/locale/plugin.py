@@ -54,7 +54,7 @@ from apiglot.site.locale.home import (
 from apiglot.site.locale.inputs import loads_other_code
 from apiglot.site.locale.navigation import arrange_navigation, label_operations, nest_contents
 from apiglot.site.locale.originals import add_switch, locate_originals
-from apiglot.site.locale.private_api import cache_frame, cache_sidebar
+from apiglot.site.locale.private_api import cache_frame, cache_sidebar, mark_current_subpage
 from apiglot.site.locale.reuse import PageReuse
 from apiglot.site.locale.search import SiteSearch
 from apiglot.site.locale.settings import add_page_requirements, configure_theme
@@ -225,7 +225,7 @@ class LocalePlugin(BasePlugin[NoSettings]):
         if INTRODUCTION in page.meta and (shown := self._find_shown_index(page)):
             output = mark_untranslated(mark_introduced(output), shown.coverage)
         if index := self.indexes.get(page.file.src_uri):
-            output = mark_untranslated(output, index.coverage)
+            output = mark_untranslated(mark_current_subpage(output, page), index.coverage)
             output = insert_operations_script(output, page) if index.methods else output
             output = self._add_originals(output, page, index, config)
             if config.use_directory_urls:

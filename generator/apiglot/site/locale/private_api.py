@@ -29,7 +29,8 @@ from mkdocs.utils.templates import TemplateContext
 
 from apiglot.bundled import bundled_path
 from apiglot.indexes.urls import OPERATIONS, REFERENCE
-from apiglot.site.locale.navigation import find_unlisting_section
+from apiglot.mkdocs_helpers import get_relative_url
+from apiglot.site.locale.navigation import find_unlisting_section, is_linked_subpage
 
 _THEME_WORKER = re.compile(r"assets/javascripts/workers/search\.\w+\.min\.js")
 _SHARED_PARTIALS = ("palette", "search", "logo", "top", "copyright", "javascripts/base", "javascripts/palette")
@@ -197,8 +198,18 @@ def _cache_output(template: jinja2.Template, find_group: Callable[[Page], object
             yield from render(context)
             return
         key = (id(group), page.url.count("/"))
+        # A page links to itself as `./`, which its siblings cannot use.
+        own_link = f'href="../{page.url.rstrip("/").rpartition("/")[2]}/"'
         if key not in rendered:
-            rendered[key] = "".join(render(context))
-        yield rendered[key]
+            rendered[key] = "".join(render(context)).replace('href="./"', own_link)
+        yield rendered[key].replace(own_link, 'href="./"')
 
     template.root_render_func = render_once
+
+
+def mark_current_subpage(html: str, page: Page) -> str:
+    """Highlight the sidebar's link to a subpage (Material 9). The pages of a tag share one sidebar."""
+    if not is_linked_subpage(page):
+        return html
+    link = f'<a href="{get_relative_url(page.url, page.url)}" class="md-nav__link'
+    return html.replace(f'{link}"', f'{link} md-nav__link--active" aria-current="page"', 1)

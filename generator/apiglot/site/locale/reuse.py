@@ -256,7 +256,8 @@ class PageReuse:
         for src_uri, index in self._indexes.items():
             release = index.home and index.home.release
             shown = (index.position, index.nav_title, index.nav_group, index.former_urls, release)
-            yield src_uri, msgspec.to_builtins(shown)
+            subpage = (index.nav_parent, index.methods, index.webhooks) if index.nav_parent else None
+            yield src_uri, msgspec.to_builtins((*shown, subpage))
 
     def is_printed(self, page: Page) -> bool:
         """Return whether a page is part of a print view that this build renders."""

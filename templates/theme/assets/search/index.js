@@ -23,7 +23,7 @@ const MOST_PATH_WORDS = 4;
 const matches = ({ answers }, { names }) => names.some((name) => answers[name] > 0.4);
 
 class SearchIndex {
-  constructor({ pages, marks, drafts = {}, texts, says, glossary, hasRestOperations }) {
+  constructor({ pages, marks, drafts = {}, texts, says, glossary, hasRestOperations, subpages = {} }) {
     this.hasRestOperations = hasRestOperations;
     this.language = new Language(glossary);
     this.tokens = new Map();
@@ -47,6 +47,8 @@ class SearchIndex {
     for (const [label, entries] of Object.entries(drafts)) {
       for (const number of entries) this.entries[number].draft = label;
     }
+    // The operations of a large tag are listed under it, but have their own pages.
+    for (const [number, url] of Object.entries(subpages)) this.entries[number].url = url;
     this.#connect();
   }
 

@@ -58,11 +58,11 @@ class Results {
     return items;
   }
 
-  #input({ page, text }, { anchor, tree, path, description }) {
+  #input({ page, text, url = page.url }, { anchor, tree, path, description }) {
     const field = [`<code>${this.#marked(path)}</code>`, this.#marked(this.#excerpt(description))].filter(Boolean).join(" · ");
     // Only the tree of a body shows a nested field, and only a page with its own folder has trees.
     const place = tree && page.url.endsWith("/") ? new URLSearchParams({ path, tree }) : anchor;
-    return { location: `${page.url}#${place}`, text: `${escaped(this.index.strings[text].text)}<br>${field}` };
+    return { location: `${url}#${place}`, text: `${escaped(this.index.strings[text].text)}<br>${field}` };
   }
 
   #lacking(entry, fields, page, terms) {
@@ -104,7 +104,7 @@ class Results {
     const showPath = hasWarning({ fields }) || ((inTree || kind === FIELD) && fields.length > 0 && !(inTitle && fields.length > 1));
     const where = showPath ? this.#path(fields, entry) : kind === PARAMETER ? escaped(this.index.textOf(section)) : "";
     const text = [where, this.#text(entry)].filter(Boolean).join(" · ");
-    const location = inTree ? this.#treeUrl(kindPage, fields) : `${entry.page.url}#${anchor}`;
+    const location = inTree ? this.#treeUrl(kindPage, fields) : `${(section ?? entry).url ?? entry.page.url}#${anchor}`;
     return this.#item(location, owner + this.#marked(this.index.textOf(entry)) + badgesOf(entry), text);
   }
 

@@ -1,0 +1,135 @@
+"""Turn the page of a very large tag into an index with a subpage for each operation.
+
+The size of an operation depends on its samples, so this works on finished pages. The index keeps the tag's file and the
+anchors of its operations, and content.js forwards them, as it does for the types of a split kind.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Iterator, Mapping
+from hashlib import blake2b
+
+from msgspec.structs import replace
+
+from apiglot.document import phrases
+from apiglot.document.nodes import (
+    Details,
+    DiscoveryPage,
+    Link,
+    MovedTypes,
+    OperationPage,
+    OperationSection,
+    Page,
+    Phrase,
+    Redirect,
+    Section,
+    Topic,
+)
+from apiglot.document.rest.overflow import divide_operation
+from apiglot.document.rest.page_sizes import SizeEstimator
+from apiglot.document.rest.tags import link_operation
+from apiglot.document.sitemap import folder_uri, locate_subpage
+from apiglot.document.splitting import FRAME_SIZE, make_slugs
+
+_MAX_SLUG = 120
+"""File systems limit the length of a name."""
+_SIDEBAR_SIZE = 80_000
+"""The list of a tag's operations beside each of them, at its longest."""
+
+
+def name_operation_pages(anchors: Iterable[str]) -> dict[str, str]:
+    """Return the URL segment of each operation of a tag, by its anchor. It does not depend on their order."""
+    ordered = sorted(anchors)
+    slugs = {}
+    for anchor, slug in zip(ordered, make_slugs(ordered), strict=True):
+        digest = blake2b(slug.encode(), digest_size=4).hexdigest()
+        slugs[anchor] = slug if len(slug) <= _MAX_SLUG else f"{slug[:_MAX_SLUG]}~{digest}"
+    return slugs
+
+
+class TagSplitter:
+    """Splits the large tags of one outline."""
+
+    def __init__(self, partials: Mapping[str, Details], max_page_size: int) -> None:
+        """Take the shared descriptions of parameters, and the estimated bytes of HTML above which a tag is split."""
+        self._sizes = SizeEstimator(partials)
+        self._max_page_size = max_page_size
+        self._subpages: dict[tuple[str, str], str] = {}
+        """The `src_uri` of each moved operation, by its former page and its anchor."""
+        self.redirects: list[Redirect] = []
+        """The subpages of tags that nearly need them, and so may have been published with them."""
+
+    def split(self, pages: Iterable[Page]) -> tuple[Page, ...]:
+        """Return the pages with their subpages, and with links that lead straight to the moved operations."""
+        divided: list[Page] = []
+        for page in pages:
+            divided += self._split_page(page) if isinstance(page, DiscoveryPage) else [page]
+        return tuple(map(self._relink_page, divided) if self._subpages else divided)
+
+    def _split_page(self, page: DiscoveryPage) -> list[Page]:
+        if not page.operations or not all(each.is_rest for each in page.operations):
+            return [page]
+        size = FRAME_SIZE + self._sizes.measure_introduction(page)
+        size += sum(map(self._sizes.measure_operation, page.operations))
+        slugs = name_operation_pages(each.anchor for each in page.operations)
+        src_uris = {anchor: locate_subpage(page.src_uri, slug) for anchor, slug in slugs.items()}
+        if size <= self._max_page_size:
+            if size > self._max_page_size * 3 // 4:
+                self.redirects += (Redirect(uri=folder_uri(uri), target=page.src_uri) for uri in src_uris.values())
+            return [page]
+
+        self._subpages |= {(page.src_uri, anchor): src_uri for anchor, src_uri in src_uris.items()}
+        links = tuple(link_operation(each, src_uris[each.anchor]) for each in page.operations)
+        pages: list[Page] = [replace(page, template="operation_index.md.j2", operations=(), subpages=links)]
+        for operation in page.operations:
+            pages += self._build_subpages(operation, src_uris[operation.anchor], page)
+        return pages
+
+    def _build_subpages(self, operation: OperationSection, src_uri: str, tag: DiscoveryPage) -> Iterator[OperationPage]:
+        limit = max(self._max_page_size - FRAME_SIZE - _SIDEBAR_SIZE, FRAME_SIZE)
+        kept, further = divide_operation(operation, self._sizes, limit)
+        first = OperationPage(
+            src_uri=src_uri,
+            template="operation_page.md.j2",
+            title=str(operation.title),
+            source=tag.source,
+            tag=Link(text=tag.title, src_uri=tag.src_uri),
+            subject=link_operation(operation, src_uri),
+            back=phrases.SPLIT_BACK,
+        )
+        continued = []
+        for number, topics in enumerate(further, 2):
+            uri = f"{src_uri.removesuffix('.md')}~part-{number}.md"
+            continued.append(replace(first, src_uri=uri, title=f"{first.title} ({number})", part=number, topics=topics))
+        moved = tuple(_link_topic(topic, page.src_uri) for page in continued for topic in page.topics)
+        yield replace(first, operations=(kept,), moved=moved)
+        yield from continued
+
+    def _relink_page(self, page: Page) -> Page:
+        """Update the links that the model cannot place: the users of a type, callbacks and further tags."""
+        if isinstance(page, DiscoveryPage):
+            linked = tuple(replace(each, link=self._relink(each.link)) for each in page.linked)
+            operations = (replace(each, facts=tuple(map(self._relink_fact, each.facts))) for each in page.operations)
+            return replace(page, linked=linked, operations=tuple(operations))
+        if sections := getattr(page, "sections", ()):
+            return replace(page, sections=tuple(map(self._relink_section, sections)))
+        return page
+
+    def _relink_section(self, section: Section) -> Section:
+        uses = (replace(each, links=tuple(map(self._relink, each.links))) for each in section.uses)
+        return replace(section, uses=tuple(uses))
+
+    def _relink_fact(self, fact: Phrase) -> Phrase:
+        return replace(fact, link=self._relink(fact.link)) if fact.link else fact
+
+    def _relink(self, link: Link) -> Link:
+        return replace(link, src_uri=self._subpages.get((link.src_uri, link.anchor), link.src_uri))
+
+
+def _link_topic(topic: Topic, src_uri: str) -> MovedTypes:
+    names = dict.fromkeys((topic.entries[0].name, topic.entries[-1].name))
+    return MovedTypes(
+        page=Link(text=" … ".join(names), src_uri=src_uri, anchor=topic.anchor),
+        count=topic.title,
+        types=tuple(Link(text=entry.name, src_uri=src_uri, anchor=entry.anchor) for entry in topic.entries),
+    )

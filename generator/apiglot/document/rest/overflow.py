@@ -1,0 +1,116 @@
+"""Move the largest parts of an operation that is too large for a page of its own. Nothing is left out."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Iterator
+
+from msgspec.structs import replace
+
+from apiglot.document.nodes import BodyFields, Entry, OperationSection, ParameterGroup, Sample, Topic
+from apiglot.document.rest.page_sizes import SizeEstimator
+from apiglot.text.blocks import CodeBlock
+
+_LINK = 70
+"""The size of the link that a moved entry leaves behind, without its name and anchor."""
+
+
+def divide_operation(
+    operation: OperationSection, sizes: SizeEstimator, limit: int
+) -> tuple[OperationSection, list[tuple[Topic, ...]]]:
+    """Return what stays on an operation's page, and the sections of each page that continues it.
+
+    The largest lists of samples, fields and parameters move first. The sample that opens first moves last, because its
+    command is the one that most readers want.
+    """
+    size = sizes.measure_operation(operation)
+    if size <= limit:
+        return operation, []
+    topics = list(_list_topics(operation))
+    saved = {topic.anchor: sizes.measure_entries(topic.entries) - _measure_links(topic.entries) for topic in topics}
+    chosen = set()
+    for topic in sorted(topics, key=lambda each: (_is_first_sample(each, sizes, limit), -saved[each.anchor])):
+        # A small part is not worth a link, even if the page stays too large.
+        if size > limit and saved[topic.anchor] > 0:
+            chosen.add(topic.anchor)
+            size -= saved[topic.anchor]
+
+    moved = [topic for topic in topics if topic.anchor in chosen]
+    anchors = {entry.anchor for topic in moved for entry in topic.entries}
+    groups = (_remove_entries(group, anchors) for group in operation.groups)
+    kept = replace(operation, groups=tuple(group for group in groups if group.entries or group.fields))
+    return kept, _fill_pages(moved, sizes, limit)
+
+
+def _list_topics(operation: OperationSection) -> Iterator[Topic]:
+    """Yield the lists that can move, in page order."""
+    for group in operation.groups:
+        defaults = tuple(entry for entry in group.entries if isinstance(entry, Sample) and entry.is_default)
+        others = tuple(entry for entry in group.entries if not (isinstance(entry, Sample) and entry.is_default))
+        lists = [] if group.role == "body" else [(group.label, defaults), (group.label, others)]
+        for fields in group.fields:
+            alternative = fields.title if fields.option else None
+            lists.append((alternative or group.label, fields.entries))
+        for title, entries in lists:
+            if entries:
+                yield Topic(anchor=_name_topic(entries[0]), title=title, entries=entries)
+
+
+def _name_topic(first: Entry) -> str:
+    return f"{first.anchor}~list"
+
+
+def _is_first_sample(topic: Topic, sizes: SizeEstimator, limit: int) -> bool:
+    """Return whether a list is the sample that opens first, and leaves room for the rest of its page."""
+    first = topic.entries[0]
+    return isinstance(first, Sample) and first.is_default and sizes.measure_entries(topic.entries) < limit // 2
+
+
+def _measure_links(entries: Iterable[Entry]) -> int:
+    return sum(_LINK + len(entry.name) + 3 * len(entry.anchor) for entry in entries)
+
+
+def _remove_entries(group: ParameterGroup, anchors: set[str]) -> ParameterGroup:
+    fields: list[BodyFields] = []
+    for each in group.fields:
+        if not each.entries or each.entries[0].anchor not in anchors:
+            fields.append(each)
+        elif each.summary:
+            fields.append(replace(each, entries=()))
+    entries = tuple(entry for entry in group.entries if entry.anchor not in anchors)
+    return replace(group, entries=entries, fields=tuple(fields))
+
+
+def _fill_pages(topics: Iterable[Topic], sizes: SizeEstimator, limit: int) -> list[tuple[Topic, ...]]:
+    """Spread lists over as few pages as possible. A long one goes on under the same title."""
+    pages: list[list[tuple[Topic, list[Entry]]]] = []
+    room = 0
+    for topic in topics:
+        for original in topic.entries:
+            entry = _show_in_list(original, sizes, limit)
+            size = sizes.measure_entries([entry])
+            if size > room:
+                pages.append([])
+                room = limit
+            if not pages[-1] or pages[-1][-1][0] is not topic:
+                pages[-1].append((topic, []))
+            pages[-1][-1][1].append(entry)
+            room -= size
+    return [
+        tuple(replace(topic, anchor=_name_topic(entries[0]), entries=tuple(entries)) for topic, entries in page)
+        for page in pages
+    ]
+
+
+def _show_in_list(entry: Entry, sizes: SizeEstimator, limit: int) -> Entry:
+    """Return a sample as an ordinary entry that includes its command. Code that would fill a page loses its colours."""
+    if not isinstance(entry, Sample):
+        return entry
+    blocks = list(entry.description)
+    if entry.command:
+        blocks.append(CodeBlock(text=entry.command, language="sh"))
+    if entry.code:
+        blocks.append(entry.code)
+    if sizes.measure_entries([entry]) > limit:
+        blocks = [replace(block, language="text") if isinstance(block, CodeBlock) else block for block in blocks]
+    details = replace(entry.details, blocks=tuple(blocks))
+    return Entry(anchor=entry.anchor, name=entry.name, type=entry.type, details=details, body_text=entry.body_text)

@@ -1,0 +1,109 @@
+"""Estimate the bytes of HTML that the parts of a REST operation take.
+
+The estimate comes from the English outline and allows for a language with two-byte letters, so every locale divides
+its pages in the same way.
+"""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Iterable, Mapping
+
+from apiglot.document.nodes import Details, DiscoveryPage, Entry, OperationSection, ParameterGroup, Phrase, Sample
+from apiglot.text.blocks import Block, CodeBlock, EnumTable, ListBlock, Paragraph
+
+_OPERATION, _GROUP, _ENTRY, _SAMPLE, _RESPONSE = 1_500, 300, 150, 500, 250
+_TEXT, _PHRASE, _VALUE, _LINK, _CODE_BLOCK, _TOKEN = 60, 60, 20, 60, 150, 27
+_HIGHLIGHTED = re.compile(r'"(?:[^"\\\n]|\\.)*"|[\w.-]+|[^\s\w"]+')
+"""Roughly the pieces of code that get an element each."""
+_ESCAPED = {'"': 5, "'": 4, "&": 4, "<": 3, ">": 3}
+"""The bytes that a character gains in HTML."""
+
+
+class SizeEstimator:
+    """Estimates the operations of one API."""
+
+    def __init__(self, partials: Mapping[str, Details]) -> None:
+        """Take the descriptions that parameters share, by the name of their partial."""
+        self._partials = partials
+
+    @staticmethod
+    def measure_introduction(page: DiscoveryPage) -> int:
+        """Return the size of a tag's description, and of its links to operations under other tags."""
+        return _measure_blocks(page.blocks) + _SAMPLE * len(page.linked)
+
+    def measure_operation(self, operation: OperationSection) -> int:
+        """Return the size of an operation with all its choices."""
+        size = _OPERATION + 4 * len(str(operation.title)) + 8 * len(operation.anchor)
+        size += _measure_blocks(operation.blocks) + _measure_phrases(operation.facts)
+        size += sum(map(_measure_code, operation.commands))
+        for row in operation.responses:
+            size += _RESPONSE + len(row.anchor) + _measure_blocks(row.blocks)
+        return size + sum(map(self._measure_group, operation.groups))
+
+    def _measure_group(self, group: ParameterGroup) -> int:
+        size = _GROUP + self.measure_entries(group.entries)
+        for fields in group.fields:
+            size += _GROUP + self.measure_entries(fields.rows)
+        return size
+
+    def measure_entries(self, entries: Iterable[Entry]) -> int:
+        """Return the size of some fields, parameters or samples."""
+        size = 0
+        for entry in entries:
+            size += _ENTRY + 2 * (len(entry.anchor) + len(entry.name))
+            size += _measure_details(self._partials.get(entry.partial, entry.details))
+            for link in (*entry.type.parts, *entry.responses):
+                size += len(link.text) + (_LINK + len(link.src_uri) + len(link.anchor) if link.anchor else 0)
+            if isinstance(entry, Sample):
+                size += _SAMPLE + (_measure_code(entry.command) if entry.command else 0)
+        return size
+
+
+def _measure_details(details: Details) -> int:
+    blocks = [*details.title, *details.blocks, *details.item_blocks]
+    if details.values:
+        blocks.append(details.values)
+    for rule in details.rules:
+        blocks += (*rule.message, CodeBlock(text=rule.code, language=rule.language))
+    labels = (badge.label for badge in details.badges)
+    return _measure_blocks(blocks) + _measure_phrases((*labels, *details.constraints, *details.item_constraints))
+
+
+def _measure_phrases(phrases: Iterable[Phrase]) -> int:
+    size = 0
+    for phrase in phrases:
+        size += _PHRASE + 2 * len(phrase.msgid)
+        for _, values in phrase.values:
+            size += sum(_VALUE + _measure_escaped(value) for value in values)
+    return size
+
+
+def _measure_blocks(blocks: Iterable[Block]) -> int:
+    size = 0
+    for block in blocks:
+        if isinstance(block, Paragraph):
+            size += _measure_prose(block.text)
+        elif isinstance(block, CodeBlock):
+            size += _measure_code(block.text, is_highlighted=block.language not in {"", "text"})
+        elif isinstance(block, ListBlock):
+            size += sum(_measure_prose(item.text) + _measure_blocks(item.blocks) for item in block.items)
+        elif isinstance(block, EnumTable):
+            for row in block.values:
+                size += _VALUE + len(row.value) + _measure_prose(row.text) + _measure_blocks(row.blocks)
+        else:
+            size += sum(_measure_prose(cell.text) for row in block.rows for cell in row)
+    return size
+
+
+def _measure_prose(text: str) -> int:
+    return _TEXT + len(text) + len(text.encode(errors="replace"))
+
+
+def _measure_code(text: str, *, is_highlighted: bool = True) -> int:
+    tokens = len(_HIGHLIGHTED.findall(text)) if is_highlighted else 0
+    return _CODE_BLOCK + _measure_escaped(text) + _TOKEN * tokens
+
+
+def _measure_escaped(text: str) -> int:
+    return len(text.encode(errors="replace")) + sum(gain * text.count(sign) for sign, gain in _ESCAPED.items())
