@@ -89,7 +89,7 @@ def _rest_section_size(definition: Definition) -> int:
     for facts in (definition, *definition.fields):
         size += _FACTS + _VALUE * (len(facts.enum) + len(facts.values))
         for shown in (facts.enum, facts.values, facts.examples, facts.example, facts.items):
-            size += 2 * len(msgspec.json.encode(shown)) if shown else 0
+            size += 2 * len(msgspec.json.encode(shown, enc_hook=lambda value: value.text)) if shown else 0
     return size
 
 

@@ -6,6 +6,7 @@ anchors of its operations, and content.js forwards them, as it does for the type
 
 from __future__ import annotations
 
+import re
 from collections.abc import Iterable, Iterator, Mapping
 from hashlib import blake2b
 
@@ -31,6 +32,8 @@ from apiglot.document.rest.tags import link_operation
 from apiglot.document.sitemap import folder_uri, locate_subpage
 from apiglot.document.splitting import FRAME_SIZE, make_slugs
 
+_PUNCTUATION = re.compile(r"(?:-|~[2-7][0-9a-f])+")
+"""Hyphens, and the escapes that an anchor has for signs such as `:`."""
 _MAX_SLUG = 120
 """File systems limit the length of a name."""
 _SIDEBAR_SIZE = 80_000
@@ -40,8 +43,9 @@ _SIDEBAR_SIZE = 80_000
 def name_operation_pages(anchors: Iterable[str]) -> dict[str, str]:
     """Return the URL segment of each operation of a tag, by its anchor. It does not depend on their order."""
     ordered = sorted(anchors)
+    readable = (_PUNCTUATION.sub("-", anchor).strip("-") for anchor in ordered)
     slugs = {}
-    for anchor, slug in zip(ordered, make_slugs(ordered), strict=True):
+    for anchor, slug in zip(ordered, make_slugs(readable), strict=True):
         digest = blake2b(slug.encode(), digest_size=4).hexdigest()
         slugs[anchor] = slug if len(slug) <= _MAX_SLUG else f"{slug[:_MAX_SLUG]}~{digest}"
     return slugs
