@@ -140,7 +140,7 @@ def split_type_list(pages: Sequence[CommonDefinition], max_page_size: int) -> tu
             batches.append([])
         batches[-1].append(page)
         room -= size
-    parts = []
+    parts: list[Part] = []
     for batch in batches[1:]:
         names = tuple(page.definitions[0].short_name for page in batch)
         definitions = tuple(each for page in batch for each in page.definitions)

@@ -44,6 +44,7 @@
     for (const fold of closed) fold.open = true;
     if (closed.length) target.scrollIntoView();
   };
+  if (moved()) follow(); // This page need not finish loading.
   addEventListener("load", follow);
   addEventListener("hashchange", follow);
 
