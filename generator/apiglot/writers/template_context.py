@@ -28,7 +28,6 @@ from apiglot.document.nodes import (
     GroupRow,
     LegendRow,
     Link,
-    OperationPage,
     OperationSection,
     ParameterGroup,
     Phrase,
@@ -381,13 +380,10 @@ class PageMarkdown(ReleasedLayouts):
         return markdown.heading(unescaped(text), level, anchor, under)
 
     def operation_heading(self, operation: OperationSection) -> str:
-        """Format the heading of a REST operation, which is directly below the title of its page, or is that title."""
+        """Format the heading of a REST operation, which is directly below the title of its page."""
         classes = ("operation", "webhook") if operation.is_webhook else ("operation",)
         attributes = self.attr(operation.anchor, *classes, data_original=self._identify_title(operation))
-        is_title = self._document.has_page(self.src_uri) and isinstance(
-            self._document.page(self.src_uri), OperationPage
-        )
-        return f"{self.heading(self.operation_title(operation), 1 if is_title else 2)} {attributes}"
+        return f"{self.heading(self.operation_title(operation), 2)} {attributes}"
 
     def _identify_title(self, operation: OperationSection) -> str:
         """Return the `original_id` of the summary that an operation has as its title."""
