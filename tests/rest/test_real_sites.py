@@ -10,6 +10,7 @@ from tests.rest.walk import walk_site
 SMALL = ["rest/museum.yaml", "rest/petstore.yaml", "rest/starter/openapi.yaml"]
 LARGE = ["docker.yaml", "harbor.yaml", "qdrant.json", "qdrant-1.15.json", "qdrant-1.16.json", "openai.yaml"]
 MAX_PAGE, MAX_SITE = 800_000, 100_000_000
+"""The ceiling for a page is 0.9 MB. English leaves room for translations."""
 
 
 @pytest.mark.slow

@@ -77,7 +77,8 @@ class Walk:
 
     def run(self):
         document = self.load(self.source)
-        urls = [f"reference/operations/{path.name}/" for path in (self.site / "reference/operations").iterdir()]
+        paths = (path.parent.relative_to(self.site) for path in self.site.glob("reference/operations/**/index.html"))
+        urls = [f"{path.as_posix()}/" for path in paths if "print" not in path.parts]
         pages = [Place(url, list(self.page(url))) for url in urls if "<article" in self.read(url)]
         for name, owner in (("info", document["info"]), *((tag["name"], tag) for tag in document.get("tags", ()))):
             self.expect(owner, pages, name)
@@ -125,7 +126,8 @@ class Walk:
         for page in pages:
             for line in (each for each in page.elements if isinstance(each.tag, str) and "http" in each.classes):
                 heading = line.getprevious()
-                elements = self.section(f"{page.url}#{heading.get('id')}").elements
+                is_alone = heading.tag == "h1"
+                elements = page.elements if is_alone else self.section(f"{page.url}#{heading.get('id')}").elements
                 yield (line[0].text, line[1].text), Place(page.url, elements[elements.index(heading) :])
 
     def expect(self, owner, places, pointer, key="description"):

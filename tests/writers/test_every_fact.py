@@ -98,6 +98,7 @@ RESTATED = [
     "back",
     "moved",
     "DiscoveryPage.linked",
+    "OperationPage.linked",
     "TextGroup.title",
     "ChangeGroup.title",
     "Value.link",
