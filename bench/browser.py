@@ -1,4 +1,4 @@
-"""Measure how long a page blocks the browser's main thread."""
+"""Measure the work that a page causes in the browser."""
 
 from __future__ import annotations
 
@@ -10,12 +10,19 @@ from http.server import SimpleHTTPRequestHandler, ThreadingHTTPServer
 from pathlib import Path
 from threading import Thread
 
+from playwright.sync_api import TimeoutError as BrowserTimeout
 from playwright.sync_api import sync_playwright
 
 from bench.measure import BenchError
 
 _PROGRAMS = ("chromium-headless-shell", "chromium", "chromium-browser", "google-chrome-stable", "google-chrome")
 _ARGUMENTS = ("--disable-gpu", "--disable-background-networking", "--disable-component-update")
+_OFFLINE = "--host-resolver-rules=MAP * ~NOTFOUND, EXCLUDE 127.0.0.1"
+_SHOWS_HEADING = """(text) => [...document.querySelectorAll("h1, h2, h3")].some((heading) => {
+  if (!heading.textContent.includes(text)) return false;
+  const { top, bottom } = heading.getBoundingClientRect();
+  return bottom > 0 && top < innerHeight;
+})"""
 _SLOWDOWN = 4
 _SETTLE_MS = 3000
 """Scripts may defer work until after the load event."""
@@ -39,9 +46,7 @@ def time_longest_task(site: Path, url: str) -> float:
     Raises:
         BenchError: Chromium or the page is missing.
     """
-    program = next(filter(None, map(shutil.which, _PROGRAMS)), None)
-    if not program:
-        raise BenchError("Chromium is missing; install the distribution's package")
+    program = _find_chromium()
     if not (site / url / "index.html").is_file():
         raise BenchError(f"{site} has no page {url}")
     with _serve(site) as root, sync_playwright() as playwright:
@@ -52,6 +57,37 @@ def time_longest_task(site: Path, url: str) -> float:
         page.goto(f"{root}{url}", timeout=_TIMEOUT_MS)
         page.wait_for_timeout(_SETTLE_MS)
         return float(page.evaluate("window.longestTask")) / 1000
+
+
+def time_opening(site: Path, url: str, heading: str) -> float:
+    """Return the CPU seconds of all of a new Chromium's processes, from a request until its page has settled.
+
+    Raises:
+        BenchError: Chromium is missing, or the page does not show a heading with that text.
+    """
+    with _serve(site) as root, sync_playwright() as playwright:
+        browser = playwright.chromium.launch(executable_path=_find_chromium(), args=(*_ARGUMENTS, _OFFLINE))
+        page = browser.new_page(viewport={"width": 1440, "height": 900})
+        session = browser.new_browser_cdp_session()
+
+        def read_cpu_seconds() -> float:
+            return float(sum(each["cpuTime"] for each in session.send("SystemInfo.getProcessInfo")["processInfo"]))
+
+        before = read_cpu_seconds()
+        page.goto(f"{root}{url}", timeout=_TIMEOUT_MS)
+        try:
+            page.wait_for_function(_SHOWS_HEADING, arg=heading, polling=500, timeout=_TIMEOUT_MS)
+        except BrowserTimeout:
+            raise BenchError(f"{url} does not show {heading!r}") from None
+        page.wait_for_timeout(_SETTLE_MS)
+        return read_cpu_seconds() - before
+
+
+def _find_chromium() -> str:
+    program = next(filter(None, map(shutil.which, _PROGRAMS)), None)
+    if not program:
+        raise BenchError("Chromium is missing; install the distribution's package")
+    return program
 
 
 @contextmanager

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import shutil
 import sys
+import tarfile
 from dataclasses import dataclass
 from functools import cached_property
 from pathlib import Path
@@ -99,6 +100,32 @@ class Workspace:
     def apiglot_before_page_diff(self) -> tuple[str, ...]:
         """The command that runs release 0.3.0, whose `diff` compared no pages of plain files."""
         return (str(self._install("0.3.0", (str(self.check_out("1e8844d2")),)) / "apiglot"),)
+
+    @cached_property
+    def apiglot_before_subpages(self) -> tuple[str, ...]:
+        """The command that runs release 0.4.0, which had one page for each tag."""
+        return (str(self._install("0.4.0", (str(self.check_out("9e212059")),)) / "apiglot"),)
+
+    @cached_property
+    def github_api(self) -> Path:
+        """The OpenAPI document of GitHub's REST API."""
+        return self._download_from_npm("@octokit/openapi@24.0.0", "generated/api.github.com.json")
+
+    @cached_property
+    def redoc(self) -> Path:
+        """The script of Redoc 3."""
+        return self._download_from_npm("redoc@3.0.1", "bundles/redoc.standalone.js")
+
+    def _download_from_npm(self, package: str, name: str) -> Path:
+        if not shutil.which("npm"):
+            raise BenchError(f"npm is missing; install Node.js to download {package}")
+        folder = Path(mkdtemp(dir=self.folder))
+        run(("npm", "pack", package), folder, self.log)
+        with tarfile.open(next(folder.glob("*.tgz"))) as archive:
+            content = archive.extractfile(f"package/{name}")
+            assert content is not None
+            (folder / Path(name).name).write_bytes(content.read())
+        return folder / Path(name).name
 
     def check_out(self, commit: str) -> Path:
         """Return a new clone of this repository at a commit."""

@@ -11,6 +11,7 @@ from pathlib import Path
 from bench import scaled
 from bench.browser import time_longest_task
 from bench.edits import find_edits
+from bench.large_rest import measure_github, measure_opening
 from bench.measure import BenchError, measure_peak_memory, run
 from bench.preview import serve, time_edit
 from bench.project import LOCALES, PREVIOUS, BenchProject, Workspace
@@ -305,6 +306,8 @@ ROWS: dict[str, Callable[[Workspace, int], Iterator[Figure]]] = {
     "peer": measure_peer,
     "compact": measure_compact_export,
     "rest": measure_rest,
+    "github": measure_github,
+    "opening": measure_opening,
     "source": measure_source_export,
     "cold": measure_cold_build,
     "rebuild": measure_rebuilds,
