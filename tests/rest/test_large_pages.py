@@ -101,7 +101,8 @@ def test_an_operation_that_is_too_large_continues_on_further_pages(apiglot, tmp_
     assert text.count(TEXT.strip()) == 800
     assert all(f'"{row["name"]}"' in text for row in rows[::100])
     assert "curl" in text_of(own[0])
-    assert own[0].get_element_by_id("post-kilns-body-option-8-option7x99") is not None
+    (link,) = own[0].xpath("//details[contains(@class, 'moved')]//a[@id='post-kilns-body-option-1-option0x99']")
+    assert link.get("href") == "../post-kilns~part-2/#post-kilns-body-option-1-option0x99"
 
 
 @pytest.mark.slow

@@ -96,6 +96,7 @@ RESTATED = [
     "GroupRow.group",
     "ReferencePage.release",
     "back",
+    "belongs",
     "moved",
     "DiscoveryPage.linked",
     "OperationPage.linked",

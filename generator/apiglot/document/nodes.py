@@ -636,7 +636,8 @@ class OperationPage(DiscoveryPage, frozen=True, kw_only=True):
     tag: Link
     subject: LinkedOperation
     """The operation and its first page."""
-    back: Phrase
+    belongs: Phrase
+    """The sentence that links to the page `above`."""
     part: int = 1
     moved: tuple[MovedTypes, ...] = ()
     """The samples, fields and parameters on further pages. The `count` of each list is its title."""

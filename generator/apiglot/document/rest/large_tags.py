@@ -99,7 +99,7 @@ class TagSplitter:
             source=tag.source,
             tag=Link(text=tag.title, src_uri=tag.src_uri),
             subject=link_operation(operation, src_uri),
-            back=phrases.SPLIT_BACK,
+            belongs=phrases.SPLIT_BACK,
         )
         continued = []
         for number, topics in enumerate(further, 2):
