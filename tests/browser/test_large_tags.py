@@ -10,7 +10,7 @@ from tests.browser.chromium import serving
 from tests.browser.search_worker import ask_worker
 from tests.commands.conftest import apiglot  # noqa: F401 - a shared fixture
 from tests.i18n.projects import edit_entry
-from tests.rest.large import describe_kilns
+from tests.rest.large import OPERATIONS, describe_kilns
 
 KILNS = "reference/operations/kilns/"
 
@@ -74,3 +74,13 @@ def test_search_leads_straight_to_an_operation(opened, address, query, url):
     page.goto(f"{address}en/")
 
     assert ask_worker(page, [query])[0].url == KILNS + url
+
+
+def test_the_print_view_has_the_whole_tag(opened, address):
+    page = opened().page
+    page.goto(f"{address}uk/{KILNS}get-part5/")
+
+    page.locator(".page-links a[href$='print/']").click()
+
+    expect(page.locator(".printed")).to_have_count(OPERATIONS + 2)
+    expect(page.locator(".printed > h2", has_text="Розпалити піч")).to_have_count(1)

@@ -26,7 +26,7 @@ from apiglot.site.coverage import COVERAGE_PAGE
 from apiglot.site.files import write_file
 from apiglot.site.locale.former_urls import read_former_urls
 from apiglot.site.locale.navigation import iter_pages
-from apiglot.site.locale.printable import Article, PrintView, build_print_views, find_group
+from apiglot.site.locale.printable import Article, PrintView, build_print_views, find_group, find_tag
 from apiglot.site.locale.private_api import create_theme_context
 from apiglot.site.records import SCHEMAS
 from apiglot.writers import markdown
@@ -66,16 +66,18 @@ class Extras:
         self._env, self._nav, self._files = env, nav, files
         self._urls = {file.url for file in files.documentation_pages()}
         self._groups = {find_group(url) for url in self._urls if find_group(url) not in {"", url}} & self._urls
+        # Operations have no index page, unless the user wrote one. A tag with subpages then has a view of its own.
+        self._groups |= {find_tag(url) for url in self._urls if find_tag(url) not in {"", url}} & self._urls
 
     def find_links(self, page: Page) -> PageLinks:
         """Return the links for a page's footer."""
         if not self._enabled:
             return PageLinks()
-        group = find_group(page.url)
+        group = self.find_print_group(page)
         coverage = self._files.get_file_from_path(COVERAGE_PAGE)
         return PageLinks(
             markdown=COPY,
-            printable=relative_url(f"{group}print/", page.url) if group in self._groups else "",
+            printable=relative_url(f"{group}print/", page.url) if group else "",
             coverage=relative_url(coverage.url, page.url) if coverage and coverage is not page.file else "",
         )
 
@@ -98,16 +100,18 @@ class Extras:
 
     def find_print_group(self, page: Page) -> str:
         """Return the URL of the group whose print views include a page, or "" if there is none."""
-        group = find_group(page.url)
-        return group if self._enabled and group in self._groups else ""
+        return self._find_group(page.url) if self._enabled else ""
+
+    def _find_group(self, url: str) -> str:
+        return next((group for group in (find_group(url), find_tag(url)) if group in self._groups), "")
 
     def add_article(self, page: Page, index: PageIndex | None) -> None:
         """Keep a page's content for the print view."""
-        if self.find_print_group(page):
+        if group := self.find_print_group(page):
             html = number_marks(page.content or "", None)
             titled = html if "<h1" in html else f"<h1>{page.title}</h1>{html}"
             self._articles[page.url] = Article(
-                url=page.url, html=titled, former_urls=self._list_former_urls(page, index)
+                url=page.url, html=titled, former_urls=self._list_former_urls(page, index), group=group
             )
 
     def _list_former_urls(self, page: Page, index: PageIndex | None) -> tuple[str, ...]:
@@ -125,7 +129,7 @@ class Extras:
         for view in build_print_views(articles):
             name = f"{view.url}index.html"
             write_file(self._site / name, self._render_print_view(view, config))
-            self.print_views.setdefault(find_group(view.url), []).append(name)
+            self.print_views.setdefault(self._find_group(view.url), []).append(name)
 
     def _copy_page(self, page: Page, index: PageIndex | None, attribution: str) -> str:
         """Return a page as plain Markdown. A generated page ends with the origin of its translations."""

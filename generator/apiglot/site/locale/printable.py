@@ -15,7 +15,7 @@ from functools import lru_cache
 from markupsafe import escape
 from msgspec.structs import replace
 
-from apiglot.indexes.urls import REFERENCE, relative_url
+from apiglot.indexes.urls import OPERATIONS, REFERENCE, relative_url
 from apiglot.record import Record
 
 MAX_BYTES = 5_000_000
@@ -41,6 +41,8 @@ class Article(Record, frozen=True, kw_only=True):
     html: str
     former_urls: tuple[str, ...] = ()
     """The view keeps the anchors that the page had under these URLs."""
+    group: str = ""
+    """The URL of the page whose view includes it, if `find_group` does not give it."""
 
 
 class Heading(Record, frozen=True, kw_only=True):
@@ -87,11 +89,17 @@ def find_group(url: str) -> str:
     return f"{REFERENCE}{name}/" if url.startswith(REFERENCE) and slash else ""
 
 
+def find_tag(url: str) -> str:
+    """Return the URL of the tag that a page is or belongs to, such as `reference/operations/pets/`, or ""."""
+    name, slash, _ = url.removeprefix(OPERATIONS).partition("/")
+    return f"{OPERATIONS}{name}/" if url.startswith(OPERATIONS) and slash else ""
+
+
 def build_print_views(articles: Iterable[Article], limit: int = MAX_BYTES) -> Iterator[PrintView]:
     """Yield the views of each group that has an index and other pages. The articles must be in reading order."""
     groups: dict[str, dict[str, Article]] = defaultdict(dict)
     for article in articles:
-        groups[find_group(article.url)][article.url] = article
+        groups[article.group or find_group(article.url)][article.url] = article
     for group, pages in sorted(groups.items()):
         index = pages.pop(group, None)
         if group and index and pages:
