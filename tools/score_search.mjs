@@ -40,7 +40,7 @@ const splitPath = (path) => path.replace(/\[\]|\{\}/g, "").split(".");
 /** Return the entry that a result's URL leads to. */
 function findEntry(index, location) {
   const [url, anchor] = location.split("#");
-  const page = index.pages.find((each) => each.url === url);
+  const page = index.pages.find((each) => each.url === url) ?? index.entries.find((entry) => entry.url === url).page;
   const tree = new URLSearchParams(anchor).get("tree");
   if (tree) return findOperation(index, page, tree);
   if (anchor?.startsWith("path=")) return followPath(page.root, splitPath(decodeURIComponent(anchor.slice("path=".length))));

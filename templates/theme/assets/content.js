@@ -44,7 +44,8 @@
     for (const fold of closed) fold.open = true;
     if (closed.length) target.scrollIntoView();
   };
-  if (moved()) follow(); // This page need not finish loading.
+  // The reader need not wait for this page, except on disk, where reference.js must complete the links first.
+  if (location.protocol !== "file:" && moved()) follow();
   addEventListener("load", follow);
   addEventListener("hashchange", follow);
 
