@@ -227,7 +227,7 @@ class PageMarkdown(ReleasedLayouts):
         rest = markdown.blocks(rule.message[1:] if has_title else rule.message, self._unlinked)
         return (rest + self.draft_source(rule.message, expanded=True)).lstrip("\n")
 
-    def quoted(self, phrase: Phrase) -> str:
+    def quoted(self, phrase: Phrase | str) -> str:
         """Format a UI string as a quoted title."""
         return markdown.details_title(mark_direction(self.title(phrase)))
 
