@@ -1,4 +1,8 @@
-"""Match Apiglot's own translations of Kubernetes descriptions to a project's messages."""
+"""Match Apiglot's own translations of descriptions to a project's messages.
+
+Ukrainian and Korean have all descriptions of Kubernetes. The other built-in languages have those that Apiglot itself
+adds to a CRD: the standard parameters, list types, ObjectMeta and the fields of Crossplane.
+"""
 
 from __future__ import annotations
 
@@ -12,11 +16,12 @@ from apiglot.bundled import bundled_path
 from apiglot.config import language_of
 from apiglot.i18n.catalogs import Layout, read_catalogs
 from apiglot.i18n.entries import MessageKey
-from apiglot.i18n.locale_matching import have_same_script
+from apiglot.i18n.locale_matching import find_closest_locale, have_same_script
 from apiglot.i18n.messages import Message
 from apiglot.i18n.passage_files import TITLES_FILE, PassageFolder
 from apiglot.i18n.passages import find_translation
-from apiglot.i18n.texts import UI
+from apiglot.i18n.po import read_po
+from apiglot.i18n.texts import COMMON, UI
 
 
 def built_in_folder(language: str) -> Path:
@@ -26,28 +31,43 @@ def built_in_folder(language: str) -> Path:
 
 @cache
 def has_built_in(locale: str) -> bool:
-    """Return whether Apiglot includes translations of descriptions in a locale's language and script."""
+    """Return whether Apiglot includes translations of Kubernetes' descriptions in a locale's language and script."""
     language = language_of(locale)
     if not (built_in_folder(language) / TITLES_FILE).is_file():
         return False
     return locale == language or have_same_script(locale, language)
 
 
-def match_built_in(language: str, messages: Iterable[Message], *, is_kubernetes: bool = True) -> dict[MessageKey, str]:
+def list_description_files() -> dict[str, Path]:
+    """Return the catalogs of the descriptions that Apiglot adds to CRDs, by locale.
+
+    Those of Ukrainian and Korean have only the descriptions that the sample project's catalogs lack.
+    """
+    return {file.stem: file for file in sorted(bundled_path("locales", "built-in", "descriptions").glob("*.po"))}
+
+
+@cache
+def has_own_wordings(locale: str) -> bool:
+    """Return whether the descriptions that Apiglot adds to CRDs have a built-in translation for a locale."""
+    return bool(find_closest_locale(locale, list_description_files()))
+
+
+def match_built_in(locale: str, messages: Iterable[Message], *, is_kubernetes: bool = True) -> dict[MessageKey, str]:
     """Return the built-in translation of each message that has one.
 
     Args:
-        language: A language for which `has_built_in` is true.
+        locale: Any locale code. One without built-in translations has no matches.
         messages: Descriptions and titles.
         is_kubernetes: False for a REST API, whose "volume" or "node" may mean something else than in Kubernetes.
     """
-    own_wordings = _read_own_wordings(language)
+    own_wordings = _read_own_wordings(locale)
+    has_passages = is_kubernetes and has_built_in(locale)
     matches = {}
     for message in messages:
         is_link_title = message.domain == UI and message.msgctxt
         translation = own_wordings.get("|".join(message.key) if is_link_title else message.msgid, "")
-        if not translation and is_kubernetes and message.domain != UI:
-            translation = find_translation(message.msgid, open_passages(language).find)
+        if not translation and has_passages and message.domain != UI:
+            translation = find_translation(message.msgid, open_passages(language_of(locale)).find)
         if translation:
             matches[message.key] = translation
     return matches
@@ -60,8 +80,22 @@ def open_passages(language: str) -> PassageFolder:
 
 
 @cache
-def _read_own_wordings(language: str) -> dict[str, str]:
-    """Return the translations of the English that Apiglot itself wrote, by msgid."""
+def _read_own_wordings(locale: str) -> dict[str, str]:
+    """Return the translations of the English that Apiglot itself wrote, by msgid, or by `host|msgid` for a link."""
+    wordings = {}
+    files = list_description_files()
+    if closest := find_closest_locale(locale, files):
+        catalog = read_po(files[closest].read_bytes(), f"built-in descriptions of {closest}", COMMON, closest)
+        for entry in catalog.by_key.values():
+            if entry.translated:
+                wordings["|".join(entry.key) if entry.msgctxt else entry.msgid] = entry.msgstr
+    if has_built_in(locale):
+        wordings |= _read_sample_wordings(language_of(locale))
+    return wordings
+
+
+def _read_sample_wordings(language: str) -> dict[str, str]:
+    """Return the translations of the sample project's descriptions, and of the titles of groups and links."""
     titles = msgspec.yaml.decode((built_in_folder(language) / TITLES_FILE).read_bytes(), type=dict[str, str])
     # An imported CRD gets its parameters and list types in the wording of the sample model. The archive has the
     # wordings that earlier releases imported.

@@ -12,6 +12,7 @@ from typing import NamedTuple
 
 from apiglot.i18n.entries import MessageKey
 from apiglot.i18n.messages import Message
+from apiglot.i18n.texts import UI
 from apiglot.i18n.translations import Translations
 from apiglot.model.api import Api
 from apiglot.record import Record
@@ -93,6 +94,8 @@ class LocaleStats(Record, frozen=True, kw_only=True):
     """In the order of the API; a text that two kinds share counts for each."""
     built_in_labels: int = 0
     """The labels that the figures leave out. They would lift an untranslated language over its `min_coverage`."""
+    built_in_descriptions: int = 0
+    """The descriptions that the figures leave out for the same reason: those that Apiglot adds to a CRD."""
 
 
 def measure_locales(api: Api, messages: Iterable[Message], locales: Iterable[Translations]) -> tuple[LocaleStats, ...]:
@@ -123,18 +126,26 @@ def _measure_locale(
     translations: Translations, messages: Iterable[Message], kinds: dict[str, list[Message]]
 ) -> LocaleStats:
     shown = [message for message in messages if message.concerns(translations.locale)]
-    messages = [message for message in shown if not translations.inherits_label(message.key)]
+    left_out = {message.key: message.domain for message in shown if translations.inherits_own_text(message.key)}
+    labels = sum(domain == UI for domain in left_out.values())
+
     domains: dict[str, list[Message]] = {}
-    for message in messages:
-        domains.setdefault(message.domain, []).append(message)
+    for message in shown:
+        if message.key not in left_out:
+            domains.setdefault(message.domain, []).append(message)
     # A message counts for the total, for its domain and for each of its kinds.
     find_status = cache(partial(_find_status, translations))
+
+    def measure(members: Iterable[Message]) -> Coverage:
+        return _add_up((message for message in members if message.key not in left_out), find_status)
+
     return LocaleStats(
         locale=translations.locale,
-        total=_add_up(messages, find_status),
-        domains=tuple(Part(name=name, coverage=_add_up(domains[name], find_status)) for name in sorted(domains)),
-        kinds=tuple(Part(name=name, coverage=_add_up(members, find_status)) for name, members in kinds.items()),
-        built_in_labels=len(shown) - len(messages),
+        total=measure(shown),
+        domains=tuple(Part(name=name, coverage=measure(domains[name])) for name in sorted(domains)),
+        kinds=tuple(Part(name=name, coverage=measure(members)) for name, members in kinds.items()),
+        built_in_labels=labels,
+        built_in_descriptions=len(left_out) - labels,
     )
 
 
@@ -158,8 +169,8 @@ def _find_status(translations: Translations, key: MessageKey) -> _Status:
 
 
 def measure_messages(messages: Iterable[Message], translations: Translations) -> Coverage:
-    """Return the coverage of some messages in one locale."""
-    return _add_up(messages, partial(_find_status, translations))
+    """Return the coverage of some messages in one locale, by the same rule as `measure_locales`."""
+    return _measure_locale(translations, messages, {}).total
 
 
 def _add_up(messages: Iterable[Message], find_status: Callable[[MessageKey], _Status]) -> Coverage:

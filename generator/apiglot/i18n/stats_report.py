@@ -42,6 +42,8 @@ def format_stats(
         yield from _format_origins(locale.total, "On the site" if has_pages else "In the documents")
         if locale.built_in_labels:
             yield f"Built-in labels (model-written, not counted above): {locale.built_in_labels}"
+        if locale.built_in_descriptions:
+            yield f"Built-in standard descriptions (model-written, not counted above): {locale.built_in_descriptions}"
         verb, remaining = choose_work((steps or {}).get(code, ()), (review_steps or {}).get(code, ()))
         if remaining:
             yield f"{verb} in this order (`apiglot stats --locale {code} --next 20` lists the messages):"
@@ -143,6 +145,7 @@ def format_stats_json(stats: Iterable[LocaleStats], steps: Steps, review_steps: 
             "domains": {part.name: part.coverage for part in locale.domains},
             "kinds": {part.name: part.coverage for part in locale.kinds},
             "built_in_labels": locale.built_in_labels,
+            "built_in_descriptions": locale.built_in_descriptions,
             "steps": _summarize_steps(steps[locale.locale]),
             "next": _list_first(steps[locale.locale], limit),
             "review_steps": _summarize_steps(review_steps[locale.locale]),

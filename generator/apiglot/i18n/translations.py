@@ -12,6 +12,7 @@ from functools import cached_property
 from typing import Literal
 
 from apiglot.config import PSEUDO_LOCALE, SOURCE_LANGUAGE
+from apiglot.i18n.built_in import has_built_in
 from apiglot.i18n.glossary import Glossary
 from apiglot.i18n.grammar import PLACEHOLDER, fill_placeholders
 from apiglot.i18n.kind_names import KindNames
@@ -208,11 +209,15 @@ class Translations:
         labels = filter(None, map(self.find_label, self._drafts))
         return any(catalog.domain == UI and entry.fuzzy for catalog, entry in labels)
 
-    def inherits_label(self, key: MessageKey) -> bool:
-        """Return whether a message is a built-in label for which the project has no text, not even a copy to review."""
+    def inherits_own_text(self, key: MessageKey) -> bool:
+        """Return whether a message is Apiglot's own text, which coverage leaves out until the project has a copy.
+
+        These are the inherited labels and, in a language without the descriptions of Kubernetes, all built-in text.
+        """
         _, entry = self._entries.get(key, (None, None))
-        has_text = entry is not None and entry.has_text
-        return not has_text and key in self._built_in_labels.by_key and self.origin(key) == "built-in"
+        if (entry is not None and entry.has_text) or self.origin(key) != "built-in":
+            return False
+        return key in self._built_in_labels.by_key or not has_built_in(self.locale)
 
     def gettext(self, msgid: str, context: str = "") -> str:
         """Return a UI string with its placeholders unfilled; in English if `find_label` has no translation."""

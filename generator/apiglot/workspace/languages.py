@@ -12,7 +12,7 @@ from apiglot.bundled import bundled_path
 from apiglot.config import FILE_NAME, PSEUDO_LOCALE, SOURCE_LANGUAGE, language_of
 from apiglot.errors import ConfigError, ModelError, SourceError
 from apiglot.file_plan import read_tree
-from apiglot.i18n.built_in import has_built_in, match_built_in, open_passages
+from apiglot.i18n.built_in import has_built_in, has_own_wordings, match_built_in, open_passages
 from apiglot.i18n.built_in_labels import load_built_in_labels
 from apiglot.i18n.catalogs import Catalogs, Layout, read_catalogs
 from apiglot.i18n.english_copies import settle_copies
@@ -132,7 +132,7 @@ class Languages:
         ui_strings = tuple(map(add_released_wordings, shipped_catalogs(self.targets).of(locale)))
         shared, built_in = self.shared(locale), self.built_in(locale)
         if unshown and self._uses_built_in(locale):
-            built_in = match_built_in(language_of(locale), extract_api_messages(unshown), is_kubernetes=True) | built_in
+            built_in = match_built_in(locale, extract_api_messages(unshown), is_kubernetes=True) | built_in
         return Translations(
             locale,
             (*own, *shared.labels, *ui_strings),
@@ -167,10 +167,9 @@ class Languages:
 
     def find_inherited(self, locale: str, messages: Sequence[Message], api: Api) -> set[MessageKey]:
         """Return the messages of another version of the model that have a shared or built-in translation."""
-        language = language_of(locale)
         found = set(match_shared(self._read_shared(locale, lambda: api), messages).texts)
         if self._uses_built_in(locale):
-            found |= match_built_in(language, messages, is_kubernetes=bool(api.resources)).keys()
+            found |= match_built_in(locale, messages, is_kubernetes=bool(api.resources)).keys()
         return found
 
     def built_in(self, locale: str) -> dict[MessageKey, str]:
@@ -190,31 +189,32 @@ class Languages:
 
     def _match_descriptions(self, locale: str) -> dict[MessageKey, str]:
         project = self._project
-        if not project.config.translations.built_in or not has_built_in(locale):
+        if not project.config.translations.built_in or not has_own_wordings(locale):
             return {}
         # The sample's catalogs are a source of built-in translations, so they have to be complete themselves.
-        texts = () if project.is_sample else (*self.api_messages, *self.source_messages)
-        return match_built_in(language_of(locale), (*texts, *self.titles), is_kubernetes=bool(project.api.resources))
+        is_source = project.is_sample and locale in self.targets
+        texts = () if is_source else (*self.api_messages, *self.source_messages)
+        return match_built_in(locale, (*texts, *self.titles), is_kubernetes=bool(project.api.resources))
 
     def find_earlier_text(self, locale: str, key: MessageKey, earlier: MessageKey) -> str:
         """Return the built-in translation of a message's earlier English, unless the message has an inherited one."""
         if not self._uses_built_in(locale) or key in self.built_in(locale) or key in self.shared(locale).texts:
             return ""
         message = Message(msgid=earlier[1], domain="")
-        matches = match_built_in(language_of(locale), [message], is_kubernetes=bool(self._project.api.resources))
+        matches = match_built_in(locale, [message], is_kubernetes=bool(self._project.api.resources))
         # The braces of a pattern would be text in another message.
         return "" if earlier[1] in PATTERNS else matches.get(message.key, "")
 
     def collect_sentences(self, locale: str, catalogs: Iterable[Catalog]) -> SentenceMemory:
         """Return the sentences that a locale's catalogs translate, and the built-in ones that apply to the API."""
-        has_passages = self._uses_built_in(locale) and bool(self._project.api.resources)
+        has_passages = self._uses_built_in(locale) and has_built_in(locale) and bool(self._project.api.resources)
         own = [catalog for catalog in catalogs if catalog.locale == locale]
         return SentenceMemory(own, open_passages(language_of(locale)).find_sentence if has_passages else None)
 
     def _uses_built_in(self, locale: str) -> bool:
         """Return whether descriptions get built-in translations. The sample's own catalogs are a source of those."""
         project = self._project
-        return project.config.translations.built_in and has_built_in(locale) and not project.is_sample
+        return project.config.translations.built_in and has_own_wordings(locale) and not project.is_sample
 
     def supply_built_in(self, matches: Mapping[str, dict[MessageKey, str]]) -> None:
         """Take the results of `built_in`, by locale, from an earlier run with the same model and settings."""

@@ -37,7 +37,8 @@ def collect_briefs(project: ProjectState, locale: str) -> tuple[Api, dict[str, T
     if not common:
         return api, briefs
     built_in, links = _load_sample(), project.config.definition_links
-    translations = Translations(locale) if locale == SOURCE_LANGUAGE else built_in.languages.translations(locale)
+    languages = built_in.languages if project.config.translations.built_in else project.languages
+    translations = Translations(locale) if locale == SOURCE_LANGUAGE else languages.translations(locale)
     outline = build_outline(Api(common=common), replace(built_in.config, texts=project.config.texts))
     built_in_briefs = build_briefs(localize(outline, Locale(translations, locale)))
     names = (each.definitions[0].name for each in common)

@@ -17,7 +17,7 @@ from apiglot.commands.publishing.briefs import add_built_in_types, collect_brief
 from apiglot.document.localize import Document
 from apiglot.file_plan import Plan, is_inner_path, locate_errors_in, merge_plans, read_files
 from apiglot.fragments.theme_strings import describe_origin, load_attributions
-from apiglot.i18n.built_in import has_built_in
+from apiglot.i18n.built_in import has_own_wordings
 from apiglot.model.api import Api
 from apiglot.model.paths import disambiguate, safe_segment
 from apiglot.model.types import GroupVersionKind
@@ -87,7 +87,8 @@ def render_described_schemas(project: ProjectState, locale: str, previous: Schem
     writer, paths = JsonSchemaWriter(api, briefs), _list_paths(api, ".json")
     digests = {name: digest(msgspec.msgpack.encode(brief)) for name, brief in briefs.items()}
     document, attributions = build_document(project, locale), load_attributions(locale, project.root)
-    with_built_in = _find_built_in_types(document, briefs, project.visible.replaced)
+    uses_built_in = project.config.translations.built_in
+    with_built_in = _find_built_in_types(document, briefs, project.visible.replaced) if uses_built_in else set()
     files, keys = {}, {}
     for resource in api.resources:
         path, types = paths[resource.gvk], writer.list_types(resource)
@@ -103,7 +104,7 @@ def render_described_schemas(project: ProjectState, locale: str, previous: Schem
 
 def _find_built_in_types(document: Document, names: Iterable[str], replaced: Mapping[str, str]) -> set[str]:
     """Return those of the types whose descriptions include a built-in translation."""
-    if not has_built_in(document.locale.translations.locale):
+    if not has_own_wordings(document.locale.translations.locale):
         return set()
     sections = {section.definition: section for page in document.pages for section in getattr(page, "sections", ())}
     found = set()

@@ -50,7 +50,7 @@ def _is_untranslated(message: Message, translations: Translations) -> bool:
 
 
 def _is_translated_but_unreviewed(message: Message, translations: Translations) -> bool:
-    is_counted = bool(translations.origin(message.key)) and not translations.inherits_label(message.key)
+    is_counted = bool(translations.origin(message.key)) and not translations.inherits_own_text(message.key)
     return is_counted and needs_review(message, translations)
 
 
