@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from apiglot.i18n.entries import CONTINUES_VALUE
 from apiglot.i18n.messages import Message, extract_api_messages
 from apiglot.model.api import (
     Api,
@@ -75,10 +76,17 @@ def test_list_items_and_meanings_of_enum_values_are_messages():
     found = by_msgid(Api(resources=(resource("a.b", "Disk", definition("x.Disk", text)),)))
 
     assert ["One of:", "the first", "the second", "means so"] == list(found)
-    assert ["a/v1 Disk, list item 2", "a/v1 Disk, value A"] == [
+    assert ["a/v1 Disk, list item 2", f"a/v1 Disk, value A\n{CONTINUES_VALUE}"] == [
         found["the second"].comment,
         found["means so"].comment,
     ]
+
+
+def test_a_meaning_that_is_a_sentence_of_its_own_gets_no_hint():
+    text = 'Modes.\n\nPossible enum values:\n - `"A"` The disk is kept.'
+    found = by_msgid(Api(resources=(resource("a.b", "Disk", definition("x.Disk", text)),)))
+
+    assert found["The disk is kept."].comment == "a/v1 Disk, value A"
 
 
 def test_a_text_that_stands_twice_is_one_message_with_both_paths():

@@ -52,7 +52,10 @@ HAS_BUILT_IN = "Has a built-in translation. Fill this in only to override it."
 HAS_SHARED = "Has a translation in a shared catalog. Fill this in only to override it."
 BUILT_IN_TEXT = "Built-in translation (model-written): "
 KNOWN_SENTENCE = "Known sentence: "
-HINTS = (HAS_BUILT_IN, HAS_SHARED, BUILT_IN_TEXT, KNOWN_SENTENCE)
+CONTINUES_VALUE = (
+    "Continues the value, which pages show first. A colon comes between them unless this starts in lower case."
+)
+HINTS = (CONTINUES_VALUE, HAS_BUILT_IN, HAS_SHARED, BUILT_IN_TEXT, KNOWN_SENTENCE)
 UNUSED_LABEL = "Unused: this site does not show this label."
 """The first line of the extracted comment of a UI string that needs no translation for now."""
 

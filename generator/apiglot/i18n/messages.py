@@ -17,6 +17,7 @@ from typing import Any
 from jinja2 import TemplateError, TemplateSyntaxError
 
 from apiglot.errors import RenderError
+from apiglot.i18n.entries import CONTINUES_VALUE
 from apiglot.i18n.grammar import PLACEHOLDER
 from apiglot.i18n.po import MessageKey
 from apiglot.i18n.texts import UI, Described, Path, TextPlace, iter_descriptions
@@ -38,7 +39,10 @@ class Message(Record, frozen=True, kw_only=True):
     msgctxt: str = ""
     domain: str
     comment: str = ""
-    """One line for the translator: `storage/v1 CSIDriverSpec.attachRequired (boolean), paragraph 2`."""
+    """One line for the translator: `storage/v1 CSIDriverSpec.attachRequired (boolean), paragraph 2`.
+
+    A hint may follow on a second line.
+    """
     paths: tuple[Path, ...] = ()
     """Every path that has this text, in model order; the first one defines the message."""
     file: str = ""
@@ -97,6 +101,8 @@ def _iter_blocks(described: Described) -> Iterator[Described]:
     labelled = _label_blocks(described.text)
     for number, (name, text) in enumerate(labelled, 1):
         label = f"{described.label}, {name}" if len(labelled) > 1 else described.label
+        if name.startswith("value ") and text[0].islower():
+            label += f"\n{CONTINUES_VALUE}"
         yield described._replace(text=text, path=described.path.at(number), label=label)
 
 
