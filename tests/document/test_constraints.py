@@ -77,16 +77,16 @@ def constraint_texts(badges: BadgeOverrides | None = None, **stated: Any) -> lis
         ("patch merge key: name", {"patch_merge_key": "name"}),
         ("Unknown fields are preserved", {"preserve_unknown_fields": True}),
         ("Holds a complete object with its own apiVersion, kind and metadata", {"embedded_resource": True}),
-        ("At most one of a, b is set", {"unions": (Union(fields=(("a", "A"), ("b", "B"))),)}),
+        ("At most one of a, b may be set", {"unions": (Union(fields=(("a", "A"), ("b", "B"))),)}),
         (
-            "At most one of a, b is set, selected by type",
+            "At most one of a, b may be set, selected by type",
             {"unions": (Union(discriminator="type", fields=(("a", "A"), ("b", "B"))),)},
         ),
         (
-            "Exactly one of a, b + c is set",
+            "Exactly one of a, b + c must be set",
             {"required_sets": (RequiredSet(rule="exactly-one", members=(("a",), ("b", "c"))),)},
         ),
-        ("None of a is set", {"required_sets": (RequiredSet(rule="none", members=(("a",),)),)}),
+        ("None of a may be set", {"required_sets": (RequiredSet(rule="none", members=(("a",),)),)}),
     ],
 )
 def test_a_fact_is_said_in_words(expected: str, stated: dict[str, Any]):

@@ -5,11 +5,13 @@ import shutil
 
 import pytest
 from apiglot import Project
+from apiglot.document import phrases
 from apiglot.fragments.theme_strings import load_ui_translations
 from apiglot.i18n.built_in_labels import list_label_files, load_built_in_labels
 from apiglot.i18n.checks.finding import Context
 from apiglot.i18n.checks.locale import check_locale_catalogs
 from apiglot.i18n.entries import Catalog, Entry
+from apiglot.i18n.migrations.ui_strings import migrate_ui_strings
 from apiglot.i18n.po import read_po
 from apiglot.i18n.translations import Translations
 from apiglot.indexes.field_tree import TreeBuilder
@@ -184,3 +186,11 @@ def test_the_tree_calls_an_inline_type_object_in_a_language_without_spaces(proje
 
     (term,) = (row.term for row in tree.rows if row.path == "spec.bulbs")
     assert "objectの配列" in term
+
+
+def test_a_stored_translation_of_a_requirement_survives_its_rewording():
+    stored = Catalog(domain="ui", entries=(Entry(msgid="None of {fields} is set", msgstr="Nessuno di {fields}"),))
+
+    translations = Translations("it", [migrate_ui_strings(stored)])
+
+    assert translations.ui(phrases.NONE_OF.msgid, fields="a") == "Nessuno di a"

@@ -214,16 +214,16 @@ HISTORY_STABLE = N_("In Kubernetes: stable from {stable}")
 # Translators: an option of a menu: hide the fields that a release such as 1.36 lacks or has off by default
 USABLE_IN = N_("Usable in Kubernetes {release}")
 # Translators: a requirement; {fields} is a list of field names
-EXACTLY_ONE = N_("Exactly one of {fields} is set")
+EXACTLY_ONE = N_("Exactly one of {fields} must be set")
 # Translators: a requirement; {fields} is a list of field names
-AT_LEAST_ONE = N_("At least one of {fields} is set")
+AT_LEAST_ONE = N_("At least one of {fields} must be set")
 # Translators: a requirement; {fields} is a list of field names
-AT_MOST_ONE = N_("At most one of {fields} is set")
+AT_MOST_ONE = N_("At most one of {fields} may be set")
 # Translators: a requirement; {fields} is a list of field names
-NONE_OF = N_("None of {fields} is set")
-UNION = N_("At most one of {fields} is set")
+NONE_OF = N_("None of {fields} may be set")
+UNION = N_("At most one of {fields} may be set")
 # Translators: a requirement; the field {discriminator} says which of the {fields} is in use
-UNION_BY = N_("At most one of {fields} is set, selected by {discriminator}")
+UNION_BY = N_("At most one of {fields} may be set, selected by {discriminator}")
 # Translators: a list of a type's fields follows
 FIELDS_LABEL = N_("Fields:")
 # Translators: a list of values follows; the field may accept others too

@@ -23,7 +23,7 @@ io.k8s.api.admissionregistration.v1.ApplyConfiguration/expression:
 - c0a68e8cedf28534 9A5A47: '''namespaceObject'' — обʼєкт простору імен, до якого належить вхідний обʼєкт.'
   11bf2ccf637ec6b3 fc09f30eb9b95512 A38: Для ресурсів рівня кластера значення дорівнює null.
 - 7b9cba180407b65f 9A59: '''variables'' — мапа змінних, що використовуються у складі виразів, у якій ключ — імʼя змінної, а значення обчислюється лише за потреби.'
-  6644c39f664cd693 cbd55b5d22a3d8fe A53: Наприклад, до змінної з іменем 'foo' можна звернутися як до 'variables.foo'.
+  6644c39f664cd693 cbd55b5d22a3d8fe A53: Наприклад, до змінної з імʼям 'foo' можна звернутися як до 'variables.foo'.
 - 20e7f199d01ae763 10AAAAA9: '''authorizer'' — авторизатор CEL.'
   a10f45e1e2f23ab2 260680ff3ab8766c A83: Дає змогу перевіряти, чи авторизовано субʼєкта запиту (користувача або службовий обліковий запис).
   f8596ce890e9fd53 339e33ca64510df5 A41A4: Див. https://pkg.go.dev/k8s.io/apiserver/pkg/cel/library#Authz
@@ -443,9 +443,9 @@ io.k8s.api.admissionregistration.v1.Validation:
 - c10e88415214b184 A21AAA41: Вираз CEL, за допомогою якого виконується перевірка.
 io.k8s.api.admissionregistration.v1.Validation/expression:
 - 416b6e0f9066f743 55AAA30AAA39AAA28AAA41: 'Вираз, що обчислюється засобами CEL. Див. https://github.com/google/cel-spec. У виразах CEL доступні змінні CEL із вмістом запиту й відповіді API, а також деякі інші корисні змінні:'
-- ac85313b9a29d081 A41A24: 'Вираз, що звертається до властивості з іменем "namespace": {"Expression": "object.__namespace__ > 0"}'
-- b5b9a2378a90808f A37A24: 'Вираз, що звертається до властивості з іменем "x-prop": {"Expression": "object.x__dash__prop > 0"}'
-- 18824cf5d0e80efb A39A33: 'Вираз, що звертається до властивості з іменем "redact__d": {"Expression": "object.redact__underscores__d > 0"}'
+- ac85313b9a29d081 A41A24: 'Вираз, що звертається до властивості з імʼям "namespace": {"Expression": "object.__namespace__ > 0"}'
+- b5b9a2378a90808f A37A24: 'Вираз, що звертається до властивості з імʼям "x-prop": {"Expression": "object.x__dash__prop > 0"}'
+- 18824cf5d0e80efb A39A33: 'Вираз, що звертається до властивості з імʼям "redact__d": {"Expression": "object.redact__underscores__d > 0"}'
 - 24475b9fde276df0 A58: Під час порівняння масивів із типом списку 'set' або 'map' порядок елементів ігнорується, тобто [1, 2] == [2, 1].
   94c5626d329aacab 2485811c4016b5b5 A71: 'Конкатенація масивів з x-kubernetes-list-type залежить від типу списку:'
 io.k8s.api.admissionregistration.v1.Validation/message:

@@ -39,7 +39,7 @@ io.k8s.apiextensions-apiserver.pkg.apis.apiextensions.v1.CustomResourceDefinitio
 io.k8s.apiextensions-apiserver.pkg.apis.apiextensions.v1.CustomResourceDefinition/status:
 - bb215b19eaf6a5ba 34A5A7A9: Фактичний стан обʼєкта CustomResourceDefinition
 io.k8s.apiextensions-apiserver.pkg.apis.apiextensions.v1.CustomResourceDefinitionCondition:
-- 93ea85e04d16f835 A5A7A9A54: Відомості про поточну умову цього пода.
+- 93ea85e04d16f835 A5A7A9A54: Відомості про поточний стан цього пода.
 io.k8s.apiextensions-apiserver.pkg.apis.apiextensions.v1.CustomResourceDefinitionCondition/lastTransitionTime:
 - d74744b402ee1116 4A9A57: Час останньої зміни статусу умови.
 io.k8s.apiextensions-apiserver.pkg.apis.apiextensions.v1.CustomResourceDefinitionCondition/message:
@@ -342,9 +342,9 @@ io.k8s.apiextensions-apiserver.pkg.apis.apiextensions.v1.ValidationRule/rule:
 - 8e9493f54df799d3 A60: Схема без типу, у якій x-kubernetes-preserve-unknown-fields має значення true
 - 890bcedc13ce9ce3 A42: Масив, у якого схема items має «невідомий тип»
 - 9f2786b20ab1671e A25A32: Обʼєкт, у якого схема additionalProperties має «невідомий тип»
-- 1bdc5a91f88e57c5 A52: 'Правило, що звертається до властивості з іменем "namespace": {"rule": "self.__namespace__ > 0"}'
-- 6da5c0a8240b8d15 A48: 'Правило, що звертається до властивості з іменем "x-prop": {"rule": "self.x__dash__prop > 0"}'
-- 8278f1a692daf15a A59: 'Правило, що звертається до властивості з іменем "redact__d": {"rule": "self.redact__underscores__d > 0"}'
+- 1bdc5a91f88e57c5 A52: 'Правило, що звертається до властивості з імʼям "namespace": {"rule": "self.__namespace__ > 0"}'
+- 6da5c0a8240b8d15 A48: 'Правило, що звертається до властивості з імʼям "x-prop": {"rule": "self.x__dash__prop > 0"}'
+- 8278f1a692daf15a A59: 'Правило, що звертається до властивості з імʼям "redact__d": {"rule": "self.redact__underscores__d > 0"}'
 - 7c9d82c9ac362f22 A69: Під час порівняння масивів, у яких x-kubernetes-list-type має значення 'set' або 'map', порядок елементів ігнорується, тобто [1, 2] == [2, 1].
   c624a99b650af335 2485811c4016b5b5 A71: 'Конкатенація масивів з x-kubernetes-list-type залежить від типу списку:'
 - e0a4372bc347002e A21A40: Якщо `rule` використовує змінну `oldSelf`, воно автоматично вважається правилом переходу (`transition rule`).

@@ -40,9 +40,9 @@ io.k8s.api.core.v1.EndpointPort/appProtocol:
 - 991378d2e25b5f49 15A2A9AAA39: '''kubernetes.io/wss'' — WebSocket поверх TLS, як описано в https://www.rfc-editor.org/rfc/rfc6455'
 - 6dc3dda86c8a7788 A90: Для інших протоколів слід використовувати визначені реалізацією імена з префіксом, як-от mycompany.com/my-custom-protocol.
 io.k8s.api.core.v1.EndpointPort/protocol:
-- 8192acc8d087127c 5AAAA8: це протокол SCTP.
-- fe922c674af79cc1 5AAA8: це протокол TCP.
-- d7428c2397f3a6ce 5AAA8: це протокол UDP.
+- 8192acc8d087127c 5AAAA8: означає протокол SCTP.
+- fe922c674af79cc1 5AAA8: означає протокол TCP.
+- d7428c2397f3a6ce 5AAA8: означає протокол UDP.
 io.k8s.api.core.v1.Event/message:
 - 3504689f3660850d A50: Зрозумілий людині опис статусу цієї операції.
 io.k8s.api.core.v1.EvictionResponder/priority:

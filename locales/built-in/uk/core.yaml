@@ -216,7 +216,7 @@ io.k8s.api.core.v1.ClusterTrustBundleProjection/signerName:
   696d7f2161a56887 e8ca3f8c1746451d A24: Не можна задавати разом із name.
   15efb1ba659af42b 7947bf76b54d586b A23A6A4A34: Вміст усіх вибраних обʼєктів ClusterTrustBundle буде обʼєднано, а дублікати — усунено.
 io.k8s.api.core.v1.ComponentCondition:
-- 2b19a485f107e3d4 A39: Відомості про умову компонента.
+- 2b19a485f107e3d4 A39: Відомості про стан компонента.
 io.k8s.api.core.v1.ComponentCondition/error:
 - 4cdc3afde591a480 A30: Код помилки для умови компонента.
   5c65d4356669c923 0a0d1bde314bff90 A30: Наприклад, код помилки перевірки справності.
@@ -472,7 +472,7 @@ io.k8s.api.core.v1.Container/terminationMessagePolicy:
   58836f7761c84529 c531bbb112c4a528 A9A3: Стандартно — File.
   96c9f00338175ebd d2ca280e92af802b A14: Не можна оновити.
 - 76483362c4527d60 124A6A16: означає, що повідомленням у статусі контейнера стануть останні записи його журналу, якщо контейнер завершився з помилкою, а файл terminationMessagePath порожній.
-- 53671e19995a3e00 94A6A24: 'це стандартна поведінка: коли контейнер завершується, повідомленням у його статусі стає вміст terminationMessagePath цього контейнера.'
+- 53671e19995a3e00 94A6A24: 'задає стандартну поведінку: коли контейнер завершується, повідомленням у його статусі стає вміст terminationMessagePath цього контейнера.'
 io.k8s.api.core.v1.Container/tty:
 - 2f9f254da1e0f7ba A34AAA34: Чи потрібно виділяти цьому контейнеру TTY; для цього поле 'stdin' також має дорівнювати true.
   c0b2dce0b1e1a97c cf7c9b1aedda547a A13: Стандартно — false.
@@ -515,7 +515,7 @@ io.k8s.api.core.v1.ContainerPort/hostPort:
 io.k8s.api.core.v1.ContainerPort/name:
 - 5dfdd91b6efe41de A22AAAAAAAAAAA21: Якщо вказано, імʼя має відповідати формату IANA_SVC_NAME і бути унікальним у межах пода.
   2b6bd00106602c35 ddac5bfcc6cecb3d A37: Кожен іменований порт у поді повинен мати унікальне імʼя.
-  585a47090085b237 93cc1d3edde51d73 A42: За цим іменем сервіси можуть посилатися на порт.
+  585a47090085b237 93cc1d3edde51d73 A42: За цим імʼям сервіси можуть посилатися на порт.
 io.k8s.api.core.v1.ContainerPort/protocol:
 - 0d9461f42d3c67b5 A14: Протокол порту.
   42136c4f92ee96da 7f89963190506dcb A5AAAAAA2AAAA: Має бути UDP, TCP або SCTP.
@@ -585,7 +585,7 @@ io.k8s.api.core.v1.ContainerStatus:
 - 59f63bf54803d828 A8A54: Відомості про поточний статус цього контейнера.
 io.k8s.api.core.v1.ContainerStatus/allocatedResources:
 - 755cd5fd6fd5f73b A8A71: Обчислювальні ресурси, які вузол виділив цьому контейнеру.
-  cf0a1920a310ef24 d0f85087ddb66f14 A21A8A8A78: Kubelet записує в це поле значення Container.Resources.Requests щоразу, коли под або бажана зміна його розміру успішно проходить допуск.
+  cf0a1920a310ef24 d0f85087ddb66f14 A21A8A8A78: kubelet записує в це поле значення Container.Resources.Requests щоразу, коли под або бажана зміна його розміру успішно проходить допуск.
 io.k8s.api.core.v1.ContainerStatus/allocatedResourcesStatus:
 - 2961a6ca3b11efcc A8A8A58A2: Статус різних ресурсів, виділених цьому поду.
 io.k8s.api.core.v1.ContainerStatus/containerID:
@@ -614,7 +614,7 @@ io.k8s.api.core.v1.ContainerStatus/resources:
 - 2f7d81a72ead5476 A154: Запити й ліміти обчислювальних ресурсів, які вдалося застосувати до запущеного контейнера після його старту або успішної зміни розміру.
 io.k8s.api.core.v1.ContainerStatus/restartCount:
 - 77f884bed950a8d6 A6A53: Кількість перезапусків контейнера.
-  fbcf684aa951dd29 3cbd50b6e9b3efd1 A125: Kubelet намагається завжди збільшувати це значення, але інколи через перезапуск вузла дані про стан втрачаються, і тоді значення може бути скинуто до 0.
+  fbcf684aa951dd29 3cbd50b6e9b3efd1 A125: kubelet намагається завжди збільшувати це значення, але інколи через перезапуск вузла дані про стан втрачаються, і тоді значення може бути скинуто до 0.
   6f599635be80fee1 a297cba9f4bfe949 A22: Значення ніколи не буває відʼємним.
 io.k8s.api.core.v1.ContainerStatus/started:
 - c9aa6b50c3483827 A52A41: Вказує, чи виконав контейнер хук життєвого циклу postStart і чи пройшов пробу запуску.
@@ -1276,7 +1276,7 @@ io.k8s.api.core.v1.LinuxContainerUser/uid:
 io.k8s.api.core.v1.LoadBalancerIngress:
 - 1784fbcdf43dc531 A3A7A108: 'Статус точки вхідного трафіку балансувальника навантаження: до такої точки слід надсилати трафік, призначений для сервісу.'
 io.k8s.api.core.v1.LoadBalancerIngress/hostname:
-- ce769a1ce8de7514 A47AAA14AAA13: Задається, якщо точку вхідного трафіку балансувальника навантаження визначено іменем DNS (зазвичай у балансувальниках AWS)
+- ce769a1ce8de7514 A47AAA14AAA13: Задається, якщо точку вхідного трафіку балансувальника навантаження визначено імʼям DNS (зазвичай у балансувальниках AWS)
 io.k8s.api.core.v1.LoadBalancerIngress/ip:
 - 58823eef3cabcb02 AA40AA14AAA2A3A17: Задається, якщо точку вхідного трафіку балансувальника навантаження визначено IP-адресою (зазвичай у балансувальниках GCE або OpenStack)
 io.k8s.api.core.v1.LoadBalancerIngress/ipMode:
@@ -1389,11 +1389,11 @@ io.k8s.api.core.v1.NodeAllocatableMappedResources/name:
 io.k8s.api.core.v1.NodeAllocatableMappedResources/quantity:
 - ee606660c2110b2a A68: Загальний обсяг ресурсу вузла (allocatable), виділений за заявкою.
   8718cbeef087adf4 e426f89f755f0c22 A70: Пристрої, виділені за цією заявкою, спільні для всіх контейнерів, що на неї посилаються.
-  a855fc19c0c0ce37 74adf87a557d6a17 A132: Kubelet додає це значення до запитів і лімітів у cgroup рівня пода, а також до лімітів у cgroup кожного контейнера, що посилається на заявку.
+  a855fc19c0c0ce37 74adf87a557d6a17 A132: kubelet додає це значення до запитів і лімітів у cgroup рівня пода, а також до лімітів у cgroup кожного контейнера, що посилається на заявку.
 io.k8s.api.core.v1.NodeAllocatableOverheadResources:
 - 13e44833726cd15d A3A10A7A53: Ресурси, виділені на додаткові накладні витрати.
 io.k8s.api.core.v1.NodeAllocatableOverheadResources/perContainer:
-- 4e95fbaeab95ecb4 A2A79A38A10A7A4A17A55A7A2A2A2A8A2A9A38: 'Змінний обсяг накладних витрат, що нараховується за кожен контейнер, який посилається на заявку. Такі контейнери перелічено в `nodeAllocatableResourceClaimStatuses.containers`. Загальний обсяг накладних витрат, виділений за заявкою, обчислюється так: Quantity = PerPod + (PerContainer * NumReferences). Kubelet враховує ці накладні витрати в cgroup:'
+- 4e95fbaeab95ecb4 A2A79A38A10A7A4A17A55A7A2A2A2A8A2A9A38: 'Змінний обсяг накладних витрат, що нараховується за кожен контейнер, який посилається на заявку. Такі контейнери перелічено в `nodeAllocatableResourceClaimStatuses.containers`. Загальний обсяг накладних витрат, виділений за заявкою, обчислюється так: Quantity = PerPod + (PerContainer * NumReferences). kubelet враховує ці накладні витрати в cgroup:'
 - cf389992a196d3fd A103A2A13: Завдяки цьому будь-який окремий контейнер може скористатися ресурсами, відведеними на накладні витрати пода, а батьківська cgroup обмежує загальне використання так, щоб PerPod було враховано рівно один раз.
   ab859824b0b84e3e 9c7c02450f3dd522 A11A2A4A2A23: Потрібно вказати щонайменше одне з полів PerPod і PerContainer.
   8c00ab44c7a56599 3ea328ada2ac0e63 A40: Конфігурація без жодного з них недопустима.
@@ -1417,7 +1417,7 @@ io.k8s.api.core.v1.NodeAllocatableResourceClaimStatus/resourceClaimName:
 io.k8s.api.core.v1.NodeAllocatableResourceClaimStatus/resources:
 - edf8d18f8c48fd62 A87: Мапа, де ключ — імʼя ресурсу вузла (allocatable), а значення — сумарний обсяг, виділений за заявкою.
 io.k8s.api.core.v1.NodeCondition:
-- 61893d84ed01b998 A3A44: Відомості про умову вузла.
+- 61893d84ed01b998 A3A44: Відомості про стан вузла.
 io.k8s.api.core.v1.NodeCondition/lastHeartbeatTime:
 - 1a98d21f63984e66 A37: Час, коли востаннє надійшло оновлення цієї умови.
 io.k8s.api.core.v1.NodeCondition/type:
@@ -1700,7 +1700,7 @@ io.k8s.api.core.v1.PersistentVolumeClaimSpec/dataSource:
   963ea3d45cc8aeb5 df84325ba802f8b6 A32A5A23A5: Якщо простір імен вказано, dataSourceRef не копіюватиметься в dataSource.
 io.k8s.api.core.v1.PersistentVolumeClaimSpec/dataSourceRef:
 - 16e011ee79dfbd86 4A5A82: Обʼєкт, даними з якого слід заповнити том, якщо потрібен непорожній том.
-  93eaaebcce0ae72b 0eed650e6ccd75e7 A30AAA21A9A5A10: Це може бути будь-який обʼєкт із групи API з непорожнім іменем (тобто не з основної) або обʼєкт PersistentVolumeClaim.
+  93eaaebcce0ae72b 0eed650e6ccd75e7 A30AAA21A9A5A10: Це може бути будь-який обʼєкт із групи API з непорожнім імʼям (тобто не з основної) або обʼєкт PersistentVolumeClaim.
   031885fad581243a b3c2a065207383b8 A135: Якщо поле задано, том вдасться привʼязати, лише коли тип вказаного обʼєкта відповідає одному зі встановлених заповнювачів томів або динамічних постачальників.
   b7a6fae764f4ee52 44ffba9d46bfdba3 A44A66: Це поле замінить dataSource, тож якщо обидва поля непорожні, їхні значення мають збігатися.
   a2c7b6a9511d0b90 ff14cc4904c67f42 A56A5A16A12A5A77: Якщо в dataSourceRef не вказано простір імен і заповнено лише одне з двох полів (dataSource або dataSourceRef), то задля зворотної сумісності друге автоматично отримає те саме значення.
@@ -1787,7 +1787,7 @@ io.k8s.api.core.v1.PersistentVolumeClaimStatus/allocatedResources:
 io.k8s.api.core.v1.PersistentVolumeClaimStatus/capacity:
 - 8ec3288d20bfef64 57: Фактичні ресурси тому, що надає сховище для заявки.
 io.k8s.api.core.v1.PersistentVolumeClaimStatus/conditions:
-- 041007dd4387a6a8 22A31: Поточна умова заявки на постійний том.
+- 041007dd4387a6a8 22A31: Поточний стан заявки на постійний том.
   5178ecef00a3b131 c6418e468746c00e A48A19A7: Якщо триває зміна розміру відповідного постійного тому, буде встановлено умову 'Resizing'.
 io.k8s.api.core.v1.PersistentVolumeClaimStatus/currentVolumeAttributesClassName:
 - e9252ccc8202b03c 7A5A9A4A24A5A9A7AAA7: Імʼя обʼєкта VolumeAttributesClass, який наразі застосовано до PVC.
@@ -2080,7 +2080,7 @@ io.k8s.api.core.v1.PodCertificateProjection/keyType:
 - 54c7fd56a31035fb A15A27: Тип пари ключів, яку kubelet згенерує для пода.
 - f81a0a1b21a51a6d A13AAAAAAAAAAAAAAAAAAAAAAAA3AA: 'Допустимі значення: "RSA3072", "RSA4096", "ECDSAP256", "ECDSAP384", "ECDSAP521" і "ED25519".'
 io.k8s.api.core.v1.PodCertificateProjection/maxExpirationSeconds:
-- 4b81d6514631dd11 A36A2A10A35: Kubelet без змін копіює це значення в обʼєкти PodCertificateRequest, які він генерує для цієї проєкції.
+- 4b81d6514631dd11 A36A2A10A35: kubelet без змін копіює це значення в обʼєкти PodCertificateRequest, які він генерує для цієї проєкції.
 io.k8s.api.core.v1.PodCertificateProjection/signerName:
 - 1994328cc32c4952 A16AAA28: Підписувач, якому kubelet адресуватиме згенеровані запити CSR.
 io.k8s.api.core.v1.PodCertificateProjection/userAnnotations:
@@ -2088,7 +2088,7 @@ io.k8s.api.core.v1.PodCertificateProjection/userAnnotations:
   f4aff0d66444ab16 2ada6e2af291a707 A54: Kubernetes ніяк не обмежує й не перевіряє ці метадані.
 - bb53d16cccd1f51b A48A3A20A2A10A17A13: Ці значення без змін копіюються в поле `spec.unverifiedUserAnnotations` обʼєктів PodCertificateRequest, які створює kubelet.
 io.k8s.api.core.v1.PodCondition:
-- 55a872fa1c413a2f A2A54: Відомості про поточну умову цього пода.
+- 55a872fa1c413a2f A2A54: Відомості про поточний стан цього пода.
 io.k8s.api.core.v1.PodCondition/lastProbeTime:
 - 3eefe96efc28681e A27: Час останньої перевірки умови.
 io.k8s.api.core.v1.PodCondition/observedGeneration:
@@ -2653,9 +2653,9 @@ io.k8s.api.core.v1.PodStatus/podIPs:
   cf337e4f608fbd06 ec1522a80b782f19 A18AA21: Цей список порожній, якщо ще не виділено жодної IP-адреси.
 io.k8s.api.core.v1.PodStatus/qosClass:
 - 80f9044bfc3b5231 A2A8A6AAA57A2A2AAAA20AAA7A78: 'Клас якості обслуговування (QOS), призначений поду на основі вимог до ресурсів. Доступні класи QOS перелічено в типі PodQOSClass. Докладніше: https://kubernetes.io/docs/concepts/workloads/pods/pod-qos/#quality-of-service-classes'
-- 1bce15b2bf2d0c9f 5A3A13: це клас якості обслуговування BestEffort.
-- 8da04213756552bd 5A16: це клас якості обслуговування Burstable.
-- 298b4dac95c0cd41 5A17: це клас якості обслуговування Guaranteed.
+- 1bce15b2bf2d0c9f 5A3A13: означає клас якості обслуговування BestEffort.
+- 8da04213756552bd 5A16: означає клас якості обслуговування Burstable.
+- 298b4dac95c0cd41 5A17: означає клас якості обслуговування Guaranteed.
 io.k8s.api.core.v1.PodStatus/reason:
 - 1af39498c8320b96 A5A4A56A6: Коротке повідомлення у форматі CamelCase з подробицями про те, чому под перебуває в цьому стані, наприклад 'Evicted'
 io.k8s.api.core.v1.PodStatus/resize:
@@ -2779,7 +2779,7 @@ io.k8s.api.core.v1.QuobyteVolumeSource/tenant:
 io.k8s.api.core.v1.QuobyteVolumeSource/user:
 - aa929b8697abb6e3 23A27: Користувач, від імені якого відбувається доступ до тому. Стандартно — користувач службового облікового запису
 io.k8s.api.core.v1.QuobyteVolumeSource/volume:
-- b52133ad106a60f3 45A18: Рядок, що вказує за іменем на вже створений том Quobyte.
+- b52133ad106a60f3 45A18: Рядок, що вказує за імʼям на вже створений том Quobyte.
 io.k8s.api.core.v1.RBDPersistentVolumeSource:
 - bb60fb501fe31de1 A10A4A4A36: Том Rados Block Device, змонтований на час існування пода.
   aaeb0925217e7deb 873daa73407809df AAA36AAA14: Томи RBD підтримують керування правами власності та зміну міток SELinux.
@@ -2901,7 +2901,7 @@ io.k8s.api.core.v1.ResourceHealth/health:
 - e309d8b34cfbbb15 A30A10A8A5: У майбутньому може зʼявитися статус PermanentlyUnhealthy.
 io.k8s.api.core.v1.ResourceHealth/message:
 - 0d8184908f432658 A37A7AAA27: Зрозуміле людині пояснення до Health (наприклад, "ECC error count exceeded threshold").
-  f1f299536a9b4998 bfe41a9c23fafa67 A35A7A5A5A20AAA39: Kubelet заповнює це поле, якщо ввімкнено ResourceHealthStatusMessage і втулок DRA повертає повідомлення; інакше поле дорівнює null.
+  f1f299536a9b4998 bfe41a9c23fafa67 A35A7A5A5A20AAA39: kubelet заповнює це поле, якщо ввімкнено ResourceHealthStatusMessage і втулок DRA повертає повідомлення; інакше поле дорівнює null.
 io.k8s.api.core.v1.ResourceHealth/resourceID:
 - 20ce1bb328fc6013 A7AA34: Унікальний ідентифікатор ресурсу.
   7c231cb64b10878f 7de54fffad5726e2 A5A7AA22: Докладніше — в описі типу ResourceID.
@@ -3216,7 +3216,7 @@ io.k8s.api.core.v1.ServiceAccountTokenProjection/audience:
   8973bfc5516e17a5 76115b94e1663c85 A115: Отримувач токена повинен ідентифікувати себе за ідентифікатором, вказаним в аудиторії токена, інакше йому слід відхилити токен.
   5744a0bd341ef853 7f33703ee569f0b2 A47: Стандартно аудиторією є ідентифікатор сервера API.
 io.k8s.api.core.v1.ServiceAccountTokenProjection/expirationSeconds:
-- ce43a76758bdb1dd 10A62A94A111A36: Запитаний строк дії токена службового облікового запису. Коли строк дії токена наближатиметься до кінця, втулок томів kubelet завчасно виконає його ротацію. Kubelet почне намагатися виконати ротацію, коли мине понад 80 відсотків строку дії токена або понад 24 години від його видачі. Стандартно — 1 година; значення має становити щонайменше 10 хвилин.
+- ce43a76758bdb1dd 10A62A94A111A36: Запитаний строк дії токена службового облікового запису. Коли строк дії токена наближатиметься до кінця, втулок томів kubelet завчасно виконає його ротацію. kubelet почне намагатися виконати ротацію, коли мине понад 80 відсотків строку дії токена або понад 24 години від його видачі. Стандартно — 1 година; значення має становити щонайменше 10 хвилин.
 io.k8s.api.core.v1.ServiceAccountTokenProjection/path:
 - 33060487feac0688 66: Шлях (відносно точки монтування) до файлу, у який потрібно спроєціювати токен.
 io.k8s.api.core.v1.ServiceList:
@@ -3390,8 +3390,8 @@ io.k8s.api.core.v1.ServiceSpec/sessionAffinity:
   a040beeaf3b968cc c11957940658a3a6 A5A5AA2A3: Має бути ClientIP або None.
   fbfdea36eeddaf16 91b509a8891c7e2b A9A3: Стандартно — None.
   80a964ccf043e80f 669625faa14ee43c A88: 'Докладніше: https://kubernetes.io/docs/concepts/services-networking/service/#virtual-ips-and-service-proxies'
-- fe444ba63dabdbd3 5A5AA5: спорідненість сеансу за IP-адресою клієнта.
-- ada211e789019997 17: без спорідненості сеансу.
+- fe444ba63dabdbd3 5A5AA5: задає спорідненість сеансу за IP-адресою клієнта.
+- ada211e789019997 17: вимикає спорідненість сеансу.
 io.k8s.api.core.v1.ServiceSpec/sessionAffinityConfig:
 - 1b74d3735b6bfb62 7A7A47: Налаштування спорідненості сеансу.
 io.k8s.api.core.v1.ServiceSpec/trafficDistribution:
@@ -3799,7 +3799,7 @@ io.k8s.api.core.v1.VolumeProjection/clusterTrustBundle:
 - 60cf939296051c5f A6A4A35A12A6A4A32: Дає поду доступ до поля `.spec.trustBundle` обʼєктів ClusterTrustBundle через файл, що оновлюється автоматично.
 - 0d7222c36bbffdae A14A6A4A5A20: Це альфа-функція, яка потребує ввімкненої функціональної можливості ClusterTrustBundleProjection.
 - 4a2913980e7d3611 A6A4A84: Обʼєкти ClusterTrustBundle можна вибирати або за імʼям, або за поєднанням імені підписувача та селектора міток.
-- 47302489074171c0 A42AAA35: Kubelet суворо нормалізує вміст PEM, який записує у файлову систему пода.
+- 47302489074171c0 A42AAA35: kubelet суворо нормалізує вміст PEM, який записує у файлову систему пода.
   417ddbfef82478ae 8c4e4e4fe377eda4 A7AAA58: Рідковживані елементи PEM, як-от коментарі між блоками та заголовки блоків, вилучаються.
   c4b1f3a408f349cd 0963cff9ac33a4fc A26: Дублікати сертифікатів усуваються.
   70cc2b2cd754c84c 5f9246f945e088d0 A51A31: Порядок сертифікатів у файлі довільний, і kubelet може з часом його змінювати.
@@ -3809,11 +3809,11 @@ io.k8s.api.core.v1.VolumeProjection/downwardAPI:
 - 866d8e4e69d13782 8AAA27AAA13: Відомості про дані downwardAPI, які потрібно спроєціювати
 io.k8s.api.core.v1.VolumeProjection/podCertificate:
 - 5bc928a8263102ef A91AAA14: Проєціює набір облікових даних (приватний ключ і ланцюжок сертифікатів) з автоматичною ротацією; з ним под може працювати як клієнт або сервер TLS.
-- 0b03d9c90f39e531 A42A2A10A22: Kubelet генерує приватний ключ і з його допомогою надсилає PodCertificateRequest вказаному підписувачу.
+- 0b03d9c90f39e531 A42A2A10A22: kubelet генерує приватний ключ і з його допомогою надсилає PodCertificateRequest вказаному підписувачу.
   9aa24069dd0a1d7c 08e63d4a33ac2405 A56A55: Щойно підписувач схвалить запит і видасть ланцюжок сертифікатів, kubelet запише ключ і ланцюжок сертифікатів у файлову систему пода.
   632eb04bef8de110 08d0fbe9db579662 A58A40: Под не запускається, доки не буде видано сертифікати для всіх джерел podCertificate у проєцьованих томах із його специфікації.
-- 3a06596058a7a841 A80A2A10A6A5A4A6A10: Kubelet почне намагатися виконати ротацію сертифіката з моменту, який підписувач вказав у позначці часу PodCertificateRequest.Status.BeginRefreshAt.
-- 9c6c071864a681fe A49A5A40A17A4A9: Kubelet може записати або один файл, вказаний у полі credentialBundlePath, або окремі файли, вказані в полях keyPath і certificateChainPath.
+- 3a06596058a7a841 A80A2A10A6A5A4A6A10: kubelet почне намагатися виконати ротацію сертифіката з моменту, який підписувач вказав у позначці часу PodCertificateRequest.Status.BeginRefreshAt.
+- 9c6c071864a681fe A49A5A40A17A4A9: kubelet може записати або один файл, вказаний у полі credentialBundlePath, або окремі файли, вказані в полях keyPath і certificateChainPath.
 - 558d669d1c31e60b A33AAA6: Набір облікових даних — це один файл у форматі PEM.
   5ac9fdd469c28a7a ed0e38047503e67c A7AAA22AAAA21AAA110: Перший запис PEM — це приватний ключ (у форматі PKCS#8), а решта записів PEM — ланцюжок сертифікатів, виданий підписувачем (як правило, підписувачі повертають ланцюжок сертифікатів у порядку від кінцевого до кореневого).
 - 0e47a5d0c44be978 A78: Краще використовувати набір облікових даних, оскільки код вашого застосунку може прочитати його атомарно.

@@ -1,0 +1,11 @@
+# The old wordings read as facts, and were translated as such.
+- old: "Exactly one of {fields} is set"
+  new: "Exactly one of {fields} must be set"
+- old: "At least one of {fields} is set"
+  new: "At least one of {fields} must be set"
+- old: "At most one of {fields} is set"
+  new: "At most one of {fields} may be set"
+- old: "None of {fields} is set"
+  new: "None of {fields} may be set"
+- old: "At most one of {fields} is set, selected by {discriminator}"
+  new: "At most one of {fields} may be set, selected by {discriminator}"
