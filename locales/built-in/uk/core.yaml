@@ -3391,7 +3391,7 @@ io.k8s.api.core.v1.ServiceSpec/sessionAffinity:
   fbfdea36eeddaf16 91b509a8891c7e2b A9A3: Стандартно — None.
   80a964ccf043e80f 669625faa14ee43c A88: 'Докладніше: https://kubernetes.io/docs/concepts/services-networking/service/#virtual-ips-and-service-proxies'
 - fe444ba63dabdbd3 5A5AA5: задає спорідненість сеансу за IP-адресою клієнта.
-- ada211e789019997 17: вимикає спорідненість сеансу.
+- ada211e789019997 17: означає, що спорідненості сеансу немає.
 io.k8s.api.core.v1.ServiceSpec/sessionAffinityConfig:
 - 1b74d3735b6bfb62 7A7A47: Налаштування спорідненості сеансу.
 io.k8s.api.core.v1.ServiceSpec/trafficDistribution:
