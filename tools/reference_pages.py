@@ -41,6 +41,7 @@ SHARED_OPTIONS = {
     "--format": "The format of the result",
     "--output": "Where to write the result",
     "--layout": "How much the pages repeat, in place of the `layout` setting",
+    "--source-locale": "The language of a SOURCE, in place of the first of `locales`",
     "--title": "The title of the site",
     "--config-file": "The configuration of a site that embeds the reference",
     "--accept": "Mark translations as reviewed",

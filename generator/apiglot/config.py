@@ -24,7 +24,10 @@ from apiglot.model.yaml_records import locate_error, parse_record
 from apiglot.record import Record
 
 FILE_NAME = "apiglot.yml"
-SOURCE_LANGUAGE = "en"
+ENGLISH = "en"
+"""The language of Apiglot's own text, and the default source language."""
+SOURCE_LANGUAGE = ENGLISH
+"""The name until 0.4.0. A project's source language is `ConfigFile.source_locale`."""
 PSEUDO_LOCALE = "xx"
 """The code of the pseudo-locale; no language has it."""
 
@@ -276,8 +279,8 @@ class ConfigFile(Record, frozen=True, kw_only=True):
     """Earlier name of `message_contexts`."""
     message_contexts: tuple[Split, ...] = ()
     """Identical descriptions share one translation. List a field here to translate its description separately."""
-    locales: tuple[str | Locale, ...] = (SOURCE_LANGUAGE,)
-    """The site's languages, as codes or mappings. The first must be `en`, the source language."""
+    locales: tuple[str | Locale, ...] = (ENGLISH,)
+    """The site's languages, as codes or mappings. The first is the source language, in which the API is written."""
     sources: dict[str, str] = msgspec.field(default_factory=dict)
     """The sources that `apiglot import` reads by default. Maps a name to a file, directory or glob, relative to the
     project."""
@@ -300,6 +303,11 @@ class ConfigFile(Record, frozen=True, kw_only=True):
     def locale_codes(self) -> tuple[str, ...]:
         """`("en", "uk", "ko")`."""
         return tuple(locale.code for locale in self.languages)
+
+    @property
+    def source_locale(self) -> str:
+        """The first locale, in whose language the API is written."""
+        return self.locale_codes[0]
 
     @property
     def exports_sources(self) -> bool:
@@ -483,8 +491,10 @@ def _validate_urls(config: ConfigFile) -> Iterator[tuple[str, str]]:
 
 
 def _validate_locales(codes: tuple[str, ...]) -> Iterator[tuple[str, str]]:
-    if not codes or codes[0] != SOURCE_LANGUAGE:
-        yield "/locales", f"the first locale must be {SOURCE_LANGUAGE}, the language of the source texts"
+    if not codes:
+        yield "/locales", "is empty; list the language of the source texts first, such as en"
+    elif codes[0] == PSEUDO_LOCALE:
+        yield "/locales", f"the first locale is the language of the source texts, so it cannot be {PSEUDO_LOCALE}"
     for index, code in enumerate(codes):
         if not is_locale_code(code):
             yield f"/locales/{index}", f"{code!r} is not a language code, such as uk or pt-BR"

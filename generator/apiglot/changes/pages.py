@@ -93,6 +93,9 @@ class TranslationChange(Record, frozen=True, kw_only=True):
     locale: str
     state: TranslationState
     english: str
+    """The source text."""
+    source_locale: str = "en"
+    """The language of `english` and `previous_english`."""
     context: str = ""
     previous_english: str = ""
     """Set if the English changed."""

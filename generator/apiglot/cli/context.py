@@ -41,20 +41,24 @@ class Run:
         return project
 
     def project_or_sources(
-        self, sources: tuple[str, ...], locales: tuple[str, ...], title: str = "", layout: LayoutName | None = None
+        self,
+        sources: tuple[str, ...],
+        locales: tuple[str, ...],
+        title: str = "",
+        layout: LayoutName | None = None,
+        source_locale: str = "",
     ) -> Project:
-        """Import SOURCE arguments into a temporary project in English and `locales`, or else load the project.
+        """Import SOURCE arguments into a temporary project in `source_locale` and `locales`, or load the project.
 
         `layout` takes the place of the setting for this run.
         """
         from msgspec.structs import replace
 
-        from apiglot.config import FILE_NAME, SOURCE_LANGUAGE
+        from apiglot.config import ENGLISH, FILE_NAME
         from apiglot.project import MemoryProject
 
         if not sources:
-            if title:
-                raise click.UsageError("--title needs a SOURCE. In a project, set site_name in mkdocs.yml.")
+            _refuse_source_options(title, source_locale)
             try:
                 self._folder()
             except ConfigError as error:
@@ -70,7 +74,9 @@ class Run:
                 raise click.UsageError("SOURCE is empty. If it comes from a variable, check that the variable is set.")
             if Path(source, FILE_NAME).is_file():
                 raise click.UsageError(f"{source} is a project, not a source. Pass it with --project.")
-        codes = tuple(dict.fromkeys((SOURCE_LANGUAGE, *locales)))
+        if source_locale:
+            check_locales((source_locale,), "--source-locale")
+        codes = tuple(dict.fromkeys((source_locale or ENGLISH, *locales)))
         check_locales(codes, "--locale")
         settings = {"locales": list(codes), **({"title": title} if title else {})}
         project = MemoryProject(sources, settings | ({"layout": layout} if layout else {}))
@@ -100,6 +106,13 @@ class Run:
             print_to_stderr(text)
 
 
+def _refuse_source_options(title: str, source_locale: str) -> None:
+    if title:
+        raise click.UsageError("--title needs a SOURCE. In a project, set site_name in mkdocs.yml.")
+    if source_locale:
+        raise click.UsageError("--source-locale needs a SOURCE. In a project, it is the first of `locales`.")
+
+
 def print_to_stderr(text: str) -> None:
     """Print a line that --quiet must not hide."""
     click.echo(sanitize_line(text), err=True)
@@ -126,6 +139,10 @@ layout_option = click.option(
     "--layout",
     type=click.Choice(("full", "compact")),
     help="compact links embedded Kubernetes types, and shortens operations and repeats. Default: the setting, or full.",
+)
+
+source_locale_option = click.option(
+    "--source-locale", default="", metavar="CODE", help="With SOURCE: the language that it is written in. Default: en."
 )
 
 

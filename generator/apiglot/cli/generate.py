@@ -8,7 +8,7 @@ from typing import TYPE_CHECKING
 
 import click
 
-from apiglot.cli.context import Run, layout_option, warn_of_no_effect
+from apiglot.cli.context import Run, layout_option, source_locale_option, warn_of_no_effect
 from apiglot.cli.printing import print_plan, summarize_plan
 from apiglot.output import format_list, sanitize_line
 
@@ -57,6 +57,7 @@ class _Generate(click.Command):
 @click.option(
     "--replace-harvested", is_flag=True, help="Let the export replace the hand-edited pages that were harvested."
 )
+@source_locale_option
 @layout_option
 @click.pass_obj
 def generate(
@@ -69,6 +70,7 @@ def generate(
     by: By | None,
     single_file: bool,
     replace_harvested: bool,
+    source_locale: str,
     layout: LayoutName | None,
 ) -> None:
     """Generate Markdown pages from the model and translations.
@@ -95,7 +97,7 @@ def generate(
     if single_file:
         by = _combine_with_single_file(by)
     _warn_of_idle_options(form, by, has_sources=bool(sources), replace_harvested=replace_harvested)
-    project = run.project_or_sources(sources, locales, layout=layout)
+    project = run.project_or_sources(sources, locales, layout=layout, source_locale=source_locale)
     chosen = project.config.select_locales(locales)
     output = Output(format=form, folder=folder, by=by or "kind") if form and folder else None
     _require_own_folders(output, chosen)

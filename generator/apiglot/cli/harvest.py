@@ -33,7 +33,7 @@ if TYPE_CHECKING:
     multiple=True,
     metavar="PATH",
     type=click.Path(path_type=Path),
-    help="The English page, document or folder that the pages were translated from. Can be repeated.",
+    help="The original page, document or folder that the pages were translated from. Can be repeated.",
 )
 @click.option("--credit", default="", metavar="TEXT", help="The authors to credit on the site.")
 @click.option("--source-url", default="", metavar="URL", help="Where the pages are published. Needs --credit.")

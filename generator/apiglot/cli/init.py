@@ -21,7 +21,9 @@ if TYPE_CHECKING:
 @click.command()
 @click.argument("folder", metavar="DIR", required=False, type=click.Path(path_type=Path, file_okay=False))
 @click.argument("sources", metavar="[SOURCE]...", nargs=-1)
-@click.option("--locales", default="en,uk,ko", show_default=True, help="Comma-separated locale codes, English first.")
+@click.option(
+    "--locales", default="en,uk,ko", show_default=True, help="Comma-separated locale codes, the source language first."
+)
 @click.option("--title", default="", help="The title of the site. Default: the API's own.")
 @click.option("--no-site", is_flag=True, help="Create no site: the project feeds exports or an existing site.")
 @click.option(

@@ -170,11 +170,13 @@ def _read_key(variable: str) -> str:
 
 
 def _print_counts(locale: str, tasks: list[Task]) -> None:
+    from apiglot.i18n.prose import count_words
+
     messages: Counter[str] = Counter()
     words: Counter[str] = Counter()
     for catalog, entry in tasks:
         messages[catalog.domain] += 1
-        words[catalog.domain] += len(entry.msgid.split())
+        words[catalog.domain] += count_words(entry.msgid)
     click.echo(f"{locale}: would send {format_count(len(tasks), 'message')}, {format_count(words.total(), 'word')}")
     for domain, total in words.most_common():
         click.echo(

@@ -35,9 +35,9 @@ from apiglot.output import sanitize_line
     help="Copy built-in translations into the catalogs as drafts. Can be repeated.",
 )
 @click.option("--accept", multiple=True, metavar="PATTERN", help="Mark drafts as reviewed. Can be repeated.")
-@click.option("--unverified", is_flag=True, help="With --accept: include proposals whose English original is unknown.")
+@click.option("--unverified", is_flag=True, help="With --accept: include proposals whose source text is unknown.")
 @click.option(
-    "--doubtful", is_flag=True, help="With --accept: include drafts whose content may differ from the English."
+    "--doubtful", is_flag=True, help="With --accept: include drafts whose content may differ from the source text."
 )
 @click.option("--export-glossary", is_flag=True, help="Also write each glossary as glossary.tbx, for Weblate.")
 @click.option("--if-translated", is_flag=True, help="Do nothing in an English-only project without catalogs.")

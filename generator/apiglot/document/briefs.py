@@ -28,7 +28,7 @@ from apiglot.document.nodes import (
 )
 from apiglot.document.phrases import SEPARATOR
 from apiglot.document.sitemap import folder_uri
-from apiglot.document.texts import draft_sources
+from apiglot.document.texts import draft_sources, title_draft_sources
 from apiglot.document.type_words import spell_type
 from apiglot.model.types import Json
 from apiglot.record import Record
@@ -179,8 +179,8 @@ class _BriefBuilder:
             yield ListBlock(items=tuple(map(self._format_rule, details.rules)))
 
     def _list_sources(self, blocks: tuple[Block, ...]) -> tuple[Block, ...]:
-        sources = draft_sources(blocks)
-        return (Paragraph(text=f"{self._format(phrases.DRAFT_SOURCE)}:"), *sources) if sources else ()
+        sources = draft_sources(blocks, self._locale.translations.source)
+        return (Paragraph(text=f"{self._format(title_draft_sources(sources))}:"), *sources) if sources else ()
 
     def _list_notices(self, page: Page) -> Iterator[Block]:
         for notice in page.notices:

@@ -14,7 +14,6 @@ from typing import Any, TypeVar
 
 from msgspec.structs import replace
 
-from apiglot.config import SOURCE_LANGUAGE
 from apiglot.document import phrases
 from apiglot.document.commonmark import translate_commonmark
 from apiglot.document.mentions import Mentions
@@ -40,6 +39,7 @@ from apiglot.document.traversal import BLOCK_TYPES, attributes_with_text
 from apiglot.document.type_words import join_words
 from apiglot.i18n.collation import collation_key, has_alphabet
 from apiglot.i18n.group_titles import translate_group_title
+from apiglot.i18n.locale_matching import language_tag
 from apiglot.i18n.translations import Translations
 from apiglot.kubernetes.manifest_yaml import replace_comments
 from apiglot.text.blocks import Block, Paragraph, iter_texts, iter_translatable, map_texts
@@ -91,19 +91,19 @@ class Locale:
         return self.translations.ui(phrase.msgid, phrase.context, **values)
 
     def translate(self, source: Text, resolve: LinkResolver | None = None) -> Text:
-        """Return a text in this language, or in English if it has no published translation.
+        """Return a text in this language, or in its source language if it has no published translation.
 
         `resolve` is given if the text is CommonMark, and finds the pages that its relative links lead to.
         """
         if not source.text:
             return source
-        if self.translations.locale == SOURCE_LANGUAGE:
+        if self.translations.is_native(source.text):
             return replace(source, text=self._read(source, None, resolve))
         found = self.translations.lookup(source.text, source.context)
         return replace(
             source,
             text=self._read(source, None if found.state == "fallback" else found.text, resolve),
-            lang=found.language if found.state == "fallback" else "",
+            lang=language_tag(found.language) if found.state == "fallback" else "",
             msgid=source.text,
             state=found.state,
             origin=found.origin,
@@ -134,7 +134,7 @@ class Locale:
     def _translate_link_title(self, title: LinkTitle) -> tuple[str, str]:
         found = self.translations.lookup(title.text, title.host)
         shown = self.label_title(found.text, is_draft=found.state == "draft")
-        return shown, found.language if found.language == SOURCE_LANGUAGE else ""
+        return shown, language_tag(found.language) if found.state == "fallback" else ""
 
 
 class Document:
@@ -154,7 +154,7 @@ class Document:
         self._pages: dict[str, Page] = {}
         self._page_texts: dict[str, tuple[Text, ...]] = {}
         self._blocks: dict[tuple[Block, ...], tuple[Block, ...]] = {}
-        self._is_source = locale.translations.locale == SOURCE_LANGUAGE and not (locale.url_map or outline.commonmark)
+        self._is_source = not (locale.translations.has_messages or locale.url_map or outline.commonmark)
 
     @property
     def pages(self) -> tuple[Page, ...]:

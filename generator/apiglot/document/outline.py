@@ -60,6 +60,7 @@ from apiglot.document.splitting import MAX_PAGE_SIZE, Part
 from apiglot.document.website.names import is_built_in_kind
 from apiglot.i18n.group_titles import group_title
 from apiglot.i18n.messages import split_texts
+from apiglot.i18n.source_language import SourceLanguage
 from apiglot.kubernetes.badges import BadgeResolver
 from apiglot.kubernetes.kinds import known_kind
 from apiglot.kubernetes.linking import load_website_urls
@@ -112,7 +113,10 @@ class _OutlineBuilder:
         self._sitemap = SiteMap(api, max_page_size=max_page_size, external_urls=external_urls, is_compact=is_compact)
         self._references = ObjectReferences(api, self._sitemap, settings.names)
         self._releases = Releases(api, self._sitemap)
-        self._badges = BadgeResolver(api, infer=settings.texts.infer_badges, release=settings.release)
+        source = SourceLanguage(locale=settings.source_locale, is_kubernetes=bool(whole.resources))
+        self._badges = BadgeResolver(
+            api, infer=settings.texts.infer_badges, release=settings.release, is_english=source.has_english
+        )
         self._types = TypeSections(api, self._sitemap, self._references, self._contexts, self._badges, subsets=subsets)
         self._operations = OperationSections(api, self._sitemap, self._badges, self._types, self._contexts)
         self._definitions = {definition.name: definition for definition in api.definitions()}

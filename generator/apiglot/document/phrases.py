@@ -408,6 +408,8 @@ CHANGES_INTRO = N_("What each release added, changed and removed, by kind.")
 DRAFT = NP_("translation", "draft")
 # Translators: the title of a collapsed section that contains the English text
 DRAFT_SOURCE = N_("Draft translation, not reviewed. English original")
+# Translators: the title of a collapsed section that contains the source text, if that is not English
+DRAFT_ORIGINAL = N_("Draft translation, not reviewed. Original text")
 
 # Translators: a heading above the explanations of badges such as "required"
 LEGEND = N_("Badge legend")

@@ -2,9 +2,12 @@
 
 from __future__ import annotations
 
-from apiglot.config import SOURCE_LANGUAGE
+from apiglot.config import ENGLISH, language_of
+from apiglot.document import phrases
 from apiglot.document.localize import message_id
-from apiglot.document.nodes import Text
+from apiglot.document.nodes import Phrase, Text
+from apiglot.i18n.locale_matching import language_tag
+from apiglot.i18n.source_language import SourceLanguage
 from apiglot.text.blocks import Block, Paragraph, iter_translatable, split_first_sentence
 
 
@@ -13,9 +16,9 @@ def first_sentence(blocks: tuple[Block, ...], default: str = "") -> Paragraph:
     return split_first_sentence(blocks[:1])[0] or Paragraph(text=default)
 
 
-def source_of(text: Text) -> Paragraph:
-    """Return the English original of a translated text."""
-    return Paragraph(text=text.msgid, lang=SOURCE_LANGUAGE)
+def source_of(text: Text, source: SourceLanguage) -> Paragraph:
+    """Return the original of a translated text."""
+    return Paragraph(text=text.msgid, lang=language_tag(source.of(text.msgid)))
 
 
 def is_translation(text: Text) -> bool:
@@ -31,6 +34,12 @@ def original_id(text: Text) -> str:
     return f"{message}-{text.part}" if isinstance(text, Paragraph) and text.part else message
 
 
-def draft_sources(blocks: tuple[Block, ...]) -> list[Paragraph]:
-    """Return the English originals of the draft translations in a description."""
-    return [source_of(text) for _, text in iter_translatable(blocks) if text.state == "draft"]
+def draft_sources(blocks: tuple[Block, ...], source: SourceLanguage) -> list[Paragraph]:
+    """Return the originals of the draft translations in a description."""
+    return [source_of(text, source) for _, text in iter_translatable(blocks) if text.state == "draft"]
+
+
+def title_draft_sources(originals: list[Paragraph]) -> Phrase:
+    """Return the title of the section that shows the result of `draft_sources`."""
+    is_english = all(language_of(original.lang) == ENGLISH for original in originals)
+    return phrases.DRAFT_SOURCE if is_english else phrases.DRAFT_ORIGINAL

@@ -14,7 +14,8 @@ from typing import Any
 import lxml.html
 
 from apiglot.fragments import theme_strings
-from apiglot.fragments.theme_strings import Translator, language_tag
+from apiglot.fragments.theme_strings import Translator
+from apiglot.i18n.locale_matching import language_tag
 from apiglot.indexes.records import MessageLink, PageCoverage
 from apiglot.text.inline import parse_spans
 from apiglot.writers.markdown import MESSAGE
@@ -23,6 +24,12 @@ _MESSAGE_ATTRIBUTE = re.compile(rf' {MESSAGE}="[0-9a-f]+"(?=[^<>]*>)')
 _NESTED_BLOCKS = ("p", "ul", "ol", "dl", "div", "pre", "table", "details", "blockquote")
 _HEADINGS = ("h1", "h2", "h3", "h4")
 _COMPLETE = 100
+_WITHOUT_ENGLISH = {
+    theme_strings.PAGE_UNTRANSLATED: theme_strings.PAGE_IN_ORIGINAL,
+    theme_strings.PAGE_MOSTLY_ENGLISH: theme_strings.PAGE_MOSTLY_ORIGINAL,
+    theme_strings.PAGE_COVERAGE: theme_strings.PAGE_COVERAGE_IN_ORIGINAL,
+}
+"""The notices for a page whose untranslated text is not all English."""
 
 
 class Notices:
@@ -78,7 +85,8 @@ class Notices:
         elif coverage.percent < _COMPLETE and not coverage.draft_percent:
             texts.append(theme_strings.PAGE_COVERAGE)
         for text in texts:
-            yield escape(self._translate(text, share=coverage.percent, drafts=coverage.draft_percent))
+            msgid = _WITHOUT_ENGLISH.get(text, text) if coverage.has_other_fallback else text
+            yield escape(self._translate(msgid, share=coverage.percent, drafts=coverage.draft_percent))
 
     def _add_links(self, root: Any, links: dict[str, MessageLink]) -> None:
         seen = set()

@@ -1,4 +1,4 @@
-"""Give a page the switch that shows English originals, and the data that it loads.
+"""Give a page the switch that shows originals, and the data that it loads.
 
 The Markdown marks each translation with `data-original`: the id of its message, then `-first` or `-rest` if it shows
 only a part. assets/originals.js puts the English at these marks.
@@ -16,9 +16,11 @@ from urllib.parse import quote
 import jinja2
 import msgspec
 
+from apiglot.config import ENGLISH, language_of
 from apiglot.errors import RenderError
 from apiglot.fragments import theme_strings
 from apiglot.fragments.theme_strings import Translator
+from apiglot.i18n.locale_matching import language_tag
 from apiglot.indexes.original_data import PageOriginals
 
 FORMAT = 1
@@ -39,10 +41,11 @@ _HEADER_OPTION = re.compile(r'<\w+ class="md-header__option"')
 
 def encode_originals(originals: PageOriginals, translate: Translator) -> bytes:
     """Return the JSON of a page's originals, with the labels that only they need."""
+    is_english = language_of(originals.locale) == ENGLISH
     labels = {
         "suggest": translate(theme_strings.SUGGEST_CORRECTION),
         "title": translate(theme_strings.ISSUE_TITLE),
-        "source": translate(theme_strings.ENGLISH_ORIGINAL),
+        "source": translate(theme_strings.ENGLISH_ORIGINAL if is_english else theme_strings.ORIGINAL),
         "translation": translate(theme_strings.CURRENT_TRANSLATION),
         "suggestion": translate(theme_strings.SUGGESTED_TRANSLATION),
     }
@@ -76,16 +79,22 @@ def number_marks(html: str, originals: PageOriginals | None) -> str:
     return _MARK.sub(number, html)
 
 
-def render_switch(env: jinja2.Environment, source: str = "", english_url: str = "", base_url: str = "") -> str:
+def render_switch(
+    env: jinja2.Environment, source: str = "", english_url: str = "", base_url: str = "", locale: str = ENGLISH
+) -> str:
     """Return the HTML of the switch.
 
     Args:
         env: Provides the theme's templates and `_`.
         source: The URL of the page's data. Empty if each fragment names its own.
-        english_url: The same page in English, if the site has it.
+        english_url: The same page in the language of the originals, if the site has it.
         base_url: The URL of the locale. Empty if the site loads the script and the styles on every page.
+        locale: The language of the originals.
     """
-    return env.get_template(_TEMPLATE).render(source=source, english_url=english_url, base_url=base_url).strip()
+    template = env.get_template(_TEMPLATE)
+    return template.render(
+        source=source, english_url=english_url, base_url=base_url, language=language_tag(locale)
+    ).strip()
 
 
 def insert_switch(html: str, switch: str, *, may_use_header: bool) -> str:
@@ -101,9 +110,9 @@ def insert_switch(html: str, switch: str, *, may_use_header: bool) -> str:
     return f"{html[:position]}{switch}{html[position:]}"
 
 
-def link_sections(html: str, english_url: str, env: jinja2.Environment) -> str:
-    """Link each section of a page's article to its English. Without scripts, the switch cannot know the place."""
-    macros: Any = env.get_template(_SECTION_TEMPLATE).module
+def link_sections(html: str, english_url: str, env: jinja2.Environment, locale: str = ENGLISH) -> str:
+    """Link each section of a page's article to its original. Without scripts, the switch cannot know the place."""
+    macros: Any = env.get_template(_SECTION_TEMPLATE).make_module({"language": language_tag(locale)})
     if not hasattr(macros, "link"):
         raise RenderError("must define the macro link(url), as the built-in file does", where=_SECTION_TEMPLATE)
 

@@ -15,9 +15,11 @@ from apiglot.i18n.built_in_labels import load_built_in_labels
 from apiglot.i18n.catalogs import Catalogs, Layout, read_catalogs
 from apiglot.i18n.entries import Catalog, MessageKey
 from apiglot.i18n.glossary import Glossary
+from apiglot.i18n.locale_matching import language_tag
 from apiglot.i18n.migrations.template_strings import add_released_wordings
 from apiglot.i18n.migrations.ui_strings import migrate_ui_strings
 from apiglot.i18n.shared_catalogs import read_shared_attributions, read_shared_catalogs
+from apiglot.i18n.source_language import SourceLanguage
 from apiglot.i18n.texts import UI
 from apiglot.i18n.translations import PseudoTranslations, Translations
 
@@ -39,6 +41,14 @@ PAGE_DRAFTS = N_("Reviewed translations: {share}% of this page. Unreviewed draft
 DRAFT_LABELS = N_("Some headings and labels are unreviewed drafts.")
 PAGE_UNTRANSLATED = N_("This page is not translated yet; it is shown in English.")
 PAGE_MOSTLY_ENGLISH = N_("Most of this page is not translated yet and is shown in English.")
+# Translators: in a project whose API is not written in English
+PAGE_COVERAGE_IN_ORIGINAL = N_(
+    "This page is {share}% translated. The rest is marked and shown in the original language."
+)
+# Translators: in a project whose API is not written in English
+PAGE_IN_ORIGINAL = N_("This page is not translated yet; it is shown in the original language.")
+# Translators: in a project whose API is not written in English
+PAGE_MOSTLY_ORIGINAL = N_("Most of this page is not translated yet and is shown in the original language.")
 # Translators: "model-written" means written by a language model
 MODEL_WRITTEN = N_("This page includes model-written translations that have not been reviewed.")
 # Translators: in a file that is not a page; "model-written" means written by a language model
@@ -56,6 +66,7 @@ TRANSLATE_THIS = N_("Translate")
 IMPROVE = N_("Improve the translation of this page")
 
 ENGLISH_ORIGINAL = N_("English original")
+ORIGINAL = N_("Original text")
 # Translators: a link after the English original of one translated text
 SUGGEST_CORRECTION = N_("Suggest a correction")
 # Translators: the title of an issue that a reader opens; a colon and the name of a field follow
@@ -81,12 +92,13 @@ def load_ui_translations(locale: str, project: Path) -> Translations:
     if locale == PSEUDO_LOCALE:
         return PseudoTranslations()
     own, built_in = _read_ui_catalogs(locale, project)
-    settings = _load_settings(project).translations
+    config = _load_settings(project)
+    settings, source = config.translations, SourceLanguage(locale=config.source_locale)
     shared = read_shared_catalogs(project, settings.shared, locale, UI)
     edited = map(migrate_ui_strings, (*own.catalogs, *shared))
     catalogs = (*edited, *map(add_released_wordings, built_in.catalogs))
     drafts = _find_publishable_drafts(locale, own.catalogs) if settings.publish_drafts else ()
-    return Translations(locale, catalogs, built_in_labels=load_built_in_labels(locale), drafts=drafts)
+    return Translations(locale, catalogs, built_in_labels=load_built_in_labels(locale), drafts=drafts, source=source)
 
 
 def _find_publishable_drafts(locale: str, catalogs: Iterable[Catalog]) -> Iterable[MessageKey]:
@@ -121,11 +133,6 @@ def text_direction(locale: str) -> str:
         return babel.Locale.parse(language_tag(locale), sep="-").text_direction
     except (ValueError, babel.UnknownLocaleError):
         return "ltr"
-
-
-def language_tag(locale: str) -> str:
-    """Return a locale as a BCP 47 tag: `pt-BR`."""
-    return locale.replace("_", "-")
 
 
 def load_attributions(locale: str, project: Path) -> tuple[Attribution, ...]:

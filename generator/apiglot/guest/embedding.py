@@ -25,7 +25,7 @@ class Embedder:
             taken_ids=taken_ids,
             page_href=cache(partial(self._link_to_page, host.href)),
             page_url=cache(partial(self._link_to_page, host.url)),
-            english_url=host.english_url,
+            alternate_urls=host.alternate_urls,
             has_released_script=b"box.dataset.fields" in host.read(SCRIPT),
         )
         watched = host.cache_inputs

@@ -19,7 +19,7 @@ from mkdocs.config.defaults import MkDocsConfig
 from mkdocs.exceptions import PluginError
 from mkdocs.structure.files import File, InclusionLevel
 
-from apiglot.config import SOURCE_LANGUAGE
+from apiglot.config import ENGLISH
 from apiglot.errors import ApiglotError
 from apiglot.mkdocs_helpers import get_relative_url
 from apiglot.output import sanitize_line
@@ -43,8 +43,8 @@ class HostPage:
     def __init__(self) -> None:
         self.root = Path.cwd()
         self.source: Path | None = None
-        self.language = SOURCE_LANGUAGE
-        self.english_url = ""
+        self.language = ENGLISH
+        self.alternate_urls: dict[str, str] = {}
         self.cache_inputs: list[Path] | None = None
 
     def read(self, src_uri: str) -> bytes:  # noqa: ARG002 - for subclasses
@@ -74,9 +74,9 @@ class _MkDocsPage(HostPage):
         self.source = Path(self._file.abs_src_path) if self._file.abs_src_path else None
         self.language = site_language(processor.config)
         # mkdocs-static-i18n gives each page its counterparts, by language.
-        english = getattr(self._file, "alternates", {}).get(SOURCE_LANGUAGE)
-        if english and self.language != SOURCE_LANGUAGE:
-            self.english_url = get_relative_url(english.url, self._file.url)
+        for language, file in getattr(self._file, "alternates", {}).items():
+            if language != self.language:
+                self.alternate_urls[language] = get_relative_url(file.url, self._file.url)
 
     def read(self, src_uri: str) -> bytes:
         file = self._files.get_file_from_path(src_uri)
@@ -98,7 +98,7 @@ class _ZensicalPage(HostPage):
         self.root = Path(self._config["root_dir"]).resolve()
         self._docs: Path = self.root / self._config["docs_dir"]
         self.source = self._docs / self._page.path
-        self.language = self._config["theme"].get("language") or SOURCE_LANGUAGE
+        self.language = self._config["theme"].get("language") or ENGLISH
         self.cache_inputs = [(self.root / path).resolve() for path in self._config["watch"]]
 
     def read(self, src_uri: str) -> bytes:
@@ -135,7 +135,7 @@ def site_root(config: MkDocsConfig) -> Path:
 def site_language(config: MkDocsConfig) -> str:
     """Return the language being built. mkdocs-static-i18n passes it on only to the themes that it knows."""
     current = getattr(config.plugins.get("i18n"), "current_language", None)
-    return str(current or config.theme.get("language") or config.theme.get("locale") or SOURCE_LANGUAGE)
+    return str(current or config.theme.get("language") or config.theme.get("locale") or ENGLISH)
 
 
 def uses_static_i18n(config: MkDocsConfig) -> bool:

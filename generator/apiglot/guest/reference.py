@@ -8,7 +8,7 @@ from itertools import takewhile
 from pathlib import Path
 
 from apiglot.commands.checking.source_status import find_source_warning
-from apiglot.config import FILE_NAME, SOURCE_LANGUAGE
+from apiglot.config import FILE_NAME
 from apiglot.errors import ConfigError
 from apiglot.file_stamps import Stamp, stamp_files
 from apiglot.guest.renderer import Renderer
@@ -62,7 +62,7 @@ class GuestReference:
         return self._stamps == self._stamp_inputs()
 
     def select_renderer(self, language: str, override: str = "") -> Renderer:
-        """Return the renderer for a page's language, or the English one if the API is not available in it.
+        """Return the renderer for a page's language, or the source language if the API is not available in it.
 
         Raises:
             ConfigError: `override` or the `locale` setting names a locale that is not available.
@@ -71,7 +71,7 @@ class GuestReference:
         matches = match_locales(explicit or language, codes)
         if explicit and not matches:
             raise ConfigError(f"Unknown locale {explicit!r}. Use one of {', '.join(codes)}, or add it to a project.")
-        locale = matches[0] if matches else SOURCE_LANGUAGE
+        locale = matches[0] if matches else self.project.config.source_locale
         if locale not in self._renderers:
             self._renderers[locale] = Renderer(self.project, locale)
         return self._renderers[locale]

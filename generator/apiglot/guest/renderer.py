@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import re
-from dataclasses import dataclass
+from dataclasses import dataclass, field
 from html import escape
 
 import jinja2
@@ -12,19 +12,19 @@ from msgspec.structs import replace
 
 from apiglot.commands.publishing.corrections import create_corrections
 from apiglot.commands.publishing.coverage import create_link_finder
-from apiglot.config import SOURCE_LANGUAGE
 from apiglot.document.forwarding import refuse_shared_urls
 from apiglot.document.nodes import DefinitionPage, ResourcePage
 from apiglot.document.sitemap import folder_uri
 from apiglot.fragments.notices import Notices
 from apiglot.fragments.originals import embed_originals, render_switch
 from apiglot.fragments.theme import configure_environment
-from apiglot.fragments.theme_strings import language_tag, load_attributions
+from apiglot.fragments.theme_strings import load_attributions
 from apiglot.fragments.tree import render_field_tree
 from apiglot.guest.conversion import convert_page
 from apiglot.guest.links import LinkResolver, PageUrl, claim_ids
 from apiglot.hosting.excerpt import Excerpt, ExcerptBuilder
 from apiglot.hosting.settings import GuestSettings
+from apiglot.i18n.locale_matching import find_closest_locale, language_tag
 from apiglot.indexes.coverage import measure_page
 from apiglot.indexes.field_tree import Locate, TreeBuilder
 from apiglot.indexes.originals import OriginalCollector
@@ -49,8 +49,8 @@ class Placement:
     """For links in HTML, which the host may process further."""
     page_url: PageUrl
     """For links in the field tree's data, which it does not."""
-    english_url: str = ""
-    """The same page in English, if the host has it."""
+    alternate_urls: dict[str, str] = field(default_factory=dict)
+    """The same page in the host's other languages."""
     has_released_script: bool = False
     """Whether the host has the script that `apiglot stubs` wrote in 0.2.0, which reads rows of HTML."""
     has_tree: bool = False
@@ -132,14 +132,15 @@ class Renderer:
         return {page.src_uri: render_forwarding_page(page, self._jinja, settings.host_uri) for page in pages}
 
     def _add_originals(self, html: str, excerpt: Excerpt, placement: Placement, *, has_tree: bool) -> str:
-        """Add the English of a fragment's translations, including those of the types that its tree can reach."""
-        if self._language == SOURCE_LANGUAGE:
+        """Add the originals of a fragment's translations, including those of the types that its tree can reach."""
+        if not self.document.locale.translations.has_messages:
             return html
         linked = [section for _, section in self.excerpts.iter_linked_types(excerpt)] if has_tree else []
         originals = self._originals.collect((excerpt.page, *filter(None, [excerpt.field]), *linked))
         if originals is None:
             return html
-        switch = "" if placement.has_switch else render_switch(self._theme, english_url=placement.english_url)
+        url = placement.alternate_urls.get(find_closest_locale(originals.locale, placement.alternate_urls), "")
+        switch = "" if placement.has_switch else render_switch(self._theme, english_url=url, locale=originals.locale)
         placement.has_switch = True
         html = html.replace("</h1>", f"</h1>{switch}", 1) if "</h1>" in html else switch + html
         return html + embed_originals(originals, self.document.locale.translations.ui)

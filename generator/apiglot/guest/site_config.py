@@ -12,7 +12,7 @@ import msgspec
 from mkdocs.config.defaults import MkDocsConfig
 from mkdocs.exceptions import ConfigurationError
 
-from apiglot.config import SOURCE_LANGUAGE
+from apiglot.config import ENGLISH
 from apiglot.errors import ConfigError
 from apiglot.file_plan import relative_path
 from apiglot.guest.assets import SCRIPT, STYLES
@@ -55,7 +55,7 @@ class SiteConfig:
             self.settings = parse_settings(self._find_options(with_plugin=with_plugin))
         self.docs_dir = self._values.docs_dir
         theme = self._values.theme if isinstance(self._values.theme, dict) else {}
-        self.language = str(theme.get("language") or theme.get("locale") or SOURCE_LANGUAGE)
+        self.language = str(theme.get("language") or theme.get("locale") or ENGLISH)
 
     def find_missing_entries(self, inputs: Iterable[Path]) -> dict[str, list[str]]:
         """Return the entries that the reference needs and the file lacks, by setting."""

@@ -82,7 +82,7 @@ def require_original(twin: ProseDocument, originals: Sequence[ProseDocument]) ->
     """
     original = choose_counterpart(twin, originals)
     if originals and original is None:
-        message = f"describes another API than {twin.root.file.document.name}; --source-pages needs its English version"
+        message = f"describes another API than {twin.root.file.document.name}; --source-pages needs its original"
         raise ConfigError(message, where=originals[0].root.file.document.name)
     return original
 
@@ -110,17 +110,18 @@ class DocumentHarvester(Harvester):
             current: The project's source.
             english: The texts of that source, by their position.
         """
+        source_locale = self._context.source.locale
         pairing = Pairing(original or current, twin)
         drift = [Drift(label=each.label, why=each.describe()) for each in pairing.differences]
-        successors = _find_successors(original, current, english)
+        successors = _find_successors(original, current, english, source_locale)
 
         texts: list[PageText] = []
         covered: set[_Position] = set()
         for source, translation in pairing.places:
             places = successors.get(_position(source), []) if original else [source]
             covered.update(map(_position, places))
-            if is_localized_path(source):
-                if translation.text != (expected := localize_path(source.text, self._context.locale)):
+            if is_localized_path(source, source_locale):
+                if translation.text != (expected := localize_path(source.text, source_locale, self._context.locale)):
                     drift.append(Drift(label=source.label, why=f"{translation.text} instead of {expected}"))
                 continue
             paths: list[MessagePath | None] = [self._register(place, english[_position(place)]) for place in places]
@@ -129,9 +130,9 @@ class DocumentHarvester(Harvester):
                 texts.append(PageText(label=source.label, path=path, text=translation.text.strip(), english=known))
 
         matched = {_position(translation) for _, translation in pairing.places}
-        orphans = [place for place in _list_texts(twin) if _position(place) not in matched]
+        orphans = [place for place in _list_texts(twin, source_locale) if _position(place) not in matched]
         texts += [PageText(label=place.label, path=None, text=place.text) for place in orphans]
-        missing = [place.label for place in _list_texts(current) if _position(place) not in covered]
+        missing = [place.label for place in _list_texts(current, source_locale) if _position(place) not in covered]
 
         self._is_reading_document = True
         self.add_page(twin.root.file.document.name, texts)
@@ -177,12 +178,14 @@ def _position(place: Place) -> _Position:
     return place.file, place.pointer
 
 
-def _list_texts(document: ProseDocument) -> Iterator[Place]:
-    return (place for place in document.collect_places() if place.text.strip() and not is_localized_path(place))
+def _list_texts(document: ProseDocument, source_locale: str) -> Iterator[Place]:
+    for place in document.collect_places():
+        if place.text.strip() and not is_localized_path(place, source_locale):
+            yield place
 
 
 def _find_successors(
-    original: ProseDocument | None, current: ProseDocument, english: Mapping[_Position, English]
+    original: ProseDocument | None, current: ProseDocument, english: Mapping[_Position, English], source_locale: str
 ) -> dict[_Position, list[Place]]:
     """Return the current places of each place of the original. One that has moved is recognized by its text."""
     if original is None:
@@ -195,10 +198,10 @@ def _find_successors(
 
     taken = {_position(new) for _, new in pairs}
     moved: dict[str, list[Place]] = {}
-    for place in _list_texts(current):
+    for place in _list_texts(current, source_locale):
         if _position(place) not in taken:
             moved.setdefault(place.text, []).append(place)
-    for place in _list_texts(original):
+    for place in _list_texts(original, source_locale):
         if _position(place) not in successors and moved.get(place.text):
             successors[_position(place)] = [moved[place.text].pop(0)]
     return successors

@@ -55,7 +55,7 @@ def load_pages(
             if text.path and text.text:
                 sources.setdefault(text.path, {}).setdefault(file.name, text.text)
     if source_paths and not sources and not documents:
-        message = "no description of this API was found; --source-pages needs the English version of the pages"
+        message = "no description of this API was found; --source-pages needs the originals of the pages"
         raise ConfigError(message, where=str(source_paths[0]))
     for name, file in files:
         page = _load(name, file, index)

@@ -10,7 +10,7 @@ import msgspec
 from msgspec.structs import replace
 
 from apiglot.bundled import bundled_path
-from apiglot.config import SOURCE_LANGUAGE, language_of
+from apiglot.config import ENGLISH, language_of
 from apiglot.document.sitemap import ROOT
 from apiglot.errors import ConfigError
 from apiglot.i18n.built_in_labels import list_label_files
@@ -95,4 +95,4 @@ def match_locales(language: str, codes: Sequence[str]) -> list[str]:
 def complete_settings(settings: GuestSettings) -> dict[str, Any]:
     """Return the settings of apiglot.yml for `sources`. By default, they have every built-in language."""
     built_in = sorted(path.parent.name for path in bundled_path("locales").glob("*/LC_MESSAGES"))
-    return {"locales": list(dict.fromkeys([SOURCE_LANGUAGE, *built_in, *list_label_files()])), **settings.settings}
+    return {"locales": list(dict.fromkeys([ENGLISH, *built_in, *list_label_files()])), **settings.settings}

@@ -8,6 +8,7 @@ from __future__ import annotations
 from collections.abc import Iterable, Iterator
 from pathlib import Path as FilePath
 
+from apiglot.config import ENGLISH
 from apiglot.errors import CatalogError
 from apiglot.file_plan import is_leftover
 from apiglot.i18n.entries import Header
@@ -127,11 +128,13 @@ class Layout(Record, frozen=True, kw_only=True):
     """The paths and headers of a project's catalogs."""
 
     locales: tuple[str, ...]
-    """Without the source language, in the order of apiglot.yml."""
+    """Those that have catalogs, in the order of apiglot.yml."""
     folder: str = "locales"
     """POSIX, relative to the project."""
     title: str = ""
     """Project-Id-Version of a new header."""
+    source: str = ENGLISH
+    """The project's source locale, which the headers record."""
 
     def pot_path(self, domain: str) -> str:
         """`locales/storage.pot`."""
@@ -160,15 +163,20 @@ class Layout(Record, frozen=True, kw_only=True):
             for message in messages
         )
         where = self.pot_path(domain)
-        return Catalog(domain=domain, where=where, header=(*make_header(self.title), *fields), entries=entries)
+        header = (*make_header(self.title, source=self.source), *fields)
+        return Catalog(domain=domain, where=where, header=header, entries=entries)
 
     def po(self, locale: str, domain: str, entries: Iterable[Entry], existing: Catalog | None = None) -> Catalog:
         """Build a PO file, keeping the header of the existing one."""
+        if existing:
+            header = merge_header(existing, self.title, self.source)
+        else:
+            header = make_header(self.title, locale, self.source)
         return Catalog(
             domain=domain,
             locale=locale,
             where=self.po_path(locale, domain),
-            header=merge_header(existing, self.title) if existing else make_header(self.title, locale),
+            header=header,
             notes=existing.notes if existing else "",
             entries=tuple(entries),
         )

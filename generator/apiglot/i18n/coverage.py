@@ -12,6 +12,7 @@ from typing import NamedTuple
 
 from apiglot.i18n.entries import MessageKey
 from apiglot.i18n.messages import Message
+from apiglot.i18n.prose import count_words
 from apiglot.i18n.translations import Translations
 from apiglot.model.api import Api
 from apiglot.record import Record
@@ -25,7 +26,7 @@ class Coverage(Record, frozen=True, kw_only=True):
     translated: int = 0
     fuzzy: int = 0
     words: int = 0
-    """English words of all messages, as `str.split` counts them."""
+    """The words of all msgids, as `count_words` counts them."""
     translated_words: int = 0
     drafts: int = 0
     """The fuzzy messages that translate the current English."""
@@ -165,7 +166,7 @@ def measure_messages(messages: Iterable[Message], translations: Translations) ->
 def _add_up(messages: Iterable[Message], find_status: Callable[[MessageKey], _Status]) -> Coverage:
     lengths: defaultdict[_Status, list[int]] = defaultdict(list)
     for message in messages:
-        lengths[find_status(message.key)].append(len(message.msgid.split()))
+        lengths[find_status(message.key)].append(count_words(message.msgid))
 
     counts: Counter[str] = Counter()
     for status, word_counts in lengths.items():

@@ -1,7 +1,7 @@
-"""Recognize translations that only repeat their English, as a platform writes them for untranslated messages.
+"""Recognize translations that only repeat their source text, as a platform writes them for untranslated messages.
 
 Such prose counts as untranslated unless a person marks it as intended. Names and commands are the same in every
-language, and so is all text in a variant of English.
+language, and so is English text in a variant of English.
 """
 
 from __future__ import annotations
@@ -12,12 +12,12 @@ from fnmatch import fnmatchcase
 
 from msgspec.structs import replace
 
-from apiglot.config import SOURCE_LANGUAGE, Ignore, language_of
+from apiglot.config import ENGLISH, Ignore, language_of
 from apiglot.i18n.built_in_labels import load_built_in_labels
 from apiglot.i18n.entries import Catalog, Entry, MessageKey
 from apiglot.i18n.formats import read_format
 from apiglot.i18n.locale_matching import uses_latin_script
-from apiglot.i18n.prose import is_prose, list_plain_words
+from apiglot.i18n.prose import is_prose, is_prose_of, list_plain_words
 from apiglot.i18n.texts import ARCHIVE, UI
 
 _CHECK_NAMES = ("text-untranslated", "english-left")
@@ -35,8 +35,8 @@ _FILLED_FILE = 5
 
 def clear_english_copies(catalog: Catalog) -> Catalog:
     """Return a catalog in which unmarked copies of English prose and of translatable labels are untranslated."""
-    copies = [entry for entry in catalog.entries if _is_unmarked_copy(entry, catalog.locale)]
-    if not copies:
+    copies = [entry for entry in catalog.entries if _is_unmarked_copy(entry)]
+    if not copies or language_of(catalog.locale) == ENGLISH:
         return catalog
     prose = {entry.key for entry in copies if is_prose(entry.msgid, catalog.locale)}
     labels = {entry.key for entry in copies if catalog.domain == UI and _is_translatable(entry, catalog.locale)}
@@ -56,6 +56,7 @@ def settle_copies(
     ignores: Iterable[Ignore],
     find_paths: Callable[[MessageKey], Iterable[str]],
     find_built_in: Callable[[MessageKey], str],
+    find_language: Callable[[str], str] = lambda _: ENGLISH,
 ) -> Catalog:
     """Finish the work of `clear_english_copies` with what only a project knows.
 
@@ -64,6 +65,7 @@ def settle_copies(
         ignores: The entries of `checks.ignore`, which can mark copies as intended.
         find_paths: Returns the paths of a message, for those entries.
         find_built_in: Returns a message's built-in translation. If it differs from the English, that is no name.
+        find_language: Returns the source locale of a msgid.
     """
     patterns = [ignore.path for ignore in ignores if ignore.id in _CHECK_NAMES and ignore.reason.strip()]
 
@@ -74,18 +76,22 @@ def settle_copies(
     def settle(entry: Entry) -> Entry:
         if entry.repeats_english:
             return entry.with_english() if is_intended(entry) else entry
-        if catalog.domain in {UI, ARCHIVE} or not _is_unmarked_copy(entry, catalog.locale):
+        if catalog.domain in {UI, ARCHIVE} or not _is_unmarked_copy(entry):
             return entry
-        is_translatable = find_built_in(entry.key) not in {"", entry.msgid}
+        written_in = find_language(entry.msgid)
+        if language_of(written_in) == ENGLISH:
+            is_translatable = find_built_in(entry.key) not in {"", entry.msgid}
+        else:
+            is_translatable = is_prose_of(entry.msgid, written_in, catalog.locale)
         return _clear_copy(entry) if is_translatable and not is_intended(entry) else entry
 
     has_copies = any(entry.repeats_english or entry.has_english for entry in catalog.entries)
     return catalog.mapped(settle) if has_copies else catalog
 
 
-def _is_unmarked_copy(entry: Entry, locale: str) -> bool:
-    """Return whether an entry would be published with its English as the translation, and nobody said so."""
-    if not (entry.translated and entry.has_english) or language_of(locale) == SOURCE_LANGUAGE:
+def _is_unmarked_copy(entry: Entry) -> bool:
+    """Return whether an entry would be published with its msgid as the translation, and nobody said so."""
+    if not (entry.translated and entry.has_english):
         return False
     return _INTENDED_FLAGS.isdisjoint(entry.flags) and not _INTENDED_COMMENT.search(entry.notes)
 

@@ -5,13 +5,16 @@ from __future__ import annotations
 from xml.etree.ElementTree import Element, SubElement, indent, tostring
 
 from apiglot.i18n.glossary import Glossary
+from apiglot.i18n.locale_matching import language_tag
+from apiglot.i18n.source_language import SourceLanguage
 
 
-def export_tbx(glossary: Glossary, locale: str) -> str:
+def export_tbx(glossary: Glossary, locale: str, source: SourceLanguage | None = None) -> str:
     """Return a TBX document with one entry per recommended translation.
 
     Stems and forbidden variants are regular expressions, which TBX cannot express, so they are left out.
     """
+    source = source or SourceLanguage()
     root = Element("martif", {"type": "TBX", "xml:lang": "en"})
     description = SubElement(SubElement(SubElement(root, "martifHeader"), "fileDesc"), "sourceDesc")
     SubElement(description, "p").text = "Exported by Apiglot from glossary.csv"
@@ -21,7 +24,9 @@ def export_tbx(glossary: Glossary, locale: str) -> str:
         entry = SubElement(body, "termEntry", id=f"term-{number}")
         if note:
             SubElement(entry, "descrip", type="definition").text = note
-        for language, text in (("en", english), (locale, translation)):
+        # An English glossary translates the project's own terms. Any other can also have those of English texts.
+        written_in = source.locale if source.is_native(locale, "en") else source.of_label(english)
+        for language, text in ((language_tag(written_in), english), (locale, translation)):
             SubElement(SubElement(SubElement(entry, "langSet", {"xml:lang": language}), "tig"), "term").text = text
     indent(root)
     return f'<?xml version="1.0" encoding="UTF-8"?>\n{tostring(root, encoding="unicode")}\n'

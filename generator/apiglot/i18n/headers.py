@@ -5,11 +5,14 @@ from __future__ import annotations
 import re
 from collections.abc import Iterator
 
+from apiglot.config import ENGLISH
 from apiglot.i18n.entries import Catalog, Header
 from apiglot.i18n.formats import FORMAT_HEADER
 from apiglot.i18n.plurals import parse_plural_forms, plural_forms, plural_rule
 
 _CONTENT_TYPE = "text/plain; charset=UTF-8"
+_SOURCE_FIELD = "X-Source-Language"
+"""Poedit reads it too. English projects leave it out."""
 _SYNONYMS = {
     "iw": "he",
     "in": "id",
@@ -44,7 +47,12 @@ def names_other_language(value: str, locale: str) -> bool:
     return len(stated) == len(expected) == _TWO and stated not in {expected, "ll"}
 
 
-def make_header(title: str, locale: str = "") -> Header:
+def read_source_locale(catalog: Catalog) -> str:
+    """Return the source language that a catalog records. Releases before 0.5.0 had only English."""
+    return dict(catalog.header).get(_SOURCE_FIELD, "").strip() or ENGLISH
+
+
+def make_header(title: str, locale: str = "", source: str = ENGLISH) -> Header:
     """Return the header of a new PO file, or of a POT file if there is no locale. It has no dates."""
     return (
         ("Project-Id-Version", " ".join(title.split())),
@@ -53,16 +61,19 @@ def make_header(title: str, locale: str = "") -> Header:
         ("Content-Type", _CONTENT_TYPE),
         ("Content-Transfer-Encoding", "8bit"),
         *((("Plural-Forms", plural_forms(locale)),) if locale else ()),
+        *(((_SOURCE_FIELD, language_code(source)),) if source != ENGLISH else ()),
         FORMAT_HEADER,
     )
 
 
-def merge_header(existing: Catalog, title: str) -> Header:
+def merge_header(existing: Catalog, title: str, source: str = ENGLISH) -> Header:
     """Return a catalog's header with missing fields added and wrong ones corrected. All others stay as they are."""
     fields = dict(existing.header)
     for name, value in make_header(title, existing.locale):
         fields[name] = fields.get(name) or value
     fields.update((name, wanted) for name, _, wanted in header_problems(existing))
+    if primary_language(read_source_locale(existing)) != primary_language(source):
+        fields[_SOURCE_FIELD] = language_code(source)
     fields.update([FORMAT_HEADER])
     return tuple(fields.items())
 

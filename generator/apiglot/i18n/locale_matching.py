@@ -57,6 +57,11 @@ def uses_latin_script(locale: str) -> bool:
     return _complete(_parse(locale)).script in {"latn", ""}
 
 
+def language_tag(locale: str) -> str:
+    """Return a locale as a BCP 47 tag: `pt-BR`."""
+    return locale.replace("_", "-")
+
+
 def _parse(locale: str) -> _Subtags:
     code = locale.lower().replace("-", "_")
     language, *others = _ALIASES.get(code, code).split("_")

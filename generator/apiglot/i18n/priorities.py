@@ -4,10 +4,11 @@ from __future__ import annotations
 
 from collections.abc import Container, Iterable
 
-from apiglot.config import SOURCE_LANGUAGE
+from apiglot.config import ENGLISH
 from apiglot.i18n.catalogs import Layout
 from apiglot.i18n.entries import MessageKey
 from apiglot.i18n.messages import Message
+from apiglot.i18n.prose import count_words
 from apiglot.i18n.texts import UI
 from apiglot.i18n.translations import Translations
 from apiglot.model.api import Api
@@ -46,14 +47,14 @@ class Step(Record, frozen=True, kw_only=True):
     @property
     def words(self) -> int:
         """The number of English words."""
-        return sum(len(message.msgid.split()) for message in self.messages)
+        return sum(count_words(message.msgid) for message in self.messages)
 
 
 class LabelRecorder(Translations):
     """English "translations" that record the UI strings looked up while pages are rendered."""
 
     def __init__(self) -> None:
-        super().__init__(SOURCE_LANGUAGE)
+        super().__init__(ENGLISH)
         self.keys: dict[MessageKey, None] = {}
         """In the order of first use."""
 

@@ -1,11 +1,13 @@
-"""Tell English prose, which needs a translation, from names and commands, which are the same in every language."""
+"""Tell prose, which needs a translation, from names and commands, which are the same in every language."""
 
 from __future__ import annotations
 
 import re
 from http import HTTPStatus
+from typing import NamedTuple
 
-from apiglot.i18n.locale_matching import uses_latin_script
+from apiglot.config import language_of
+from apiglot.i18n.locale_matching import have_same_script, uses_latin_script
 
 FUNCTION_WORDS = frozenset(
     "a an and are as at be by can for from has have if in is it its may must not of "  # noqa: SIM905 - words in a row
@@ -33,6 +35,23 @@ _ASSIGNMENT = re.compile(r"[\w./-]+: \S+|[^=]+=.+")
 _SENTENCE_ENDS = (".", ":", "?", "!")
 _MIN_WORDS_IN_LATIN_SCRIPT = 3
 """A shorter phrase, such as "Access token", may be a loan."""
+_ENGLISH_MARKERS = frozenset(
+    "and are be been from if must not of should that the this to when which with".split()  # noqa: SIM905 - words in a row
+)
+"""Frequent in English, and rare in other languages."""
+_OTHER_SCRIPT = re.compile(r"(?=[^\W\d_])[^\x00-\u036f\u03bc\u1e00-\u1eff\u2100-\u214f]")
+"""A letter that is not Latin. The letters of units, as in 5 μs, do not count."""
+_UNSPACED = re.compile(r"[\u3040-\u30ff\u3400-\u9fff]")
+_KANA = re.compile(r"[\u3040-\u30ff]")
+_CHARACTERS_PER_WORD = 2
+
+
+class EnglishShare(NamedTuple):
+    """How many of a text's words are typical of English."""
+
+    words: int
+    distinct_markers: int
+    share: float
 
 
 def is_prose(english: str, locale: str) -> bool:
@@ -62,3 +81,39 @@ def is_prose(english: str, locale: str) -> bool:
 def list_plain_words(english: str) -> list[str]:
     """Return the ordinary words of a text, without code, quotations, identifiers and the names of products."""
     return [word for word in _PLAIN_WORD.findall(_LITERAL.sub(" ", english)) if word not in PRODUCTS]
+
+
+def is_prose_of(text: str, written_in: str, locale: str) -> bool:
+    """Return whether a text that is not English certainly reads differently in a locale."""
+    if language_of(written_in) == language_of(locale):
+        return False
+    bare = _LITERAL.sub(" ", text)
+    if _UNSPACED.search(bare) and language_of(locale) in {"ja", "zh"}:
+        # The two languages share many terms, but no kana and no sentences.
+        return bool(_KANA.search(bare)) or text.rstrip().endswith("。")
+    if has_other_script(bare) and not have_same_script(written_in, locale):
+        return True
+    return text.rstrip().endswith(_SENTENCE_ENDS) and len(bare.split()) >= _MIN_WORDS_IN_LATIN_SCRIPT
+
+
+def has_other_script(text: str) -> bool:
+    """Return whether a text has a letter that is not Latin."""
+    return not text.isascii() and _OTHER_SCRIPT.search(text) is not None
+
+
+def measure_english(text: str) -> EnglishShare:
+    """Count the words of a text that are typical of English, outside code and quotations."""
+    words = re.findall(r"[^\W\d_]+", _UNSPACED.sub(r" \g<0> ", _LITERAL.sub(" ", text).lower()))
+    markers = [word for word in words if word in _ENGLISH_MARKERS]
+    return EnglishShare(len(words), len(set(markers)), len(markers) / max(len(words), 1))
+
+
+def count_words(text: str) -> int:
+    """Return the length of a text in words. Chinese and Japanese have no spaces, so two characters count as one."""
+    if text.isascii():
+        return len(text.split())
+    spaced, characters = _UNSPACED.subn(" ", text)
+    if not characters:
+        return len(text.split())
+    other_words = sum(any(map(str.isalnum, word)) for word in spaced.split())
+    return other_words + (characters + 1) // _CHARACTERS_PER_WORD

@@ -14,13 +14,24 @@ from __future__ import annotations
 
 from msgspec.structs import replace
 
+from apiglot.config import ENGLISH
 from apiglot.i18n.displacement import MARKS, trace_displacement
 from apiglot.i18n.english_copies import clear_english_copies
-from apiglot.i18n.entries import MAYBE_OUTDATED, STAND_IN, WRITTEN_FOR, Catalog, Entry
+from apiglot.i18n.entries import INCOMPLETE, MAYBE_OUTDATED, OUTDATED, STAND_IN, WRITTEN_FOR, Catalog, Entry
+from apiglot.i18n.headers import primary_language, read_source_locale
 from apiglot.i18n.supplied import checksum_text
 from apiglot.i18n.texts import ARCHIVE
 
 _CHECKSUM = "msgid-"
+_NEUTRAL_NOTES = {
+    OUTDATED: "Outdated: this was translated from a different source text.",
+    MAYBE_OUTDATED: "Outdated? This may be a translation of a different source text.",
+    INCOMPLETE: "Doubtful: some sentences are not translated yet.",
+    STAND_IN: "Not translated yet: replace the text, and remove the fuzzy flag.",
+    WRITTEN_FOR: "Written for source ",
+}
+"""The status notes as a project stores them if its source language is not English."""
+_ENGLISH_NOTES = {neutral: english for english, neutral in _NEUTRAL_NOTES.items()}
 
 
 def interpret_entries(stored: Catalog) -> Catalog:
@@ -32,7 +43,7 @@ def interpret_entry(stored: Entry) -> Entry:
     """Return an entry without its stand-in and its checksum. If its text may be misplaced, it is outdated."""
     checksums = [reference for reference in stored.references if reference.startswith(_CHECKSUM)]
     files = tuple(reference for reference in stored.references if reference not in (*checksums, *MARKS))
-    entry = replace(stored, references=files)
+    entry = _reword_notes(replace(stored, references=files), _ENGLISH_NOTES)
     if _is_stand_in(entry):
         return entry.without_text()
 
@@ -51,8 +62,23 @@ def prepare_entries(catalog: Catalog, stored: Catalog | None) -> Catalog:
         catalog: The new content of a PO file.
         stored: Its present content as `read_po` returns it. For a new file, the one that it replaces, or None.
     """
-    if catalog.domain == ARCHIVE:
+    if catalog.domain != ARCHIVE:
+        catalog = _add_merge_guards(catalog, stored and stored.mapped(lambda old: _reword_notes(old, _ENGLISH_NOTES)))
+    if primary_language(read_source_locale(catalog)) == ENGLISH:
         return catalog
+    return catalog.mapped(lambda entry: _reword_notes(entry, _NEUTRAL_NOTES))
+
+
+def _reword_notes(entry: Entry, wordings: dict[str, str]) -> Entry:
+    if not entry.notes:
+        return entry
+    notes = f"\n{entry.notes}"
+    for old, new in wordings.items():
+        notes = notes.replace(f"\n{old}", f"\n{new}")
+    return replace(entry, notes=notes[1:])
+
+
+def _add_merge_guards(catalog: Catalog, stored: Catalog | None) -> Catalog:
     before = stored.by_key if stored else {}
     marks, displacing = trace_displacement(stored, catalog) if stored else ({}, set())
 

@@ -1,7 +1,7 @@
-"""Look up the translations of one locale by their English text.
+"""Look up the translations of one locale by their source text.
 
 The project's own translation wins, if it is reviewed or a published draft. Then comes one from a shared catalog, then a
-built-in one; otherwise the text stays English.
+built-in one; otherwise the text stays in its source language.
 """
 
 from __future__ import annotations
@@ -11,7 +11,7 @@ from collections.abc import Iterable, Mapping
 from functools import cached_property
 from typing import Literal
 
-from apiglot.config import PSEUDO_LOCALE, SOURCE_LANGUAGE
+from apiglot.config import PSEUDO_LOCALE
 from apiglot.i18n.glossary import Glossary
 from apiglot.i18n.grammar import PLACEHOLDER, fill_placeholders
 from apiglot.i18n.kind_names import KindNames
@@ -19,6 +19,7 @@ from apiglot.i18n.messages import match_pattern
 from apiglot.i18n.plurals import plural_rule
 from apiglot.i18n.po import Catalog, Entry, MessageKey
 from apiglot.i18n.shared_catalogs import SharedTranslations
+from apiglot.i18n.source_language import SourceLanguage
 from apiglot.i18n.supplied import is_unedited_copy, is_unedited_sentence_draft
 from apiglot.i18n.texts import ARCHIVE, UI
 from apiglot.record import Record
@@ -41,14 +42,14 @@ class Localized(Record, frozen=True, kw_only=True, gc=False):
 
     text: str
     language: str
-    """The locale, or `en` for a fallback."""
+    """The locale, or the source language for a fallback."""
     state: TextState
     key: MessageKey
     """The message to edit. For a text that matches a shared pattern, the msgid is that pattern."""
     source: str
-    """The English text."""
+    """The text before translation."""
     origin: TextOrigin = ""
-    """Empty if the text is English."""
+    """Empty if the text is not a translation."""
 
 
 class Translations:
@@ -68,6 +69,7 @@ class Translations:
         custom_kinds: frozenset[str] = frozenset(),
         own_origin: TextOrigin = "project",
         shipped: Iterable[Catalog] = (),
+        source: SourceLanguage | None = None,
     ) -> None:
         """Index the catalogs of a locale.
 
@@ -83,8 +85,10 @@ class Translations:
             custom_kinds: The kinds that are not Kubernetes' own, and so do not get its local names.
             own_origin: The origin of reviewed entries. Those of the sample project are the built-in translations.
             shipped: Those of the `catalogs` that come with Apiglot, and that no one in the project has reviewed.
+            source: The languages that the texts were written in. Default: English.
         """
         self.locale = locale
+        self.source = source or SourceLanguage()
         self.glossary = glossary or Glossary()
         self.kind_names = KindNames(locale, self.glossary, custom_kinds)
         self.built_in = built_in or {}
@@ -123,7 +127,16 @@ class Translations:
 
     def _inputs(self) -> tuple[object, ...]:
         names = self.glossary, self.kind_names, self._singulars
-        return self.locale, names, self._catalogs, self.built_in, self.shared, self._drafts
+        return self.locale, names, self._catalogs, self.built_in, self.shared, self._drafts, self.source
+
+    @property
+    def has_messages(self) -> bool:
+        """Whether the locale can show anything but source texts. Only the first of an English project cannot."""
+        return self.source.needs_catalogs(self.locale)
+
+    def is_native(self, text: str) -> bool:
+        """Return whether one of the API's texts was written in this language, and so needs no translation."""
+        return self.source.is_native(self.locale, self.source.of(text))
 
     def lookup(self, text: str, context: str = "") -> Localized:
         """Localize one block of a description. Its braces and percent signs are never read as a format."""
@@ -134,14 +147,15 @@ class Translations:
 
     def _localize(self, text: str, context: str) -> Localized:
         pattern, values = match_pattern(text) or (text, {})
-        if self.locale != SOURCE_LANGUAGE:
+        is_native = self.is_native(text)
+        if not is_native:
             for key in dict.fromkeys(((context, text), (context, pattern))):
                 if published := self._published(key):
                     msgstr, state, origin = published
                     shown = self._fill_names(msgstr, values) if values else msgstr
                     return Localized(text=shown, language=self.locale, state=state, key=key, source=text, origin=origin)
-        state = "translated" if self.locale == SOURCE_LANGUAGE else "fallback"
-        return Localized(text=text, language=SOURCE_LANGUAGE, state=state, key=(context, pattern), source=text)
+        state = "translated" if is_native else "fallback"
+        return Localized(text=text, language=self.source.of(text), state=state, key=(context, pattern), source=text)
 
     def _published(self, key: MessageKey) -> tuple[str, TextState, TextOrigin] | None:
         catalog, entry = self._entries.get(key, (None, None))
@@ -182,7 +196,7 @@ class Translations:
         if localized.state != "draft":
             return localized.text, localized.language
         inherited = self.shared.texts.get((context, msgid)) or self.built_in.get((context, msgid))
-        return (inherited, self.locale) if inherited else (msgid, SOURCE_LANGUAGE)
+        return (inherited, self.locale) if inherited else (msgid, self.source.of(msgid))
 
     def proposal(self, text: str, context: str = "") -> str:
         """Return the fuzzy translation of an untranslated text, for the live preview; empty if there is none."""
@@ -217,7 +231,7 @@ class Translations:
     def gettext(self, msgid: str, context: str = "") -> str:
         """Return a UI string with its placeholders unfilled; in English if `find_label` has no translation."""
         found = self.find_label((context, msgid))
-        return found[1].msgstr if found and self.locale != SOURCE_LANGUAGE else msgid
+        return found[1].msgstr if found and self.has_messages else msgid
 
     def ngettext(self, singular: str, plural: str, count: int, context: str = "") -> str:
         """Return the form of a UI string for a count, by the rule of the catalog that translates it."""
@@ -281,8 +295,10 @@ def pseudo(text: str) -> str:
 class PseudoTranslations(Translations):
     """Every text in the pseudo-locale; it needs no catalogs."""
 
-    def __init__(self, locale: str = PSEUDO_LOCALE, *, glossary: Glossary | None = None) -> None:
-        super().__init__(locale, glossary=glossary)
+    def __init__(
+        self, locale: str = PSEUDO_LOCALE, *, glossary: Glossary | None = None, source: SourceLanguage | None = None
+    ) -> None:
+        super().__init__(locale, glossary=glossary, source=source)
 
     def _localize(self, text: str, context: str) -> Localized:
         pattern, values = match_pattern(text) or (text, {})

@@ -1,9 +1,10 @@
-"""The English originals of a page's translations, as the browser gets them. They contain no markup."""
+"""The originals of a page's translations, as the browser gets them. They contain no markup."""
 
 from __future__ import annotations
 
 from typing import Literal
 
+from apiglot.config import ENGLISH
 from apiglot.record import Record
 
 
@@ -23,12 +24,12 @@ class Correction(Record, frozen=True, kw_only=True):
 
     url: str = ""
     source: str = ""
-    """The English, as the catalogs spell it."""
+    """The msgid, as the catalogs spell it."""
     translation: str = ""
 
 
 class Original(Record, frozen=True, kw_only=True):
-    """The English of one translated text."""
+    """The source of one translated text."""
 
     id: str
     """The id of its message."""
@@ -36,6 +37,7 @@ class Original(Record, frozen=True, kw_only=True):
     """The first sentence, which a page can show on its own."""
     rest: Runs = ()
     correction: Correction | None = None
+    lang: str = ENGLISH
 
 
 class IssueForm(Record, frozen=True, kw_only=True):
@@ -51,3 +53,5 @@ class PageOriginals(Record, frozen=True, kw_only=True):
 
     texts: tuple[Original, ...]
     issue_form: IssueForm | None = None
+    locale: str = ENGLISH
+    """The project's source locale if any of the texts is written in it, or else `en`."""

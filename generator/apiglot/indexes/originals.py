@@ -1,4 +1,4 @@
-"""Collect the English original of each translation on a page, and the place for its correction."""
+"""Collect the original of each translation on a page, and the place for its correction."""
 
 from __future__ import annotations
 
@@ -6,9 +6,10 @@ from collections.abc import Callable
 from dataclasses import dataclass
 from functools import lru_cache
 
-from apiglot.config import PSEUDO_LOCALE, SOURCE_LANGUAGE
+from apiglot.config import ENGLISH, PSEUDO_LOCALE
 from apiglot.document.localize import Document, message_id
 from apiglot.document.texts import is_translation
+from apiglot.i18n.locale_matching import language_tag
 from apiglot.indexes.original_data import Correction, IssueForm, Original, PageOriginals, Runs, Styled
 from apiglot.text.commonmark import simplify_markup
 from apiglot.text.inline import Span, parse_spans, plain_text, rewrite_urls
@@ -30,12 +31,14 @@ class OriginalCollector:
     def __init__(self, document: Document, corrections: Corrections | None) -> None:
         """Take the Document, and None for `corrections` if the project names no place for them."""
         self._document = document
+        self._source = document.locale.translations.source
         self._corrections = corrections
         self._originals: dict[tuple[str, str], Original] = {}
 
     def collect(self, node: object) -> PageOriginals | None:
         """Return the originals of the translations in a page or a tuple of nodes, or None if there are none."""
-        if self._document.locale.translations.locale in {SOURCE_LANGUAGE, PSEUDO_LOCALE}:
+        catalogs = self._document.locale.translations
+        if catalogs.locale == PSEUDO_LOCALE or not catalogs.has_messages:
             return None
         translations = filter(is_translation, self._document.iter_texts(node))
         by_id: dict[str, Original] = {}
@@ -47,7 +50,9 @@ class OriginalCollector:
         # Ids are short. If two messages share one, no original is better than the wrong one.
         texts = tuple(original for original in by_id.values() if original.id not in ambiguous)
         issue_form = self._corrections.issue_form if self._corrections else None
-        return PageOriginals(texts=texts, issue_form=issue_form) if texts else None
+        has_own = any(text.lang == language_tag(self._source.locale) for text in texts)
+        locale = self._source.locale if has_own else ENGLISH
+        return PageOriginals(texts=texts, issue_form=issue_form, locale=locale) if texts else None
 
     def refresh(self, node: object, previous: PageOriginals | None) -> PageOriginals | None:
         """Return the originals of an unchanged page. Any edit of a catalog can move the lines that they link to."""
@@ -60,8 +65,10 @@ class OriginalCollector:
                 english = simplify_markup(english, self._document.resolve_link)
             first, rest = _split_into_runs(english)
             correction = self._corrections.find(msgid, context) if self._corrections else None
-            original = Original(id=message_id(msgid, context), first=first, rest=rest, correction=correction)
-            self._originals[msgid, context] = original
+            lang = language_tag(self._source.of(msgid))
+            self._originals[msgid, context] = Original(
+                id=message_id(msgid, context), first=first, rest=rest, correction=correction, lang=lang
+            )
         return self._originals[msgid, context]
 
 

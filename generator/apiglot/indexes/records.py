@@ -177,14 +177,16 @@ class MessageLink(Record, frozen=True, kw_only=True):
 
 
 class PageCoverage(Record, frozen=True, kw_only=True):
-    """The translation coverage of a page's own descriptions, by English words."""
+    """The translation coverage of a page's own descriptions, by the words of their source texts."""
 
     percent: int
     draft_percent: int = 0
     has_draft_labels: bool = False
     """Whether the site shows drafts of UI strings."""
     has_fallback: bool = False
-    """Whether any text on the page is in English, shared texts included."""
+    """Whether any text on the page is untranslated, shared texts included."""
+    has_other_fallback: bool = False
+    """Whether such a text is in another language than English."""
     built_in: Literal["", "own", "shared"] = ""
     """Where the page shows built-in translations: in its own descriptions, or only in texts that pages share."""
     url: str = ""
@@ -194,7 +196,7 @@ class PageCoverage(Record, frozen=True, kw_only=True):
 
     @property
     def is_mostly_english(self) -> bool:
-        """Whether English is the rule on the page, so that one notice replaces the marks on its fields."""
+        """Whether untranslated text is the rule on the page, so that one notice replaces the marks on its fields."""
         return self.percent + self.draft_percent < _HALF
 
 

@@ -75,7 +75,7 @@ def build_search_page(page: Page, document: Document) -> SearchPage:
 
 
 def _label_drafts(blocks: tuple[Block, ...], document: Document) -> str:
-    return document.locale.phrase(phrases.DRAFT) if draft_sources(blocks) else ""
+    return document.locale.phrase(phrases.DRAFT) if draft_sources(blocks, document.locale.translations.source) else ""
 
 
 def _find_summary(blocks: tuple[Block, ...]) -> str:

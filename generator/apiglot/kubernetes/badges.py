@@ -9,7 +9,7 @@ immutable in a Pod, but not in a Deployment's template.
 from __future__ import annotations
 
 import re
-from collections.abc import Iterator, Mapping, Sequence
+from collections.abc import Callable, Iterator, Mapping, Sequence
 from functools import cached_property
 from typing import NamedTuple, get_args
 
@@ -75,12 +75,16 @@ class BadgeResolver:
     Args:
         api: The model with its overlays.
         infer: Whether descriptions are a source of badges.
+        is_english: Tells the descriptions that inference can read.
         release: The `release` setting.
     """
 
-    def __init__(self, api: Api, *, infer: bool = True, release: str = "") -> None:
+    def __init__(
+        self, api: Api, *, infer: bool = True, release: str = "", is_english: Callable[[str], bool] = lambda _: True
+    ) -> None:
         self._api = api
         self._infer = infer
+        self._is_english = is_english
         self._stages = StageLookup(api, release)
         self._definitions = {definition.name: definition for definition in api.definitions()}
         self._root_contexts = {resource.gvk: root_context(resource) for resource in api.resources}
@@ -332,7 +336,7 @@ class BadgeResolver:
         badges = self._from_description(subject.description)
         if subject.default is not UNSET:
             badges["default"] = Badge(name="default", origin="schema", value=subject.default)
-        elif self._infer and find_stated_default(subject.description):
+        elif self._may_infer(subject.description) and find_stated_default(subject.description):
             sibling_names = [sibling.name for sibling in siblings]
             value = infer_default(subject, self._definitions, sibling_names)
             if value is not None:
@@ -346,9 +350,12 @@ class BadgeResolver:
             badges["deprecated"] = Badge(name="deprecated", origin="schema")
         return badges
 
+    def _may_infer(self, description: str) -> bool:
+        return self._infer and self._is_english(description)
+
     def _from_description(self, description: str) -> Badges:
         badges: Badges = {}
-        if self._infer:
+        if self._may_infer(description):
             status = infer_status(description)
             stated = BadgeOverrides(
                 immutable=status.immutable,

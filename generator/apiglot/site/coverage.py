@@ -9,8 +9,9 @@ from jinja2 import Environment
 
 from apiglot.bundled import bundled_path
 from apiglot.config import FILE_NAME, load_config
-from apiglot.fragments.theme_strings import language_name, language_tag
+from apiglot.fragments.theme_strings import language_name
 from apiglot.i18n.coverage import Coverage, LocaleStats, Part
+from apiglot.i18n.locale_matching import language_tag
 from apiglot.record import Record
 from apiglot.site.state_folder import STATE_DIR, locate_state
 from apiglot.writers import markdown
@@ -31,6 +32,7 @@ class Progress(Record, frozen=True, kw_only=True):
     """For every locale that has catalogs."""
     kinds: dict[str, str] = msgspec.field(default_factory=dict)
     """The `src_uri` of each kind's page, by the kind's name in `stats`."""
+    is_english_source: bool = True
 
 
 def progress_path(locale: str) -> str:
@@ -63,7 +65,7 @@ def find_hidden_locales(project: Path) -> frozenset[str]:
     locales, percent = config.languages, {}
     for each in read_progress(project, locales[0].code).stats:
         percent[each.locale] = each.total.covered_percent if config.translations.publish_drafts else each.total.percent
-    return frozenset(each.code for each in locales if percent.get(each.code, 100) < each.offered_from)
+    return frozenset(each.code for each in locales[1:] if percent.get(each.code, 100) < each.offered_from)
 
 
 def render_coverage_page(progress: Progress, jinja: Environment) -> str:
@@ -80,6 +82,7 @@ def render_coverage_page(progress: Progress, jinja: Environment) -> str:
         COVERAGE_PAGE,
         md=_CoverageMarkdown(progress.locale),
         locales=progress.stats,
+        is_english_source=progress.is_english_source,
         catalogs=_list_rows([each.domains for each in progress.stats], {}),
         kinds=_list_rows([each.kinds for each in progress.stats], progress.kinds),
     )

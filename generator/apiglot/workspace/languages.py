@@ -9,7 +9,7 @@ from typing import TYPE_CHECKING
 from msgspec.structs import replace
 
 from apiglot.bundled import bundled_path
-from apiglot.config import FILE_NAME, PSEUDO_LOCALE, SOURCE_LANGUAGE, language_of
+from apiglot.config import ENGLISH, FILE_NAME, PSEUDO_LOCALE, ConfigFile, language_of
 from apiglot.errors import ConfigError, ModelError, SourceError
 from apiglot.file_plan import read_tree
 from apiglot.i18n.built_in import has_built_in, match_built_in, open_passages
@@ -17,8 +17,10 @@ from apiglot.i18n.built_in_labels import load_built_in_labels
 from apiglot.i18n.catalogs import Catalogs, Layout, read_catalogs
 from apiglot.i18n.english_copies import settle_copies
 from apiglot.i18n.entries import Catalog, MessageKey
+from apiglot.i18n.formats import select_own_pots
 from apiglot.i18n.glossary import Glossary
 from apiglot.i18n.group_titles import group_title_message
+from apiglot.i18n.headers import primary_language, read_source_locale
 from apiglot.i18n.messages import (
     FLAG,
     PATTERNS,
@@ -34,7 +36,8 @@ from apiglot.i18n.migrations.msgids import migrate_catalogs
 from apiglot.i18n.migrations.template_strings import add_released_wordings
 from apiglot.i18n.sentence_drafts import SentenceMemory
 from apiglot.i18n.shared_catalogs import SharedTranslations, match_shared, read_migrated_catalogs
-from apiglot.i18n.texts import UI, parse_reference
+from apiglot.i18n.source_language import SourceLanguage, name_language
+from apiglot.i18n.texts import ARCHIVE, UI, parse_reference
 from apiglot.i18n.texts import Path as MessagePath
 from apiglot.i18n.translations import PseudoTranslations, Translations
 from apiglot.kubernetes.examples import COMMENT_CONTEXT, list_built_in_comments
@@ -51,7 +54,6 @@ if TYPE_CHECKING:
 
 _MODULES = ("generator/apiglot/document/phrases.py", "generator/apiglot/fragments/theme_strings.py")
 _TEMPLATES = (".j2", ".jinja", ".html")
-_WITHOUT_CATALOGS = {SOURCE_LANGUAGE: "the source language", PSEUDO_LOCALE: "the pseudo-locale"}
 
 
 class Languages:
@@ -62,9 +64,11 @@ class Languages:
         self._project = project
         config = project.config
         self._has_source_texts = with_source_texts or config.exports_sources
-        self.targets = tuple(code for code in config.locale_codes if code not in _WITHOUT_CATALOGS)
+        self.targets = list_targets(config)
         """The locales that have catalogs."""
-        self.layout = Layout(locales=self.targets, folder=config.paths.locales, title=config.title)
+        self.layout = Layout(
+            locales=self.targets, folder=config.paths.locales, title=config.title, source=config.source_locale
+        )
         self._built_in: dict[str, dict[MessageKey, str]] = {}
         self._shared: dict[str, SharedTranslations] = {}
         self._drafts: dict[str, frozenset[MessageKey]] = {}
@@ -75,11 +79,55 @@ class Languages:
             return
 
         choice = f"choose one of {', '.join(self.targets)}" if self.targets else ""
-        if role := _WITHOUT_CATALOGS.get(locale):
+        roles = {self.layout.source: "the source language", PSEUDO_LOCALE: "the pseudo-locale"}
+        if role := roles.get(locale):
             advice = choice or f"add another language to `locales` in {FILE_NAME}, and choose that"
             raise ConfigError(f"{locale!r} is {role} and has no catalogs; {advice}")
         advice = f"add it to `locales`, or {choice}" if choice else "add it to `locales`"
         raise ConfigError(f"{locale!r} is not a translated locale; {advice}", where=FILE_NAME)
+
+    @cached_property
+    def source(self) -> SourceLanguage:
+        """The languages that the project's texts were written in."""
+        config = self._project.config
+        source = SourceLanguage(locale=config.source_locale)
+        if source.is_english:
+            return source
+        titles = {title.msgid for title in self.titles} - {group.title for group in config.groups}
+        return replace(source, is_kubernetes=bool(self._project.api.resources), english_titles=frozenset(titles))
+
+    def _address(self, messages: Iterable[Message]) -> tuple[Message, ...]:
+        """Return texts of the API, each for the locales that it was not written in."""
+        source = self.source
+        if source.is_english:
+            return tuple(messages)
+        return tuple(replace(each, locales=self._list_translators(source.of(each.msgid))) for each in messages)
+
+    def _list_translators(self, written_in: str) -> tuple[str, ...]:
+        return tuple(code for code in self.targets if not self.source.is_native(code, written_in))
+
+    def require_same_source(self) -> None:
+        """Raise a ConfigError if a reordering of `locales` would make the first one lose its translations."""
+        locale = self.layout.source
+        for pot in select_own_pots(self.catalogs.pots)[:1]:
+            recorded = read_source_locale(pot)
+            if primary_language(recorded) != primary_language(locale) and self._translates_own_texts(locale):
+                raise ConfigError(
+                    f"the first locale is {locale}, but {pot.where} records {name_language(recorded)} as the source "
+                    f"language; put {recorded} first again, or import sources in {name_language(locale)}",
+                    where=FILE_NAME,
+                )
+
+    def _translates_own_texts(self, locale: str) -> bool:
+        """Return whether a locale translates the current API, including texts that now count as its own."""
+        stored = read_catalogs(self._project.root, replace(self.layout, locales=(locale,)))
+        translated = set()
+        for catalog in stored.catalogs:
+            if catalog.domain not in {UI, ARCHIVE}:
+                translated |= {entry.key for entry in catalog.entries if entry.has_text and not entry.has_english}
+        current = [message for message in self.api_messages if message.key in translated]
+        lost = [message for message in current if self.source.is_native(locale, self.source.of(message.msgid))]
+        return bool(lost) and 2 * len(current) > len(translated)
 
     def reload_catalogs(self) -> None:
         """Read the locales folder again on next use, keeping everything that depends only on the model."""
@@ -109,6 +157,7 @@ class Languages:
             self._project.config.checks.ignore,
             lambda key: self._references.get(key, ()),
             lambda key: self.built_in(locale).get(key, "") if self._uses_built_in(locale) else "",
+            lambda text: self.source.of(text),  # noqa: PLW0108 - `source` reads the model
         )
 
     @cached_property
@@ -127,7 +176,8 @@ class Languages:
             ConfigError: a source of shared catalogs is missing.
         """
         if locale == PSEUDO_LOCALE:
-            return PseudoTranslations()
+            return PseudoTranslations(source=self.source)
+        self.require_same_source()
         own = self.catalogs.readable().of(locale)
         ui_strings = tuple(map(add_released_wordings, shipped_catalogs(self.targets).of(locale)))
         shared, built_in = self.shared(locale), self.built_in(locale)
@@ -145,6 +195,7 @@ class Languages:
             custom_kinds=self._custom_kinds,
             own_origin="built-in" if self._project.is_sample else "project",
             shipped=ui_strings,
+            source=self.source,
         )
 
     def shared(self, locale: str) -> SharedTranslations:
@@ -194,7 +245,8 @@ class Languages:
             return {}
         # The sample's catalogs are a source of built-in translations, so they have to be complete themselves.
         texts = () if project.is_sample else (*self.api_messages, *self.source_messages)
-        return match_built_in(language_of(locale), (*texts, *self.titles), is_kubernetes=bool(project.api.resources))
+        english = [message for message in (*texts, *self.titles) if self.source.has_english(message.msgid)]
+        return match_built_in(language_of(locale), english, is_kubernetes=bool(project.api.resources))
 
     def find_earlier_text(self, locale: str, key: MessageKey, earlier: MessageKey) -> str:
         """Return the built-in translation of a message's earlier English, unless the message has an inherited one."""
@@ -254,7 +306,8 @@ class Languages:
 
         api = self._project.api
         return Context(
-            locale=SOURCE_LANGUAGE,
+            locale=self.layout.source,
+            source=self.source,
             names=collect_api_names(api),
             paths={message.key: message.references for message in self.messages},
             schemas=collect_schemas(api, self.messages),
@@ -276,8 +329,26 @@ class Languages:
             # The sample's ui.pot is offered to every project, so its own titles stay out of it.
             return combine_messages(self.api_messages, self._extract_ui())
         taken = {message.key for message in self.api_messages}
-        texts = (*self.api_messages, *(title for title in self.titles if title.key not in taken), *self.source_messages)
-        return combine_messages(texts, self._extract_ui(), self._built_in_ui())
+        titles = (title for title in self.titles if title.key not in taken)
+        texts = self._address((*self.api_messages, *titles, *self.source_messages))
+        return combine_messages(texts, *self._address_labels(texts))
+
+    def _address_labels(self, texts: Sequence[Message]) -> tuple[Iterable[Message], Iterable[Message]]:
+        """Return the project's own UI strings and the built-in ones, without the locales that they were written in."""
+        if self.source.is_english:
+            return self._extract_ui(), self._built_in_ui()
+        by_key = {text.key: text for text in texts}
+
+        def address(label: Message) -> Message:
+            locales = set(filter(label.concerns, self._list_translators(self.source.of_label(label.msgid))))
+            # A text of the API that is spelled like a label, such as the German "Name", shares its message.
+            if label.key in by_key:
+                locales.update(
+                    code for code in self.targets if language_of(code) == ENGLISH and by_key[label.key].concerns(code)
+                )
+            return replace(label, locales=tuple(code for code in self.targets if code in locales))
+
+        return map(address, self._extract_ui()), map(address, self._built_in_ui())
 
     @cached_property
     def api_messages(self) -> tuple[Message, ...]:
@@ -325,7 +396,7 @@ class Languages:
 
     def texts(self, api: Api) -> tuple[Message, ...]:
         """Return the messages of another version of the model, without what the project hides."""
-        return extract_api_messages(self._project.visible_of(api).api, self._project.config.splits)
+        return self._address(extract_api_messages(self._project.visible_of(api).api, self._project.config.splits))
 
     def _built_in_ui(self) -> Iterator[Message]:
         """Yield Apiglot's own UI strings, each for the locales whose `ui.po` lists it.
@@ -368,6 +439,12 @@ class Languages:
             modules = [(name, (root / name).read_text(encoding="utf-8")) for name in _MODULES]
             return (*extract_ui_messages(templates, modules), *_extract_rule_sentences(), *_extract_example_comments())
         return extract_ui_messages(templates)
+
+
+def list_targets(config: ConfigFile) -> tuple[str, ...]:
+    """Return the locales that have catalogs. A source locale other than English needs them for the English texts."""
+    source = SourceLanguage(locale=config.source_locale)
+    return tuple(code for code in config.locale_codes if code != PSEUDO_LOCALE and source.needs_catalogs(code))
 
 
 @cache

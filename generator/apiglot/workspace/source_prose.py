@@ -82,7 +82,7 @@ class SourceProse:
         for document in self.documents:
             prefix = (_name_document(document),) if counts[document.root.file.document.source] > 1 else ()
             for prose in self.list_prose(document):
-                if not prose.contexts and not is_localized_path(prose.place):
+                if not prose.contexts and not is_localized_path(prose.place, self._project.config.source_locale):
                     place = TextPlace(domain=COMMON, file="model/api.yaml")
                     descriptions.append(Described(prose.english, prose.build_path(prefix), place, prose.place.label))
         keys = {message.key for message in known}

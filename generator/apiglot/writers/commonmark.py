@@ -9,6 +9,7 @@ import html
 import posixpath
 import re
 from collections.abc import Iterable, Iterator, Mapping
+from itertools import groupby
 from typing import Any
 
 from msgspec.structs import replace
@@ -28,7 +29,7 @@ from apiglot.document.nodes import (
     Text,
     TypeText,
 )
-from apiglot.document.texts import draft_sources, first_sentence
+from apiglot.document.texts import draft_sources, first_sentence, title_draft_sources
 from apiglot.document.type_words import abbreviate
 from apiglot.record import Record
 from apiglot.text.blocks import Block, CodeBlock, EnumTable, EnumValue, Item, ListBlock, Paragraph, Table
@@ -178,10 +179,13 @@ class CommonMarkPage(PageMarkdown):
 
     def draft_source(self, blocks: tuple[Block, ...], *, expanded: bool = False) -> str:
         """Format the label and the collapsible English original that follow draft translations, if there are any."""
-        sources = _BREAK.join(self.html(source.text) for source in draft_sources(blocks))
-        if not sources:
+        originals = draft_sources(blocks, self._locale.translations.source)
+        if not originals:
             return ""
-        body = f'<summary>{self.phrase(phrases.DRAFT_SOURCE)}</summary><span lang="en">{sources}</span>'
+        runs = []
+        for language, texts in groupby(originals, key=lambda original: original.lang):
+            runs.append(f'<span lang="{language}">{_BREAK.join(self.html(each.text) for each in texts)}</span>')
+        body = f"<summary>{self.phrase(title_draft_sources(originals))}</summary>{_BREAK.join(runs)}"
         return _wrap_facts(f'<details class="draft"{" open" if expanded else ""}>{body}</details>')
 
     @staticmethod

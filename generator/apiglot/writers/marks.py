@@ -8,9 +8,9 @@ from typing import Any
 from jinja2 import Environment
 
 from apiglot.bundled import bundled_path
-from apiglot.config import SOURCE_LANGUAGE
+from apiglot.config import ENGLISH
 from apiglot.document import phrases
-from apiglot.document.nodes import Badge, Text
+from apiglot.document.nodes import Badge, Phrase, Text
 from apiglot.i18n.translations import Translations
 from apiglot.text.blocks import Paragraph
 from apiglot.writers.markdown import Marks
@@ -56,12 +56,12 @@ class TemplateMarks(Marks):
             return markup
         return str(self._macros.draft_marks(self._md, markup, _DRAFT_BADGE, source))
 
-    def draft_sources(self, sources: str, *, expanded: bool) -> str:
+    def draft_sources(self, title: Phrase, sources: str, *, expanded: bool) -> str:
         """Return the collapsible section with the English of a description's drafts."""
-        return str(self._macros.draft_sources(self._md, phrases.DRAFT_SOURCE, sources, expanded))
+        return str(self._macros.draft_sources(self._md, title, sources, expanded))
 
 
 @cache
 def _create_built_in_environment() -> Environment:
     # The built-in macros get their labels from `md`, so one environment serves every locale.
-    return create_environment((bundled_path("templates"),), Translations(SOURCE_LANGUAGE))
+    return create_environment((bundled_path("templates"),), Translations(ENGLISH))

@@ -46,8 +46,9 @@ from apiglot.document.nodes import (
 )
 from apiglot.document.phrases import SEPARATOR
 from apiglot.document.sitemap import folder_uri
-from apiglot.document.texts import draft_sources, first_sentence, original_id, source_of
+from apiglot.document.texts import draft_sources, first_sentence, original_id, source_of, title_draft_sources
 from apiglot.document.type_words import spell_type
+from apiglot.i18n.locale_matching import language_tag
 from apiglot.text.blocks import Block, CodeBlock, EnumTable, ListBlock, Paragraph, Table, split_first_sentence
 from apiglot.text.direction import mark_direction
 from apiglot.text.inline import plain_text
@@ -110,7 +111,8 @@ class PageMarkdown(ReleasedLayouts):
         first = first_sentence(blocks)
         text = markdown.linked(first.text, self._prose())
         if first.state == "draft":
-            source = source_of(first) if first is blocks[0] else first_sentence((source_of(first),))
+            original = source_of(first, self._locale.translations.source)
+            source = original if first is blocks[0] else first_sentence((original,))
             text = self._marks.label_draft(first, text, markdown.embedded(source, prose=self._unlinked))
         return f"{text}\n{self._marks.block(first, 'summary')}\n" if text else ""
 
@@ -132,10 +134,11 @@ class PageMarkdown(ReleasedLayouts):
 
     def draft_source(self, blocks: tuple[Block, ...], *, expanded: bool = False) -> str:
         """Format the label and the collapsible English original that follow draft translations, if there are any."""
-        sources = draft_sources(blocks)
+        sources = draft_sources(blocks, self._locale.translations.source)
         if not sources:
             return ""
-        return "\n\n" + self._marks.draft_sources(markdown.blocks(sources, self._unlinked), expanded=expanded)
+        markup = markdown.blocks(sources, self._unlinked)
+        return "\n\n" + self._marks.draft_sources(title_draft_sources(sources), markup, expanded=expanded)
 
     @staticmethod
     def message_id(text: Text) -> str:
@@ -190,7 +193,10 @@ class PageMarkdown(ReleasedLayouts):
 
     def _with_source(self, text: Text, **options: bool) -> str:
         """Format a text where no collapsible section fits, so that the English of a draft is on the same line."""
-        source = markdown.embedded(source_of(text), prose=self._unlinked, **options) if text.state == "draft" else ""
+        source = ""
+        if text.state == "draft":
+            original = source_of(text, self._locale.translations.source)
+            source = markdown.embedded(original, prose=self._unlinked, **options)
         return self._embedded(text, source, **options)
 
     # Collapsible sections
@@ -494,11 +500,15 @@ class PageMarkdown(ReleasedLayouts):
         return f"{shown} *{self.text(version)}*" if version else shown
 
     def word_diff(self, parts: Iterable[TextPart]) -> str:
-        """Format a changed English description with `del` and `ins` elements."""
+        """Format a changed source text with `del` and `ins` elements."""
+        parts, translations = tuple(parts), self._locale.translations
         tags = {"removed": "del", "added": "ins"}
         shown = ((self.text(part.text), tags.get(part.state)) for part in parts)
         text = " ".join(f"<{tag}>{text}</{tag}>" if tag else text for text, tag in shown)
-        return text if self._locale.translations.locale == "en" else f'<span lang="en">{text}</span>'
+        current = " ".join(part.text for part in parts if part.state != "removed")
+        if translations.is_native(current):
+            return text
+        return f'<span lang="{language_tag(translations.source.of(current))}">{text}</span>'
 
     @staticmethod
     def method_attribute(operation: OperationSection) -> str:

@@ -1,4 +1,4 @@
-// Shows the English original under each translated description, with a link for correcting it.
+// Shows the original under each translated description, with a link for correcting it.
 //
 // `data-original` marks a translation. Its value is the id or the position of a text in the data, followed by `-first`
 // or `-rest` if it shows only that part. `data-originals` around it has the URL of the data, if that is not the page's
@@ -158,7 +158,7 @@ if (!window.apiglotOriginals) {
     const isRow = mark.matches(".says");
     const title = mark.closest("summary");
     const runs = selectRuns(text, part).map((run) => createRun(run, !isRow && !title));
-    const original = element("span", { className: "original", lang: "en" }, ...runs);
+    const original = element("span", { className: "original", lang: text.lang ?? "en" }, ...runs);
     if (isRow) return mark.after(original);
     mark.insertBefore(original, mark.querySelector(NESTED_BLOCKS));
     // The rest of a title's text follows it, with the same link.
@@ -191,7 +191,7 @@ if (!window.apiglotOriginals) {
     if (!isShown || !control || control.querySelector("[role=alert]")) return;
     const note = element("p", { role: "alert" }, control.dataset.failed);
     const link = control.querySelector("a");
-    if (link) note.append(" ", element("a", { href: link.href, hreflang: "en" }, link.title));
+    if (link) note.append(" ", element("a", { href: link.href, hreflang: link.hreflang }, link.title));
     control.append(note);
   }
 

@@ -26,7 +26,7 @@ from apiglot.output import format_count
 
 PROBLEM_TITLES = {
     "url-removed": "URL removed without a redirect",
-    "translation-lost": "Translation lost; readers see English",
+    "translation-lost": "Translation lost; readers see the source text",
     "page-edited": "Generated page edited by hand, or generated from other inputs",
 }
 _CONTEXT = 40

@@ -283,7 +283,7 @@ def _list_edits(problem: Problem, diff: PageDiff) -> list[tuple[Runs, Runs]]:
 
 
 def _pair_texts(change: TranslationChange) -> Iterator[tuple[str, Runs, Runs]]:
-    yield "en", to_runs(change.previous_english or change.english), to_runs(change.english)
+    yield change.source_locale, to_runs(change.previous_english or change.english), to_runs(change.english)
     yield change.locale, to_runs(change.before), to_runs(change.after)
 
 

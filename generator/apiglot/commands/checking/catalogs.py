@@ -9,7 +9,7 @@ from msgspec.structs import replace
 from apiglot.commands.checking.drift import report_drift
 from apiglot.commands.checking.locale_folders import check_locale_folders
 from apiglot.commands.translating.updating import contexts, plan_update
-from apiglot.config import FILE_NAME, SOURCE_LANGUAGE
+from apiglot.config import FILE_NAME
 from apiglot.file_plan import is_generated_page, read_tree
 from apiglot.i18n.catalogs import message_flags
 from apiglot.i18n.checks.finding import Context, Finding, create_finding
@@ -92,10 +92,14 @@ def _check_shared(project: ProjectState, context: Context) -> Iterator[Finding]:
 
 def _check_user_pages(project: ProjectState, context: Context, pages: Mapping[str, bytes]) -> Iterator[Finding]:
     """Check the translated pages that the project's authors wrote."""
+    if context.locale == project.config.source_locale:
+        return
     docs, word = project.config.paths.docs, project.languages.translations(context.locale).ui
     for path, content in pages.items():
         if not is_generated_page(path, content) and not is_partial(path.removeprefix(f"{docs}/")):
-            english = project.root / docs / SOURCE_LANGUAGE / path.removeprefix(f"{docs}/{context.locale}/")
+            english = (
+                project.root / docs / project.config.source_locale / path.removeprefix(f"{docs}/{context.locale}/")
+            )
             source = english.read_text(encoding="utf-8", errors="replace") if english.is_file() else ""
             page = WrittenPage(where=path, text=content.decode(errors="replace"), english=source)
             yield from check_written_page(page, context, word)

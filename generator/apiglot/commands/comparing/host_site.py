@@ -22,7 +22,7 @@ from apiglot.commands.comparing.pages.reading import PageReader
 from apiglot.commands.comparing.pages.sites import PAGE_SUFFIXES, Location, MixedPage, read_title, select_published
 from apiglot.commands.comparing.site_config import find_options, list_redirected_pages, read_site_config, read_site_url
 from apiglot.commands.comparing.trees import Tree
-from apiglot.config import SOURCE_LANGUAGE, ConfigFile
+from apiglot.config import ENGLISH, ConfigFile
 from apiglot.document.sitemap import INDEX
 from apiglot.errors import ConfigError, QueryError
 from apiglot.file_plan import read_tree
@@ -134,7 +134,7 @@ class HostSite:
         return "\n".join(parts)
 
     def _choose_locale(self, language: str) -> str:
-        return next(iter(match_locales(language, self._codes)), SOURCE_LANGUAGE)
+        return next(iter(match_locales(language, self._codes)), self._codes[0])
 
     def _read_languages(self) -> dict[str, str]:
         """Return the start of the URLs of each language that is built, the default language first."""
@@ -146,7 +146,7 @@ class HostSite:
                 prefixes[language] = "" if entry.get("default") else f"{language}/"
         theme = self._host.values.get("theme")
         options = theme if isinstance(theme, dict) else {}
-        return prefixes or {str(options.get("language") or options.get("locale") or SOURCE_LANGUAGE): ""}
+        return prefixes or {str(options.get("language") or options.get("locale") or ENGLISH): ""}
 
     @cached_property
     def _docs(self) -> Mapping[str, bytes]:

@@ -21,7 +21,7 @@ from apiglot.commands.comparing.base_faults import (
 from apiglot.commands.comparing.hosts import Host
 from apiglot.commands.comparing.moves import choose_former_project, list_lost_projects
 from apiglot.commands.comparing.trees import CommitTree, Tree
-from apiglot.config import FILE_NAME, SOURCE_LANGUAGE, ConfigFile, load_config
+from apiglot.config import FILE_NAME, ConfigFile, load_config
 from apiglot.errors import ApiglotError, CatalogError, ConfigError, SourceError
 from apiglot.file_plan import read_tree
 from apiglot.i18n.catalogs import Catalogs, Layout, read_catalogs
@@ -35,6 +35,7 @@ from apiglot.model.overlay import apply_overlays, follow_renames, load_overlays
 from apiglot.record import Record
 from apiglot.sources import Document, ImportOptions, import_documents
 from apiglot.workspace.decoding import decode_yaml_files
+from apiglot.workspace.languages import list_targets
 from apiglot.workspace.source_files import read_documents
 from apiglot.workspace.state import ProjectState
 
@@ -294,8 +295,8 @@ def _parse_model(name: str, files: Mapping[str, bytes], current: ProjectState | 
 
 def _load_catalogs(side: Side, inputs: Inputs, current: ProjectState, revision: Side | None) -> tuple[Catalogs, Faults]:
     config = inputs.config
-    locales = dict.fromkeys((*current.languages.targets, *config.locale_codes))
-    layout = Layout(locales=tuple(code for code in locales if code != SOURCE_LANGUAGE), folder=config.paths.locales)
+    locales = dict.fromkeys((*current.languages.targets, *list_targets(config)))
+    layout = Layout(locales=tuple(locales), folder=config.paths.locales, source=config.source_locale)
     stored = read_catalogs(inputs.root, layout)
     sound = migrate_catalogs(replace(stored, errors=()), lambda: current.visible_of(side.api).api, config.splits)
     if revision is None:

@@ -26,7 +26,7 @@ from apiglot.commands.comparing.request import DiffRequest
 from apiglot.commands.comparing.source_sides import check_skipped_files, import_path
 from apiglot.commands.comparing.trees import Tree
 from apiglot.commands.comparing.unread_sources import add_unread_sources
-from apiglot.config import FILE_NAME, SOURCE_LANGUAGE, find_project
+from apiglot.config import FILE_NAME, find_project
 from apiglot.errors import ConfigError, ProjectInSubfolderError
 from apiglot.workspace.state import ProjectState
 
@@ -151,7 +151,10 @@ def _load_pair(
 def _describe_plain_inputs(project: ProjectState | None, request: DiffRequest) -> Inputs:
     root = (project.root if project else Path.cwd()).resolve()
     tree = Tree(root)
-    config = replace(project.config, locales=(SOURCE_LANGUAGE,)) if project else read_settings(tree, request.settings)
+    if project:
+        config = replace(project.config, locales=(project.config.source_locale,))
+    else:
+        config = read_settings(tree, request.settings)
     return Inputs(tree=tree, root=root, config=config, is_project=False)
 
 

@@ -12,6 +12,7 @@ from apiglot.i18n.catalogs import Layout
 from apiglot.i18n.merge import merge_catalogs
 from apiglot.i18n.messages import Message
 from apiglot.i18n.po import Catalog, MessageKey
+from apiglot.i18n.prose import count_words
 from apiglot.workspace.languages import Languages
 from apiglot.workspace.source_prose import iter_recorded_messages
 
@@ -103,5 +104,5 @@ def _sum_costs(msgids: Iterable[str], messages: Mapping[str, Message]) -> dict[s
     for msgid in msgids:
         domain = messages[msgid].domain
         cost = found.get(domain, Cost(messages=0, words=0))
-        found[domain] = Cost(messages=cost.messages + 1, words=cost.words + len(msgid.split()))
+        found[domain] = Cost(messages=cost.messages + 1, words=cost.words + count_words(msgid))
     return found

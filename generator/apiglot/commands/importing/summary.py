@@ -5,6 +5,7 @@ from __future__ import annotations
 import shlex
 from collections.abc import Iterator
 
+from apiglot.commands.importing.language_hint import suggest_source_locale
 from apiglot.config import ConfigFile
 from apiglot.kubernetes.stages.release import describe_releases
 from apiglot.model.api import Api, Facts, Page, Resource
@@ -21,6 +22,7 @@ def describe_import(project: ProjectState, result: ImportResult, api: Api, sourc
     """Yield one line for each thing that an import of `sources` leaves out, removes, replaces or keeps."""
     if not result.api.resources:
         yield _explain_missing_kinds(result)
+    yield from suggest_source_locale(result.api, project.config)
     yield from describe_releases(api, project.config.release, sources)
     yield from (f"warning: {line}" for line in result.warnings)
     yield from (f"left out: {line}" for line in left_out_lines(result.left_out))

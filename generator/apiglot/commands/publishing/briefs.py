@@ -9,7 +9,7 @@ from msgspec.structs import replace
 from apiglot.bundled import bundled_path
 from apiglot.commands.publishing.site_url import read_site_url
 from apiglot.commands.publishing.unshown_briefs import add_unshown_briefs
-from apiglot.config import SOURCE_LANGUAGE
+from apiglot.config import ENGLISH
 from apiglot.document.briefs import TypeBrief, build_briefs
 from apiglot.document.localize import Locale, localize
 from apiglot.document.outline import build_outline
@@ -37,7 +37,9 @@ def collect_briefs(project: ProjectState, locale: str) -> tuple[Api, dict[str, T
     if not common:
         return api, briefs
     built_in, links = _load_sample(), project.config.definition_links
-    translations = Translations(locale) if locale == SOURCE_LANGUAGE else built_in.languages.translations(locale)
+    source = project.languages.source
+    shows_english = source.is_native(locale, source.locale if source.is_english else ENGLISH)
+    translations = Translations(ENGLISH) if shows_english else built_in.languages.translations(locale)
     outline = build_outline(Api(common=common), replace(built_in.config, texts=project.config.texts))
     built_in_briefs = build_briefs(localize(outline, Locale(translations, locale)))
     names = (each.definitions[0].name for each in common)

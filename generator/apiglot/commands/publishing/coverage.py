@@ -57,10 +57,12 @@ def render_progress(project: ProjectState) -> dict[str, bytes]:
     """Return the statistics files, by path relative to the project."""
     measured = measure_coverage(project)
     kinds = {str(page.gvk): page.src_uri for page in project.outline.pages if isinstance(page, ResourcePage)}
-    return {
-        progress_path(locale): encode_progress(Progress(locale=locale, stats=measured, kinds=kinds))
-        for locale in project.config.locale_codes
-    }
+    is_english = project.languages.source.is_english
+    files = {}
+    for locale in project.config.locale_codes:
+        progress = Progress(locale=locale, stats=measured, kinds=kinds, is_english_source=is_english)
+        files[progress_path(locale)] = encode_progress(progress)
+    return files
 
 
 def plan_progress_files(project: ProjectState, files: dict[str, bytes]) -> Plan:

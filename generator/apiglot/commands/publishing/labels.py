@@ -6,7 +6,7 @@ from collections import deque
 from weakref import WeakKeyDictionary
 
 from apiglot.commands.publishing.generating import create_writer
-from apiglot.config import SOURCE_LANGUAGE
+from apiglot.config import ENGLISH
 from apiglot.document.localize import Locale, localize, translate_comments
 from apiglot.document.nodes import ResourcePage
 from apiglot.i18n.entries import MessageKey
@@ -69,7 +69,7 @@ def _find_source_labels(project: ProjectState) -> tuple[MessageKey, ...]:
 def _record_labels(project: ProjectState) -> list[MessageKey]:
     """Render every page, since the labels in use depend on the API and on template overrides."""
     recorder = LabelRecorder()
-    locale = Locale(recorder, SOURCE_LANGUAGE)
+    locale = Locale(recorder, ENGLISH)
     writer = create_writer(project, localize(project.outline, locale))
     for page in sorted(project.outline.pages, key=lambda page: not isinstance(page, ResourcePage)):
         writer.render_page(page.src_uri)

@@ -7,7 +7,6 @@ from collections import defaultdict
 from collections.abc import Iterator, Sequence
 from typing import Any
 
-from apiglot.config import SOURCE_LANGUAGE
 from apiglot.fragments.theme_strings import DRAFTS_IN_FILE, describe_origin
 from apiglot.i18n.attribution import Attribution
 from apiglot.i18n.translations import Localized, Translations
@@ -18,7 +17,7 @@ from apiglot.text.replacing import replace_texts
 from apiglot.workspace.source_prose import Prose, SourceProse
 
 _CRD_LIMITS = (
-    (1_572_864, "etcd stores by default; translate less of it, or install the English CRD"),
+    (1_572_864, "etcd stores by default; translate less of it, or install the original CRD"),
     (262_144, "`kubectl apply` can keep in its annotation; use `kubectl apply --server-side`"),
 )
 """Sizes of a CRD as JSON, each with the end of its warning."""
@@ -57,11 +56,11 @@ class SourceTranslation:
 
     def _translate(self, prose: Prose, used: list[Localized]) -> str:
         """Return a text in this language, and add the translations that it has to `used`."""
-        locale = self._translations.locale
-        if locale == SOURCE_LANGUAGE:
+        locale, source = self._translations.locale, self._translations.source.locale
+        if not self._translations.has_messages:
             return prose.english
-        if is_localized_path(prose.place):
-            return localize_path(prose.english, locale)
+        if is_localized_path(prose.place, source):
+            return localize_path(prose.english, source, locale)
         blocks = [self._translations.lookup(text, context) for context, text in prose.list_blocks()]
         translated = [block for block in blocks if block.text != block.source]
         used += translated

@@ -7,6 +7,7 @@ from collections import Counter
 from collections.abc import Iterable, Sequence
 
 from apiglot.bundled import bundled_path
+from apiglot.config import ENGLISH
 from apiglot.file_plan import Plan, plan_files
 from apiglot.i18n.glossary import Glossary, Term, parse_glossary
 from apiglot.workspace.state import ProjectState
@@ -33,14 +34,19 @@ def plan_glossary_seeds(project: ProjectState) -> Plan:
         ModelError: The model cannot be read.
     """
     existing = {}
+    source = project.languages.source
     for locale in project.languages.targets:
+        if source.is_native(locale, ENGLISH):
+            continue
         path = project.languages.layout.glossary_path(locale)
         file = project.root / path
         if file.is_file() and not bundled_path("locales", locale, "glossary.csv").is_file():
             existing[path] = file.read_bytes()
 
     empty = {path: data for path, data in existing.items() if data.strip() == EMPTY_GLOSSARY.strip().encode()}
-    text = seed_glossary([message.msgid for message in project.languages.api_messages]) if empty else EMPTY_GLOSSARY
+    messages = project.languages.api_messages if empty else ()
+    english = [message.msgid for message in messages if source.has_english(message.msgid)]
+    text = seed_glossary(english) if english else EMPTY_GLOSSARY
     if text == EMPTY_GLOSSARY:
         return Plan()
     return plan_files(dict.fromkeys(empty, text.encode()), empty, lambda *_: True)

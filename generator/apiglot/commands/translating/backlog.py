@@ -8,6 +8,7 @@ from collections.abc import Mapping
 from apiglot.commands.publishing.labels import find_shown_messages
 from apiglot.i18n.coverage import measure_messages
 from apiglot.i18n.messages import Message
+from apiglot.i18n.prose import count_words
 from apiglot.i18n.supplied import has_own_text
 from apiglot.i18n.translations import Translations
 from apiglot.output import format_count, format_list
@@ -46,7 +47,7 @@ def collect_backlogs(project: ProjectState) -> tuple[Backlog, ...]:
         for message in messages:
             if job := _classify(message, translations):
                 counts[job] += 1
-                counts["words"] += len(message.msgid.split())
+                counts["words"] += count_words(message.msgid)
                 files[languages.layout.po_path(locale, message.domain)] += 1
         percent = measure_messages(messages, translations).percent
         backlogs.append(Backlog(locale=locale, percent=percent, files=dict(files.most_common()), **counts))

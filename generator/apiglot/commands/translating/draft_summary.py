@@ -54,7 +54,7 @@ def _describe_doubt(catalog: Catalog, entry: Entry) -> str:
     doubts = [line.removeprefix(DOUBTFUL) for line in entry.notes.split("\n") if line.startswith(DOUBTFUL)]
     return (
         f"- {_quote(f'{catalog.where}:{entry.lineno}')}: {_quote('; '.join(doubts))}\n"
-        f"  - English: {_quote(entry.msgid)}\n"
+        f"  - Source: {_quote(entry.msgid)}\n"
         f"  - Draft: {_quote(entry.msgstr)}"
     )
 

@@ -111,7 +111,7 @@ class Selectors:
                     selection.add((locale, entry.key))
 
         if not selection:
-            raise ConfigError(f"no message has the term {term!r}, in English or in translation", where=option)
+            raise ConfigError(f"no message has the term {term!r}, in the source text or in translation", where=option)
         return selection
 
     def _iter_entries(self, locale: str) -> Iterator[tuple[Catalog, Entry]]:

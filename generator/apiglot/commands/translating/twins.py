@@ -70,7 +70,7 @@ class Twins:
             sources = self._project.languages.source_prose
         except ConfigError:
             if original is None:
-                message = "needs its English version; pass it with --source-pages"
+                message = "needs its original; pass it with --source-pages"
                 raise ConfigError(message, where=twin.root.file.document.name) from None
             # Whatever the model still has of the original is found by its text.
             return original, [Prose(place, place.text) for place in original.collect_places()]

@@ -194,6 +194,7 @@ def _add_line_numbers(uses: Iterable[TermUse], project: ProjectState, plan: Plan
 def merge_project(project: ProjectState) -> Merged:
     """Merge a project's messages into its catalogs, in memory."""
     languages = project.languages
+    languages.require_same_source()
     catalogs = languages.catalogs.readable()
     return merge_catalogs(
         catalogs.pots, catalogs.catalogs, languages.messages, languages.layout, languages.find_earlier_text
@@ -276,7 +277,8 @@ def plan_glossary_export(project: ProjectState) -> Plan:
     """Plan writing each locale's glossary, with the built-in rows, to glossary.tbx in the locale's folder."""
     languages, folder = project.languages, project.config.paths.locales
     desired = {
-        f"{folder}/{code}/glossary.tbx": export_tbx(languages.glossary(code), code) for code in languages.targets
+        f"{folder}/{code}/glossary.tbx": export_tbx(languages.glossary(code), code, languages.source)
+        for code in languages.targets
     }
     existing = read_tree(project.root, folder, suffixes=(".tbx",))
     return plan_files(desired, existing, lambda path, content: path in desired and b"Exported by Apiglot" in content)

@@ -15,9 +15,11 @@ from apiglot.config import language_of
 from apiglot.i18n.checks.pair import Names
 from apiglot.i18n.checks.registry import CHECKS, SEVERITIES, Severity
 from apiglot.i18n.checks.schemas import FieldSchema
-from apiglot.i18n.entries import MessageKey
+from apiglot.i18n.entries import Entry, MessageKey
 from apiglot.i18n.glossary import Glossary
 from apiglot.i18n.kind_names import KindNames
+from apiglot.i18n.source_language import SourceLanguage
+from apiglot.i18n.texts import parse_reference
 from apiglot.record import Record
 
 _EXCERPT_MARGIN = 28
@@ -99,6 +101,7 @@ class Context(Record, frozen=True, kw_only=True, dict=True):
     """The project data that checks need for one locale."""
 
     locale: str
+    source: SourceLanguage = SourceLanguage()
     names: Names = Names()
     glossary: Glossary = Glossary()
     others: tuple[tuple[str, Glossary], ...] = ()
@@ -124,6 +127,15 @@ class Context(Record, frozen=True, kw_only=True, dict=True):
     def kind_names(self) -> KindNames:
         """The names that this locale's prose may use in place of the Latin ones."""
         return KindNames(self.locale, self.glossary)
+
+    def find_source_locale(self, entry: Entry) -> str:
+        """Return the language that an entry's msgid was written in."""
+        if self.source.is_english:
+            return self.source.locale
+        # Only the path of a UI string has no block number.
+        path = self.path(entry.key)
+        is_label = bool(entry.msgid_plural) or (bool(path) and not parse_reference(path).block)
+        return self.source.of_label(entry.msgid) if is_label else self.source.of(entry.msgid)
 
     def is_enabled(self, check: str) -> bool:
         """Return whether a check applies to this project."""

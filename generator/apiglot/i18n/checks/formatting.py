@@ -8,7 +8,7 @@ from typing import Literal
 
 import msgspec
 
-from apiglot.config import SOURCE_LANGUAGE, language_of
+from apiglot.config import ENGLISH, language_of
 from apiglot.i18n.checks.finding import Context, Hit, hit
 from apiglot.i18n.checks.pair import MASK, MaskedText, Pair, apply_edits, split_english_words
 from apiglot.i18n.checks.uk import fix_spelling
@@ -70,7 +70,7 @@ def _describe_ending(text: str) -> str:
 
 
 def _check_untranslated(pair: Pair, context: Context) -> Iterator[Hit]:
-    if context.language == SOURCE_LANGUAGE:
+    if context.language == ENGLISH:
         return
     if pair.entry.msgstr.strip() == pair.entry.msgid.strip():
         english_words = split_english_words(pair.entry.msgid).words

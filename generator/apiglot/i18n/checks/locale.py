@@ -12,6 +12,7 @@ from typing import NamedTuple
 
 from msgspec.structs import replace
 
+from apiglot.config import ENGLISH, language_of
 from apiglot.errors import CatalogError
 from apiglot.i18n.checks.claims import check_claims
 from apiglot.i18n.checks.code import check_code, check_identifiers, check_markup
@@ -24,10 +25,11 @@ from apiglot.i18n.checks.length import LengthLimits
 from apiglot.i18n.checks.meaning import check_meaning
 from apiglot.i18n.checks.numbers import check_numbers
 from apiglot.i18n.checks.opening import drop_unrepeated_opening
+from apiglot.i18n.checks.other_sources import confirm_numbers
 from apiglot.i18n.checks.pair import Pair
 from apiglot.i18n.checks.placeholders import check_glossary_grammar, check_placeholders
 from apiglot.i18n.checks.raw_markup import check_raw_markup
-from apiglot.i18n.checks.registry import CATEGORIES, CONTENT_CHECKS
+from apiglot.i18n.checks.registry import CATEGORIES, CHECKS, CONTENT_CHECKS
 from apiglot.i18n.checks.suppression import check_dismissals, remove_dismissed
 from apiglot.i18n.checks.terms import check_forbidden_terms, check_terms, check_unlisted_terms
 from apiglot.i18n.checks.uk import check_spelling
@@ -35,6 +37,7 @@ from apiglot.i18n.entries import MAYBE_OUTDATED, Catalog, Entry, Header
 from apiglot.i18n.grammar import MODIFIERS
 from apiglot.i18n.headers import header_problems
 from apiglot.i18n.plurals import plural_rule
+from apiglot.i18n.source_language import reword_for_source
 from apiglot.i18n.supplied import is_supplied
 from apiglot.i18n.texts import ARCHIVE, UI
 from apiglot.record import Record
@@ -130,7 +133,7 @@ def check_locale_catalogs(catalogs: Iterable[Catalog], context: Context) -> Iter
     if any(_uses_modifier(pair, context.language) for _, pair in pairs):
         yield from _locate(check_glossary_grammar(context), glossary_file, None, context)
     if context.is_enabled("term-unlisted"):
-        msgids = (entry.msgid for _, entry in entries)
+        msgids = (entry.msgid for _, entry in entries if context.source.has_english(entry.msgid))
         yield from _locate(check_unlisted_terms(msgids, context), glossary_file, None, context)
 
 
@@ -160,7 +163,8 @@ def _check_pairs(pairs: list[tuple[str, Pair]], context: Context) -> Iterator[Fi
 
     without_plurals = ((file, pair) for file, pair in pairs if not pair.entry.msgid_plural)
     for file, pair, problem in check_consistency(without_plurals):
-        yield from _locate([problem], file, pair.entry, context)
+        if not CHECKS[problem.check].needs_english or language_of(context.find_source_locale(pair.entry)) == ENGLISH:
+            yield from _locate([problem], file, pair.entry, context)
 
 
 def _is_serious(problem: Hit) -> bool:
@@ -170,7 +174,15 @@ def _is_serious(problem: Hit) -> bool:
 def _check_pair(pair: Pair, context: Context, limits: LengthLimits) -> Iterator[Hit]:
     if pair.entry.msgid in context.commonmark and not pair.ui:
         pair = Pair(pair.entry, is_markdown=True)
-    shortened = drop_unrepeated_opening(pair, context)
+    written_in = context.find_source_locale(pair.entry)
+    if language_of(written_in) == ENGLISH:
+        yield from _run_checks(pair, drop_unrepeated_opening(pair, context), context, limits)
+    else:
+        hits = [each for each in _run_checks(pair, pair, context, limits) if not CHECKS[each.check].needs_english]
+        yield from confirm_numbers(hits, pair, context, written_in)
+
+
+def _run_checks(pair: Pair, shortened: Pair, context: Context, limits: LengthLimits) -> Iterator[Hit]:
     for check in _COMMON_CHECKS:
         yield from check(shortened, context)
     for check in (*_WHOLE_TEXT_CHECKS, *_LANGUAGE_CHECKS.get(context.language, ())):
@@ -214,7 +226,7 @@ def _locate(hits: Iterable[Hit], file: str, entry: Entry | None, context: Contex
             yield create_finding(
                 problem.check,
                 file,
-                problem.advice,
+                reword_for_source(problem.advice, context.find_source_locale(entry)) if entry.msgid else problem.advice,
                 severity=problem.severity,
                 term=problem.term,
                 locale=context.locale,

@@ -31,6 +31,8 @@ class Check(Record, frozen=True, kw_only=True):
     """Whether `apiglot update --fix` repairs the safe cases."""
     language: str = ""
     """The only language that the check applies to, if any."""
+    needs_english: bool = False
+    """Whether the check reads the words of the source text, and so skips one that is not English."""
     house_style: bool = False
     """Whether the check needs `checks.house_style`."""
     content: bool = False
@@ -100,16 +102,20 @@ checks:
 ```
 
 ## All checks {#all}
+
+Checks whose source is "English" read the words of the source text. They skip a text in
+[another source language](source-language.md).
 """
 _LANGUAGES = {"uk": "Ukrainian only", "ko": "Korean only"}
 
 
 def render_checks_guide() -> str:
     """Return the Markdown guide that lists every check with its trigger and fix."""
-    lines = [_INTRODUCTION, "| Check | Severity | Runs | Automatic fix |", "|---|---|---|---|"]
+    lines = [_INTRODUCTION, "| Check | Severity | Runs | Source | Automatic fix |", "|---|---|---|---|---|"]
     for id_, check in CHECKS.items():
         runs, fixable = "house style" if check.house_style else "always", "yes" if check.fixable else "no"
-        lines.append(f"| [`{check.name or id_}`](#{id_}) | {check.severity} | {runs} | {fixable} |")
+        source = "English" if check.needs_english else "any"
+        lines.append(f"| [`{check.name or id_}`](#{id_}) | {check.severity} | {runs} | {source} | {fixable} |")
     for title, category in CATEGORIES.items():
         lines += ["", f"## {title}"]
         for id_, check in category.items():

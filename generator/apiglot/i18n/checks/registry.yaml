@@ -191,6 +191,7 @@ Meaning:
       Japanese from Chinese, and French, German, Italian, Polish, Portuguese and Spanish from each other.
     fix: Translate the message again.
   commentary-added:
+    needs_english: true
     severity: warning
     content: true
     message: “{words}” looks like a preamble or a refusal; keep only the translation
@@ -198,6 +199,7 @@ Meaning:
       in English and in the same languages as `negation-missing`.
     fix: Remove the remark, or translate the message again.
   sentence-missing:
+    needs_english: true
     severity: warning
     content: true
     message: a sentence seems to have no translation, probably “{sentence}”; add it
@@ -205,6 +207,7 @@ Meaning:
       numbers in them, so you can split and join them.
     fix: Translate the missing sentence.
   sentence-added:
+    needs_english: true
     severity: warning
     content: true
     message: this sentence seems to have no counterpart in the English; remove it
@@ -212,6 +215,7 @@ Meaning:
       one.
     fix: Remove the sentence.
   value-different:
+    needs_english: true
     severity: warning
     content: true
     message: '{what}; copy values from the English'
@@ -219,6 +223,7 @@ Meaning:
       `true` and `false`, and words that the English presents as values, as in "Must be Quiet or Boost".
     fix: Write the value as a user has to type it.
   default-different:
+    needs_english: true
     severity: warning
     content: true
     message: the default is {wanted}, but the translation says {found}; correct it
@@ -226,12 +231,14 @@ Meaning:
       `value-different` and `meaning-reversed` report a sentence that has the wrong value.
     fix: State the default that the English has.
   unit-different:
+    needs_english: true
     severity: warning
     content: true
     message: the English counts in {wanted}s, but the translation has “{found}”; use the same unit
     trigger: A unit of time or data is replaced by another, such as seconds by minutes.
     fix: Use the unit that the English has.
   comparison-different:
+    needs_english: true
     severity: warning
     content: true
     message: the English has “{wanted}”, but the translation has “{found}”; check the direction and the bound
@@ -239,6 +246,7 @@ Meaning:
       in Ukrainian and Korean only.
     fix: Use the comparison that the English has.
   negation-missing:
+    needs_english: true
     severity: warning
     content: true
     message: the English has “{word}”, but the translation lacks a negation; check that the meaning is not reversed
@@ -246,6 +254,7 @@ Meaning:
       French, German, Italian, Japanese, Korean, Polish, Portuguese, Russian, Spanish and Ukrainian only.
     fix: Restore the negation.
   negation-added:
+    needs_english: true
     severity: warning
     content: true
     message: the translation has “{word}”, but the English has no negation; check that the meaning is not reversed
@@ -253,12 +262,14 @@ Meaning:
       only.
     fix: Remove the negation.
   meaning-reversed:
+    needs_english: true
     severity: warning
     content: true
     message: the English has “{word}”, but the translation has the opposite, “{opposite}”; correct it
     trigger: '`true` and `false` are swapped. In Ukrainian and Korean, also minimum and maximum, and add and subtract.'
     fix: Use the word that the English has.
   length-unusual:
+    needs_english: true
     severity: warning
     content: true
     message: the translation has {percent}% of the expected length; check for missing or extra text
@@ -267,6 +278,7 @@ Meaning:
       that allow for the script apply. Dismissing it also dismisses `sentence-missing` and `sentence-added`.
     fix: Translate the missing text, or remove text that the English does not have.
   default-missing:
+    needs_english: true
     severity: warning
     content: true
     message: the English states a default ({word}); state it with the same value
@@ -274,6 +286,7 @@ Meaning:
       Korean only.
     fix: State the default, and leave its value untranslated.
   stage-different:
+    needs_english: true
     severity: warning
     content: true
     name: feature-stage-different
@@ -281,6 +294,7 @@ Meaning:
       and Korean.
     fix: Update the translation to the feature stage in the English.
   strength-different:
+    needs_english: true
     severity: warning
     name: requirement-weakened
     message: the English has “must”, but “{word}” only recommends; translate it as a requirement
@@ -288,17 +302,20 @@ Meaning:
       use it for requirements. Checked in Ukrainian and Korean only.'
     fix: Use wording that states a requirement.
   translation-ambiguous:
+    needs_english: true
     severity: warning
     message: 'same translation as at {place}, but only one English text is negated: “{other}”; correct one of
       them'
     trigger: Two similar English texts, only one of which is negated, have the same translation.
     fix: Correct the translation that has the wrong meaning.
   translation-repeated:
+    needs_english: true
     severity: warning
     message: 'same translation as at {place}, whose English is different: “{other}”; correct one of them'
     trigger: Two unrelated English texts have the same translation, which suggests a copy-and-paste mistake.
     fix: Translate each message from its own English.
   english-left:
+    needs_english: true
     severity: warning
     content: true
     name: text-untranslated
@@ -316,6 +333,7 @@ Code, names and numbers:
       5 in Ukrainian and Korean).
     fix: Use the number that the English has.
   number-misplaced:
+    needs_english: true
     severity: warning
     content: true
     message: "{first} and {second} seem to have changed places; compare each number and its unit with the English"
@@ -342,6 +360,7 @@ Code, names and numbers:
       CamelCase words and the field name that starts a description.
     fix: Copy the name from the English.
   identifier-added:
+    needs_english: true
     severity: warning
     content: true
     message: the English does not mention {name}; check that this is the right name
@@ -405,11 +424,13 @@ Placeholders:
     fix: Fill in the `reading` or `forms` column of the glossary.
 Terminology:
   term-missing:
+    needs_english: true
     severity: warning
     message: the glossary translates “{term}” as {recommended}; use that, or put your own stems in glossary.csv
     trigger: The English has a glossary term, but the translation has none of its stems.
     fix: Use the recommended translation, or add or edit the row in your glossary.
   term-forbidden:
+    needs_english: true
     severity: warning
     content: true
     message: the glossary forbids “{word}” for “{term}”; write {recommended}
@@ -425,6 +446,7 @@ Terminology:
     trigger: The translation has a phrase that a glossary row without an English term forbids.
     fix: Rephrase the text as the row recommends.
   term-unlisted:
+    needs_english: true
     severity: notice
     house_style: true
     message: the glossary of {others} has rows for {terms}; consider adding them to this one
@@ -457,6 +479,7 @@ Formatting:
     trigger: The translation has leading, trailing or doubled spaces, or invisible characters.
     fix: Run `apiglot update --fix`.
   punctuation-different:
+    needs_english: true
     severity: warning
     fixable: true
     house_style: true
@@ -465,6 +488,7 @@ Formatting:
       sentence may end with a full stop where the English has a colon, comma or semicolon.
     fix: '`apiglot update --fix` adds a missing full stop. Correct other differences yourself.'
   emphasis-missing:
+    needs_english: true
     severity: warning
     house_style: true
     message: the English has {word} in capitals; {advice}

@@ -12,6 +12,7 @@ from typing import Any, NamedTuple
 import msgspec
 from msgspec.structs import replace
 
+from apiglot.config import ENGLISH, language_of
 from apiglot.i18n.checks.english import FUNCTION_WORDS, collect_vocabulary, is_english_prose, list_prose_words
 from apiglot.i18n.checks.finding import Context, Finding
 from apiglot.i18n.checks.length import LengthLimits
@@ -22,6 +23,8 @@ from apiglot.i18n.entries import Entry
 from apiglot.i18n.machine.memory import TranslationMemory
 from apiglot.i18n.machine.prompt import describe_context
 from apiglot.i18n.machine.refusals import is_refusal
+from apiglot.i18n.prose import count_words, is_prose_of
+from apiglot.i18n.source_language import name_language, reword_for_source
 
 SAME_AS_ENGLISH = "the text is the same as the English, which is right only for a name or command"
 
@@ -107,8 +110,7 @@ class AnswerChecker:
             self._reject_other_text(form, entry)
 
         answer = replace(entry.as_reviewed(), msgstr=forms[0], plurals=tuple(forms[1:]))
-        is_copy = self._context.language != "en" and _is_copy(forms[0], entry.msgid)
-        doubts = _judge_copy(entry.msgid) if is_copy else []
+        doubts = self._judge_if_copy(forms[0], entry)
 
         # A translator's dismissals were for another text, so they must not excuse this one.
         flags = tuple(flag for flag in answer.flags if not flag.startswith("ignore-"))
@@ -120,6 +122,22 @@ class AnswerChecker:
 
         doubts = doubts or [Doubt(each.check, each.advice) for each in findings if each.check in self._doubts]
         return Answer(answer, doubts + self._find_repetition(forms[0], entry))
+
+    def _judge_if_copy(self, form: str, entry: Entry) -> list[Doubt]:
+        """Return the doubts about an answer that repeats its source text.
+
+        Raises:
+            RejectedError: The text is prose.
+        """
+        written_in = self._context.find_source_locale(entry)
+        if self._context.language == language_of(written_in) or not _is_copy(form, entry.msgid):
+            return []
+        if language_of(written_in) == ENGLISH:
+            return _judge_copy(entry.msgid)
+        if is_prose_of(entry.msgid, written_in, self._context.locale):
+            raise RejectedError(f"the text is still {name_language(written_in)}")
+        has_words = len(_PLAIN_WORD.findall(entry.msgid)) > 1
+        return [Doubt("english-left", reword_for_source(SAME_AS_ENGLISH, written_in))] if has_words else []
 
     def _reject_other_text(self, form: str, entry: Entry) -> None:
         """Raise a RejectedError for an echo of the request, a refusal and English prose."""
@@ -133,14 +151,15 @@ class AnswerChecker:
         if self._context.language == "en" or _is_copy(form, entry.msgid):
             return
         if is_english_prose(MaskedText(form), MaskedText(entry.msgid), self._vocabulary):
-            raise RejectedError(f"the text is still English {quoted}")
+            is_source = language_of(self._context.find_source_locale(entry)) == ENGLISH
+            raise RejectedError(f"the text is {'still' if is_source else 'in'} English {quoted}")
 
     def _find_repetition(self, translation: str, entry: Entry) -> list[Doubt]:
         """Doubt an answer that repeats one of the examples. Short labels often share a translation."""
         other = self._memory.find_source(translation)
         if not other or other == entry.previous or say_the_same(other, entry.msgid):
             return []
-        if len(entry.msgid.split()) < _MIN_SENTENCE_WORDS:
+        if count_words(entry.msgid) < _MIN_SENTENCE_WORDS:
             return []
         return [Doubt("translation-repeated", f"this is also the translation of “{other[:_MAX_QUOTED]}”")]
 

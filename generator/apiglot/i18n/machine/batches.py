@@ -9,6 +9,7 @@ from collections.abc import Callable, Iterable, Iterator, Sequence
 from typing import Any, NamedTuple
 
 from apiglot.i18n.entries import Catalog, Entry
+from apiglot.i18n.prose import count_words
 
 _MAX_MESSAGES = 20
 _MAX_WORDS = 400
@@ -80,7 +81,7 @@ def _pack(groups: Iterable[list[Task]]) -> Iterator[Batch]:
 
 
 def _fits(batch: Batch) -> bool:
-    return len(batch) <= _MAX_MESSAGES and sum(len(task.entry.msgid.split()) for task in batch) <= _MAX_WORDS
+    return len(batch) <= _MAX_MESSAGES and sum(count_words(task.entry.msgid) for task in batch) <= _MAX_WORDS
 
 
 def match_reply(reply: str, batch: Batch) -> dict[int, Any]:

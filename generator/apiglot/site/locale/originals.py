@@ -1,4 +1,4 @@
-"""Publish the English originals of a translated page beside it, and give the page its switch."""
+"""Publish the originals of a translated page beside it, and give the page its switch."""
 
 from __future__ import annotations
 
@@ -8,7 +8,6 @@ import jinja2
 from mkdocs.config.defaults import MkDocsConfig
 from mkdocs.structure.pages import Page
 
-from apiglot.config import SOURCE_LANGUAGE
 from apiglot.fragments.originals import ORIGINALS_FILE, digest_order, insert_switch, link_sections, render_switch
 from apiglot.indexes.original_data import PageOriginals
 from apiglot.mkdocs_helpers import get_relative_url
@@ -25,12 +24,12 @@ def add_switch(html: str, originals: PageOriginals, page: Page, env: jinja2.Envi
     """Return a finished page with the switch that shows its originals."""
     file_name = locate_originals(page).rpartition("/")[2]
     base_url = get_relative_url(".", page.url).rstrip("/")
-    has_english = Path(config.docs_dir).with_name(SOURCE_LANGUAGE).joinpath(page.file.src_uri).is_file()
-    english_url = f"{base_url}/../{SOURCE_LANGUAGE}/{page.url}" if has_english else ""
+    has_original = Path(config.docs_dir).with_name(originals.locale).joinpath(page.file.src_uri).is_file()
+    english_url = f"{base_url}/../{originals.locale}/{page.url}" if has_original else ""
     source = f"{file_name}?v={digest_order(originals)}"
-    switch = render_switch(env, source=source, english_url=english_url, base_url=base_url)
+    switch = render_switch(env, source=source, english_url=english_url, base_url=base_url, locale=originals.locale)
     if english_url:
-        html = link_sections(html, english_url, env)
+        html = link_sections(html, english_url, env, originals.locale)
     # Instant navigation keeps the header of the first page.
     is_instant = "navigation.instant" in (config.theme.get("features") or ())
     return insert_switch(html, switch, may_use_header=not is_instant)

@@ -24,13 +24,7 @@ from apiglot.fragments.conversion.page import PageConverter, install_fast_pages
 from apiglot.fragments.notices import Notices, mark_untranslated
 from apiglot.fragments.originals import encode_originals, number_marks
 from apiglot.fragments.theme import configure_environment, escaping
-from apiglot.fragments.theme_strings import (
-    describe_origin,
-    language_tag,
-    load_attributions,
-    load_glossary,
-    load_ui_translations,
-)
+from apiglot.fragments.theme_strings import describe_origin, load_attributions, load_glossary, load_ui_translations
 from apiglot.fragments.tree import (
     insert_body_trees,
     insert_field_tree,
@@ -39,6 +33,7 @@ from apiglot.fragments.tree import (
     list_tree_files,
     scope_article,
 )
+from apiglot.i18n.locale_matching import language_tag
 from apiglot.indexes.records import Indexes, PageIndex
 from apiglot.site.coverage import COVERAGE_PAGE, find_template_folders, read_progress, render_coverage_page
 from apiglot.site.files import write_file

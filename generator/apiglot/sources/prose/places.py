@@ -301,14 +301,15 @@ def list_operation_tags(node: Node) -> list[str]:
     return [tag for tag in tags if isinstance(tag, str)] if isinstance(tags, list) else []
 
 
-def is_localized_path(place: Place) -> bool:
-    """Return whether a place has the path of an English page, as `x-mint.href` does, instead of words."""
-    return place.key.startswith("x-") and place.text.startswith("/") and "/en/" in place.text and " " not in place.text
+def is_localized_path(place: Place, source: str) -> bool:
+    """Return whether a place has the path of a page in the source locale, as `x-mint.href` does, instead of words."""
+    text = place.text
+    return place.key.startswith("x-") and text.startswith("/") and f"/{source}/" in text and " " not in text
 
 
-def localize_path(path: str, locale: str) -> str:
-    """Return `/zh/api` for `/en/api`."""
-    return path.replace("/en/", f"/{locale}/", 1)
+def localize_path(path: str, source: str, locale: str) -> str:
+    """Return `/zh/api` for `/en/api`, if `source` is `en`."""
+    return path.replace(f"/{source}/", f"/{locale}/", 1)
 
 
 def _iter_child_kinds(node: Node) -> Iterator[tuple[str | int, str]]:

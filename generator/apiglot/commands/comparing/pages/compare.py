@@ -21,7 +21,6 @@ from apiglot.commands.comparing.pages.sites import Location, open_site
 from apiglot.commands.comparing.pages.skipped import list_skipped
 from apiglot.commands.comparing.pages.snapshots import Snapshot
 from apiglot.commands.comparing.pages.translations import compare_translations, count_unpublished_drafts
-from apiglot.config import SOURCE_LANGUAGE
 from apiglot.errors import ApiglotError, RenderError
 from apiglot.output import format_count
 from apiglot.workspace.state import ProjectState
@@ -138,7 +137,7 @@ class _Comparison:
         if self._new_site.has_reference:
             pages, passages = LocaleComparison(self._steps, readers).compare()
             part = PageDiff(pages=tuple(pages), passages=tuple(passages))
-        if locale != SOURCE_LANGUAGE:
+        if readers[-1].document.locale.translations.has_messages:
             part = _add_translations(part, self._steps, readers)
         part = self._place(part)
 

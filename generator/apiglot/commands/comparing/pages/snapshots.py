@@ -20,6 +20,7 @@ from apiglot.i18n.shared_catalogs import list_shared_files, read_shared_catalogs
 from apiglot.kubernetes.samples import Sample
 from apiglot.model.overlay import FOLDER as OVERLAYS
 from apiglot.site.records import CONFIG_FILE, config_path
+from apiglot.workspace.languages import list_targets
 from apiglot.workspace.samples import find_sample_files, read_samples
 from apiglot.writers.mkdocs import is_partial
 
@@ -92,7 +93,7 @@ class Snapshot:
         """Use the revision's shared catalogs and MkDocs settings if this side's cannot be read. Return the notices."""
         notices = []
         try:
-            for locale in self.config.locale_codes[1:]:
+            for locale in list_targets(self.config):
                 read_shared_catalogs(self.inputs.tree.top, self.shared, locale)
         except ApiglotError as error:
             self.shared = revision.shared

@@ -111,6 +111,7 @@ class _Comparison:
             locale=self._new.locale,
             state=state,
             english=english,
+            source_locale=self._new.source.of(english),
             context=context,
             previous_english="" if previous[1] == english else previous[1],
             before=before,
@@ -131,7 +132,7 @@ def _read_message(reader: PageReader, key: MessageKey, previous: MessageKey | No
 
 def _read_wording(translations: Translations, key: MessageKey) -> Wording | None:
     found = translations.lookup(key[1], key[0])
-    if found.state == "fallback":
+    if found.state == "fallback" or translations.is_native(key[1]):
         return None
     return Wording(text=found.text, origin=found.origin, is_draft=found.state == "draft")
 
