@@ -161,7 +161,7 @@ def test_a_type_description_without_its_anchor_is_not_glued_to_the_field(text):
 def test_an_extra_paragraph_is_doubtful():
     (match,) = match_description("Дека, що чекають своєї черги в гарячій печі.\n\nЩе одна примітка.", "", TRAYS, TRAYS)
 
-    assert "a paragraph that the English lacks" in match.doubt
+    assert "a paragraph that the original lacks" in match.doubt
 
 
 def test_the_spelling_of_a_name_is_not_applied_to_a_url():

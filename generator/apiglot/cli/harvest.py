@@ -111,7 +111,7 @@ def harvest(
     summary = summarize(result.pages)
     if summary["unverified"]:
         run.info(
-            f"the original English of {format_count(summary['unverified'], 'description')} is unknown; "
+            f"the source text of {format_count(summary['unverified'], 'description')} is unknown; "
             "supply it with --source-pages, or review the translations and use `update --accept PAGE --unverified`"
         )
     if summary["taken"] and not read_attributions(project.root, project.config.paths.locales, locale):

@@ -406,12 +406,12 @@ class _Aligner:
 
         is_joined = bool(self._find_block_starts(start + 1, end))
         if is_joined and self._has_extra_paragraph(start, end, block):
-            return "the page seems to have a paragraph that the English lacks"
+            return "the page seems to have a paragraph that the original lacks"
 
         is_split = self._is_inside_block(start) or self._is_inside_block(end)
         limit = _MAX_REGROUPED_DEVIATION if is_split or is_joined else _MAX_DEVIATION
         if abs(self._measure_deviation(start, end, block)) > limit:
-            return "the page has different paragraphs, and the length of this one does not match the English"
+            return "the page has different paragraphs, and the length of this one does not match the original"
         return ""
 
     def _is_inside_block(self, position: int) -> bool:

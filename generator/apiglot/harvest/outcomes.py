@@ -166,7 +166,8 @@ class Harvester:
 
     def _create_candidate(self, message: Message, match: Match) -> Candidate:
         msgstr = match_markup(match.english, match.translation, self._context.names)
-        doubt = match.doubt or _find_damage(msgstr, match.english)
+        is_from_english = self._context.source.has_english(match.english)
+        doubt = match.doubt or (_find_damage(msgstr, match.english) if is_from_english else "")
 
         shared_message = match_pattern(match.english)
         if shared_message:
@@ -208,7 +209,7 @@ class Harvester:
             if not _is_english(other_english, english):
                 different_siblings.append(other.field)
         if different_siblings:
-            return f"{', '.join(sorted(different_siblings))} has the same translation, but different English"
+            return f"{', '.join(sorted(different_siblings))} has the same translation, but a different source text"
         return ""
 
 

@@ -37,7 +37,7 @@ def _list_drift(harvest: Harvest, *, verbose: bool) -> Iterator[str]:
         if not page.drift:
             continue
         places = format_count(len(page.drift), "place")
-        yield from ("", f"{page.page} differs from the English in more than prose, in {places}:")
+        yield from ("", f"{page.page} differs from the original in more than prose, in {places}:")
         shown = page.drift if verbose else _vary(page.drift)[:_MAX_LINES]
         yield from (f"  {drift.label}: {drift.why}" for drift in shown)
         if len(shown) < len(page.drift):

@@ -30,7 +30,7 @@ class Candidate(Record, frozen=True, kw_only=True):
     @property
     def problem(self) -> str:
         """Why a translator has to look at it; empty if there is no reason."""
-        return "the English has changed since it was translated" if self.previous else self.doubt
+        return "the source text has changed since it was translated" if self.previous else self.doubt
 
     @property
     def is_usable(self) -> bool:

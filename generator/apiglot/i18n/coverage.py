@@ -125,6 +125,7 @@ def _measure_locale(
 ) -> LocaleStats:
     shown = [message for message in messages if message.concerns(translations.locale)]
     messages = [message for message in shown if not translations.inherits_label(message.key)]
+    kinds = {name: [each for each in members if each.concerns(translations.locale)] for name, members in kinds.items()}
     domains: dict[str, list[Message]] = {}
     for message in messages:
         domains.setdefault(message.domain, []).append(message)

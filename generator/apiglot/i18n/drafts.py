@@ -15,10 +15,10 @@ from apiglot.i18n.texts import ARCHIVE
 from apiglot.record import Record
 
 _REASONS = {
-    "outdated": "translated from a different English text; review each in a PO editor",
-    "doubtful": "the content may differ from the English; review each, or add --doubtful to accept anyway",
-    "incomplete": "some sentences are still in English; translate them in a PO editor",
-    "unverified": "the English original is unknown; harvest with --source-pages, or add --unverified to accept anyway",
+    "outdated": "translated from a different source text; review each in a PO editor",
+    "doubtful": "the content may differ from the source text; review each, or add --doubtful to accept anyway",
+    "incomplete": "some sentences are not translated; translate them in a PO editor",
+    "unverified": "the source text is unknown; harvest with --source-pages, or add --unverified to accept anyway",
     "untranslated": "a plural form is empty; complete it in a PO editor",
 }
 

@@ -354,7 +354,7 @@ def test_drift_is_reported_and_misaligns_nothing(team: Run) -> None:
     assert page["missing"] == ["GET /lamps/{id} parameters.path id.description"]
     entries = read_catalogs()
     assert (entries["The number of the lamp."].msgstr, entries["The wanted color."].msgstr) == ("", "Бажаний колір.")
-    assert "differs from the English in more than prose, in 3 places" in team(*HARVEST).output
+    assert "differs from the original in more than prose, in 3 places" in team(*HARVEST).output
 
 
 def test_alternatives_are_matched_by_their_content(run: Run) -> None:

@@ -67,7 +67,7 @@ def _summarize_locale(report: LocaleReport) -> str:
     outcomes = (
         (report.kept, "kept"),
         (report.carried, "kept after a cosmetic change"),
-        (report.fuzzy, "fuzzy because the English changed"),
+        (report.fuzzy, "fuzzy because the source text changed"),
         (report.moved, "moved"),
         (report.returned, "restored"),
         (report.untranslated, "new"),

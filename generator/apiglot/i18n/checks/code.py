@@ -7,6 +7,7 @@ from collections.abc import Iterable, Iterator
 from difflib import get_close_matches
 from urllib.parse import unquote
 
+from apiglot.config import language_of
 from apiglot.i18n.checks.finding import Context, Hit, hit
 from apiglot.i18n.checks.pair import Pair, singular_candidates
 from apiglot.i18n.grammar import PLACEHOLDER
@@ -168,7 +169,7 @@ def _normalize_url(url: str, context: Context) -> str:
 
     In Ukrainian, `https://kubernetes.io/uk/docs/` and `http://kubernetes.io/docs` both give `kubernetes.io/docs`.
     """
-    languages = f"(?:en|{re.escape(context.language)})(?:-[a-z]+)?"
+    languages = f"(?:en|{language_of(context.source.locale)}|{re.escape(context.language)})(?:-[a-z]+)?"
     if re.match(rf"https?://{languages}\.wikipedia\.org/", url):
         return _WIKIPEDIA
     # A text fragment quotes the English page, so a translation has reason to drop it.

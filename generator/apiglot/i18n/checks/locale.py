@@ -179,7 +179,7 @@ def _check_pair(pair: Pair, context: Context, limits: LengthLimits) -> Iterator[
         yield from _run_checks(pair, drop_unrepeated_opening(pair, context), context, limits)
     else:
         hits = [each for each in _run_checks(pair, pair, context, limits) if not CHECKS[each.check].needs_english]
-        yield from confirm_numbers(hits, pair, context, written_in)
+        yield from confirm_numbers(hits, pair, written_in)
 
 
 def _run_checks(pair: Pair, shortened: Pair, context: Context, limits: LengthLimits) -> Iterator[Hit]:
