@@ -73,8 +73,8 @@ def test_every_key_is_read():
         ("title: x\ntitle: y", "apiglot.yml:2: the key 'title' appears twice; remove one"),
         ("- en", "apiglot.yml:1: expected a mapping, found a list"),
         ("title: [", "not YAML"),
-        ("locales: [uk]", "apiglot.yml:1#/locales: the first locale must be en, the language of the source texts"),
-        ("locales: []", "/locales: the first locale must be en"),
+        ("locales: [xx, en]", "apiglot.yml:1#/locales: the first locale is the language of the source texts"),
+        ("locales: []", "/locales: is empty; list the language of the source texts first"),
         (
             "locales:\n- en\n- ../x",
             "apiglot.yml:3#/locales/1: '../x' is not a language code, such as uk or pt-BR",

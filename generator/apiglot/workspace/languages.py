@@ -17,10 +17,8 @@ from apiglot.i18n.built_in_labels import load_built_in_labels
 from apiglot.i18n.catalogs import Catalogs, Layout, read_catalogs
 from apiglot.i18n.english_copies import settle_copies
 from apiglot.i18n.entries import Catalog, MessageKey
-from apiglot.i18n.formats import select_own_pots
 from apiglot.i18n.glossary import Glossary
 from apiglot.i18n.group_titles import group_title_message
-from apiglot.i18n.headers import primary_language, read_source_locale
 from apiglot.i18n.messages import (
     FLAG,
     PATTERNS,
@@ -36,8 +34,8 @@ from apiglot.i18n.migrations.msgids import migrate_catalogs
 from apiglot.i18n.migrations.template_strings import add_released_wordings
 from apiglot.i18n.sentence_drafts import SentenceMemory
 from apiglot.i18n.shared_catalogs import SharedTranslations, match_shared, read_migrated_catalogs
-from apiglot.i18n.source_language import SourceLanguage, name_language
-from apiglot.i18n.texts import ARCHIVE, UI, parse_reference
+from apiglot.i18n.source_language import SourceLanguage
+from apiglot.i18n.texts import UI, parse_reference
 from apiglot.i18n.texts import Path as MessagePath
 from apiglot.i18n.translations import PseudoTranslations, Translations
 from apiglot.kubernetes.examples import COMMENT_CONTEXT, list_built_in_comments
@@ -46,6 +44,7 @@ from apiglot.kubernetes.schema import is_built_in
 from apiglot.model.api import Api
 from apiglot.model.paths import Stems
 from apiglot.workspace.decoding import decode_utf8
+from apiglot.workspace.source_change import refuse_reordered_locales
 
 if TYPE_CHECKING:
     from apiglot.i18n.checks.finding import Context
@@ -106,29 +105,6 @@ class Languages:
     def _list_translators(self, written_in: str) -> tuple[str, ...]:
         return tuple(code for code in self.targets if not self.source.is_native(code, written_in))
 
-    def require_same_source(self) -> None:
-        """Raise a ConfigError if a reordering of `locales` would make the first one lose its translations."""
-        locale = self.layout.source
-        for pot in select_own_pots(self.catalogs.pots)[:1]:
-            recorded = read_source_locale(pot)
-            if primary_language(recorded) != primary_language(locale) and self._translates_own_texts(locale):
-                raise ConfigError(
-                    f"the first locale is {locale}, but {pot.where} records {name_language(recorded)} as the source "
-                    f"language; put {recorded} first again, or import sources in {name_language(locale)}",
-                    where=FILE_NAME,
-                )
-
-    def _translates_own_texts(self, locale: str) -> bool:
-        """Return whether a locale translates the current API, including texts that now count as its own."""
-        stored = read_catalogs(self._project.root, replace(self.layout, locales=(locale,)))
-        translated = set()
-        for catalog in stored.catalogs:
-            if catalog.domain not in {UI, ARCHIVE}:
-                translated |= {entry.key for entry in catalog.entries if entry.has_text and not entry.has_english}
-        current = [message for message in self.api_messages if message.key in translated]
-        lost = [message for message in current if self.source.is_native(locale, self.source.of(message.msgid))]
-        return bool(lost) and 2 * len(current) > len(translated)
-
     def reload_catalogs(self) -> None:
         """Read the locales folder again on next use, keeping everything that depends only on the model."""
         vars(self).pop("catalogs", None)
@@ -177,7 +153,7 @@ class Languages:
         """
         if locale == PSEUDO_LOCALE:
             return PseudoTranslations(source=self.source)
-        self.require_same_source()
+        refuse_reordered_locales(self._project.root, self)
         own = self.catalogs.readable().of(locale)
         ui_strings = tuple(map(add_released_wordings, shipped_catalogs(self.targets).of(locale)))
         shared, built_in = self.shared(locale), self.built_in(locale)
@@ -340,12 +316,11 @@ class Languages:
         by_key = {text.key: text for text in texts}
 
         def address(label: Message) -> Message:
-            locales = set(filter(label.concerns, self._list_translators(self.source.of_label(label.msgid))))
+            translators = self._list_translators(self.source.of_label(label.msgid))
+            locales = {code for code in translators if label.concerns(code)}
             # A text of the API that is spelled like a label, such as the German "Name", shares its message.
-            if label.key in by_key:
-                locales.update(
-                    code for code in self.targets if language_of(code) == ENGLISH and by_key[label.key].concerns(code)
-                )
+            if text := by_key.get(label.key):
+                locales |= {code for code in self.targets if text.concerns(code) and language_of(code) == ENGLISH}
             return replace(label, locales=tuple(code for code in self.targets if code in locales))
 
         return map(address, self._extract_ui()), map(address, self._built_in_ui())

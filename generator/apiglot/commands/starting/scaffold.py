@@ -10,7 +10,7 @@ import jinja2
 
 from apiglot.bundled import bundled_path
 from apiglot.commands.starting.glossary_seed import EMPTY_GLOSSARY
-from apiglot.config import PSEUDO_LOCALE
+from apiglot.config import ENGLISH, PSEUDO_LOCALE
 from apiglot.fragments.theme_strings import Translator, language_name, load_ui_translations
 from apiglot.i18n.locale_matching import language_tag
 from apiglot.i18n.translations import pseudo
@@ -82,7 +82,8 @@ def yaml_scalar(text: str) -> str:
 
 
 def _render(template: str, new: NewProject, locale: str = "") -> str:
-    words = _load_translator(locale or new.locales[0])
+    # The settings keep the default title in English, so that each locale's site translates it.
+    words = _load_translator(locale or ENGLISH)
     return (
         _create_environment()
         .get_template(template)

@@ -39,6 +39,7 @@ from apiglot.i18n.supplied import is_supplied
 from apiglot.i18n.texts import ARCHIVE, UI
 from apiglot.i18n.unused_labels import mark_unused_labels, read_unused_labels
 from apiglot.record import Record
+from apiglot.workspace.source_change import refuse_reordered_locales
 from apiglot.workspace.state import ProjectState
 
 
@@ -194,7 +195,7 @@ def _add_line_numbers(uses: Iterable[TermUse], project: ProjectState, plan: Plan
 def merge_project(project: ProjectState) -> Merged:
     """Merge a project's messages into its catalogs, in memory."""
     languages = project.languages
-    languages.require_same_source()
+    refuse_reordered_locales(project.root, languages)
     catalogs = languages.catalogs.readable()
     return merge_catalogs(
         catalogs.pots, catalogs.catalogs, languages.messages, languages.layout, languages.find_earlier_text

@@ -25,7 +25,7 @@ from apiglot.i18n.checks.length import LengthLimits
 from apiglot.i18n.checks.meaning import check_meaning
 from apiglot.i18n.checks.numbers import check_numbers
 from apiglot.i18n.checks.opening import drop_unrepeated_opening
-from apiglot.i18n.checks.other_sources import confirm_numbers
+from apiglot.i18n.checks.other_sources import recheck_numbers
 from apiglot.i18n.checks.pair import Pair
 from apiglot.i18n.checks.placeholders import check_glossary_grammar, check_placeholders
 from apiglot.i18n.checks.raw_markup import check_raw_markup
@@ -179,7 +179,7 @@ def _check_pair(pair: Pair, context: Context, limits: LengthLimits) -> Iterator[
         yield from _run_checks(pair, drop_unrepeated_opening(pair, context), context, limits)
     else:
         hits = [each for each in _run_checks(pair, pair, context, limits) if not CHECKS[each.check].needs_english]
-        yield from confirm_numbers(hits, pair, written_in)
+        yield from recheck_numbers(hits, pair, context, written_in)
 
 
 def _run_checks(pair: Pair, shortened: Pair, context: Context, limits: LengthLimits) -> Iterator[Hit]:
