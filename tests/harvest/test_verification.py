@@ -109,7 +109,7 @@ def test_each_source_is_credited_once(oven):
     [
         (("--license", "MIT"), 2, "need --credit"),
         (("--credit", "Bakers", "--source-url", "example.com"), 2, "not an http or https URL"),
-        (("--source-pages", OVEN / "oven.json"), 3, "needs the English version"),
+        (("--source-pages", OVEN / "oven.json"), 3, "needs the originals"),
     ],
 )
 def test_bad_options_write_nothing(oven, options, code, message):

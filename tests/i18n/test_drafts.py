@@ -63,7 +63,7 @@ def test_accept_says_what_it_skipped_and_why(drafted, selector):
     entries = read_entries(drafted, "uk")
     assert [entries[text].state for text in (WATTS, DELAY, CHANGED)] == ["translated", "draft", "outdated"]
     assert "uk: skipped 1 in light.po: failed the check number-different" in output
-    assert "uk: skipped 1 in light.po: translated from a different English text" in output
+    assert "uk: skipped 1 in light.po: translated from a different source text" in output
 
 
 def test_accept_lists_a_draft_with_a_content_warning_and_takes_it_only_on_request(drafted):
@@ -105,7 +105,7 @@ def test_a_proposal_of_unknown_english_is_accepted_only_on_request(lamps):
     edit_entry(lamps, "uk", WATTS, msgstr="Потужність лампочки.", flags=("fuzzy",), notes=PROPOSED)
     edit_entry(lamps, "uk", COLOUR, msgstr="Колір.", flags=("fuzzy",), notes=f"{PROPOSED}\nDoubtful: too short")
 
-    assert "the English original is unknown" in run(lamps, "update", "--accept", "*")
+    assert "the source text is unknown" in run(lamps, "update", "--accept", "*")
     assert "1 accepted" in run(lamps, "update", "--accept", "*", "--unverified")
     assert read_entries(lamps, "uk")[COLOUR].state == "doubtful"
 

@@ -45,7 +45,7 @@ def test_an_incomplete_draft_is_neither_accepted_in_bulk_nor_published(project):
     run(project, "update")
     page = render_page(project, "de")
 
-    assert "still in English" in run(project, "update", "--accept", "de", "--doubtful", "--unverified")
+    assert "not translated" in run(project, "update", "--accept", "de", "--doubtful", "--unverified")
 
     assert COMPLETE_DE in page
     assert PARTIAL_DE not in page

@@ -81,12 +81,12 @@ def test_pages_mark_each_fallback_with_its_own_language(project):
     english, ukrainian, german = (render_page(project, locale) for locale in ("en", "uk", "de"))
 
     assert "The colour of the lamp." in english
-    assert 'lang="uk"' in english
-    assert 'lang="en"' not in english
+    assert "lang=uk" in english
+    assert "lang=en" not in english
     assert COLOUR in ukrainian
     assert "Name of the container" not in ukrainian
-    assert 'lang="uk"' not in ukrainian
-    assert 'lang="uk"' in german
+    assert "lang=uk" not in ukrainian
+    assert "lang=uk" in german
 
 
 def test_only_english_texts_give_badges(tmp_path):
@@ -219,7 +219,7 @@ def test_a_command_without_a_project_hints_at_the_source_language(tmp_path):
 
     assert "seem to be in Japanese" in invoke(*command, tmp_path / "guessed")
     assert "hint" not in invoke(*command, tmp_path / "stated", "--source-locale", "ja")
-    assert "概要" in "".join(file.read_text(encoding="utf-8") for file in (tmp_path / "stated").rglob("*.md"))
+    assert "目次" in "".join(file.read_text(encoding="utf-8") for file in (tmp_path / "stated").rglob("*.md"))
 
 
 @pytest.mark.slow

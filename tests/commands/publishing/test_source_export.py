@@ -319,7 +319,7 @@ def test_any_change_since_the_original_makes_a_translation_outdated(team: Run) -
 
 
 def test_without_the_original_the_text_is_unverified(team: Run) -> None:
-    assert "the original English of" in team(*HARVEST[:4], "--accept").output
+    assert "the source text of" in team(*HARVEST[:4], "--accept").output
     entry = read_catalogs()["The wanted color."]
     assert (entry.msgstr, entry.fuzzy) == ("Бажаний колір.", True)
 
