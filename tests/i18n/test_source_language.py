@@ -233,5 +233,5 @@ def test_a_translated_document_is_harvested_into_english(tmp_path, data):
 
     entries = read_entries(tmp_path, "en", "common").values()
     assert sum(entry.state == "draft" for entry in entries) > 0.9 * len(entries)
-    findings = json.loads(run(tmp_path, "check", "--only", "catalogs", "--format", "json"))["findings"]
+    findings = json.loads(run(tmp_path, "--quiet", "check", "--only", "catalogs", "--format", "json"))["findings"]
     assert len([finding for finding in findings if finding["severity"] != "notice"]) <= 5
