@@ -33,7 +33,7 @@ if TYPE_CHECKING:
     multiple=True,
     metavar="PATH",
     type=click.Path(path_type=Path),
-    help="The English page, document or folder that the pages were translated from. Can be repeated.",
+    help="The original page, document or folder that the pages were translated from. Can be repeated.",
 )
 @click.option("--credit", default="", metavar="TEXT", help="The authors to credit on the site.")
 @click.option("--source-url", default="", metavar="URL", help="Where the pages are published. Needs --credit.")
@@ -111,7 +111,7 @@ def harvest(
     summary = summarize(result.pages)
     if summary["unverified"]:
         run.info(
-            f"the original English of {format_count(summary['unverified'], 'description')} is unknown; "
+            f"the source text of {format_count(summary['unverified'], 'description')} is unknown; "
             "supply it with --source-pages, or review the translations and use `update --accept PAGE --unverified`"
         )
     if summary["taken"] and not read_attributions(project.root, project.config.paths.locales, locale):

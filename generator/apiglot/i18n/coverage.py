@@ -12,6 +12,7 @@ from typing import NamedTuple
 
 from apiglot.i18n.entries import MessageKey
 from apiglot.i18n.messages import Message
+from apiglot.i18n.prose import count_words
 from apiglot.i18n.texts import UI
 from apiglot.i18n.translations import Translations
 from apiglot.model.api import Api
@@ -26,7 +27,7 @@ class Coverage(Record, frozen=True, kw_only=True):
     translated: int = 0
     fuzzy: int = 0
     words: int = 0
-    """English words of all messages, as `str.split` counts them."""
+    """The words of all msgids, as `count_words` counts them."""
     translated_words: int = 0
     drafts: int = 0
     """The fuzzy messages that translate the current English."""
@@ -128,6 +129,7 @@ def _measure_locale(
     shown = [message for message in messages if message.concerns(translations.locale)]
     left_out = {message.key: message.domain for message in shown if translations.inherits_own_text(message.key)}
     labels = sum(domain == UI for domain in left_out.values())
+    kinds = {name: [each for each in members if each.concerns(translations.locale)] for name, members in kinds.items()}
 
     domains: dict[str, list[Message]] = {}
     for message in shown:
@@ -176,7 +178,7 @@ def measure_messages(messages: Iterable[Message], translations: Translations) ->
 def _add_up(messages: Iterable[Message], find_status: Callable[[MessageKey], _Status]) -> Coverage:
     lengths: defaultdict[_Status, list[int]] = defaultdict(list)
     for message in messages:
-        lengths[find_status(message.key)].append(len(message.msgid.split()))
+        lengths[find_status(message.key)].append(count_words(message.msgid))
 
     counts: Counter[str] = Counter()
     for status, word_counts in lengths.items():

@@ -319,7 +319,7 @@ def test_any_change_since_the_original_makes_a_translation_outdated(team: Run) -
 
 
 def test_without_the_original_the_text_is_unverified(team: Run) -> None:
-    assert "the original English of" in team(*HARVEST[:4], "--accept").output
+    assert "the source text of" in team(*HARVEST[:4], "--accept").output
     entry = read_catalogs()["The wanted color."]
     assert (entry.msgstr, entry.fuzzy) == ("Бажаний колір.", True)
 
@@ -354,7 +354,7 @@ def test_drift_is_reported_and_misaligns_nothing(team: Run) -> None:
     assert page["missing"] == ["GET /lamps/{id} parameters.path id.description"]
     entries = read_catalogs()
     assert (entries["The number of the lamp."].msgstr, entries["The wanted color."].msgstr) == ("", "Бажаний колір.")
-    assert "differs from the English in more than prose, in 3 places" in team(*HARVEST).output
+    assert "differs from the original in more than prose, in 3 places" in team(*HARVEST).output
 
 
 def test_alternatives_are_matched_by_their_content(run: Run) -> None:

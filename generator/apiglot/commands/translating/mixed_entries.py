@@ -18,6 +18,7 @@ from apiglot.i18n.cosmetic import is_cosmetic_change
 from apiglot.i18n.entries import MAYBE_OUTDATED, WRITTEN_FOR, Catalog, Entry, MessageKey
 from apiglot.i18n.po import read_po
 from apiglot.i18n.provenance import restore_original
+from apiglot.i18n.stored_entries import interpret_entry
 
 _Pairing = tuple[MessageKey, tuple[str, ...]]
 """A message, and the forms of a translation."""
@@ -71,7 +72,7 @@ def _read_entries(root: Path, trees: list[_Tree], paths: Iterable[str]) -> Itera
     for path in paths:
         for blob in {tree[path] for tree in trees if path in tree}:
             try:
-                yield from read_po(_read_git(root, "cat-file", "blob", blob), path, "").entries
+                yield from map(interpret_entry, read_po(_read_git(root, "cat-file", "blob", blob), path, "").entries)
             except CatalogError:
                 continue
 

@@ -40,6 +40,7 @@ from apiglot.i18n.supplied import is_supplied
 from apiglot.i18n.texts import ARCHIVE, UI
 from apiglot.i18n.unused_labels import mark_unused_labels, read_unused_labels
 from apiglot.record import Record
+from apiglot.workspace.source_change import refuse_reordered_locales
 from apiglot.workspace.state import ProjectState
 
 
@@ -195,6 +196,7 @@ def _add_line_numbers(uses: Iterable[TermUse], project: ProjectState, plan: Plan
 def merge_project(project: ProjectState) -> Merged:
     """Merge a project's messages into its catalogs, in memory."""
     languages = project.languages
+    refuse_reordered_locales(project.root, languages)
     stored = languages.catalogs.readable()
     catalogs = mark_mixed_entries(project.root, stored)
     return merge_catalogs(stored.pots, catalogs, languages.messages, languages.layout, languages.find_earlier_text)
@@ -276,7 +278,8 @@ def plan_glossary_export(project: ProjectState) -> Plan:
     """Plan writing each locale's glossary, with the built-in rows, to glossary.tbx in the locale's folder."""
     languages, folder = project.languages, project.config.paths.locales
     desired = {
-        f"{folder}/{code}/glossary.tbx": export_tbx(languages.glossary(code), code) for code in languages.targets
+        f"{folder}/{code}/glossary.tbx": export_tbx(languages.glossary(code), code, languages.source)
+        for code in languages.targets
     }
     existing = read_tree(project.root, folder, suffixes=(".tbx",))
     return plan_files(desired, existing, lambda path, content: path in desired and b"Exported by Apiglot" in content)
