@@ -26,8 +26,6 @@ from apiglot.record import Record
 FILE_NAME = "apiglot.yml"
 ENGLISH = "en"
 """The language of Apiglot's own text, and the default source language."""
-SOURCE_LANGUAGE = ENGLISH
-"""The name until 0.4.0. A project's source language is `ConfigFile.source_locale`."""
 PSEUDO_LOCALE = "xx"
 """The code of the pseudo-locale; no language has it."""
 

@@ -22,6 +22,7 @@ NOUNS = ["oven", "tray", "door", "timer", "glaze", "shelf", "burner", "vent", "p
 VERBS = ["heats", "cools", "opens", "closes", "locks", "checks", "turns", "holds", "feeds", "drains"]
 TAILS = ["before firing", "after firing", "at night", "on demand", "during a pause", "when it is empty"]
 SERIAL = re.compile(r"№(\d+)")
+HINT = re.compile(r"^#\. .*", re.MULTILINE)
 SETTINGS = 'operations: false\noutputs: [{format: hugo, folder: "site/{locale}", locales: [uk]}]\n'
 PAGE = """---
 api_metadata:
@@ -181,7 +182,8 @@ class Walk:
 
     def find_serials(self):
         files = (*self.list_catalogs(), *self.root.glob("site/uk/old/*.md"))
-        texts = (file.read_text(encoding="utf-8").replace('"\n"', "") for file in files)
+        # A hint only quotes a sentence, so it does not count as storing one.
+        texts = (HINT.sub("", file.read_text(encoding="utf-8")).replace('"\n"', "") for file in files)
         return {int(number) for text in texts for number in SERIAL.findall(text)}
 
     def run(self, name, command):
