@@ -309,6 +309,10 @@ _CODE = re.compile(r"(?<!`)(`+)(?!`).{1,1000}?(?<!`)\1(?!`)|\*\*[^\s*][^*]{1,100
 # A character that can precede a word, as in `(e.g. roots`.
 _WORD_BEGINS = re.compile(r"[\s(\[\"'“«/]")
 _OPEN, _CLOSED = "([", ")]"
+_FULL_WIDTH_STOP = re.compile("[。！？]")  # noqa: RUF001
+_FULL_WIDTH_BRACKET = re.compile("[（［「『【《“]|(?P<closing>[）］」』】》”])")  # noqa: RUF001
+_ENCLOSED_STOP = re.compile("[。！？]+[）］」』】》”)]+(?P<rest>(?=[。！？、，；：的等之\u3041-\u3096]))?")  # noqa: RUF001
+"""A stop before closing brackets. The sentence continues if a particle or another sign follows them."""
 
 NEVER_FINAL = frozenset(
     {"e.g", "i.e", "eg", "ie", "vs", "cf", "approx", "incl", "resp", "a.k.a", "напр", "див", "англ", "т"}
@@ -320,10 +324,40 @@ SELDOM_FINAL = frozenset({"etc", "al", "ін", "no", "fig", "рис"})
 
 def split_sentence(text: str) -> tuple[str, str]:
     """Return the first full sentence of a text and what follows it; the whole text if it has no full stop."""
+    sentence, rest = split_sentence_for_msgid(text if text.isascii() else _mask_enclosed_stops(text))
+    return text[: len(sentence)], text[len(text) - len(rest) :]
+
+
+def split_sentence_for_msgid(text: str) -> tuple[str, str]:
+    """Do the same as `split_sentence`, but overlook full-width brackets, as the stored msgids do."""
     if "." not in text and not _STOP.search(text):
         return text, ""
     end = _find_sentence_end(text, nested=False) or _find_sentence_end(text, nested=True) or len(text)
     return text[:end], text[end:].lstrip()
+
+
+def _mask_enclosed_stops(text: str) -> str:
+    """Hide the stops inside full-width brackets and quotation marks. The length of the text stays the same."""
+    if not _FULL_WIDTH_STOP.search(text):
+        return text
+    characters = list(_move_stops_after_brackets(text))
+    openings = []
+    for bracket in _FULL_WIDTH_BRACKET.finditer(text):
+        if not bracket["closing"]:
+            openings.append(bracket.end())
+        elif openings:
+            inside = slice(openings.pop(), bracket.start())
+            characters[inside] = ["x" if sign in ".!?…。！？" else sign for sign in characters[inside]]  # noqa: RUF001
+    return "".join(characters)
+
+
+def _move_stops_after_brackets(text: str) -> str:
+    """Let a sentence end after its closing brackets, not before them. The length of the text stays the same."""
+
+    def move_stop(match: re.Match[str]) -> str:
+        return "x" * (len(match[0]) - 1) + ("。" if match["rest"] is None else "x")
+
+    return _ENCLOSED_STOP.sub(move_stop, text)
 
 
 def split_sentences(text: str) -> list[str]:
@@ -331,6 +365,8 @@ def split_sentences(text: str) -> list[str]:
     masked = _CODE.sub(lambda match: "x" * len(match[0]), text)
     # `_ends_sentence` overlooks the stop in `Defaults to "TCP". Next`. It cannot change, because msgids depend on it.
     masked = re.sub(r"[\"'/](?=\. )", "x", masked)
+    if not masked.isascii():
+        masked = _move_stops_after_brackets(masked)
     ends = [match.end() for match in _STOP.finditer(masked) if _ends_sentence(masked, match)]
     return [sentence for start, end in pairwise([0, *ends, len(text)]) if (sentence := text[start:end].strip())]
 

@@ -10,7 +10,7 @@ import re
 from collections.abc import Iterable, Iterator, Sequence
 from typing import NamedTuple
 
-from apiglot.text.inline import split_sentence
+from apiglot.text.inline import split_sentence_for_msgid
 
 MARKER = re.compile(r"( *)([-*+•]|[0-9]{1,2}[.)]|[a-z]\)) +(?=\S)(?![-*•| ]+$)")
 """A list marker and its indentation. A line of nothing but markers is a diagram."""
@@ -261,9 +261,9 @@ def _split_at_items(line: str, splits: list[int], before: tuple[str, str], follo
 
 def _split_last_item(items: list[str]) -> tuple[str, str]:
     """Separate the last item from the text after it, if every other item is a single sentence."""
-    if any(split_sentence(item)[1] for item in items[:-1]):
+    if any(split_sentence_for_msgid(item)[1] for item in items[:-1]):
         return items[-1], ""
-    item, rest = split_sentence(items[-1])
+    item, rest = split_sentence_for_msgid(items[-1])
     if not items[0].endswith(".") and (match := _RESUMED.search(item)):
         return items[-1][: match.start()], items[-1][match.end() :]
     return item, rest
