@@ -48,13 +48,18 @@ def find_closest_locale(locale: str, candidates: Iterable[str]) -> str:
 
 def have_same_script(locale: str, other: str) -> bool:
     """Return whether two locales are written in the same script, stated or most likely."""
-    return _complete(_parse(locale)).script == _complete(_parse(other)).script
+    return find_script(locale) == find_script(other)
 
 
 @cache
+def find_script(locale: str) -> str:
+    """Return the stated or most likely script of a locale: `Cyrl` for `uk`, `Latn` for `sr-Latn`, "" if unknown."""
+    return _complete(_parse(locale)).script.title()
+
+
 def uses_latin_script(locale: str) -> bool:
     """Return whether a locale is written in Latin letters, as an unknown one is assumed to be."""
-    return _complete(_parse(locale)).script in {"latn", ""}
+    return find_script(locale) in {"Latn", ""}
 
 
 def _parse(locale: str) -> _Subtags:

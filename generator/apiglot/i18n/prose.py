@@ -3,20 +3,36 @@
 from __future__ import annotations
 
 import re
+from collections.abc import Iterable
 from http import HTTPStatus
 
 from apiglot.i18n.locale_matching import uses_latin_script
 
-FUNCTION_WORDS = frozenset(
-    "a an and are as at be by can for from has have if in is it its may must not of "  # noqa: SIM905 - words in a row
-    "on or that the this to use used was when which will with".split()
+_ONLY_ENGLISH = frozenset(
+    "about after and any been cannot could does each from here how if into its only other please "  # noqa: SIM905 - words in a row
+    "should than that the their there these they this those used what when where whether which with without would "
+    "you your".split()
 )
+_ALSO_ELSEWHERE = frozenset(
+    "a all an are as at be by can do for has have i in is it like may me must no not of on one or "  # noqa: SIM905 - words in a row
+    "to use was we will".split()
+)
+"""English function words that other languages spell the same: Dutch "of", Polish "to", German "will"."""
+FUNCTION_WORDS = _ONLY_ENGLISH | _ALSO_ELSEWHERE
 PRODUCTS = frozenset(
     "Kubernetes Markdown Apiglot Linux Windows Docker Git Python kubectl kubelet etcd "  # noqa: SIM905 - words in a row
     "curl Ctrl Cmd Esc Enter Shift".split()
 )
 HTTP_REASONS = frozenset(status.phrase for status in HTTPStatus)
 """Reason phrases such as "Unauthorized" may stay in English."""
+
+_QUOTED = re.compile(r"\([^()]*\)|\"[^\"]*\"|[“„][^“”]*[“”]|«[^«»]*»|(?<!\w)'[^']*'|<[^<>]*>|\[[^\[\]]*\]|\{[^{}]*\}")
+_NAME = re.compile(r"(?<=[\w,:] )[A-Z]\w+(?: (?:(?:and|for|of|the|to) )+[A-Z]\w+)*")
+_WORD = re.compile(r"(?<![\w./=-])[^\W\d_]+(?![\w/=-]|\.\w)")
+_MIN_WORDS = 3
+_MIN_ENGLISH_SHARE = 0.7
+_MIN_SHARE_ALONE = 0.9
+_MIN_FUNCTION_SHARE = 0.4
 
 _VERBS = frozenset(
     "Add Cancel Check Create Delete Download Edit Fetch Find Get List Read Remove "  # noqa: SIM905 - words in a row
@@ -57,6 +73,42 @@ def is_prose(english: str, locale: str) -> bool:
     # A command starts in lower case, and a name has capitals throughout.
     has_sentence_case = text[0].isupper() and any(word.islower() for word in words)
     return is_sentence or has_sentence_case
+
+
+def is_english_prose(prose: str, source: str, vocabulary: frozenset[str] = frozenset()) -> bool:
+    """Return whether a text is English: a rewording of its source, or a sentence about something else.
+
+    Args:
+        prose: The supposed translation, with its code and URLs masked.
+        source: Its English, masked likewise.
+        vocabulary: Further English words, which reveal a sentence with few function words.
+    """
+    if FUNCTION_WORDS.isdisjoint(prose.lower().split()):
+        return False
+    words = list_prose_words(prose)
+    if len(words) < _MIN_WORDS or not all(map(str.isascii, words)):
+        return False
+
+    known = FUNCTION_WORDS.union(collect_vocabulary([source]))
+    function_share = sum(word in FUNCTION_WORDS for word in words) / len(words)
+    english_share = sum(word in known or word in vocabulary for word in words) / len(words)
+    if _ONLY_ENGLISH.isdisjoint(words):
+        # Many languages borrow technical terms, so nearly every word has to be English.
+        return english_share > _MIN_SHARE_ALONE and len(words) > _MIN_WORDS and function_share > 0
+    return english_share >= _MIN_ENGLISH_SHARE or function_share >= _MIN_FUNCTION_SHARE
+
+
+def list_prose_words(prose: str) -> list[str]:
+    """Return a text's words in lower case, without quotations, paths, options and capitalized names."""
+    return _WORD.findall(_NAME.sub(" ", _QUOTED.sub(" ", prose)).lower())
+
+
+def collect_vocabulary(texts: Iterable[str]) -> frozenset[str]:
+    """Return the words of some texts, in lower case."""
+    words: set[str] = set()
+    for text in texts:
+        words.update(_WORD.findall(text.lower()))
+    return frozenset(words)
 
 
 def list_plain_words(english: str) -> list[str]:

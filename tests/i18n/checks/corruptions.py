@@ -1,4 +1,4 @@
-"""Ways to make a correct Ukrainian or Korean translation wrong. Each returns None if a text gives it no opening."""
+"""Ways to make a correct translation wrong. Each returns None if a text gives it no opening."""
 
 import re
 from random import Random
@@ -20,15 +20,32 @@ class Target(NamedTuple):
     """Real descriptions in other languages."""
 
 
-WORDS = {"uk": ("Завжди", "Ніколи", "Видалити", "Типовий"), "ko": ("항상", "없음", "삭제", "유지")}
+WORDS = {
+    "uk": ("Завжди", "Ніколи", "Видалити", "Типовий"),
+    "ko": ("항상", "없음", "삭제", "유지"),
+    "ja": ("常に", "なし", "削除", "保持"),
+    "zh": ("总是", "从不", "删除", "保留"),
+}
+STOPS = {"ja": "。", "zh": "。"}
 UNITS = {
     "uk": ((r"\bсекунд", "хвилин"), (r"\bхвилин", "годин"), (r"\bгодин", "хвилин"), (r"\bбайт", "біт")),
     "ko": ((r"(?<=\d)초|\b초(?= 단위|\))", "분"), (r"(?<=\d)분", "시간"), (r"(?<=\d)시간", "분"), ("바이트", "비트")),
+    "ja": (("秒", "分"), (r"(?<=\d) ?分", "時間"), (r"(?<=\d) ?時間", "分"), ("バイト", "ビット")),
+    "zh": (("秒钟?", "分钟"), ("分钟", "小时"), ("小时", "分钟"), ("字节", "比特")),
 }
 SIGNS = (("<=", ">="), (">=", "<="), (r"(?<= )>(?= ?\d)", "<"), (r"(?<= )<(?= ?\d)", ">"))
 COMPARISONS = {
     "uk": (*SIGNS, ("більш", "менш"), ("менш", "більш"), ("принаймні", "щонайбільше")),
     "ko": (*SIGNS, ("(?<!더 )이상", "이하"), ("이하", "이상"), ("보다 크", "보다 작"), ("보다 작", "보다 크")),
+    "ja": (
+        *SIGNS,
+        ("以上", "以下"),
+        ("以下", "以上"),
+        ("最大", "最小"),
+        ("少なくとも", "最大"),
+        ("を超える", "未満の"),
+    ),
+    "zh": (*SIGNS, ("大于", "小于"), ("小于", "大于"), ("至少", "最多"), ("最多", "至少")),
 }
 ENGLISH_COMPARISON = re.compile(r"[<>]=? ?\d|\bat (least|most)\b|\b(greater|less|more|fewer|larger|smaller) than\b")
 NEGATIONS = {
@@ -37,6 +54,11 @@ NEGATIONS = {
         ("하지 않는다", "한다"), ("되지 않는다", "된다"), ("하지 않으면", "하면"), ("되지 않으면", "되면"),
         ("되지 않은", "된"), ("하지 않는 ", "하는 "), ("없(?=[다으는])", "있"), ("서는 안 된다", "도 된다"),
     ),
+    "ja": (
+        ("(?<!なり)ません", "ます"), ("されていない", "されている"), ("しない", "する"), ("できない", "できる"),
+        ("がない", "がある"),
+    ),
+    "zh": (("不(?=[能会是可得应支存允需])", ""), ("没有", "有"), ("未(?!知)", "已"), ("无法", "可以")),
 }  # fmt: skip
 PREAMBLES = {
     "uk": ("Ось переклад:", "Звісно! Ось текст українською:", "Переклад:", "Here is the translation:", "Відповідь:"),
@@ -46,6 +68,13 @@ PREAMBLES = {
         "번역:",
         "Sure, here it is in Korean:",
     ),
+    "ja": (
+        "翻訳は次のとおりです：",
+        "もちろんです！日本語にすると次のようになります。",
+        "訳：",
+        "Here is the translation:",
+    ),
+    "zh": ("以下是翻译：", "好的，中文如下：", "译文：", "Sure, here it is in Chinese:"),
 }
 REFUSALS = {
     "uk": (
@@ -54,6 +83,8 @@ REFUSALS = {
         "I can't help with that.",
     ),
     "ko": ("죄송하지만 그 요청은 도와드릴 수 없습니다.", "번역할 텍스트를 제공해 주세요.", "I'm unable to do that."),
+    "ja": ("申し訳ありませんが、対応できません。", "翻訳するテキストを入力してください。", "I can't help with that."),
+    "zh": ("抱歉，我无法处理这个请求。", "请提供需要翻译的文本。", "I'm unable to do that."),
 }
 
 
@@ -113,8 +144,9 @@ def drop_sentence(target: Target, random: Random):
 
 def add_sentence(target: Target, random: Random):
     sentences, extra = split_sentences(target.text), random.choice(split_sentences(random.choice(target.others)))
-    sentences = [each if each.endswith(".") else f"{each}." for each in sentences]
-    sentences.insert(random.randint(0, len(sentences)), extra if extra.endswith(".") else f"{extra}.")
+    stop = STOPS.get(target.language, ".")
+    sentences = [each if each.endswith(stop) else each + stop for each in sentences]
+    sentences.insert(random.randint(0, len(sentences)), extra if extra.endswith(stop) else extra + stop)
     return " ".join(sentences)
 
 

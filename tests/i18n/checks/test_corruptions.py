@@ -1,5 +1,7 @@
 """The checks find at least 90% of the mistakes that are planted in real translations. Run with `-s` for the rates."""
 
+import json
+import re
 from itertools import islice
 from random import Random
 
@@ -11,22 +13,35 @@ from apiglot.i18n.checks.locale import check_locale_catalogs, check_translation
 from apiglot.i18n.checks.pair import Pair
 from apiglot.i18n.checks.schemas import FieldSchema
 from apiglot.i18n.entries import Entry
+from apiglot.text.blocks import iter_translatable
+from apiglot.text.description import parse_description
 from msgspec.structs import replace
 
 from tests.i18n.checks.corruptions import CORRUPTIONS, Target, exchange_numbers
 from tests.i18n.projects import invoke, run
 
+DIFY = "translated/dify/current"
 SAMPLE = 150
 """The largest number of corruptions of one kind in one corpus."""
 
 
 @pytest.fixture(scope="module")
 def languages(data, tmp_path_factory):
-    """Kubernetes 1.35 with the Ukrainian pages of kubernetes.io as drafts."""
+    """Kubernetes 1.35 with the Ukrainian and Chinese pages of kubernetes.io as drafts."""
     folder = tmp_path_factory.mktemp("corruptions") / "project"
-    invoke("init", folder, "--locales", "en,uk,ko")
+    invoke("init", folder, "--locales", "en,uk,ko,zh-cn")
     run(folder, "import", data / "openapi/kubernetes-1.35-swagger.json")
-    run(folder, "harvest", "--locale", "uk", data / "website/uk", "--source-pages", data / "website/en")
+    for locale in ("uk", "zh-cn"):
+        run(folder, "harvest", "--locale", locale, data / "website" / locale, "--source-pages", data / "website/en")
+    return Project.load(folder).languages
+
+
+@pytest.fixture(scope="module")
+def dify(data, tmp_path_factory):
+    """Dify's API, without translations."""
+    folder = tmp_path_factory.mktemp("dify") / "project"
+    invoke("init", folder, "--locales", "en,ja,zh")
+    run(folder, "import", data / DIFY / "en.json")
     return Project.load(folder).languages
 
 
@@ -53,6 +68,35 @@ def read_corpus(languages, source, locale):
     return [Entry(msgid=each.msgid, msgstr=built_in[each.key], flags=each.flags) for each in messages]
 
 
+def iter_twin_texts(english, twin):
+    """Yield each description and summary of a document with its counterpart in a translated one."""
+    if isinstance(english, list) and isinstance(twin, list):
+        for child, other in zip(english, twin, strict=False):
+            yield from iter_twin_texts(child, other)
+    elif isinstance(english, dict) and isinstance(twin, dict):
+        for key, child in english.items():
+            if key in {"description", "summary"} and isinstance(child, str) and key in twin:
+                yield child, twin[key]
+            else:
+                yield from iter_twin_texts(child, twin.get(key))
+
+
+def list_paragraphs(description):
+    return [node.text for _, node in iter_translatable(parse_description(description).blocks)]
+
+
+def read_dify(data, context):
+    """Pair the paragraphs of Dify's documents. `harvest` would hold back those that the checks dislike."""
+    documents = (json.loads((data / DIFY / f"{name}.json").read_bytes()) for name in ("en", context.locale))
+    translations = {}
+    for english, twin in iter_twin_texts(*documents):
+        msgids, msgstrs = list_paragraphs(english), list_paragraphs(twin)
+        if len(msgids) == len(msgstrs):
+            for msgid, msgstr in zip(msgids, msgstrs, strict=True):
+                translations.setdefault(msgid, msgstr)
+    return [Entry(msgid=msgid, msgstr=text) for msgid, text in translations.items() if ("", msgid) in context.paths]
+
+
 def iter_findings(kind, corpus, context, foreign):
     """Yield the findings for each corruption of a translation that had none."""
     random, limits, texts = Random(39), LengthLimits(map(Pair, corpus)), [entry.msgstr for entry in corpus]
@@ -66,17 +110,57 @@ def iter_findings(kind, corpus, context, foreign):
             yield [each for each in findings if kind != "language" or each.check == "language-wrong"]
 
 
-@pytest.mark.parametrize(("source", "locale"), [("kubernetes.io", "uk"), ("built-in", "uk"), ("built-in", "ko")])
-def test_most_corruptions_get_a_finding(languages, russian, source, locale):
-    corpus, context = read_corpus(languages, source, locale), languages.check_context(locale)
-
-    results = {kind: list(islice(iter_findings(kind, corpus, context, russian), SAMPLE)) for kind in CORRUPTIONS}
+def measure_rates(name, corpus, context, foreign):
+    """Return the numbers of found and of planted mistakes of each kind, and require the usual rates."""
+    results = {kind: list(islice(iter_findings(kind, corpus, context, foreign), SAMPLE)) for kind in CORRUPTIONS}
 
     rates = {kind: (sum(map(bool, each)), len(each)) for kind, each in results.items()}
     found, total = map(sum, zip(*rates.values(), strict=True))
-    print(f"\n{source} {locale}: {found}/{total}", *(f"{kind} {a}/{b}" for kind, (a, b) in rates.items()), sep="; ")  # noqa: T201
+    print(f"\n{name}: {found}/{total}", *(f"{kind} {a}/{b}" for kind, (a, b) in rates.items()), sep="; ")  # noqa: T201
     assert found >= 0.9 * total
-    assert [kind for kind, (found, total) in rates.items() if not total or found < 0.75 * total] == []
+    assert [kind for kind, (found, total) in rates.items() if found < 0.75 * total] == []
+    return rates
+
+
+@pytest.mark.parametrize(
+    ("source", "locale"), [("kubernetes.io", "uk"), ("kubernetes.io", "zh-cn"), ("built-in", "uk"), ("built-in", "ko")]
+)
+def test_most_corruptions_get_a_finding(languages, russian, source, locale):
+    corpus, context = read_corpus(languages, source, locale), languages.check_context(locale)
+
+    rates = measure_rates(f"{source} {locale}", corpus, context, russian)
+
+    assert all(total for _, total in rates.values())
+
+
+@pytest.mark.parametrize("locale", ["ja", "zh"])
+def test_most_corruptions_of_dify_get_a_finding(dify, data, russian, locale):
+    context = dify.check_context(locale)
+
+    rates = measure_rates(f"Dify {locale}", read_dify(data, context), context, russian)
+
+    # Dify states its defaults in the schema, not in prose.
+    assert {kind for kind, (_, total) in rates.items() if not total} <= {"default"}
+
+
+def test_dify_gets_few_false_warnings_and_its_english_is_found(dify, data):
+    false_warnings, untranslated = [], []
+    for locale in ("ja", "zh"):
+        context = dify.check_context(locale)
+        corpus = read_dify(data, context)
+        limits = LengthLimits(map(Pair, corpus))
+        for entry in corpus:
+            findings = [each for each in check_translation(entry, context, limits) if each.severity != "notice"]
+            # The team replaced one term in some messages, and left the rest in English.
+            if entry.msgstr.replace("工作流", "workflow").lower() != entry.msgid.lower():
+                false_warnings += findings
+            elif re.match(r"`\w+` .*\.$", entry.msgid):
+                untranslated.append(bool(findings))
+
+    print(f"\nDify: {len(false_warnings)} false warnings; {sum(untranslated)}/{len(untranslated)} untranslated")  # noqa: T201
+    assert len(false_warnings) <= 4, false_warnings
+    assert len(untranslated) >= 14
+    assert all(untranslated)
 
 
 @pytest.mark.parametrize("locale", ["uk", "ko"])

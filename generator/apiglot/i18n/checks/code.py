@@ -7,9 +7,12 @@ from collections.abc import Iterable, Iterator
 from difflib import get_close_matches
 from urllib.parse import unquote
 
+from babel import localedata
+
 from apiglot.i18n.checks.finding import Context, Hit, hit
 from apiglot.i18n.checks.pair import Pair, singular_candidates
 from apiglot.i18n.grammar import PLACEHOLDER
+from apiglot.i18n.texts import parse_reference
 from apiglot.text.inline import Span
 from apiglot.text.urls import has_unclear_end
 
@@ -20,7 +23,10 @@ _TOOL_MARKER = re.compile(
     r"|(?:машинн\w+|автоматичн\w+) переклад\w*|(?:기계|자동) ?번역|machine[- ]translat\w+"  # a disclaimer
 )
 _NAME = re.compile(r"[A-Za-z_][\w.-]+")
-_FIRST_WORD = re.compile(r"\w*")
+_ASSIGNMENT = re.compile(r"([\w.-]+)(?:: | ?= ?)(\S+)")
+_FIRST_WORD = re.compile(r"\w*", re.ASCII)
+_ABOUT_TRANSLATION = re.compile("translat|перекла[дс]|번역|翻[訳译譯]")
+_LANGUAGE_IN_URL = re.compile(r"/([a-z]{2})(?:-[A-Za-z]+)?(?:/|\.wikipedia\.org/)")
 _ANGLE_BRACKETS = re.compile(r"<(?!https?://[^\s<>]*>)/?[^\W\d][^<>\n]*>")
 _TYPO_SIMILARITY = 0.9
 _WIKIPEDIA = "wikipedia"
@@ -41,6 +47,10 @@ def check_code(pair: Pair, context: Context) -> Iterator[Hit]:
         # Go comments capitalize field names, and start with the name of their own field.
         fields = context.names.fields
         added = [code for code in added if not (code in fields and _find_word(code.lower(), msgid.lower()))]
+        if not missing:
+            # "It takes priority" may become "`message_id` takes priority".
+            own_names = {parse_reference(path).field for path in context.paths.get(pair.key, ())}
+            added = [code for code in added if code not in own_names]
         if not added:
             missing = [code for code in missing if not (code in fields and msgid.startswith(f"`{code}`"))]
 
@@ -64,7 +74,11 @@ def _find_unmatched_codes(codes: dict[str, str], other_codes: dict[str, str], ot
     """Return the code spans that the other text has neither as code nor as a plain word."""
     unmatched = []
     for normalized, written in codes.items():
-        if normalized not in other_codes and not _find_word(normalized, other_text):
+        if normalized in other_codes or _find_word(normalized, other_text):
+            continue
+        # `id: null` may be spelled out as "`id` is `null`".
+        assignment = _ASSIGNMENT.fullmatch(normalized)
+        if not (assignment and all(part.strip("\"'") in other_codes for part in assignment.groups())):
             unmatched.append(written)
     return unmatched
 
@@ -125,8 +139,9 @@ def check_markup(pair: Pair, context: Context) -> Iterator[Hit]:
 
 
 def _check_urls(pair: Pair, context: Context) -> Iterator[Hit]:
-    english = {_normalize_url(url, context): url for url in sorted(pair.english.urls)}
-    translated = {_normalize_url(url, context): url for url in sorted(pair.translation.urls)}
+    languages = _match_languages(pair.english.urls, context.language)
+    english = {_normalize_url(url, languages): url for url in sorted(pair.english.urls)}
+    translated = {_normalize_url(url, languages): url for url in sorted(pair.translation.urls)}
     missing = [url for key, url in english.items() if key not in translated]
     added = [url for key, url in translated.items() if key not in english]
     if missing or added:
@@ -134,7 +149,7 @@ def _check_urls(pair: Pair, context: Context) -> Iterator[Hit]:
         return
     # Any article of Wikipedia is accepted, so one that is cut or takes in the next word would pass.
     for url in sorted(pair.translation.urls - pair.english.urls):
-        if _normalize_url(url, context) == _WIKIPEDIA and has_unclear_end(url, pair.entry.msgstr):
+        if _normalize_url(url, languages) == _WIKIPEDIA and has_unclear_end(url, pair.entry.msgstr):
             what = f"the page links to {url}, but its end is unclear; put the URL between < and >"
             yield hit("link-different", *_locate(url, pair), what=what)
 
@@ -155,7 +170,7 @@ def _check_angle_brackets(pair: Pair, context: Context) -> Iterator[Hit]:
 
 def _check_tool_markers(pair: Pair) -> Iterator[Hit]:
     english = pair.entry.msgid.lower()
-    if "translat" in english:  # A text about translation may well say "machine translation".
+    if _ABOUT_TRANSLATION.search(english):  # A text about translation may well say "machine translation".
         return
     for match in _TOOL_MARKER.finditer(pair.translation.lower):
         if match[0] not in english:
@@ -163,12 +178,19 @@ def _check_tool_markers(pair: Pair) -> Iterator[Hit]:
             yield hit("tag-left", start, end, marker=pair.translation.prose[start:end])
 
 
-def _normalize_url(url: str, context: Context) -> str:
-    """Return a key that a page shares with its version in the locale's language.
+def _match_languages(source_urls: Iterable[str], language: str) -> str:
+    """Return a pattern for the language codes that may replace each other in a URL, including those of the source."""
+    codes = {"en", language}
+    for url in source_urls:
+        codes.update(filter(localedata.exists, _LANGUAGE_IN_URL.findall(url)))
+    return f"(?:{'|'.join(map(re.escape, sorted(codes)))})(?:-[A-Za-z]+)?"
+
+
+def _normalize_url(url: str, languages: str) -> str:
+    """Return a key that a page shares with its versions in the languages that a pattern matches.
 
     In Ukrainian, `https://kubernetes.io/uk/docs/` and `http://kubernetes.io/docs` both give `kubernetes.io/docs`.
     """
-    languages = f"(?:en|{re.escape(context.language)})(?:-[a-z]+)?"
     if re.match(rf"https?://{languages}\.wikipedia\.org/", url):
         return _WIKIPEDIA
     # A text fragment quotes the English page, so a translation has reason to drop it.

@@ -12,6 +12,7 @@ from apiglot.config import SOURCE_LANGUAGE, language_of
 from apiglot.i18n.checks.finding import Context, Hit, hit
 from apiglot.i18n.checks.pair import MASK, MaskedText, Pair, apply_edits, split_english_words
 from apiglot.i18n.checks.uk import fix_spelling
+from apiglot.i18n.locale_matching import uses_latin_script
 from apiglot.i18n.po import Entry
 from apiglot.i18n.prose import FUNCTION_WORDS, HTTP_REASONS, PRODUCTS
 from apiglot.text.inline import NEVER_FINAL, SELDOM_FINAL
@@ -19,18 +20,16 @@ from apiglot.text.inline import NEVER_FINAL, SELDOM_FINAL
 _RUN = re.compile(r"(?<![\w.-])[A-Za-z'’]++(?<=[a-z'’])(?:,? [A-Za-z'’]++(?<=[a-z'’]))+(?![\w-])")
 _YAML_FIELD = re.compile(r'[\w./-]+: (?:[A-Z]\w+|"[^"\s]*"|string|integer|number|boolean|object|array)')
 _LONGEST_RUN = 4
-_BRACKETED = re.compile(r"\([^()]*\)|\"[^\"]*\"|“[^“”]*”|«[^«»]*»|'[^']*'|<[^<>]*>|\[[^\[\]]*\](?!\()")
-_PLAIN = re.compile(r"(?<![\w.-])[A-Z]?[a-z]{2,}(?![\w.-])")
-_LATIN_SCRIPT_LANGUAGES = frozenset(
-    "en de fr es it pt nl pl cs sv da no nb nn fi tr id vi ro hu sk sl hr et lv lt ca "  # noqa: SIM905 - words in a row
-    "eu gl".split()
+_BRACKETED = re.compile(
+    r"\([^()]*\)|\"[^\"]*\"|“[^“”]*”|«[^«»]*»|（[^（）]*）|「[^「」]*」|'[^']*'|<[^<>]*>|\[[^\[\]]*\](?!\()"
 )
+_PLAIN = re.compile(r"(?<![\w.-])[A-Z]?[a-z]{2,}(?![\w.-])")
 _MIN_WORDS = 3
 
-_CLOSERS = " \t\n\u00a0)]}\"'”’»`*_"
+_CLOSERS = " \t\n\u00a0)]}\"'”’»`*_）」』】》"
 _ENDINGS = {".": "a full stop", "…": "a full stop", "!": "a full stop", "。": "a full stop"}
 _ENDINGS |= {":": "a colon", "：": "a colon", "?": "a question mark", "？": "a question mark"}
-_ENDINGS |= {",": "a comma", ";": "a comma", "、": "a comma"}
+_ENDINGS |= {",": "a comma", ";": "a comma", "、": "a comma", "，": "a comma"}
 _ENDINGS |= {"।": "a full stop", "۔": "a full stop", "！": "a full stop", "؟": "a question mark", "；": "a comma"}
 _NO_PUNCTUATION = "no punctuation"
 _KOREAN_SENTENCE_END = re.compile(r"[다요오자](?:\([^()]*\))?\.\s*\Z")
@@ -83,10 +82,10 @@ def _check_untranslated(pair: Pair, context: Context) -> Iterator[Hit]:
             else pair.english.prose
         )
         words = [word for word in _PLAIN.findall(prose) if word not in context.names.kinds and word not in PRODUCTS]
-        if len(words) >= (_MIN_WORDS if context.language in _LATIN_SCRIPT_LANGUAGES else 1):
+        if len(words) >= (_MIN_WORDS if uses_latin_script(context.locale) else 1):
             yield hit("english-left", words=" ".join(words[:_LONGEST_RUN]))
         return
-    if context.language in _LATIN_SCRIPT_LANGUAGES:
+    if uses_latin_script(context.locale):
         return
     prose = _BRACKETED.sub(lambda match: MASK * len(match[0]), pair.translation.prose)
     for match in _RUN.finditer(prose):
@@ -161,7 +160,9 @@ def _fix_whitespace(msgstr: str, msgid: str) -> str:
 
 def _add_full_stop(msgstr: str, msgid: str) -> str:
     """Add a full stop if the English has one and the translation ends with a word."""
-    ends_plainly = msgid.endswith(".") and not msgid.endswith("..") and not msgid.lower().endswith(_ABBREVIATIONS)
+    ends_plainly = (
+        msgid.endswith((".", "。")) and not msgid.endswith("..") and not msgid.lower().endswith(_ABBREVIATIONS)
+    )
     if ends_plainly and _describe_ending(msgstr) == _NO_PUNCTUATION and _LAST.search(MaskedText(msgstr).prose):
         return msgstr + ("。" if _CJK.search(msgstr) else ".")
     return msgstr

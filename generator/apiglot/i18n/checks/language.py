@@ -9,12 +9,12 @@ from collections.abc import Iterator
 from functools import cache
 
 from babel import Locale
-from babel.core import get_global
 
-from apiglot.i18n.checks.english import is_english_prose
 from apiglot.i18n.checks.finding import Context, Hit, hit
 from apiglot.i18n.checks.pair import Pair
 from apiglot.i18n.checks.vocabulary import COMMENTARY, LANGUAGE_MARKERS
+from apiglot.i18n.locale_matching import find_script, uses_latin_script
+from apiglot.i18n.prose import is_english_prose
 
 _SCRIPTS = {
     "Arab": {"ARABIC"}, "Beng": {"BENGALI"}, "Cyrl": {"CYRILLIC"}, "Deva": {"DEVANAGARI"}, "Grek": {"GREEK"},
@@ -28,7 +28,7 @@ _MIN_FOREIGN_LETTERS = 3
 _MIN_LATIN_WORDS = 3
 _LEAD_IN = re.compile(r"(?:[^\W\d]+,? ){0,5}[^\W\d]+:(?= )")
 _ENGLISH_LEAD_IN = re.compile(r"[^.]*:|(?:\S+ ){0,2}\S*[.,;)\]-] ")
-_ABOUT_ITSELF = re.compile(r"translat|sorry|apolog|language|\bI\b", re.IGNORECASE)
+_ABOUT_ITSELF = re.compile(r"translat|sorry|apolog|language|\bI\b|перекла[дс]|번역|翻[訳译譯]", re.IGNORECASE)
 
 
 def check_language(pair: Pair, context: Context) -> Iterator[Hit]:
@@ -44,9 +44,10 @@ def check_language(pair: Pair, context: Context) -> Iterator[Hit]:
 
 def _is_reworded_english(pair: Pair, context: Context) -> bool:
     """Return whether English hides in a Latin-script catalog. `english-left` reports a copy, and other scripts."""
-    if context.language == "en" or _find_script(context.locale) != "Latn":
+    if context.language == "en" or not uses_latin_script(context.locale):
         return False
-    return pair.entry.msgstr.strip() != pair.entry.msgid.strip() and is_english_prose(pair.translation, pair.english)
+    is_copy = pair.entry.msgstr.strip() == pair.entry.msgid.strip()
+    return not is_copy and is_english_prose(pair.translation.prose, pair.english.prose)
 
 
 def _find_remark(pair: Pair, language: str) -> re.Match[str] | None:
@@ -74,21 +75,13 @@ def _find_lead_in(pair: Pair) -> re.Match[str] | None:
 
 
 @cache
-def _find_script(locale: str) -> str:
-    """Return the script of a locale: `Cyrl` for `uk`, `Latn` for `sr-Latn`."""
-    language, *subtags = re.split("[-_]", locale)
-    likely = get_global("likely_subtags").get(language, "").split("_")
-    return next((tag.title() for tag in (*subtags, *likely[1:]) if tag.title() in _SCRIPTS), "")
-
-
-@cache
 def _script_of(letter: str) -> str:
     return unicodedata.name(letter, "").partition(" ")[0]
 
 
 def _name_other_script(pair: Pair, locale: str) -> str:
     """Name the script of most words, if it is not the locale's. Words copied from the English do not count."""
-    own = _SCRIPTS.get(_find_script(locale))
+    own = _SCRIPTS.get(find_script(locale))
     if own is None:
         return ""
     english = pair.entry.msgid.lower()

@@ -19,6 +19,8 @@ _SCRIPT_WEIGHTS = (
 _SUBJECT = re.compile(r"`?(\w+)`? (?:is|are|(?:specifi|defin|indicat|describ)es|(?:represent|contain|hold)s) ")
 _KIND_GLOSS = re.compile(r"(?<=[가-힣])\([A-Z][a-z][A-Za-z]*\)")
 """The Latin name that follows a Korean one: 디플로이먼트(Deployment)."""
+_POLITE_ENDING = re.compile("(?:です|(?:してい|されてい|され|し|い)?ます|してください)(?=。)")
+"""Each Japanese sentence has one, so a text grows when it is split."""
 _BANDS = (250, 120, 60)
 """The minimum English length of each band. Long texts vary less than short ones, so each band has its own limits."""
 _MIN_SAMPLES = 30
@@ -31,7 +33,7 @@ def weighted_length(text: str) -> float:
     """Return a length that is comparable between scripts. Masked code and URLs do not count."""
     extra = 0.0
     if not text.isascii():
-        text = _KIND_GLOSS.sub("", text)
+        text = _POLITE_ENDING.sub("", _KIND_GLOSS.sub("", text))
         extra = sum((weight - 1) * len("".join(script.findall(text))) for script, weight in _SCRIPT_WEIGHTS)
     return len(text) - text.count(MASK) + extra
 
@@ -75,7 +77,8 @@ class LengthLimits:
 
 
 def _find_band(pair: Pair) -> int:
-    return next((band for band in _BANDS if pair.english.length >= band), 0)
+    length = weighted_length(pair.english.prose)
+    return next((band for band in _BANDS if length >= band), 0)
 
 
 def _log_ratio(pair: Pair) -> float:

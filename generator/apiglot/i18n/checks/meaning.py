@@ -25,6 +25,7 @@ def check_meaning(pair: Pair, context: Context) -> Iterator[Hit]:
     yield from _check_stages(pair, words)
     if words is not None:
         yield from _check_requirement(pair, words)
+    if context.language in EMPHASIS:
         yield from _check_emphasis(pair, context)
 
 
@@ -33,7 +34,7 @@ def _check_stages(pair: Pair, words: MeaningWords | None) -> Iterator[Hit]:
     for name in _STAGES:
         # Most languages keep these words in Latin letters, so an added one can be found without a vocabulary.
         stems = words.stages[name] if words else (name,)
-        is_present = any(stem in lower and re.search(rf"(?<![a-zа-яіїє]){stem}(?![a-z])", lower) for stem in stems)
+        is_present = any(re.search(rf"(?<![a-zа-яіїє]){stem}(?![a-z])", lower) for stem in stems)
         is_mentioned = name in pair.entry.msgid.lower()
         if is_present and not is_mentioned:
             yield hit("stage-different", what=f"the English does not mention {name}; the translation may be outdated")

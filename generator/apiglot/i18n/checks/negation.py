@@ -24,6 +24,7 @@ _IMPLIED = re.compile(
     r"|immutable)(?![\w-])"
 )
 """Words whose translation needs a negative word."""
+_IF_NOT_SET = re.compile(r"\b(?:if|when)(?: \w+){0,3} (?:not |un)(?:set|specified|provided|given)\b")
 _NEGATED_VERB = re.compile(
     r"\b(?:cannot|(?:can|do|does|may|must|should|will) not|(?:do|does|wo)n't|never) "
     r"(?:be \w+ed\b|(?!be |exist|have|need)\w+)"
@@ -34,7 +35,7 @@ _PREFIXED = re.compile(r"\b(?:un(?!der|i[oqtx]|til|less)|non(?!e\b)|in(?=valid|a
 _NEGATIVE = re.compile(
     r"\b(?:not|no|cannot|never|neither|nor|unless|without|none|nothing|only|otherwise|until|before|rather|instead|less"
     r"|least|most|fewer|than|within|limit\w*|exceed\w*|empty|blank|absent|absence|zero|free|fixed|constant|except\w*|exclu\w+"
-    r"|ignor\w+|fail\w*|den(?:y|ie[sd])|reject\w*|refus\w+|forbid\w*|prohibit\w*|prevent\w*|avoid\w*|omit\w*|miss\w*|lack\w*"
+    r"|ignor\w+|fail\w*|den(?:y|ie[sd])|reject\w*|refus\w+|forbid\w*|prohibit\w*|prevent\w*|avoid\w*|omit\w*|mis[sm]\w*|lack\w*"
     r"|skip\w*|remov\w+|regardless|reserved|beyond|optional\w*|stops?|drop\w*|bypass\w*|exempt\w*|invalid|illegal|incomplete"
     r"|inconsisten\w+|incompatib\w+|inactive|immutable|impossible|irrelevant|independent\w*|indefinite\w*|infinite\w*|too"
     r"|non\w*|un-?\w+|dis\w+|deprecated|expired?|lost|orphan\w*|stale|opaque|out of|lest|null|nil|deferr\w*|hidden"
@@ -52,7 +53,8 @@ def check_negations(passages: Sequence[Passage], context: Context) -> Iterator[H
             if _has_lost_one(len(negations), english, translation, context.language):
                 yield hit("negation-missing", translation.start, translation.end, word=negations[0])
         elif words and (implied := _find_implied(english, translation)):
-            if not re.search(f"{words.denial}|{words.negative}", translation.lower):
+            is_negative = re.search(f"{words.denial}|{words.negative}", translation.lower)
+            if not is_negative and not _states_default_instead(english, translation.lower, words):
                 yield hit("negation-missing", translation.start, translation.end, word=implied[0])
         elif words and (denial := _find_denial(translation, words)) and not _NEGATIVE.search(english.prose):
             yield hit("negation-added", *translation.locate(denial), word=denial[0])
@@ -88,6 +90,8 @@ def _has_lost_one(count: int, english: Excerpt, translation: Excerpt, language: 
     if words is None:
         return language in NEGATIONS and not re.search(NEGATIONS[language], text)
 
+    if _states_default_instead(english, text, words):
+        count -= 1
     plain = len(re.findall(words.denial, text))
     others = len(re.findall(words.negative, re.sub(words.denial, " ", text)))
     implied = len(_find_implied(english, translation))
@@ -101,7 +105,15 @@ def _has_lost_one(count: int, english: Excerpt, translation: Excerpt, language: 
     )
 
 
+def _states_default_instead(english: Excerpt, translation: str, words: MeaningWords) -> bool:
+    """Return whether "If not set, UTC is used" may have become "The default is UTC"."""
+    return bool(
+        _IF_NOT_SET.search(english.lower) and "default" not in english.lower and re.search(words.default, translation)
+    )
+
+
 def _find_denial(translation: Excerpt, words: MeaningWords) -> re.Match[str] | None:
     if not re.search(words.denial, translation.lower):
         return None
-    return re.search(words.denial, re.sub(words.idioms, lambda match: " " * len(match[0]), translation.lower))
+    without_idioms = re.sub(words.idioms, lambda match: " " * len(match[0]), translation.lower)
+    return re.search(words.reversal or words.denial, without_idioms)

@@ -7,6 +7,7 @@ neither are one-word names (`spec`, `Pod`), because many of them are ordinary En
 from __future__ import annotations
 
 import re
+import unicodedata
 from collections.abc import Iterable, Iterator
 from functools import cached_property, lru_cache
 from typing import NamedTuple
@@ -26,7 +27,10 @@ MASK = "\ufffc"
 _CODE = re.compile(r"(?<!`)(`+)(?!`)(.+?)(?<!`)\1(?!`)", re.DOTALL)
 _URL = re.compile(r"https?://[^\s<>\"`\u3000-\uffef]*[^\s<>\"`.,;:!?)\]}\u3000-\uffef]")
 _SPAN_HINT = re.compile(r"[`<\]]|://")
-_TAG = re.compile(r"</?[A-Za-z][^<>\n]*/?>")
+_LOCAL_DIGIT = re.compile(r"(?![0-9])\d|[\u066b\u066c\uff05]|(?<=\d)\uff0e(?=\d)|(?<=[\uff10-\uff19])\uff0c(?=\d)")
+_LOCAL_SIGNS = {"\u066b": ".", "\u066c": ",", "\uff05": "%", "\uff0e": ".", "\uff0c": ","}
+"""The Arabic and full-width signs inside numbers."""
+_TAG = re.compile(r"</?[^\W\d_][^<>\n]*/?>")
 _PLACEHOLDER = re.compile(r"\{[a-z_][a-z0-9_]*(?:[:|][^{}\s]*)?\}|%\(\w+\)[sd]")
 _PUNCTUATION = ".,;:!?()[]{}\"'“”‘’«»…*"
 _NONE: frozenset[str] = frozenset()
@@ -41,7 +45,7 @@ class MaskedText:
     shown: str
     """The text as pages get it, for `parse_spans`. The code and URLs below come from it."""
     prose: str
-    """The text with code, URLs and placeholders masked."""
+    """The text with code, URLs and placeholders masked, and with ASCII digits."""
     lower: str
     """The prose in lower case, as long as the prose."""
     codes: frozenset[str]
@@ -67,7 +71,7 @@ class MaskedText:
             prose = _PLACEHOLDER.sub(_mask, prose)
         if "<" in prose:
             self.tags = frozenset(_TAG.findall(prose))
-        self.prose = prose
+        self.prose = prose = to_ascii_digits(prose)
         lower = prose.lower()
         self.lower = lower if len(lower) == len(prose) else "".join(map(_lower, prose))
 
@@ -139,6 +143,13 @@ def apply_edits(text: str, edits: Iterable[tuple[re.Match[str], str]]) -> str:
         parts += [text[end : match.start()], replacement]
         end = match.end()
     return "".join((*parts, text[end:]))
+
+
+def to_ascii_digits(text: str) -> str:
+    """Replace local digits and separators, such as the full-width ones, without changing the length of a text."""
+    if text.isascii():
+        return text
+    return _LOCAL_DIGIT.sub(lambda match: _LOCAL_SIGNS.get(match[0]) or str(unicodedata.digit(match[0])), text)
 
 
 def _lower(letter: str) -> str:

@@ -18,8 +18,9 @@ from apiglot.i18n.checks.sentences import Excerpt, Passage, whole_passage
 from apiglot.i18n.checks.vocabulary import COMPARISONS, MINUS_WORDS, RANGES, WORDS
 
 _NUMBER = re.compile(r"(?<![A-Za-z0-9_.,/])[0-9]+(?:[.,][0-9]+)*")
-_NEGATIVE = re.compile(r"(?<![^\s(\[=:<>\"'`«“])[-\u2212]([0-9]+)")
+_NEGATIVE = re.compile(r"(?<![^\s(\[=:<>\"'`«“\u3000-\u9fff\uff08\uff0c\uff1a])[-\u2212\uff0d]([0-9]+)")
 _DASH = "[-\u2010-\u2013\u2212\uff0d]"
+_ANY_MINUS_WORD = "|".join(("minus", "negative", *MINUS_WORDS.values()))
 _CLAUSE = re.compile(r"(?:[^.;!?。]|(?<=\S)\.(?=\S))+")
 _NAME = re.compile(r"(?<=`)[A-Za-z][\w.]*(?=`)|(?<![A-Za-z])[a-z]+(?:[A-Z][a-z]+)+", re.ASCII)
 _NOTATION = re.compile(r"(?:\b[A-Z]{3,} |[<>]=? )?[!-~]+")
@@ -35,7 +36,7 @@ _Labels = dict[str, set[str]]
 def check_placement(pair: Pair, passages: Sequence[Passage], context: Context) -> Iterator[Hit]:
     """Report a lost or added minus sign, and two numbers that changed places."""
     english, translation, _ = whole_passage(pair)
-    if not _NUMBER.search(english.raw):
+    if not _NUMBER.search(english.raw + english.prose):
         return
     yield from _check_signs(english, translation, context.language)
 
@@ -47,7 +48,7 @@ def check_placement(pair: Pair, passages: Sequence[Passage], context: Context) -
 
 
 def _check_signs(english: Excerpt, translation: Excerpt, language: str) -> Iterator[Hit]:
-    minus = rf"(?:{_DASH}|(?:{MINUS_WORDS.get(language, 'minus')}) ?)"
+    minus = rf"(?:{_DASH}|(?:{MINUS_WORDS.get(language, 'minus|negative')}) ?)"
     for digits in dict.fromkeys(_NEGATIVE.findall(english.prose)):
         unsigned = re.search(rf"(?<![A-Za-z0-9.]){digits}(?![0-9])", translation.prose)
         if unsigned and not re.search(rf"{minus}{digits}(?![0-9])", translation.lower + translation.raw):
@@ -56,7 +57,7 @@ def _check_signs(english: Excerpt, translation: Excerpt, language: str) -> Itera
 
     for signed in _NEGATIVE.finditer(translation.prose):
         digits = signed[1]
-        is_negative = re.search(rf"(?:{_DASH} ?|minus |negative ){digits}(?![0-9])", english.raw, re.IGNORECASE)
+        is_negative = re.search(rf"(?:{_DASH}|{_ANY_MINUS_WORD}) ?{digits}(?![0-9])", english.lower + english.raw)
         if not is_negative and digits in _NUMBER.findall(english.prose):
             what = f"{digits} became -{digits}; remove the minus sign"
             yield hit("number-different", *signed.span(), what=what).as_warning()

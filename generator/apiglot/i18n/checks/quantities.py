@@ -30,7 +30,10 @@ _SHORT_UNITS = {"мс": "millisecond", "с": "second", "хв": "minute", "год
 _SHORT_UNIT = re.compile(rf"(?:{'|'.join(_SHORT_UNITS)})\b")
 _ENGLISH_UNIT = re.compile(rf"\b(?<!the )(?!seconds is )({'|'.join(unit.partition('-')[2] for unit in _UNITS)})s?\b")
 _NUMBER_BEFORE = re.compile(r"([0-9]+)\W?\Z")
-_UNSPACED_SCRIPT = re.compile("[\u3040-\u30ff\u3400-\u9fff가-힣]")
+_HAN_OR_KANA = re.compile("[\u3040-\u30ff\u3400-\u9fff]")
+_ALSO_IN_OTHER_WORDS = frozenset({"分", "時間", "日", "天", "周", "週", "月", "年", "位"})
+"""分 (minute) also ends 部分 (part), so these have to follow a number or be called a unit."""
+_HANGUL = re.compile("[가-힣]")
 _MIN_STEM = 5
 
 _SIGN = re.compile(r"(?<![-=<>])(?:[<>]=|[≤≥]|[<>](?= ?-?[0-9])|(?<= )[<>](?= ))")
@@ -87,12 +90,20 @@ def _compile_units(language: str) -> re.Pattern[str]:
     for unit in _UNITS:
         # These counts select the different plural forms.
         names = {format_unit(count, unit, "long", locale=locale).lower().strip("125 \u00a0") for count in (1, 2, 5)}
-        groups.append(f"(?P<{unit.partition('-')[2]}>{'|'.join(map(_match_inflected, sorted(names)))})")
+        if language == "zh":
+            # Prose prefers 秒 to 秒钟, and has Traditional forms too.
+            names |= {format_unit(1, unit, "short", locale=code).strip("1 ") for code in ("zh", "zh_Hant")}
+            names = {name for name in names if not name.isascii()}
+        groups.append(f"(?P<{unit.partition('-')[2]}>{'|'.join(map(_match_inflected, sorted(names, reverse=True)))})")
     return re.compile("|".join(groups))
 
 
 def _match_inflected(name: str) -> str:
-    if _UNSPACED_SCRIPT.match(name):
+    if name in _ALSO_IN_OTHER_WORDS:
+        return rf"(?<=[0-9]) ?{name}|(?<![部区自十]){name}(?=[数數）)]|[为為]?[単单單]位)|(?<=[单單]位[为為是]){name}"
+    if _HAN_OR_KANA.match(name):
+        return f" ?{re.escape(name)}"
+    if _HANGUL.match(name):
         # 초 (second) also starts 초과 (excess), so the name has to follow a number or stand alone.
         return rf"(?<=[0-9]) ?{re.escape(name)}|\b{re.escape(name)}(?=(?:에|[을를]|로)?\b)"
     stem = name[:-1] if len(name) > _MIN_STEM else name

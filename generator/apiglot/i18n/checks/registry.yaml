@@ -222,8 +222,8 @@ Meaning:
     severity: warning
     content: true
     message: the default is {wanted}, but the translation says {found}; correct it
-    trigger: The translation calls another value the default. Checked in Ukrainian and Korean. In other languages,
-      `value-different` and `meaning-reversed` report a sentence that has the wrong value.
+    trigger: The translation calls another value the default. Checked in Chinese, Japanese, Korean and Ukrainian. In
+      other languages, `value-different` and `meaning-reversed` report a sentence that has the wrong value.
     fix: State the default that the English has.
   unit-different:
     severity: warning
@@ -236,7 +236,7 @@ Meaning:
     content: true
     message: the English has “{wanted}”, but the translation has “{found}”; check the direction and the bound
     trigger: A comparison is replaced by another, such as `<=` by `>=` or `<`. Words such as "at least" are checked
-      in Ukrainian and Korean only.
+      in Chinese, Japanese, Korean and Ukrainian only.
     fix: Use the comparison that the English has.
   negation-missing:
     severity: warning
@@ -249,14 +249,15 @@ Meaning:
     severity: warning
     content: true
     message: the translation has “{word}”, but the English has no negation; check that the meaning is not reversed
-    trigger: The translation negates a sentence that is affirmative in English. Checked in Ukrainian and Korean
-      only.
+    trigger: The translation negates a sentence that is affirmative in English. Checked in Chinese, Japanese, Korean
+      and Ukrainian only.
     fix: Remove the negation.
   meaning-reversed:
     severity: warning
     content: true
     message: the English has “{word}”, but the translation has the opposite, “{opposite}”; correct it
-    trigger: '`true` and `false` are swapped. In Ukrainian and Korean, also minimum and maximum, and add and subtract.'
+    trigger: '`true` and `false` are swapped. In Chinese, Japanese, Korean and Ukrainian, also minimum and maximum,
+      and add and subtract.'
     fix: Use the word that the English has.
   length-unusual:
     severity: warning
@@ -270,22 +271,22 @@ Meaning:
     severity: warning
     content: true
     message: the English states a default ({word}); state it with the same value
-    trigger: The English states a default, but the translation omits it or its value. Checked in Ukrainian and
-      Korean only.
+    trigger: The English states a default, but the translation omits it or its value. Checked in Chinese, Japanese,
+      Korean and Ukrainian only.
     fix: State the default, and leave its value untranslated.
   stage-different:
     severity: warning
     content: true
     name: feature-stage-different
-    trigger: Only one of the two texts mentions alpha or beta. A missing mention is found only in Ukrainian
-      and Korean.
+    trigger: Only one of the two texts mentions alpha or beta. A missing mention is found only in Chinese,
+      Japanese, Korean and Ukrainian.
     fix: Update the translation to the feature stage in the English.
   strength-different:
     severity: warning
     name: requirement-weakened
     message: the English has “must”, but “{word}” only recommends; translate it as a requirement
     trigger: '"Must" is translated as a recommendation. "Should" is not checked, because API descriptions often
-      use it for requirements. Checked in Ukrainian and Korean only.'
+      use it for requirements. Checked in Chinese, Japanese, Korean and Ukrainian only.'
     fix: Use wording that states a requirement.
   translation-ambiguous:
     severity: warning
@@ -312,8 +313,8 @@ Code, names and numbers:
     content: true
     trigger: A number or its unit was replaced by another, such as `30s` by `30m`. A number that is only missing
       or only added is a warning. So are a lost or added minus sign, and a duration that may be converted, such as 60
-      seconds to 1 minute. Translated units, local digits and separators, and 0, 1 or 2 in words are accepted (up to
-      5 in Ukrainian and Korean).
+      seconds to 1 minute. Translated units, local digits and separators, multipliers such as 5万, and 0, 1 or 2 in words
+      are accepted. Larger numbers in words are compared in Chinese, English, Japanese, Korean and Ukrainian.
     fix: Use the number that the English has.
   number-misplaced:
     severity: warning

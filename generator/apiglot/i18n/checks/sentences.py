@@ -76,6 +76,9 @@ class _Sentence(NamedTuple):
     length: float
     anchors: frozenset[str]
     pauses: int
+    commas: int
+    is_unspaced: bool
+    """Whether it is Chinese or Japanese, which often end a sentence where other languages have a comma."""
 
 
 _Group = tuple[Sequence[_Sentence], Sequence[_Sentence]]
@@ -147,7 +150,8 @@ def _split(text: MaskedText) -> tuple[_Sentence, ...]:
         # Code counts in full, because only one of the texts may have it in backticks.
         length = weighted_length(_LINK.sub("", sentence).replace("`", ""))
         anchors = frozenset(_ANCHOR.findall(sentence.lower()))
-        sentences.append(_Sentence(start, end, max(length, 1), anchors, len(_PAUSE.findall(prose))))
+        pauses, commas = len(_PAUSE.findall(prose)), prose.count(", ")
+        sentences.append(_Sentence(start, end, max(length, 1), anchors, pauses, commas, "。" in prose))
     return tuple(sentences)
 
 
@@ -207,7 +211,13 @@ def _price(group: _Group, shared: frozenset[str], ratio: float) -> float:
     cost += min(deviation**2 / (2 * variance), _MAX_LENGTH_COST * max(len(english), len(translated)))
 
     spare_pauses = sum(each.pauses for each in english) - sum(each.pauses for each in translated)
-    for breaks, pauses in ((len(translated) - 1, spare_pauses), (len(english) - 1, -spare_pauses)):
-        at_pauses = max(min(breaks, pauses), 0)
-        cost += _REGROUP_AT_PAUSE_COST * at_pauses + _REGROUP_COST * (breaks - at_pauses)
-    return cost
+    return cost + _price_breaks(translated, english, spare_pauses) + _price_breaks(english, translated, -spare_pauses)
+
+
+def _price_breaks(sentences: Sequence[_Sentence], others: Sequence[_Sentence], spare_pauses: int) -> float:
+    """Return the cost of ending sentences where the other text has only a pause, a comma or nothing."""
+    breaks = len(sentences) - 1
+    at_pauses = max(min(breaks, spare_pauses), 0)
+    commas = sum(each.commas for each in others) if sentences[0].is_unspaced else 0
+    at_commas = min(breaks - at_pauses, commas)
+    return _REGROUP_AT_PAUSE_COST * (at_pauses + at_commas) + _REGROUP_COST * (breaks - at_pauses - at_commas)

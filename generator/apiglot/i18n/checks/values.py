@@ -12,7 +12,7 @@ from functools import lru_cache
 
 from apiglot.i18n.checks.code import must_keep_name
 from apiglot.i18n.checks.finding import Context, Hit, hit
-from apiglot.i18n.checks.pair import Pair
+from apiglot.i18n.checks.pair import Pair, to_ascii_digits
 from apiglot.i18n.checks.schemas import FieldSchema
 from apiglot.i18n.checks.sentences import Excerpt, Passage
 from apiglot.i18n.checks.vocabulary import WORDS
@@ -35,8 +35,8 @@ _LIST_ITEM = re.compile(rf"{_QUOTED}|[A-Z]\w*")
 _QUOTES = "`\"'“”"
 _BOOLEAN = re.compile(r"(?<![\w-])(?:true|false)(?![\w-])", re.IGNORECASE)
 _NUMBER = re.compile(r"-?[0-9]+")
-_SMALL_NUMBER = re.compile(r"\b[012](?![0-9A-Za-z_])")
-"""A Korean ending may follow it directly."""
+_SMALL_NUMBER = re.compile(r"(?<![0-9A-Za-z_])[012](?![0-9A-Za-z_])")
+"""Chinese, Japanese and Korean words may touch it."""
 
 _STATES_DEFAULT = re.compile(r"\bdefault(?:s|ed)? (?:to|is|value|of)\b|\bby default\b|\bdefaults?:", re.IGNORECASE)
 _LITERAL = r"[`\"'“]*(?P<value>[\w/*-][\w./*:-]*(?<![.:]))[`\"'”]*"
@@ -47,7 +47,7 @@ _DEFAULT_VALUE = (
     ),
 )
 _QUOTED_DEFAULT = re.compile(r"\bdefaults? (?:to|is) ([\"'])([^\"']+)\1", re.IGNORECASE)
-_CLAUSE_END = re.compile(r"[,;)]")
+_CLAUSE_END = re.compile(r"[,;)\uff0c\uff1b\uff09]")
 
 
 def check_values(pair: Pair, passages: Sequence[Passage], context: Context) -> Iterator[Hit]:
@@ -173,12 +173,13 @@ def _check_default(
     words = WORDS.get(context.language)
     mentions = list(re.finditer(words.default, translation.lower)) if words else []
     span = translation.start, translation.end
+    text = to_ascii_digits(translation.raw)
 
     for value in _find_stated_defaults(english, known, schema):
         # `number-different` reports a new number, but lets 0, 1 and 2 pass.
-        numbers = re.findall(r"-?\b[0-9]+", english.raw) + _SMALL_NUMBER.findall(translation.raw) * (len(value) == 1)
+        numbers = re.findall(r"-?\b[0-9]+", english.raw) + _SMALL_NUMBER.findall(text) * (len(value) == 1)
         rivals = _find_rivals(value, numbers if _NUMBER.match(value) else known)
-        stated = [_find_nearest((value, *rivals), mention, translation.raw) for mention in mentions]
+        stated = [_find_nearest((value, *rivals), mention, text) for mention in mentions]
         others = [match for match in stated if match and _fold(match[0]) != value]
         if others and len(others) == len(stated):
             yield hit("default-different", *translation.locate(others[0]), wanted=value, found=others[0][0])

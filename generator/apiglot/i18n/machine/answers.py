@@ -12,16 +12,16 @@ from typing import Any, NamedTuple
 import msgspec
 from msgspec.structs import replace
 
-from apiglot.i18n.checks.english import FUNCTION_WORDS, collect_vocabulary, is_english_prose, list_prose_words
 from apiglot.i18n.checks.finding import Context, Finding
 from apiglot.i18n.checks.length import LengthLimits
 from apiglot.i18n.checks.locale import check_translation
-from apiglot.i18n.checks.pair import MaskedText
+from apiglot.i18n.checks.pair import MaskedText, mask_english
 from apiglot.i18n.checks.registry import CONTENT_CHECKS
 from apiglot.i18n.entries import Entry
 from apiglot.i18n.machine.memory import TranslationMemory
 from apiglot.i18n.machine.prompt import describe_context
 from apiglot.i18n.machine.refusals import is_refusal
+from apiglot.i18n.prose import FUNCTION_WORDS, collect_vocabulary, is_english_prose, list_prose_words
 
 SAME_AS_ENGLISH = "the text is the same as the English, which is right only for a name or command"
 
@@ -93,7 +93,7 @@ class AnswerChecker:
         self._context = context
         self._limits = limits
         self._memory = memory
-        self._vocabulary = collect_vocabulary(msgid for _, msgid in context.paths)
+        self._vocabulary = collect_vocabulary(mask_english(msgid).prose for _, msgid in context.paths)
         self._doubts = _DOUBTS - {"english-left"} if context.language == "en" else _DOUBTS
 
     def check(self, value: Any, entry: Entry) -> Answer:
@@ -132,7 +132,7 @@ class AnswerChecker:
             raise RejectedError(f"the model refused {quoted}")
         if self._context.language == "en" or _is_copy(form, entry.msgid):
             return
-        if is_english_prose(MaskedText(form), MaskedText(entry.msgid), self._vocabulary):
+        if is_english_prose(MaskedText(form).prose, MaskedText(entry.msgid).prose, self._vocabulary):
             raise RejectedError(f"the text is still English {quoted}")
 
     def _find_repetition(self, translation: str, entry: Entry) -> list[Doubt]:
@@ -168,7 +168,7 @@ def _judge_copy(english: str) -> list[Doubt]:
         RejectedError: The text is a sentence.
     """
     text = MaskedText(english)
-    words = list_prose_words(text)
+    words = list_prose_words(text.prose)
     is_written_as_prose = (english[0].isupper() or english.endswith(".")) and not _SHELL.search(text.prose)
     if is_written_as_prose and len(words) >= _MIN_SENTENCE_WORDS and not FUNCTION_WORDS.isdisjoint(words):
         raise RejectedError("the text is still English")
