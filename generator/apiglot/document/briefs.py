@@ -20,6 +20,7 @@ from apiglot.document.nodes import (
     Entry,
     Page,
     Phrase,
+    Property,
     ResourcePage,
     Rule,
     Section,
@@ -43,6 +44,7 @@ from apiglot.text.blocks import (
     map_texts,
 )
 from apiglot.text.lines import normalize_text
+from apiglot.text.punctuation import join_parts
 
 Address = Callable[[str], str]
 """Maps a URL relative to the locale, such as `reference/core/pod-v1/#PodSpec`, to an absolute one."""
@@ -107,6 +109,7 @@ class _BriefBuilder:
     def __init__(self, document: Document, address: Address) -> None:
         self._address = address
         self._locale = document.locale
+        self._punctuation = self._locale.punctuation
         self._labels: dict[Phrase, str] = {}
         self._sections: dict[str, tuple[Page, Section]] = {
             section.definition: (page, section) for page in document.pages for section in getattr(page, "sections", ())
@@ -171,53 +174,55 @@ class _BriefBuilder:
         if details.constraints:
             yield Paragraph(text=self._format_all(details.constraints))
         if details.item_label:
-            yield Paragraph(
-                text=f"{self._format(details.item_label)} {self._format_all(details.item_constraints)}".strip()
-            )
+            label, constraints = self._format(details.item_label), self._format_all(details.item_constraints)
+            yield Paragraph(text=join_parts((label, constraints)))
             yield from details.item_blocks
         if details.rules:
             yield ListBlock(items=tuple(map(self._format_rule, details.rules)))
 
     def _list_sources(self, blocks: tuple[Block, ...]) -> tuple[Block, ...]:
         sources = draft_sources(blocks)
-        return (Paragraph(text=f"{self._format(phrases.DRAFT_SOURCE)}:"), *sources) if sources else ()
+        label = self._punctuation.label(self._format(phrases.DRAFT_SOURCE))
+        return (Paragraph(text=label), *sources) if sources else ()
 
     def _list_notices(self, page: Page) -> Iterator[Block]:
         for notice in page.notices:
-            see_also = f" {self._format_value(notice.see_also)}" if notice.see_also else ""
-            yield Paragraph(text=self._format(notice.title) + see_also)
+            see_also = self._format_value(notice.see_also) if notice.see_also else ""
+            yield Paragraph(text=join_parts((self._format(notice.title), see_also)))
             yield from (*notice.blocks, *self._list_sources(notice.blocks))
 
     def _list_properties(self, page: Page) -> Iterator[Block]:
-        items = [
-            Item(text=f"{self._locale.phrase(row.label)}: {row.separator.join(map(self._format_value, row.values))}")
-            for row in page.properties
-            if row.id != "api-version"
-        ]
+        items = [self._format_property(row) for row in page.properties if row.id != "api-version"]
         if items:
             yield ListBlock(items=tuple(items))
         if isinstance(page, ResourcePage) and page.columns:
-            yield Paragraph(text=f"{self._format(phrases.COLUMNS)}:")
+            yield Paragraph(text=self._punctuation.label(self._format(phrases.COLUMNS)))
             yield ListBlock(items=tuple(map(self._format_column, page.columns)))
             yield from self._list_sources(tuple(block for column in page.columns for block in column.blocks))
 
+    def _format_property(self, row: Property) -> Item:
+        values = row.join_values(map(self._format_value, row.values), self._punctuation)
+        return Item(text=self._punctuation.label(self._locale.phrase(row.label), values))
+
     def _format_column(self, column: Column) -> Item:
-        wide = f"({self._format(phrases.WIDE_COLUMN.filled(option='-o wide'))})" if column.wide else ""
-        parts = (f"{column.name} ({column.type}):", _code(column.json_path), *iter_texts(column.blocks), wide)
-        return Item(text=" ".join(filter(None, parts)))
+        label = self._punctuation.label(self._punctuation.annotate(column.name, column.type))
+        wide = self._format(phrases.WIDE_COLUMN.filled(option="-o wide")) if column.wide else ""
+        text = join_parts((label, _code(column.json_path), *iter_texts(column.blocks)))
+        return Item(text=self._punctuation.annotate(text, wide))
 
     def _format_value(self, value: Value) -> str:
         text = self._locale.phrase(value.text)
-        notes = ", ".join(
-            (*map(self._format, value.notes), *([value.link.url] if value.link and value.link.url else ()))
-        )
-        return (_code(text) if value.style == "code" else text) + (f" ({notes})" if notes else "")
+        notes = list(map(self._format, value.notes))
+        if value.link and value.link.url:
+            notes.append(value.link.url)
+        return self._punctuation.annotate(_code(text) if value.style == "code" else text, self._punctuation.join(notes))
 
     def _format_uses(self, uses: Uses) -> str:
-        note = f". {self._format(uses.note)}" if uses.note else ""
+        note = self._punctuation.stop + self._format(uses.note) if uses.note else ""
         if uses.fold:
             return self._format(uses.fold) + note
-        return f"{self._format(uses.label)} {', '.join(_code(link.text) for link in uses.links)}{note}"
+        links = self._punctuation.join(_code(link.text) for link in uses.links)
+        return join_parts((self._format(uses.label), links)) + note
 
     def _format_rule(self, rule: Rule) -> Item:
         first, *others = rule.message or (Paragraph(text=self._format(phrases.VALIDATION_RULE)),)
@@ -227,15 +232,15 @@ class _BriefBuilder:
         if rule.computed:
             parts += [self._format(phrases.COMPUTED_MESSAGE), _code(rule.computed)]
         if rule.facts:
-            parts.append(f"({self._format_all(rule.facts)})")
-        return Item(text=" ".join(filter(None, parts)), blocks=tuple(others), msgid=first.msgid, state=first.state)
+            parts.append(self._punctuation.enclose(self._format_all(rule.facts)))
+        return Item(text=join_parts(parts), blocks=tuple(others), msgid=first.msgid, state=first.state)
 
     def _format_all(self, labels: Iterable[Phrase]) -> str:
         return SEPARATOR.join(map(self._format, labels))
 
     def _format(self, phrase: Phrase) -> str:
         if phrase not in self._labels:
-            values = {name: ", ".join(map(_code, given)) for name, given in phrase.values}
+            values = {name: self._punctuation.join(map(_code, given)) for name, given in phrase.values}
             self._labels[phrase] = self._locale.fill(phrase, values)
         return self._labels[phrase]
 

@@ -40,6 +40,7 @@ from apiglot.document.traversal import BLOCK_TYPES, attributes_with_text
 from apiglot.document.type_words import join_words
 from apiglot.i18n.collation import collation_key, has_alphabet
 from apiglot.i18n.group_titles import translate_group_title
+from apiglot.i18n.punctuation import find_punctuation
 from apiglot.i18n.translations import Translations
 from apiglot.kubernetes.manifest_yaml import replace_comments
 from apiglot.text.blocks import Block, Paragraph, iter_texts, iter_translatable, map_texts
@@ -59,12 +60,14 @@ class Locale:
         translations: The locale's catalogs.
         folder: The locale's folder below docs/.
         url_map: Replacements for URLs in descriptions.
+        punctuation: The signs that join labels and values.
     """
 
     def __init__(self, translations: Translations, folder: str, url_map: Mapping[str, str] | None = None) -> None:
         self.translations = translations
         self.folder = folder
         self.url_map = url_map or {}
+        self.punctuation = find_punctuation(translations.locale)
         self._phrases: dict[Phrase, str] = {}
 
     def phrase(self, phrase: Phrase | str) -> str:
@@ -76,7 +79,7 @@ class Locale:
         return text
 
     def _translate_values(self, phrase: Phrase) -> dict[str, str]:
-        values = {name: ", ".join(each) for name, each in phrase.values}
+        values = {name: self.punctuation.join(each) for name, each in phrase.values}
         if values.get("subresource") in phrases.SUBRESOURCE_NAMES:
             values["subresource"] = self.phrase(phrases.SUBRESOURCE_NAMES[values["subresource"]])
         # A sentence is prose. A title or label keeps the Latin name.
@@ -122,7 +125,7 @@ class Locale:
 
     def label_title(self, title: str, *, is_draft: bool) -> str:
         """Return a title, with the draft label if it needs one. It is plain text, so that it reaches the navigation."""
-        return f"{title} ({self.phrase(phrases.DRAFT)})" if is_draft else title
+        return self.punctuation.annotate(title, self.phrase(phrases.DRAFT)) if is_draft else title
 
     def title_links(self, text: Text) -> Text:
         """Return a translated text with the link titles that its English has, in this language."""

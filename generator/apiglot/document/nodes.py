@@ -7,6 +7,7 @@ both. Templates read these attributes, so they are a stable interface: if you re
 
 from __future__ import annotations
 
+from collections.abc import Iterable
 from http import HTTPStatus
 from typing import Literal
 
@@ -18,6 +19,7 @@ from apiglot.model.api import Link as WebLink
 from apiglot.model.types import GroupVersionKind
 from apiglot.record import Record
 from apiglot.text.blocks import Block, CodeBlock, EnumTable, EnumValue, Item, Paragraph
+from apiglot.text.punctuation import Punctuation
 
 Text = Paragraph | Item | EnumValue
 """A unit of translation. In a Document it carries its message key, language and state."""
@@ -101,6 +103,12 @@ class Property(Record, frozen=True, kw_only=True):
     label: Phrase | str
     values: tuple[Value, ...]
     separator: str = ", "
+    """The default stands for the comma of the page's language."""
+
+    def join_values(self, values: Iterable[str], punctuation: Punctuation) -> str:
+        """Return the formatted values on one line."""
+        return punctuation.join(values) if self.separator == ", " else self.separator.join(values)
+
     secondary: bool = False
     """Whether few readers need it, so that a page may collapse it."""
 

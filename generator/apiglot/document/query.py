@@ -13,12 +13,14 @@ from apiglot.document import phrases
 from apiglot.document.briefs import Brief, TypeBrief
 from apiglot.document.sitemap import group_versions
 from apiglot.errors import QueryError
+from apiglot.i18n.punctuation import find_punctuation
 from apiglot.i18n.translations import Translations
 from apiglot.kubernetes.kinds import known_kind
 from apiglot.model.api import Api, Resource
 from apiglot.model.types import GroupVersionKind
 from apiglot.output import format_list
 from apiglot.record import Record
+from apiglot.text.punctuation import ENGLISH_PUNCTUATION, Punctuation
 
 _INDEX = re.compile(r"\[[^\]]*\]")
 """`containers[0].image`, `containers[*].image`, `containers[].image`."""
@@ -59,6 +61,7 @@ class Reference(Record, frozen=True, kw_only=True):
     """By full name."""
     labels: dict[str, str]
     """Translated UI strings, by msgid."""
+    punctuation: Punctuation = ENGLISH_PUNCTUATION
 
 
 class Answer(Record, frozen=True, kw_only=True):
@@ -101,6 +104,7 @@ def build_reference(api: Api, types: dict[str, TypeBrief], translations: Transla
         kinds=tuple(kinds),
         types=types,
         labels={label.msgid: translations.ui(label.msgid, label.context) for label in labels},
+        punctuation=find_punctuation(translations.locale),
     )
 
 

@@ -8,6 +8,7 @@ import jinja2
 from markupsafe import Markup
 
 from apiglot.fragments.theme_strings import Translator
+from apiglot.i18n.punctuation import find_punctuation
 from apiglot.i18n.translations import Translations
 
 
@@ -20,6 +21,7 @@ def configure_environment(env: jinja2.Environment, translations: Translations) -
     """Give the theme's templates their gettext functions, and make their output smaller."""
     env.globals["_"] = env.globals["gettext"] = escaping(translations.ui)
     env.globals["ngettext"] = escaping(translations.ui_plural)
+    env.globals["punctuation"] = find_punctuation(translations.locale)
     env.trim_blocks = env.lstrip_blocks = True
     env.optimized = False  # Folding constants takes longer than it saves.
     # Each page embeds the theme's strings as JSON, where an escaped Cyrillic letter would take six bytes.

@@ -28,6 +28,7 @@ from apiglot.kubernetes.stages.tables import format_release, load_tables
 from apiglot.model.types import Json
 from apiglot.model.yaml_writer import format_scalar
 from apiglot.text.inline import plain_text
+from apiglot.text.punctuation import join_parts
 
 Locate = Callable[[str, str], str]
 """Returns the URL of a page's anchor, given the `src_uri` and the anchor; "" if the site does not have it."""
@@ -174,7 +175,7 @@ class TreeBuilder:
             ".".join(each.path): TreePath(
                 badges=self._build_badges(each),
                 gates=self._list_gates(each),
-                note=" ".join(map(self._locale.phrase, each.notes)),
+                note=join_parts(map(self._locale.phrase, each.notes)),
             )
             for each in (self._page.path_facts if isinstance(self._page, ResourcePage) else ())
         }
@@ -188,7 +189,7 @@ class TreeBuilder:
             anchor=example.anchor,
             title=self._locale.phrase(example.title),
             html=link_example(example.manifest or header + example.skeleton),
-            note=" ".join(map(self._locale.phrase, example.notes)),
+            note=join_parts(map(self._locale.phrase, example.notes)),
             is_manifest=bool(example.manifest),
         )
 

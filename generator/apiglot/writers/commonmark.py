@@ -34,6 +34,7 @@ from apiglot.record import Record
 from apiglot.text.blocks import Block, CodeBlock, EnumTable, EnumValue, Item, ListBlock, Paragraph, Table
 from apiglot.text.inline import Span, iter_leaf_spans, parse_spans, plain_text
 from apiglot.text.lines import normalize_text
+from apiglot.text.punctuation import join_parts
 from apiglot.writers.export_context import ExportContext
 from apiglot.writers.export_titles import shorten_section_titles
 from apiglot.writers.markdown import safe_uri
@@ -205,7 +206,7 @@ class CommonMarkPage(PageMarkdown):
 
     def badges(self, badges: Iterable[Badge]) -> str:
         """Format badges on one line."""
-        return ", ".join(map(self._badge, badges))
+        return self.punctuation.join(map(self._badge, badges))
 
     @staticmethod
     def _strong(markup: str) -> str:
@@ -234,7 +235,7 @@ class CommonMarkPage(PageMarkdown):
         return f"<li>{self.html(item.text)}{''.join(map(self._block, item.blocks))}</li>"
 
     def _value(self, value: EnumValue) -> str:
-        meaning = f": {self.html(value.text)}" if value.text else ""
+        meaning = self.punctuation.colon + self.html(value.text) if value.text else ""
         rest = "".join(map(self._block, value.blocks))
         return f"<li>{self.code(value.value or EMPTY_STRING)}{meaning}{rest}</li>"
 
@@ -268,15 +269,16 @@ class CommonMarkPage(PageMarkdown):
         yield self.badges(details.badges)
         yield self.constraints(details.constraints)
         if details.item_label:
-            yield f"{self.phrase(details.item_label)} {self.constraints(details.item_constraints)}".rstrip()
+            yield self.line(self.phrase(details.item_label), self.constraints(details.item_constraints))
             yield self.cell(details.item_blocks)
         yield from map(self._rule, details.rules)
 
     def _rule(self, rule: Rule) -> str:
         message = self.cell(rule.message) or self.phrase(phrases.VALIDATION_RULE)
-        computed = f" {self.phrase(phrases.COMPUTED_MESSAGE)} {self.code(rule.computed)}" if rule.computed else ""
-        facts = f" ({self.constraints(rule.facts)})" if rule.facts else ""
-        return f"{message}: {self.code(rule.code)}{computed}{facts}"
+        parts = [self.punctuation.label(message, self.code(rule.code))]
+        if rule.computed:
+            parts += (self.phrase(phrases.COMPUTED_MESSAGE), self.code(rule.computed))
+        return self.punctuation.annotate(join_parts(parts), self.constraints(rule.facts))
 
     def entry_text(self, entry: Entry) -> str:
         """Format the description and facts of a field, parameter or body."""

@@ -45,18 +45,20 @@ def flatten_fields(fields: Iterable[FieldTree], depth: int = 0) -> Iterator[tupl
 
 def format_markdown(reference: Reference, answer: Answer, *, recursive: bool = False) -> str:
     """Return an answer as Markdown. `recursive` lists nested fields too, without descriptions."""
-    brief = answer.brief
+    brief, colon = answer.brief, reference.punctuation.colon
+    described = (block for blocks in answer_sections(reference, answer) for block in blocks)
     parts = [
         markdown.heading(answer_title(answer), 1),
         _format_term(answer.kind.api_version if answer.kind else "", brief),
-        markdown.blocks(block for blocks in answer_sections(reference, answer) for block in blocks),
+        markdown.blocks(described, markdown.Prose(punctuation=reference.punctuation)),
     ]
     lines = []
     for depth, field in flatten_fields(list_fields(reference, answer, recursive=recursive)):
         summary = "" if recursive else markdown.inline(first_sentence(field.text).text)
-        lines.append(f"{'  ' * depth}- {_format_term(field.name, field)}{summary and ': '}{summary}")
+        lines.append(f"{'  ' * depth}- {_format_term(field.name, field)}{summary and colon}{summary}")
     if lines:
-        parts += [markdown.heading(reference.labels[phrases.FIELDS_LABEL.msgid].rstrip(":"), 2), "\n".join(lines)]
+        title = reference.labels[phrases.FIELDS_LABEL.msgid].rstrip(f":{colon}")
+        parts += [markdown.heading(title, 2), "\n".join(lines)]
     parts += map(markdown.inline, answer.type.uses if answer.type else ())
     parts.append(f"<{brief.address}>" if "://" in brief.address else markdown.code_span(brief.address))
     return "\n\n".join(filter(None, parts))

@@ -23,6 +23,7 @@ from apiglot.model.yaml_writer import needs_quotes, quote
 from apiglot.text.blocks import Block, CodeBlock, EnumTable, EnumValue, Item, ListBlock, Paragraph, Table
 from apiglot.text.inline import Span, parse_spans
 from apiglot.text.lines import normalize_text
+from apiglot.text.punctuation import ENGLISH_PUNCTUATION, Punctuation
 
 _RUNS = re.compile(r"`+")
 _FENCES = re.compile(r"^ *(`{3,})", re.MULTILINE)
@@ -92,6 +93,7 @@ class Prose(NamedTuple):
     link: Callable[[str, str], str] | None = None
     """Maps the `src_uri` and anchor of a link within the reference to its URL, or to "" if there is no such page."""
     marks: Marks = Marks()
+    punctuation: Punctuation = ENGLISH_PUNCTUATION
 
 
 _PROSE = Prose()
@@ -459,7 +461,7 @@ def _write_enum_value(value: EnumValue, prose: Prose) -> list[str]:
     if not value.text:
         return [code]
     text = _inline(_one_line(value.text), _Context(prose=prose))
-    apart = " " if value.text[0].islower() else ": "
+    apart = " " if value.text[0].islower() else prose.punctuation.colon
     shown = f"{code}{apart}{text}"
     attributes = prose.marks.block(value)
     return [shown, attributes] if attributes else [shown]

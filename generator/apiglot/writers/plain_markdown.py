@@ -14,6 +14,7 @@ from functools import cache, lru_cache, partial
 from itertools import takewhile
 
 from apiglot.document.sitemap import folder_uri
+from apiglot.text.punctuation import ENGLISH_PUNCTUATION, Punctuation
 from apiglot.writers.markdown import APART, remove_original_slots, unescape_snippet_line
 from apiglot.writers.snippets import Snippet, expand_snippets
 
@@ -42,21 +43,25 @@ def strip_front_matter(page: str) -> str:
     return _FRONT_MATTER.sub("", page)
 
 
-def to_plain_markdown(markdown: str, src_uri: str, include: Callable[[Snippet], str]) -> str:
+def to_plain_markdown(
+    markdown: str, src_uri: str, include: Callable[[Snippet], str], punctuation: Punctuation = ENGLISH_PUNCTUATION
+) -> str:
     """Return a page's Markdown without MkDocs syntax.
 
     Args:
         markdown: The page, without its front matter.
         src_uri: Its path in the locale's folder.
         include: Returns the text of a snippet, with any snippets inside it expanded. Its errors are passed on.
+        punctuation: That of the page's language.
     """
-    return _Converter(src_uri, include).convert(markdown)
+    return _Converter(src_uri, include, punctuation).convert(markdown)
 
 
 class _Converter:
     """Converts one page, line by line."""
 
-    def __init__(self, src_uri: str, include: Callable[[Snippet], str]) -> None:
+    def __init__(self, src_uri: str, include: Callable[[Snippet], str], punctuation: Punctuation) -> None:
+        self._punctuation = punctuation
         self._src_uri = src_uri
         self._lines: list[str] = []
         self._folds: list[int] = []
@@ -135,7 +140,7 @@ class _Converter:
             return
         # Consecutive labels form a tight list.
         end = position + 4 if position + 4 in self._labels else position + 3
-        self._lines[position:end] = [f"{term}: {body[0].lstrip()}"]
+        self._lines[position:end] = [self._punctuation.label(term, body[0].lstrip())]
 
     def _add_snippet(self, line: str) -> bool:
         """Add the text that a line includes, and return whether it is a snippet."""

@@ -7,6 +7,7 @@ from typing import NamedTuple
 
 from apiglot.text.blocks import Block, CodeBlock, EnumTable, Paragraph, Table
 from apiglot.text.inline import Span, iter_leaf_spans, plain_text
+from apiglot.text.punctuation import ENGLISH_PUNCTUATION, Punctuation
 from apiglot.writers import markdown
 
 EMPTY_STRING = '""'
@@ -46,17 +47,19 @@ def spell_span(span: Span) -> str:
     return label if span.page else f"{label} ({span.href})"
 
 
-def layout_blocks(blocks: Iterable[Block], first: str = "", others: str = "") -> Iterator[Row]:
+def layout_blocks(
+    blocks: Iterable[Block], first: str = "", others: str = "", punctuation: Punctuation = ENGLISH_PUNCTUATION
+) -> Iterator[Row]:
     """Yield the rows of a description, with an empty row between blocks."""
     for number, block in enumerate(blocks):
         if number:
             yield Row("", "", "", literal=True)
-        for row in _layout_block(block):
+        for row in _layout_block(block, punctuation):
             yield row._replace(first=first + row.first, others=others + row.others)
             first = others
 
 
-def _layout_block(block: Block) -> Iterator[Row]:
+def _layout_block(block: Block, punctuation: Punctuation) -> Iterator[Row]:
     if isinstance(block, Paragraph):
         yield Row("", "", block.text)
     elif isinstance(block, CodeBlock):
@@ -67,11 +70,11 @@ def _layout_block(block: Block) -> Iterator[Row]:
         for value in block.values:
             shown = markdown.code_span(value.value or EMPTY_STRING)
             # As on a page: a value may begin the sentence that says what it does.
-            apart = " " if value.text[:1].islower() else ": "
+            apart = " " if value.text[:1].islower() else punctuation.colon
             yield Row("- ", "  ", f"{shown}{apart}{value.text}" if value.text else shown)
-            yield from layout_blocks(value.blocks, "  ", "  ")
+            yield from layout_blocks(value.blocks, "  ", "  ", punctuation)
     else:
         for index, item in enumerate(block.items, block.start):
             mark = f"{index}. " if block.ordered else "- "
             inner = (*((Paragraph(text=item.text),) if item.text else ()), *item.blocks)
-            yield from layout_blocks(inner, mark, " " * len(mark))
+            yield from layout_blocks(inner, mark, " " * len(mark), punctuation)

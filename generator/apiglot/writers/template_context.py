@@ -51,6 +51,7 @@ from apiglot.document.type_words import spell_type
 from apiglot.text.blocks import Block, CodeBlock, EnumTable, ListBlock, Paragraph, Table, split_first_sentence
 from apiglot.text.direction import mark_direction
 from apiglot.text.inline import plain_text
+from apiglot.text.punctuation import join_parts
 from apiglot.text.stand_ins import make_literal
 from apiglot.writers import markdown
 from apiglot.writers.marks import TemplateMarks
@@ -79,10 +80,12 @@ class PageMarkdown(ReleasedLayouts):
         self._folder = posixpath.dirname(src_uri) or "."
         self._document = document
         self._locale = document.locale
+        self.punctuation = document.locale.punctuation
+        """The signs of the page's language, for templates that join labels and values."""
         self._cache = {} if cache is None else cache
         self._reused: dict[tuple[object, ...], str] = {}
         self._marks = TemplateMarks(self, jinja)
-        self._unlinked = markdown.Prose(marks=self._marks)
+        self._unlinked = markdown.Prose(marks=self._marks, punctuation=self.punctuation)
 
     # Descriptions
 
@@ -120,11 +123,11 @@ class PageMarkdown(ReleasedLayouts):
 
     def inline(self, blocks: tuple[Block, ...]) -> str:
         """Format a title or warning on one line. Emphasis markers are shown as typed."""
-        return " ".join(self._flatten(blocks, verbatim=True))
+        return join_parts(self._flatten(blocks, verbatim=True))
 
     def cell(self, blocks: tuple[Block, ...]) -> str:
         """Format a description for a table cell."""
-        return " ".join(self._flatten(blocks, in_cell=True))
+        return join_parts(self._flatten(blocks, in_cell=True))
 
     def draft_label(self) -> str:
         """Format the word that marks a draft translation."""
@@ -154,7 +157,8 @@ class PageMarkdown(ReleasedLayouts):
         return markdown.front_matter({name: value for name, value in values.items() if value})
 
     def _prose(self) -> markdown.Prose:
-        return markdown.Prose(self._document.mentions(self.src_uri), self.uri, self._link_to_page, self._marks)
+        mentions = self._document.mentions(self.src_uri)
+        return markdown.Prose(mentions, self.uri, self._link_to_page, self._marks, self.punctuation)
 
     def _link_to_page(self, src_uri: str, anchor: str) -> str:
         """Return the URL of a link in a description. A partial has no folder of its own, and so no such links."""
@@ -171,7 +175,8 @@ class PageMarkdown(ReleasedLayouts):
                 case CodeBlock(text=text):
                     yield markdown.code_span(text)
                 case Table(rows=rows):
-                    yield "; ".join(", ".join(self._flatten(row, **options)) for row in rows)
+                    lines = (self.punctuation.join(self._flatten(row, **options)) for row in rows)
+                    yield self.punctuation.semicolon.join(lines)
                 case ListBlock(items=items):
                     for item in items:
                         yield from filter(None, [self._with_source(item, **options)])
@@ -270,10 +275,10 @@ class PageMarkdown(ReleasedLayouts):
             return self.name_cell(phrase)
         if (text := self._cache.get(phrase)) is None:
             link = phrase.link
-            values = {
-                name: ", ".join(self.link(link) if link and link.text == each else self.code(each) for each in given)
-                for name, given in phrase.values
-            }
+            values = {}
+            for name, given in phrase.values:
+                shown = (self.link(link) if link and link.text == each else self.code(each) for each in given)
+                values[name] = self.punctuation.join(shown)
             text = self.filled(phrase, **values)
             if link is None:
                 self._cache[phrase] = text
@@ -299,6 +304,10 @@ class PageMarkdown(ReleasedLayouts):
         """Format constraints on one line."""
         return SEPARATOR.join(map(self.phrase, constraints))
 
+    def sentences(self, sentences: Iterable[Phrase]) -> str:
+        """Format UI strings as one paragraph."""
+        return join_parts(map(self.phrase, sentences))
+
     def badges(self, badges: Iterable[Badge]) -> str:
         """Format badges on one line."""
         return " ".join(map(self._badge, badges))
@@ -309,7 +318,7 @@ class PageMarkdown(ReleasedLayouts):
 
     def values(self, row: Property) -> str:
         """Format the values of a page property."""
-        return row.separator.join(map(self.value, row.values))
+        return row.join_values(map(self.value, row.values), self.punctuation)
 
     def value(self, value: Value) -> str:
         """Format one value of a page property or notice."""
@@ -320,7 +329,7 @@ class PageMarkdown(ReleasedLayouts):
             shown = self.code(text) if value.style == "code" else self.name_cell(text)
         if value.style == "strong":
             shown = self._strong(shown)
-        return f"{shown} ({', '.join(map(self.phrase, value.notes))})" if value.notes else shown
+        return self.punctuation.annotate(shown, self.punctuation.join(map(self.phrase, value.notes)))
 
     def _badge(self, badge: Badge) -> str:
         if (text := self._cache.get(badge)) is None:
@@ -341,6 +350,11 @@ class PageMarkdown(ReleasedLayouts):
 
     # Names and syntax
 
+    @staticmethod
+    def line(*parts: str) -> str:
+        """Join parts of a line with spaces, except beside full-width punctuation. Empty parts are left out."""
+        return join_parts(parts)
+
     code_link = staticmethod(markdown.code_span)
     fence = staticmethod(markdown.fence)
 
@@ -359,10 +373,9 @@ class PageMarkdown(ReleasedLayouts):
         """Format a code span."""
         return markdown.code_span(text)
 
-    @staticmethod
-    def codes(texts: Iterable[str]) -> str:
+    def codes(self, texts: Iterable[str]) -> str:
         """Format a comma-separated list of code spans."""
-        return ", ".join(map(markdown.code_span, texts))
+        return self.punctuation.join(map(markdown.code_span, texts))
 
     @staticmethod
     def name_cell(text: str) -> str:
@@ -428,11 +441,12 @@ class PageMarkdown(ReleasedLayouts):
     def kind_links(self, row: GroupRow) -> str:
         """Format the kinds of a group, each with its badges."""
         badges = dict(row.kind_badges)
-        return ", ".join(f"{self.link(kind)} {self.badges(badges.get(kind.text, ()))}".rstrip() for kind in row.kinds)
+        kinds = (f"{self.link(kind)} {self.badges(badges.get(kind.text, ()))}".rstrip() for kind in row.kinds)
+        return self.punctuation.join(kinds)
 
     def links(self, links: Iterable[Link]) -> str:
         """Format a comma-separated list of links."""
-        return ", ".join(map(self.link, links))
+        return self.punctuation.join(map(self.link, links))
 
     def type(self, type_text: TypeText | None) -> str:
         """Format a type as code, linked to its section."""
@@ -459,8 +473,8 @@ class PageMarkdown(ReleasedLayouts):
 
     def column_text(self, column: Column) -> str:
         """Format the description of a kubectl column for a table cell."""
-        option = f"({self.phrase(phrases.WIDE_COLUMN.filled(option='-o wide'))})" if column.wide else ""
-        return " ".join(filter(None, (self.cell(column.blocks), option)))
+        option = self.phrase(phrases.WIDE_COLUMN.filled(option="-o wide")) if column.wide else ""
+        return self.punctuation.annotate(self.cell(column.blocks), option)
 
     def paths(self, paths: FieldPaths) -> str:
         """Format the paths at which a kind contains a type."""
@@ -473,7 +487,10 @@ class PageMarkdown(ReleasedLayouts):
         sentence = self.phrase(row.sentence)
         if row.link:
             code, linked = self.code(row.link.text), self.link(row.link)
-            sentence = sentence.replace(code, linked, 1) if code and code in sentence else f"{linked}: {sentence}"
+            if code and code in sentence:
+                sentence = sentence.replace(code, linked, 1)
+            else:
+                sentence = self.punctuation.label(linked, sentence)
         level = self._badge(Badge(id="level", label=row.level, warning=True)) + " " if row.level else ""
         users = f" · {self._plain(row.users)}" if row.users else ""
         return f"{level}{sentence}{users}"
@@ -483,7 +500,7 @@ class PageMarkdown(ReleasedLayouts):
         return SEPARATOR.join(map(self._plain, counts))
 
     def _plain(self, phrase: Phrase) -> str:
-        return self.filled(phrase, **{name: self.text(", ".join(values)) for name, values in phrase.values})
+        return self.filled(phrase, **{name: self.text(self.punctuation.join(values)) for name, values in phrase.values})
 
     def kind_name(self, title: Link) -> str:
         """Format a kind or type with its API version, for a heading."""
@@ -523,7 +540,8 @@ class PageMarkdown(ReleasedLayouts):
         """Format the whole RBAC rule of an operation, with a label."""
         if operation.rbac is None:
             return ""
-        return self.filled(phrases.RBAC, verb=f"{self.phrase(operation.rbac)} ({self.code(operation.rbac_groups)})")
+        verb = self.punctuation.annotate(self.phrase(operation.rbac), self.code(operation.rbac_groups))
+        return self.filled(phrases.RBAC, verb=verb)
 
     @staticmethod
     def setups(operations: Iterable[OperationSection]) -> tuple[Setup, ...]:
@@ -532,7 +550,7 @@ class PageMarkdown(ReleasedLayouts):
 
     def uses(self, uses: Uses) -> str:
         """Format the links to the places that use a type, followed by their caveat."""
-        return self.links(uses.links) + (f". {self.phrase(uses.note)}" if uses.note else "")
+        return self.links(uses.links) + (self.punctuation.stop + self.phrase(uses.note) if uses.note else "")
 
     def title_badges(self, page: ResourcePage | DefinitionPage) -> str:
         """Format the badges that follow a page's title and version, with a leading space."""
@@ -546,7 +564,7 @@ class PageMarkdown(ReleasedLayouts):
 
     def deprecated_operations(self, operations: Iterable[OperationSection]) -> str:
         """Format the quoted title of the collapsible section for deprecated operations."""
-        titles = ", ".join(self.operation_title(operation) for operation in operations)
+        titles = self.punctuation.join(self.operation_title(operation) for operation in operations)
         return self.quoted(phrases.DEPRECATED_OPERATIONS.filled(operations=titles))
 
     def more_link(self, whole: WholeText) -> str:

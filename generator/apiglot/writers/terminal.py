@@ -53,7 +53,7 @@ def format_answer(reference: Reference, answer: Answer, *, width: int = 80, recu
         yield (Styled(answer.kind.api_version), Styled(others, "faint"))
     for blocks in answer_sections(reference, answer):
         yield ()
-        for row in layout_blocks(blocks):
+        for row in layout_blocks(blocks, punctuation=reference.punctuation):
             yield from _wrap(row, width)
     if answer.type and answer.type.fields:
         yield ()

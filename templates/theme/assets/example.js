@@ -25,7 +25,8 @@
   function listConflicts(fragment, paths) {
     const note = fragment.querySelector(".conflicts");
     if (!note) return;
-    note.lastElementChild.textContent = paths.join(", ");
+    const list = note.lastElementChild;
+    list.textContent = paths.join(list.dataset.comma ?? ", ");
     note.hidden = !paths.length;
   }
 

@@ -19,6 +19,7 @@ from apiglot.compat.theme import ReleasedPageLinks
 from apiglot.fragments import theme_strings
 from apiglot.fragments.originals import number_marks
 from apiglot.fragments.theme_strings import Translator, language_tag
+from apiglot.i18n.punctuation import find_punctuation
 from apiglot.indexes.records import PageIndex
 from apiglot.indexes.urls import relative_url
 from apiglot.mkdocs_helpers import get_relative_url
@@ -52,6 +53,7 @@ class Extras:
     def __init__(self, config: MkDocsConfig, locale: str, translate: Translator) -> None:
         self._locale = locale
         self._translate = translate
+        self._punctuation = find_punctuation(locale)
         self._docs = Path(config.docs_dir).parent
         self._site = Path(config.site_dir)
         # Without directory URLs, pages share a directory and their index.md files would collide.
@@ -129,7 +131,7 @@ class Extras:
 
     def _copy_page(self, page: Page, index: PageIndex | None, attribution: str) -> str:
         """Return a page as plain Markdown. A generated page ends with the origin of its translations."""
-        parts = [to_plain_markdown(page.markdown or "", page.file.src_uri, self._include)]
+        parts = [to_plain_markdown(page.markdown or "", page.file.src_uri, self._include, self._punctuation)]
         if index and index.coverage and index.coverage.built_in:
             parts.append(f"*{markdown.inline(self._translate(theme_strings.MODEL_WRITTEN))}*\n")
         if index and attribution:
