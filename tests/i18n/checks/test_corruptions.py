@@ -25,15 +25,17 @@ SAMPLE = 150
 """The largest number of corruptions of one kind in one corpus."""
 
 
+def harvest_website(data, folder, locales, locale):
+    """Return Kubernetes 1.35 with the pages of kubernetes.io in one locale as drafts."""
+    invoke("init", folder, "--locales", locales)
+    run(folder, "import", data / "openapi/kubernetes-1.35-swagger.json")
+    run(folder, "harvest", "--locale", locale, data / "website" / locale, "--source-pages", data / "website/en")
+    return Project.load(folder).languages
+
+
 @pytest.fixture(scope="module")
 def languages(data, tmp_path_factory):
-    """Kubernetes 1.35 with the Ukrainian and Chinese pages of kubernetes.io as drafts."""
-    folder = tmp_path_factory.mktemp("corruptions") / "project"
-    invoke("init", folder, "--locales", "en,uk,ko,zh-cn")
-    run(folder, "import", data / "openapi/kubernetes-1.35-swagger.json")
-    for locale in ("uk", "zh-cn"):
-        run(folder, "harvest", "--locale", locale, data / "website" / locale, "--source-pages", data / "website/en")
-    return Project.load(folder).languages
+    return harvest_website(data, tmp_path_factory.mktemp("corruptions") / "project", "en,uk,ko", "uk")
 
 
 @pytest.fixture(scope="module")
@@ -122,13 +124,20 @@ def measure_rates(name, corpus, context, foreign):
     return rates
 
 
-@pytest.mark.parametrize(
-    ("source", "locale"), [("kubernetes.io", "uk"), ("kubernetes.io", "zh-cn"), ("built-in", "uk"), ("built-in", "ko")]
-)
+@pytest.mark.parametrize(("source", "locale"), [("kubernetes.io", "uk"), ("built-in", "uk"), ("built-in", "ko")])
 def test_most_corruptions_get_a_finding(languages, russian, source, locale):
     corpus, context = read_corpus(languages, source, locale), languages.check_context(locale)
 
     rates = measure_rates(f"{source} {locale}", corpus, context, russian)
+
+    assert all(total for _, total in rates.values())
+
+
+def test_most_corruptions_of_the_chinese_website_get_a_finding(data, russian, tmp_path):
+    chinese = harvest_website(data, tmp_path / "project", "en,zh-cn", "zh-cn")
+    corpus = read_corpus(chinese, "kubernetes.io", "zh-cn")
+
+    rates = measure_rates("kubernetes.io zh-cn", corpus, chinese.check_context("zh-cn"), russian)
 
     assert all(total for _, total in rates.values())
 

@@ -144,3 +144,9 @@ def test_a_translation_may_name_its_own_field():
 
 def test_a_stop_inside_full_width_brackets_ends_the_text():
     assert check("ja", "The mode. (Pick one.)", "モードです。（どちらかを選びます。）") == []
+
+
+def test_a_list_of_capitalized_values_is_not_english_prose():
+    assert (
+        check("ko", "The mode: None, Read Only, Read Write.", "모드는 None, Read Only, Read Write 중 하나이다.") == []
+    )

@@ -91,8 +91,9 @@ def _check_untranslated(pair: Pair, context: Context) -> Iterator[Hit]:
     for match in _RUN.finditer(prose):
         words = match[0].replace(",", "").split()
         known = match[0].lower() in pair.entry.msgid.lower()
-        common = FUNCTION_WORDS.intersection(map(str.lower, words))
-        # A comma-separated run is usually a list of values.
+        # A comma-separated run is usually a list of values, in which a capitalized word belongs to a name: "Read Only".
+        folded = [words[0].lower(), *words[1:]] if "," in match[0] else map(str.lower, words)
+        common = FUNCTION_WORDS.intersection(folded)
         is_prose = (common or len(words) >= _LONGEST_RUN) and 2 * match[0].count(",") < len(words)
         is_name = not common and all(word[0].isupper() for word in words[1:])
         if known and len(words) >= _MIN_WORDS and is_prose and not is_name:

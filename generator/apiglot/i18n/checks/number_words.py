@@ -39,7 +39,8 @@ _INFLECTED = {
     10: r"десят[ьи]|열(?= [개번])",
 }
 """Ukrainian and Korean."""
-_INFLECTED_WORD = re.compile("|".join(rf"\b(?P<n{value}>{pattern})\b" for value, pattern in _INFLECTED.items()))
+_INFLECTED_GROUPS = "|".join(f"(?P<n{value}>{pattern})" for value, pattern in _INFLECTED.items())
+_INFLECTED_WORD = re.compile(rf"\b(?:{_INFLECTED_GROUPS})\b")
 
 _HAN_DIGITS = dict(zip("零〇一二两兩三四五六七八九", "0012223456789", strict=True))
 _MULTIPLIERS = {
@@ -69,6 +70,7 @@ def _spell_numbers_below_100() -> dict[str, int]:
 
 
 _ENGLISH_NUMBERS = _spell_numbers_below_100()
+_ENGLISH_WORD = re.compile(rf"[a-z]+(?:(?<=ty)-(?:{'|'.join(_SMALL[1:10])})\b)?")
 
 
 def count_number_words(text: str, *, may_be_english: bool) -> Counter[str]:
@@ -81,9 +83,7 @@ def count_number_words(text: str, *, may_be_english: bool) -> Counter[str]:
     lower = text.lower()
     numbers: Counter[str] = Counter()
     if may_be_english:
-        for compound in re.findall(r"[a-z]+(?:-[a-z]+)?", lower):
-            words = [compound] if compound in _ENGLISH_NUMBERS else compound.split("-")
-            numbers.update(str(_ENGLISH_NUMBERS[word]) for word in words if word in _ENGLISH_NUMBERS)
+        numbers.update(str(_ENGLISH_NUMBERS[word]) for word in _ENGLISH_WORD.findall(lower) if word in _ENGLISH_NUMBERS)
     if not text.isascii():
         numbers.update((match.lastgroup or "")[1:] for match in _INFLECTED_WORD.finditer(lower))
         numbers.update(map(read_numeral, _HAN_NUMERAL.findall(text)))

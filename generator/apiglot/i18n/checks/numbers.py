@@ -10,6 +10,7 @@ import re
 from collections import Counter
 from collections.abc import Iterator
 from decimal import Decimal
+from functools import lru_cache
 from itertools import product
 from typing import NamedTuple
 
@@ -89,7 +90,7 @@ class _Side(NamedTuple):
 
 def check_numbers(pair: Pair, context: Context) -> Iterator[Hit]:
     """Report a replaced number as an error, and a missing or added number or version as a warning."""
-    source = _read_side(pair.english, may_be_english=True)
+    source = _read_source(pair.english)
     has_digits = _DIGIT.search(pair.english.prose) or _DIGIT.search(pair.translation.prose)
     if not has_digits and source.words.keys() <= _OFTEN_WORDS:
         return
@@ -118,6 +119,12 @@ def _read_side(text: MaskedText, *, may_be_english: bool) -> _Side:
     implied = find_implied_numbers(text.raw) if may_be_english else set()
     prose = text.prose if text.prose.isascii() else _ARTICLE.sub(MASK, text.prose)
     return _Side(to_ascii_digits(text.raw), prose, words, implied.union(words))
+
+
+@lru_cache(maxsize=65536)
+def _read_source(text: MaskedText) -> _Side:
+    """Read a msgid. The result is shared by all locales."""
+    return _read_side(text, may_be_english=True)
 
 
 def _check_number_words(source: _Side, translation: _Side) -> Iterator[Hit]:
