@@ -25,7 +25,6 @@ from apiglot.i18n.checks.length import LengthLimits
 from apiglot.i18n.checks.meaning import check_meaning
 from apiglot.i18n.checks.numbers import check_numbers
 from apiglot.i18n.checks.opening import drop_unrepeated_opening
-from apiglot.i18n.checks.other_sources import recheck_numbers
 from apiglot.i18n.checks.pair import Pair
 from apiglot.i18n.checks.placeholders import check_glossary_grammar, check_placeholders
 from apiglot.i18n.checks.raw_markup import check_raw_markup
@@ -174,12 +173,10 @@ def _is_serious(problem: Hit) -> bool:
 def _check_pair(pair: Pair, context: Context, limits: LengthLimits) -> Iterator[Hit]:
     if pair.entry.msgid in context.commonmark and not pair.ui:
         pair = Pair(pair.entry, is_markdown=True)
-    written_in = context.find_source_locale(pair.entry)
-    if language_of(written_in) == ENGLISH:
+    if language_of(context.find_source_locale(pair.entry)) == ENGLISH:
         yield from _run_checks(pair, drop_unrepeated_opening(pair, context), context, limits)
     else:
-        hits = [each for each in _run_checks(pair, pair, context, limits) if not CHECKS[each.check].needs_english]
-        yield from recheck_numbers(hits, pair, context, written_in)
+        yield from (hit for hit in _run_checks(pair, pair, context, limits) if not CHECKS[hit.check].needs_english)
 
 
 def _run_checks(pair: Pair, shortened: Pair, context: Context, limits: LengthLimits) -> Iterator[Hit]:

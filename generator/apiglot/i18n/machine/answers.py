@@ -13,17 +13,23 @@ import msgspec
 from msgspec.structs import replace
 
 from apiglot.config import ENGLISH, language_of
-from apiglot.i18n.checks.english import FUNCTION_WORDS, collect_vocabulary, is_english_prose, list_prose_words
 from apiglot.i18n.checks.finding import Context, Finding
 from apiglot.i18n.checks.length import LengthLimits
 from apiglot.i18n.checks.locale import check_translation
-from apiglot.i18n.checks.pair import MaskedText
+from apiglot.i18n.checks.pair import MaskedText, mask_english
 from apiglot.i18n.checks.registry import CONTENT_CHECKS
 from apiglot.i18n.entries import Entry
 from apiglot.i18n.machine.memory import TranslationMemory
 from apiglot.i18n.machine.prompt import describe_context
 from apiglot.i18n.machine.refusals import is_refusal
-from apiglot.i18n.prose import count_words, is_prose_of
+from apiglot.i18n.prose import (
+    FUNCTION_WORDS,
+    collect_vocabulary,
+    count_words,
+    is_english_prose,
+    is_prose_of,
+    list_prose_words,
+)
 from apiglot.i18n.source_language import name_language, reword_for_source
 
 SAME_AS_ENGLISH = "the text is the same as the English, which is right only for a name or command"
@@ -96,7 +102,7 @@ class AnswerChecker:
         self._context = context
         self._limits = limits
         self._memory = memory
-        self._vocabulary = collect_vocabulary(msgid for _, msgid in context.paths)
+        self._vocabulary = collect_vocabulary(mask_english(msgid).prose for _, msgid in context.paths)
         self._doubts = _DOUBTS - {"english-left"} if context.language == "en" else _DOUBTS
 
     def check(self, value: Any, entry: Entry) -> Answer:
@@ -150,7 +156,7 @@ class AnswerChecker:
             raise RejectedError(f"the model refused {quoted}")
         if self._context.language == "en" or _is_copy(form, entry.msgid):
             return
-        if is_english_prose(MaskedText(form), MaskedText(entry.msgid), self._vocabulary):
+        if is_english_prose(MaskedText(form).prose, MaskedText(entry.msgid).prose, self._vocabulary):
             is_source = language_of(self._context.find_source_locale(entry)) == ENGLISH
             raise RejectedError(f"the text is {'still' if is_source else 'in'} English {quoted}")
 
@@ -187,7 +193,7 @@ def _judge_copy(english: str) -> list[Doubt]:
         RejectedError: The text is a sentence.
     """
     text = MaskedText(english)
-    words = list_prose_words(text)
+    words = list_prose_words(text.prose)
     is_written_as_prose = (english[0].isupper() or english.endswith(".")) and not _SHELL.search(text.prose)
     if is_written_as_prose and len(words) >= _MIN_SENTENCE_WORDS and not FUNCTION_WORDS.isdisjoint(words):
         raise RejectedError("the text is still English")
