@@ -48,7 +48,7 @@ io.k8s.api.resource.v1.CELDeviceSelector/expression:
 - c52bed9595cf90a0 164: 'attributes (map[string]object): атрибути пристрою, згруповані за префіксом (наприклад, device.attributes["dra.example.com"] повертає обʼєкт з усіма атрибутами, що мали префікс "dra.example.com").'
 - e3f05edcbe8236e4 58: 'capacity (map[string]object): показники ємності пристрою, згруповані за префіксом.'
 - da5db858c469dbf7 5A7A22A7A37AAAA9A21: 'allowMultipleAllocations (bool): властивість allowMultipleAllocations пристрою (v1.34+ з увімкненою функцією DRAConsumableCapacity).'
-- e398f382557ea0f3 A6A132: 'Приклад: розгляньмо пристрій із driver="dra.example.com", який надає два атрибути з іменами "model" і "ext.example.com/family" та одну ємність з імʼям "modules".'
+- e398f382557ea0f3 A6A132: 'Приклад: розгляньмо пристрій із driver="dra.example.com", який надає два атрибути з іменами "model" і "ext.example.com/family" та один показник ємності з імʼям "modules".'
   2b7316ca9a27c8b7 7c0ba60df10aaaf8 A51: 'Вхідні дані цього виразу матимуть такі поля:'
 - d32d72519ed53b4f A207: За допомогою поля device.driver можна перевірити, чи належить пристрій певному драйверу; така перевірка може бути або загальною передумовою (тобто ви хочете розглядати лише пристрої цього драйвера), або частиною складеного виразу, який має охоплювати пристрої різних драйверів.
 - 40704ba147a6bd0d A138: Тип значення кожного атрибута задано у визначенні пристрою, тож автори виразів повинні звертатися до документації своїх драйверів.
@@ -483,7 +483,7 @@ io.k8s.api.resource.v1.ExactDeviceRequest/allocationMode:
 io.k8s.api.resource.v1.ExactDeviceRequest/capacity:
 - 7cc09626e11c444f A52: Вимоги до ресурсів для кожного показника ємності пристрою.
 - b10a229ccc8694ec A116A5: Якщо це поле не задано, а пристрій можна виділяти кілька разів, до кожного показника ємності буде застосовано стандартне значення згідно з requestPolicy.
-  81b8c800d6e76b82 921c16f19fbfe2c5 A29A34: Якщо показник не має requestPolicy, стандартно використовується весь її обсяг.
+  81b8c800d6e76b82 921c16f19fbfe2c5 A29A34: Якщо показник не має requestPolicy, стандартно використовується весь його обсяг.
 - 6ab544e4954531f2 A28: Діє щоразу, коли виділяється пристрій.
   cc1320320498d346 ad49c3fd271e0159 A1A67: Якщо Count > 1, запит не вдасться задовольнити, коли бракує пристроїв, що відповідають вимогам.
   337cc7dd60497871 b28e7fa46d3c91bc A1A9A10A147: Якщо AllocationMode має значення All, запит не вдасться задовольнити, коли є пристрої, які в усьому іншому відповідають запиту й мають цю ємність зі значенням >= запитаного обсягу, але не можуть бути виділені для цього запиту.
@@ -774,7 +774,7 @@ io.k8s.api.resource.v1.ResourceSliceSpec/skipNodeOperations:
 io.k8s.api.resource.v1alpha3.CounterSet/counters:
 - cfb0a54afaa6541a A54: Лічильники, які споживатиме пристрій.
   ab4d78fb66f7955e 021d922715c41f6b A50AAA5: Імʼя кожного лічильника має бути міткою DNS, унікальною в цьому наборі.
-- c7ef2f65fbe0f4c7 A106: Щоб забезпечити цю унікальність, імена ємностей, які визначає виробник, потрібно вказувати без доменного префікса з імʼям драйвера.
+- c7ef2f65fbe0f4c7 A106: Щоб забезпечити цю унікальність, імена показників ємності, які визначає виробник, потрібно вказувати без доменного префікса з імʼям драйвера.
   d928f4eaac3d4b2d 6ed64dfa5230f0d2 A41: Усі інші потрібно вказувати з доменним префіксом.
 io.k8s.api.resource.v1alpha3.DeviceCounterConsumption/counterSet:
 - 9bf98f7516d8c039 A6A56: Набір, з якого споживатимуться визначені лічильники.
@@ -907,7 +907,7 @@ io.k8s.api.resource.v1alpha3.ResourcePoolStatusRequestStatus/pools:
   cbe57341b0f48fb1 97e9893277c6cdb4 A13A23: Якщо `len(pools) < poolCount`, список скорочено.
   32f0ec285828c18d ed15e59348c535f5 A41: Якщо поле відсутнє, фільтрам запиту не відповідає жоден пул.
 io.k8s.api.resource.v1alpha3.ShareableCapacityStatus:
-- 62c394c76835411e A8A7A58: Сукупні обсяги одного показника ємності спільного використання (за її ключем).
+- 62c394c76835411e A8A7A58: Сукупні обсяги одного показника ємності спільного використання (за його ключем).
 io.k8s.api.resource.v1alpha3.ShareableCapacityStatus/available:
 - 6b50638684f76bb0 A10A9A20: Різниця між Total і Consumed; ніколи не буває відʼємною.
 io.k8s.api.resource.v1alpha3.ShareableCapacityStatus/consumed:
@@ -919,7 +919,7 @@ io.k8s.api.resource.v1alpha3.ShareableCapacityStatus/total:
 io.k8s.api.resource.v1alpha3.ShareableSummaryStatus:
 - ff6b2736bcc67e1e A8A6A60A4A7A10: Сукупна ємність пулу, що містить пристрої з AllowMultipleAllocations.
 io.k8s.api.resource.v1alpha3.ShareableSummaryStatus/capacity:
-- db700396f28b84b5 A91: Загальний, спожитий і доступний обсяги кожного показника ємності спільного використання (за її ключем), підсумовані в усьому пулі.
+- db700396f28b84b5 A91: Загальний, спожитий і доступний обсяги кожного показника ємності спільного використання (за його ключем), підсумовані в усьому пулі.
 io.k8s.api.resource.v1alpha3.ShareableSummaryStatus/fullyAvailableDevices:
 - 17bff9180262d951 A4A8A57: Кількість пристроїв спільного використання, ємність яких зовсім не використано.
 io.k8s.api.resource.v1alpha3.ShareableSummaryStatus/partiallyAvailableDevices:
