@@ -76,7 +76,7 @@ NO_MEANING: dict[type[Record], set[str]] = {
     Definition: {"since", "heading", "label", "former_headings", "bases", "badges", "any_of", "go_type", "xml"}
     | {"pattern_fields"},
     Parameter: {"badges", "any_of", "go_type", "xml", "allow_reserved"},
-    Operation: {"tag", "other_tags", "badges", "source", "server_defaults"},
+    Operation: {"tag", "other_tags", "badges", "source", "server_defaults", "code_samples"},
     Resource: {"source", "go_import", "since", "example", "links", "samples", "path_badges", "unserved_versions"},
     Response: {"content"},
     Body: {"content", "encoding"},

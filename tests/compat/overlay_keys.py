@@ -62,6 +62,7 @@ OPERATION = {
     "source": "other",
     "tag": "other",
     "other_tags": ["zqtag"],
+    "code_samples": [{"language": "python", "label": "zqlabel", "code": "zqcode()"}],
 }
 RESOURCE = {
     **dict.fromkeys(("plural", "source", "go_import", "deprecation_warning", "since"), "zqword"),

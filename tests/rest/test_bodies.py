@@ -1,4 +1,4 @@
-"""Samples of request and response bodies are valid, or are skeletons."""
+"""The samples that a reader sends are valid, or are skeletons."""
 
 import pytest
 from apiglot.document.rest.bodies.samples import BodySamples
@@ -41,7 +41,7 @@ def build_samples(schema, media_type="application/json", schemas=None, **media):
 
 
 def check_every_body(path):
-    """Validate each sample against the document itself, and return the origins of the default JSON ones."""
+    """Validate examples and generated requests against the document. Return the origins of the JSON defaults."""
     model = resolve_idioms(api(Document(name=path.name, source="test", data=path.read_bytes(), path=path)))
     samples = BodySamples({each.name: each for each in model.definitions()})
     origins = []
@@ -53,8 +53,8 @@ def check_every_body(path):
                 schema = oracle.find_schema(path, operation, code, media.name) or {}
                 for sample in samples.list_choices(operation, payload).samples:
                     has_data = sample.language == "json" or isinstance(sample.value, dict | list)
-                    if sample.media_type == media.name and has_data:
-                        is_request = (code is None) != operation.webhook
+                    is_request = (code is None) != operation.webhook
+                    if sample.media_type == media.name and has_data and (is_request or sample.origin == "author"):
                         errors = oracle.find_errors(schema, sample.value, is_request=is_request)
                         assert bool(errors) == bool(sample.problem), (operation.request, code, sample.name, errors)
     return origins
@@ -106,9 +106,10 @@ def test_the_independent_validator_finds_mistakes():
     ],
 )
 def test_a_generated_body_satisfies_its_constraints(schema):
-    for sample in build_samples(schema):
-        assert "generated" == sample.origin
-        assert [] == oracle.find_errors(schema, sample.value, is_request=True)
+    request, _ = build_samples(schema)
+
+    assert "generated" == request.origin
+    assert [] == oracle.find_errors(schema, request.value, is_request=True)
 
 
 @pytest.mark.parametrize(

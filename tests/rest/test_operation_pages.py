@@ -186,7 +186,7 @@ def test_the_tree_tells_a_type_from_a_map_of_it():
     (field,) = types["post-pets-body-fields"]
     assert [(each.name, len(each.targets)) for each in field.choices] == [
         ("Pet", 1),
-        ("map[string]Pet", 1),
+        ("map of Pet", 1),
         ("string", 0),
     ]
 

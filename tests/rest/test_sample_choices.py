@@ -4,9 +4,9 @@ import json
 import random
 
 import pytest
+from apiglot.document.rest.bodies.abridging import MAX_NESTED_LINES
 from apiglot.document.rest.bodies.labels import list_labels
 from apiglot.document.rest.bodies.samples import BodySamples
-from apiglot.document.rest.bodies.values import MAX_LINES
 from apiglot.model.idioms import resolve_idioms
 from msgspec.structs import replace
 
@@ -42,14 +42,14 @@ def test_examples_and_their_keys_keep_the_authors_order():
     assert () == list_labels(choices.default)
 
 
-def test_a_wrong_example_is_labelled_and_a_generated_sample_is_the_default():
+def test_a_wrong_example_of_a_response_is_labelled_and_precedes_the_generated_sample():
     choices = choose("createKey", response=True)
 
     wrong, generated = choices.samples
     assert ["The example does not match the schema: $.id breaks the rule type: integer."] == list(
         map(str, list_labels(wrong))
     )
-    assert (generated, {"id": 0}) == (choices.default, generated.value)
+    assert (wrong, {"id": 0}) == (choices.default, generated.value)
 
 
 def test_the_default_is_the_first_example_that_is_not_wrong():
@@ -114,7 +114,7 @@ def test_the_number_of_generated_alternatives_is_limited():
 
 
 def test_the_api_sends_the_request_of_a_webhook_and_the_reader_its_response():
-    assert {"id": 41, "name": "Tern"} == choose("boatArrived").default.value
+    assert {"id": 41, "name": "Tern", "flags": ["string"]} == choose("boatArrived").default.value
     assert {"name": "Tern", "lockCode": "7731"} == choose("boatArrived", response=True).default.value
 
 
@@ -165,7 +165,9 @@ def test_a_value_that_has_no_known_form_in_its_media_type_has_no_sample(media_ty
 
 
 def test_an_example_is_not_shown_as_json_under_another_media_type():
-    assert ['{\n  "id": 5\n}', ""] == [sample.text for sample in choose("addPicture", response=True).samples]
+    texts = [sample.text for sample in choose("addPicture", response=True).samples]
+
+    assert ['{\n  "id": 5\n}', "<root>\n  <id>5</id>\n</root>"] == texts
 
 
 def test_a_model_of_format_3_has_no_xml_sample_because_it_lacks_the_names():
@@ -213,8 +215,8 @@ def test_a_sample_of_linked_types_is_short_and_says_so():
     _, response = build_samples(ref("T0"), schemas=schemas)
 
     assert 24 == len(response.value)
-    assert len(response.text.splitlines()) <= MAX_LINES
-    assert "Some optional fields are left out." in map(str, list_labels(response))
+    assert len(response.text.splitlines()) <= 2 + 24 + MAX_NESTED_LINES
+    assert "Fields are left out where you see “…”." in map(str, list_labels(response))
 
 
 def test_a_complete_sample_is_not_labelled_as_shortened():

@@ -13,6 +13,7 @@ from apiglot.i18n.translations import Translations
 from apiglot.model.api import (
     BadgeOverrides,
     Body,
+    CodeSample,
     Credential,
     Discriminator,
     DocumentedValue,
@@ -186,6 +187,7 @@ API = api(
             summary="Pour a cup",
             servers=("https://tea.example.org",),
             security=((Credential(scheme="caddy", scopes=("sip",)),),),
+            code_samples=(CodeSample(language="Python", label="With the teapot library", code="teapot.pour()"),),
             responses=(
                 replace(
                     response("200", "A full cup."),

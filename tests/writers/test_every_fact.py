@@ -103,6 +103,8 @@ RESTATED = [
     "Value.link",
     "Entry.requirements",
     "Entry.responses",
+    "Entry.title",
+    "Section.qualifiers",
     "Entry.unusable_in",
     "ParameterGroup.fields",
     "ParameterGroup.title",

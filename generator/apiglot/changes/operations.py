@@ -346,6 +346,7 @@ OPERATION: tuple[Comparison, ...] = (
     media_type_row("consumes"),
     media_type_row("produces"),
     (("servers", "server_defaults", "security"), None),
+    (("code_samples",), None),
     (("method", "path", "parameters", "body", "responses", "tag", "other_tags", "badges", "source"), None),
 )
 """How each attribute of an operation is compared."""

@@ -8,10 +8,12 @@ msgid, and writers still escape its result.
 from __future__ import annotations
 
 import re
-from collections.abc import Callable
+from collections.abc import Sequence
+from typing import TYPE_CHECKING
 
 from msgspec.structs import replace
 
+from apiglot.document.alerts import has_alert, mark_alerts
 from apiglot.document.nodes import Text
 from apiglot.i18n.texts import iter_descriptions
 from apiglot.model.api import Api
@@ -19,6 +21,9 @@ from apiglot.text.blocks import Block, Paragraph, iter_texts, map_texts
 from apiglot.text.commonmark import QUOTE, LinkResolver
 from apiglot.text.description import parse_description
 from apiglot.text.html_tags import is_only_block_tags
+
+if TYPE_CHECKING:
+    from apiglot.document.localize import Locale
 
 _MARKUP = re.compile(r"[*_\\]|&#?\w+;|\]\(|^[>#=-]|^</?(?:div|center|details)\b|<a href=.#")
 _EVIDENCE = re.compile(r"</(?:p|li)>|\]\((?:\.\.?/|#|mailto:)|\n\n> \*\*")
@@ -54,27 +59,26 @@ def find_commonmark_texts(api: Api) -> frozenset[str]:
 
 
 def translate_commonmark(
-    blocks: tuple[Block, ...],
-    translate: Callable[[Text, LinkResolver | None], Text],
-    texts: frozenset[str],
-    resolve: LinkResolver,
+    blocks: tuple[Block, ...], locale: Locale, texts: frozenset[str], resolve: LinkResolver
 ) -> tuple[Block, ...]:
     """Translate blocks, and rewrite the markup of those whose English is among `texts`."""
 
     def convert(source: Text) -> Text:
         if source.text not in texts:
-            return translate(source, None)
-        result = translate(source, resolve)
+            return locale.translate(source, None)
+        result = locale.translate(source, resolve)
         if isinstance(result, Paragraph) and QUOTE.match(source.text) and not result.level:
             return replace(result, quoted=True)
         return result
 
-    kept = (
-        each
-        for each in blocks
-        if not (isinstance(each, Paragraph) and each.text in texts and _is_only_markup(each.text))
-    )
-    return map_texts(tuple(kept), convert)
+    converted: Sequence[Block | None] = map_texts(blocks, convert)
+    if texts and any(text in texts and has_alert(text) for text in iter_texts(blocks)):
+        converted = mark_alerts(blocks, tuple(filter(None, converted)), locale.phrase)
+    kept = []
+    for source, block in zip(blocks, converted, strict=True):
+        if block and not (isinstance(source, Paragraph) and source.text in texts and _is_only_markup(source.text)):
+            kept.append(block)
+    return tuple(kept)
 
 
 def _is_only_markup(text: str) -> bool:

@@ -19,6 +19,7 @@ from apiglot.document import phrases
 from apiglot.document.commonmark import translate_commonmark
 from apiglot.document.mentions import Mentions
 from apiglot.document.nodes import (
+    BodyFields,
     Comments,
     Details,
     DiscoveryPage,
@@ -33,6 +34,7 @@ from apiglot.document.nodes import (
     Partial,
     Phrase,
     ReferencePage,
+    Section,
     Text,
 )
 from apiglot.document.rest.links import resolve_link
@@ -79,6 +81,8 @@ class Locale:
         values = {name: ", ".join(each) for name, each in phrase.values}
         if values.get("subresource") in phrases.SUBRESOURCE_NAMES:
             values["subresource"] = self.phrase(phrases.SUBRESOURCE_NAMES[values["subresource"]])
+        if "authors_title" in values:
+            values["authors_title"] = self.translate_title(values["authors_title"])
         # A sentence is prose. A title or label keeps the Latin name.
         if "kind" in values and phrase.msgid.endswith("."):
             values["kind"] = self.translations.kind_names.in_prose(values["kind"])
@@ -123,6 +127,14 @@ class Locale:
     def label_title(self, title: str, *, is_draft: bool) -> str:
         """Return a title, with the draft label if it needs one. It is plain text, so that it reaches the navigation."""
         return f"{title} ({self.phrase(phrases.DRAFT)})" if is_draft else title
+
+    def translate_title(self, title: str) -> str:
+        """Return the title of a tag or of an alternative in this language."""
+        # The message of `1. Basics` is `Basics`, as in any description.
+        parts = [self.translations.lookup(text) for text in iter_texts(parse_description(title).blocks)]
+        for part in parts:
+            title = title.replace(part.source, part.text, 1)
+        return self.label_title(title, is_draft=any(part.state == "draft" for part in parts))
 
     def title_links(self, text: Text) -> Text:
         """Return a translated text with the link titles that its English has, in this language."""
@@ -262,11 +274,33 @@ class Document:
             (summary,) = changes["summary"]
             title = self.locale.label_title(plain_text(summary.text), is_draft=summary.state == "draft")
             changes["title"] = node.title.filled(text=title)
+        elif isinstance(node, Entry) and node.title:
+            changes["name"] = " ".join(plain_text(self.locale.translate_title(node.title)).split())
+        elif isinstance(node, BodyFields) and node.summary and node.summary.title:
+            name = changes["summary"].name
+            changes |= {"name": name, "title": phrases.BODY_ALTERNATIVE.filled(name=name)}
+        elif isinstance(node, Section) and node.qualifiers:
+            changes |= self._translate_qualifiers(node)
         return replace(node, **changes) if changes else node
+
+    def _translate_qualifiers(self, section: Section) -> dict[str, Any]:
+        """Return the attributes of a section that name inline alternatives, with their titles translated."""
+
+        def translate(name: str) -> str:
+            for english in section.qualifiers:
+                name = name.replace(f"({english})", f"({self.locale.translate_title(english)})")
+            return name
+
+        uses = []
+        for line in section.uses:
+            links = tuple(replace(link, text=translate(link.text)) for link in line.links)
+            values = {name: tuple(map(translate, given)) for name, given in line.fold.values} if line.fold else {}
+            uses.append(replace(line, links=links, fold=line.fold and line.fold.filled(**values)))
+        return {"title": translate(section.title), "uses": tuple(uses)}
 
     def _translate_blocks(self, blocks: tuple[Block, ...]) -> tuple[Block, ...]:
         if (result := self._blocks.get(blocks)) is None:
-            result = translate_commonmark(blocks, self.locale.translate, self.outline.commonmark, self.resolve_link)
+            result = translate_commonmark(blocks, self.locale, self.outline.commonmark, self.resolve_link)
             if any("://" in text for text in iter_texts(result)):
                 result = map_texts(result, self.locale.title_links)
             self._blocks[blocks] = result
@@ -300,13 +334,7 @@ class Document:
 
     def _translate_tags(self, page: DiscoveryPage | ReferencePage) -> dict[str, Any]:
         """Return the attributes of a page that have the titles of tags or of their groups, translated."""
-
-        def translate(title: str) -> str:
-            # The message of `1. Basics` is `Basics`, as in any description.
-            parts = [self.locale.translations.lookup(text) for text in iter_texts(parse_description(title).blocks)]
-            for part in parts:
-                title = title.replace(part.source, part.text, 1)
-            return self.locale.label_title(title, is_draft=any(part.state == "draft" for part in parts))
+        translate = self.locale.translate_title
 
         def translate_links(links: tuple[Link, ...]) -> tuple[Link, ...]:
             pages = ((link, self._sources[link.src_uri]) for link in links)

@@ -222,6 +222,8 @@ class Entry(Record, frozen=True, kw_only=True):
     """The Kubernetes releases that lack the field, or have it off by default."""
     responses: tuple[Link, ...] = ()
     """The other responses that have the same header: each status, with the anchor that the header has for it."""
+    title: str = ""
+    """The English title of an alternative that is named by it. In a Document, `name` is its translation."""
 
 
 class Sample(Entry, frozen=True, kw_only=True):
@@ -295,6 +297,8 @@ class Section(Record, frozen=True, kw_only=True):
     fields: tuple[Entry, ...] = ()
     is_list: bool = False
     """Whether it is the List type of the page's kind, which is collapsed."""
+    qualifiers: tuple[str, ...] = ()
+    """The English titles of alternatives that `title` and `uses` have in brackets. A Document translates them there."""
 
     @property
     def is_long(self) -> bool:
@@ -378,6 +382,16 @@ class Setup(Record, frozen=True, kw_only=True):
     script: str
 
 
+class CodeSample(Record, frozen=True, kw_only=True):
+    """The author's code that calls an operation."""
+
+    label: tuple[Block, ...]
+    """Empty if the author gave none."""
+    language: str
+    """As the author wrote it: `C#`."""
+    code: CodeBlock
+
+
 @with_released_attributes
 class OperationSection(Record, frozen=True, kw_only=True):
     """One operation."""
@@ -407,6 +421,7 @@ class OperationSection(Record, frozen=True, kw_only=True):
     responses: tuple[ResponseRow, ...] = ()
     commands: tuple[str, ...] = ()
     """The request as shell commands: kubectl, where it can make it, and curl."""
+    code_samples: tuple[CodeSample, ...] = ()
     notes: tuple[Phrase, ...] = ()
     """Cautions about the commands."""
     setup: Setup | None = None

@@ -175,28 +175,28 @@ class OperationSections:
             deprecated=any(badge.id == "deprecated" for badge in badges),
             badges=badges,
             groups=tuple(self._build_groups(operation, anchor)),
-            responses=tuple(self._build_response(row, anchor) for row in operation.responses),
+            responses=tuple(self._build_response(row, operation, anchor) for row in operation.responses),
             commands=commands,
             notes=tuple(_list_notes(operation, rule)) if operation.responses else (),
             setup=_SETUP if operation.responses and any("$CACERT" in each for each in commands) else None,
         )
         return self._rest.complete(section, operation)
 
-    def entry(self, parameter: Parameter, *, anchor: str = "", shared: bool = False) -> Entry:
+    def entry(self, parameter: Parameter, *, anchor: str = "", shared: bool = False, is_rest: bool = False) -> Entry:
         """Return a parameter's entry. A shared one names its partial in place of the description."""
         partial = self._partials[parameter.key] if shared else ""
         details = self._shared[partial] if shared else build_details(parameter, self._badges.for_parameter(parameter))
         return Entry(
             anchor=anchor,
             name=parameter.name,
-            type=self._sitemap.type_text(parameter.type),
+            type=self._sitemap.type_text(parameter.type, is_rest=is_rest),
             required=phrases.REQUIRED_PARAMETER if parameter.required else None,
             details=Details(badges=details.badges) if shared else details,
             partial=partial,
         )
 
     def _build_rest_parameter(self, parameter: Parameter, anchor: str) -> Entry:
-        entry = self.entry(parameter, anchor=anchor)
+        entry = self.entry(parameter, anchor=anchor, is_rest=True)
         contexts = self._contexts.get((f"parameters/{partial_name(parameter)}", ""), {})
         details = self._rest.examples.label(entry.details, parameter, is_text=True)
         return replace(entry, type=abbreviate(entry.type), details=apply_contexts(details, contexts))
@@ -215,14 +215,14 @@ class OperationSections:
             body_text=None if blocks else _BODIES.get(operation.action, phrases.BODY_OTHER),
         )
 
-    def _build_response(self, response: Response, anchor: str) -> ResponseRow:
+    def _build_response(self, response: Response, operation: Operation, anchor: str) -> ResponseRow:
         reason = response.description if response.is_reason else ""
         return ResponseRow(
             anchor=response_anchor(anchor, response),
             code=response.code,
             reason=reason,
             blocks=() if reason else parse_description(response.description).blocks,
-            type=self._sitemap.type_text(response.type) if response.type else None,
+            type=self._sitemap.type_text(response.type, is_rest=operation.is_rest) if response.type else None,
         )
 
 

@@ -62,7 +62,9 @@ SINCE = N_("added in {release}")
 
 # Translators: a field's type; {type} is the type of the items, such as Container or string
 ARRAY = NP_("type", "{type} array")
-# Translators: follows the type IntOrString in brackets
+# Translators: a field's type: an object with any keys; {type} is the type of its values, such as string
+MAP = NP_("type", "map of {type}")
+# Translators: a field's type; it also follows the type IntOrString in brackets
 INTEGER_OR_STRING = NP_("type", "integer or string")
 # Translators: the type of a field that accepts any value
 ANY_JSON = NP_("type", "any JSON")
@@ -580,6 +582,24 @@ SKELETON_SAMPLE = N_("A skeleton, not a valid body: it shows the fields and thei
 # Translators: a pattern is a regular expression that a value must match
 UNCHECKED_SAMPLE = N_("Some placeholder values may not match their patterns.")
 SHORTENED_SAMPLE = N_("Some optional fields are left out.")
+# Translators: a note on a sample of a response, in which the sign … stands for further fields
+ABRIDGED_SAMPLE = N_("Fields are left out where you see “…”.")
+# Translators: a note on a sample of a response that shows all fields, although a real response has only some of them
+EXCLUSIVE_FIELDS = N_("Some of these fields never occur together.")
+# Translators: a note on an example in XML; {name} is the name that the example uses instead
+UNNAMED_ROOT = N_("The schema does not name the root element, so {name} is a placeholder.")
+ALERTS = {
+    # Translators: starts a highlighted remark in a description
+    "note": NP_("alert", "Note:"),
+    # Translators: starts a highlighted piece of advice in a description
+    "tip": NP_("alert", "Tip:"),
+    # Translators: starts a highlighted remark in a description that readers must not miss
+    "important": NP_("alert", "Important:"),
+    # Translators: starts a highlighted warning in a description
+    "warning": NP_("alert", "Warning:"),
+    # Translators: starts a highlighted warning in a description, about the risks of an action
+    "caution": NP_("alert", "Caution:"),
+}
 # Translators: a note on an example of a request
 WITHOUT_READ_ONLY = N_("The read-only fields of this example are left out.")
 # Translators: a note on an example of a response
@@ -642,6 +662,8 @@ ALTERNATIVE = N_("Alternative {number}")
 IN_FIELD = N_("In the field {field}")
 
 VERBATIM = Phrase(msgid="{text}")
+AUTHORS_TITLE = Phrase(msgid="{authors_title}")
+"""A title from the API's document, which is translated as its descriptions are."""
 OTHER_OPERATION = Phrase(msgid="{method} {path}")
 """Method and path are code: no message."""
 

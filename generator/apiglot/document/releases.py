@@ -154,7 +154,7 @@ class Releases:
 
     def _format_type(self, expression: str) -> str:
         try:
-            return str(self._sitemap.type_text(parse_type(expression)))
+            return str(self._sitemap.type_text(parse_type(expression), is_rest=not self._sitemap.families))
         except ValueError:
             return expression
 

@@ -85,12 +85,22 @@ class TypeSections:
                 paths=self._paths.get(each.name),
                 under=under.get(each.name, ""),
                 uses=tuple(map(_add_caveat, self._uses[each.name])),
-                type=None if isinstance(each.type, Object) else self._sitemap.type_text(each.type),
+                type=None if isinstance(each.type, Object) else self._describe_type(each.type, each),
                 fields=tuple(self._build_entries(each, anchors[each.name], used)),
+                qualifiers=self._find_qualifiers(each),
                 is_list=is_list(each, definitions[0]),
             )
             for each in definitions
         )
+
+    def _find_qualifiers(self, of: Definition) -> tuple[str, ...]:
+        if of.name not in self._rest_types:
+            return ()
+        users = (link for uses in self._uses[of.name] for link in uses.links)
+        return self._sitemap.find_titles((self._sitemap.link(of.name), *users))
+
+    def _describe_type(self, type_: Type, owner: Definition) -> TypeText:
+        return self._sitemap.type_text(type_, is_rest=owner.name in self._rest_types)
 
     def path_facts(self, resource: Resource) -> Iterator[PathFacts]:
         """Yield the facts of a kind's fields that depend on their path."""
@@ -185,13 +195,14 @@ class TypeSections:
     ) -> Entry:
         details = self._field_details(field, owner, self._badges.for_field(field, owner))
         fixed = fixed_values(owner).get(field.name, "") if field.type == _STRING else ""
+        type_ = TypeText(parts=(Link(text=fixed),), is_value=True) if fixed else self._describe_type(field.type, owner)
         is_needed = is_required(field, owner) or self._find_required_parameter(field, owner)
         return Entry(
             anchor=anchor,
             name=field.name,
             target=next(iter_references(field.type), ""),
             shape=_SHAPES.get(type(field.type), ""),
-            type=TypeText(parts=(Link(text=fixed),), is_value=True) if fixed else self._sitemap.type_text(field.type),
+            type=type_,
             required=phrases.REQUIRED_FIELD if is_needed else None,
             details=apply_contexts(details, self._contexts.get((owner.name, field.name), {})),
             only_in=self._find_side(field),

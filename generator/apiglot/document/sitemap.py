@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import posixpath
+import re
 from collections.abc import Iterable, Iterator, Mapping
 from functools import partial
 from itertools import groupby
@@ -52,6 +53,8 @@ _GLOSSES = {
 }
 _NO_LINK = Link(text="")
 _MAX_VALUES = 3
+_BRACKETED = re.compile(r"\(([^()]+)\)")
+_FREE_OBJECT = Map(AnyType())
 
 
 def group_versions(api: Api) -> tuple[Family, ...]:
@@ -100,7 +103,7 @@ class SiteMap:
         self.shared_pages = find_shared_pages(api, self._stems)
         """The page of each type that has none of its own, by the full name of the type."""
         self._external_urls = external_urls or {}
-        self._type_texts: dict[Type, TypeText] = {}
+        self._type_texts: dict[tuple[Type, bool], TypeText] = {}
         self._links: dict[str, Link] = {}
         self._empty_objects = {
             each.name for each in api.definitions() if isinstance(each.type, Object) and not each.documented_fields
@@ -108,6 +111,7 @@ class SiteMap:
         self._rest = rest = {each.name: each for page in find_rest_pages(api) for each in page.definitions}
         self._inline = {name: each for name, each in rest.items() if each.heading}
         """The types of a REST API that its author did not name."""
+        self._titles = {title for name in self._inline for title in self._list_titles(name)}
         self._base_types = {name: base for name in rest if (base := find_base_type(name, rest))}
         """The type behind each named scalar of a REST API."""
         self._scalar_alternatives = {name: rest[name] for name in self._base_types if rest[name].label}
@@ -155,13 +159,16 @@ class SiteMap:
         place = self.link(name)
         return Link(text=text, src_uri=place.src_uri, anchor=f"{place.anchor}-{anchor_id(field)}")
 
-    def type_text(self, type_: Type) -> TypeText:
-        """Return a type as displayed: `TokenRequest array`, `integer (int32)`, `map[string]Quantity`."""
-        if (text := self._type_texts.get(type_)) is None:
-            text = self._type_texts[type_] = self._describe_type(type_)
+    def type_text(self, type_: Type, *, is_rest: bool = False) -> TypeText:
+        """Return a type as displayed: `TokenRequest array`, `integer (int32)`, `map[string]Quantity`.
+
+        With `is_rest`, it has no words from Go or Kubernetes: a map is `map of string`.
+        """
+        if (text := self._type_texts.get((type_, is_rest))) is None:
+            text = self._type_texts[type_, is_rest] = self._describe_type(type_, is_rest=is_rest)
         return text
 
-    def _describe_type(self, type_: Type) -> TypeText:
+    def _describe_type(self, type_: Type, *, is_rest: bool) -> TypeText:
         shapes: list[Shape] = []
         item = type_
         while isinstance(item, Array | Map):
@@ -169,12 +176,13 @@ class SiteMap:
             item = item.items if isinstance(item, Array) else item.values
         names = (name for name in dict.fromkeys(iter_references(item)) if self._may_have_fields(name))
         targets = tuple(link for link in map(self.link, names) if link.src_uri)
-        words = tuple(self._iter_words(type_))
+        words = tuple(self._iter_words(type_, is_rest=is_rest))
         is_path = isinstance(item, Ref) and item.name in self._paths
-        brief = tuple(self._iter_words(type_, is_brief=True)) if self._rest or is_path else words
+        brief = tuple(self._iter_words(type_, is_rest=is_rest, is_brief=True)) if self._rest or is_path else words
         is_anonymous = is_path and self.is_compact
         if is_anonymous:
             words = brief
+        options = item.options if isinstance(item, OneOf) else ()
         return TypeText(
             parts=join_words(words),
             words=words,
@@ -183,7 +191,7 @@ class SiteMap:
             item="object" if is_anonymous else self._name_type(item),
             is_empty_object=isinstance(item, Ref) and item.name in self._empty_objects,
             targets=targets,
-            options=tuple(map(self.type_text, item.options)) if isinstance(item, OneOf) else (),
+            options=tuple(self.type_text(option, is_rest=is_rest) for option in options),
         )
 
     def _may_have_fields(self, name: str) -> bool:
@@ -204,6 +212,31 @@ class SiteMap:
         is_labelled = name in self._inline and text.endswith(")")
         return text[:-1].rpartition(" (")[2] if is_labelled else text
 
+    def _list_titles(self, name: str) -> tuple[str, ...]:
+        """Return the titles of alternatives that the name of an inline type has in brackets."""
+        titles = []
+        while owner := self._inline.get(name):
+            if owner.title and owner.label.endswith(f"({owner.title})"):
+                titles.append(owner.title)
+            name = name.rpartition(".")[0]
+        return tuple(reversed(titles))
+
+    def find_titles(self, links: Iterable[Link]) -> tuple[str, ...]:
+        """Return the titles of alternatives that some links to types or to their fields have in brackets."""
+        bracketed = (text for link in links for text in _BRACKETED.findall(link.text))
+        return tuple(dict.fromkeys(text for text in bracketed if text in self._titles))
+
+    def _split_titles(self, name: str, link: Link) -> tuple[Link | TypeWord, ...]:
+        """Return the name of a type, with each title in it as a word that is translated."""
+        words: list[Link | TypeWord] = []
+        rest = link.text
+        for title in self._list_titles(name):
+            before, found, after = rest.partition(f"({title})")
+            if found:
+                words += (replace(link, text=f"{before}("), _title_word(title, link))
+                rest = f"){after}"
+        return (*words, replace(link, text=rest))
+
     def _shorten_reference(self, name: str, link: Link) -> tuple[Link | TypeWord, ...]:
         return (TypeWord(phrase=phrases.OBJECT, link=link),) if name in self._paths else self._abbreviate(name, link)
 
@@ -214,7 +247,8 @@ class SiteMap:
             return self._describe_reference(name, link)
         is_inline = name in self._inline
         if is_inline and link.text.endswith(")"):
-            return (replace(link, text=self.name_alternative(name)),)
+            short = self.name_alternative(name)
+            return (_title_word(short, link) if short == definition.title else replace(link, text=short),)
         if definition.documented_fields:
             return (TypeWord(phrase=phrases.OBJECT, link=link) if is_inline else link,)
         if not (is_inline or isinstance(definition.type, Array)) and self._may_have_fields(name):
@@ -225,9 +259,8 @@ class SiteMap:
             is_choice = is_inline and isinstance(definition.type, OneOf)
             return (TypeWord(phrase=phrases.ONE_OF, link=link) if is_choice else link,)
         is_named_object = not is_inline and isinstance(definition.type, Object | AnyType)
-        return (
-            (link,) if is_named_object else _relink(self._iter_words(self._base_types.get(name, definition.type)), link)
-        )
+        base = self._base_types.get(name, definition.type)
+        return (link,) if is_named_object else _relink(self._iter_words(base, is_rest=True), link)
 
     def _name_type(self, type_: Type) -> str:
         """Return the name of a type without its format or explanation."""
@@ -243,36 +276,52 @@ class SiteMap:
             case _:
                 return "".join(part.text for part in join_words(tuple(self._iter_words(type_))))
 
-    def _iter_words(self, type_: Type, *, is_brief: bool = False) -> Iterator[Link | TypeWord]:
-        link, words = self._link_item(type_), partial(self._iter_words, is_brief=is_brief)
+    def _iter_words(self, type_: Type, *, is_rest: bool = False, is_brief: bool = False) -> Iterator[Link | TypeWord]:
+        link, words = self._link_item(type_), partial(self._iter_words, is_rest=is_rest, is_brief=is_brief)
 
         def text(value: str) -> Link:
             return replace(link, text=value)
 
-        def in_brackets(inner: Type) -> tuple[Link | TypeWord, ...]:
-            return text("("), *words(inner), text(")")
-
         match type_:
             case Ref(name):
                 yield from (self._shorten_reference if is_brief else self._describe_reference)(name, link)
+            case IntOrString() if is_rest:
+                yield TypeWord(phrase=phrases.INTEGER_OR_STRING, link=link)
             case IntOrString():
                 yield from (text("IntOrString"), *_gloss(phrases.INTEGER_OR_STRING, link))
             case Scalar(name, format_):
                 yield TypeWord(phrase=phrases.SCALAR_TYPES[name], link=link)
                 yield text(f" ({format_})" if format_ else "")
-            case Array(items):
-                yield TypeWord(phrase=phrases.ARRAY, link=link)
-                yield from in_brackets(items) if self._is_choice(items, is_brief=is_brief) else words(items)
-                yield TypeWord(phrase=phrases.ARRAY, link=link, is_suffix=True)
-            case Map(values):
-                yield text("map[string]")
-                # Brackets tell a map of arrays from an array of maps.
-                yield from in_brackets(values) if isinstance(values, Array | OneOf) else words(values)
+            case Array() | Map():
+                yield from self._describe_collection(type_, link, is_rest=is_rest, is_brief=is_brief)
             case OneOf(options):
                 for number, option in enumerate(options):
                     yield from (text(" | " if number else ""), *words(option))
             case _:
                 yield TypeWord(phrase=phrases.OBJECT if isinstance(type_, Object) else phrases.ANY_JSON, link=link)
+
+    def _describe_collection(
+        self, type_: Array | Map, link: Link, *, is_rest: bool, is_brief: bool
+    ) -> tuple[Link | TypeWord, ...]:
+        if is_rest and type_ == _FREE_OBJECT:
+            return (TypeWord(phrase=phrases.OBJECT, link=link),)
+
+        # Brackets tell a map of arrays from an array of maps.
+        if isinstance(type_, Array):
+            inner = type_.items
+            is_map = is_rest and isinstance(inner, Map) and inner != _FREE_OBJECT
+            has_brackets = is_map or self._is_choice(inner, is_brief=is_brief)
+        else:
+            inner = type_.values
+            has_brackets = isinstance(inner, Array | OneOf)
+        words = tuple(self._iter_words(inner, is_rest=is_rest, is_brief=is_brief))
+        if has_brackets or (is_rest and isinstance(inner, IntOrString)):
+            words = (replace(link, text="("), *words, replace(link, text=")"))
+
+        if isinstance(type_, Map) and not is_rest:
+            return (replace(link, text="map[string]"), *words)
+        word = TypeWord(phrase=phrases.MAP if isinstance(type_, Map) else phrases.ARRAY, link=link)
+        return (word, *words, replace(word, is_suffix=True))
 
     def _is_choice(self, type_: Type, *, is_brief: bool) -> bool:
         """Return whether the words of a type may be a list of alternatives."""
@@ -289,9 +338,9 @@ class SiteMap:
             shown = [*values[:_MAX_VALUES], "…"] if values[_MAX_VALUES:] else values
             return (replace(link, text=" | ".join(shown)),)
         if alternative and base:
-            return _relink(self._iter_words(base), link)
+            return _relink(self._iter_words(base, is_rest=True), link)
         gloss = phrases.SCALAR_TYPES[base.type] if isinstance(base, Scalar) else _GLOSSES.get(name)
-        return (link, *(_gloss(gloss, link) if gloss else ()))
+        return (*self._split_titles(name, link), *(_gloss(gloss, link) if gloss else ()))
 
     def _link_item(self, type_: Type) -> Link:
         """Return the link of a named type, which a list or map of it shares."""
@@ -304,6 +353,10 @@ def _relink(words: Iterable[Link | TypeWord], link: Link) -> tuple[Link | TypeWo
     return tuple(
         replace(word, link=link) if isinstance(word, TypeWord) else replace(link, text=word.text) for word in words
     )
+
+
+def _title_word(title: str, link: Link) -> TypeWord:
+    return TypeWord(phrase=phrases.AUTHORS_TITLE.filled(authors_title=title), link=link)
 
 
 def _gloss(phrase: Phrase, link: Link) -> tuple[Link | TypeWord, ...]:

@@ -36,7 +36,7 @@ def join_words(words: Sequence[Link | TypeWord], translate: Callable[[Phrase], s
 
 @lru_cache(maxsize=256)
 def _mark_item_type(phrase: Phrase) -> Phrase:
-    return phrase.filled(type=_MARKER)
+    return replace(phrase, values=(*phrase.values, ("type", (_MARKER,))))
 
 
 def _spell(word: TypeWord, translate: Callable[[Phrase], str]) -> Link:

@@ -180,6 +180,9 @@ def _iter_operation_texts(operation: Operation, place: TextPlace) -> Iterator[De
     label = operation.request
     yield Described(operation.summary, Path(owner=owner, part="summary"), place, f"{label}, heading")
     yield Described(trim_operation_description(operation), Path(owner=owner), place, label)
+    for number, sample in enumerate(operation.code_samples if operation.is_rest else (), 1):
+        where = Path(owner=owner, part=f"code-sample.{number}")
+        yield Described(sample.label, where, place, f"{label}, tab of a code sample")
     if operation.body is not None:
         yield from _iter_payload_texts(operation.body, Path(owner=owner, part="body"), place, f"{label}, body")
     for response in operation.responses:

@@ -67,6 +67,11 @@ class Indexer:
                 for each in getattr(page, "operations", ())
                 if each.is_webhook
             },
+            deprecated={
+                each.anchor: self._document.locale.phrase(phrases.DEPRECATED_OPERATION)
+                for each in getattr(page, "operations", ())
+                if each.is_rest and each.deprecated
+            },
             home=build_home(page, self._document) if isinstance(page, ReferencePage) else None,
         )
 

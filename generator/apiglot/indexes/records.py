@@ -222,6 +222,8 @@ class PageIndex(Record, frozen=True, kw_only=True):
     """The method of each REST operation, by its anchor."""
     webhooks: dict[str, str] = msgspec.field(default_factory=dict)
     """The word that the sidebar shows in place of each webhook's method, by its anchor."""
+    deprecated: dict[str, str] = msgspec.field(default_factory=dict)
+    """The word with which the sidebar marks each deprecated REST operation, by its anchor."""
     originals: PageOriginals | None = None
     """None if the page shows no translation."""
 

@@ -326,6 +326,15 @@ class Credential(Record, frozen=True, kw_only=True):
     scopes: tuple[str, ...] = ()
 
 
+class CodeSample(Record, frozen=True, kw_only=True):
+    """The author's code that calls an operation (x-codeSamples)."""
+
+    language: str = ""
+    label: str = ""
+    """Its name on the page, if that is not the language."""
+    code: str
+
+
 class Operation(Record, frozen=True, kw_only=True):
     """One method on one path."""
 
@@ -359,6 +368,8 @@ class Operation(Record, frozen=True, kw_only=True):
     consumes: tuple[str, ...] = ()
     produces: tuple[str, ...] = ()
     """The media types of all responses together."""
+    code_samples: tuple[CodeSample, ...] = ()
+    """In the author's order. Only a REST operation shows them."""
     badges: BadgeOverrides | None = None
     """Corrections to the badges, usually from an overlay."""
     source: str = ""

@@ -13,7 +13,7 @@ from collections.abc import Iterator, Mapping
 from msgspec.structs import replace
 
 from apiglot.model.api import Definition
-from apiglot.model.types import Array, Map, OneOf, Ref, Scalar, Type, iter_references
+from apiglot.model.types import Array, IntOrString, Map, OneOf, Ref, Scalar, Type, iter_references
 
 _NUMBERED = re.compile(r"option\d+_*")
 _SHORT_TITLE = re.compile(r"[\w-]+(?: [\w-]+){0,3}")
@@ -101,7 +101,7 @@ def _describe_type(type_: Type, inline: Mapping[str, Definition]) -> str:
             return _join([_describe_type(each, inline) for each in options])
         case Map() | Ref() | OneOf():
             return "object"
-    return str(type_)
+    return "integer, string" if isinstance(type_, IntOrString) else str(type_)
 
 
 def _join(words: list[str]) -> str:

@@ -20,7 +20,9 @@ _NEVER_SHOWN: dict[type, tuple[str, ...]] = {
     Resource: ("source", "since"),
     Source: ("format", "left_out", "misplaced_keywords"),
 }
-_REST_ONLY = ("id", "webhook", "servers", "server_defaults", "security", "produces", "source", "other_tags")
+_REST_ONLY = (
+    "id", "webhook", "servers", "server_defaults", "security", "produces", "source", "other_tags", "code_samples",
+)  # fmt: skip
 _KUBERNETES_ONLY = ("action", "kind")
 _SECTIONS = {"texts": "description", "examples": "example", "badges": "badges"}
 """The sections of an overlay that are applied after its patch, and the key that each replaces."""

@@ -214,6 +214,7 @@ def _as_kubernetes(operation: Operation) -> Operation:
         source="",
         tag="",
         other_tags=(),
+        code_samples=(),
         body=operation.body and replace(operation.body, content=()),
         responses=tuple(replace(each, content=()) for each in operation.responses),
     )

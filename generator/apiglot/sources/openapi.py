@@ -10,6 +10,7 @@ from msgspec.structs import replace
 from apiglot.errors import SourceError
 from apiglot.model.api import Body, Definition, MediaType, Operation, Parameter, Response, Server, Source
 from apiglot.sources.api_info import InfoReader
+from apiglot.sources.code_samples import CODE_SAMPLE_KEYS, read_code_samples
 from apiglot.sources.documents import ParsedDocument, named_schemas
 from apiglot.sources.keywords import join_paragraphs, read_kinds
 from apiglot.sources.options import ReadContext
@@ -33,7 +34,7 @@ _OPERATION_KEYS = frozenset(
     {
         "operationId", "description", "summary", "externalDocs", "parameters", "requestBody", "responses", "consumes",
         "produces", "deprecated", "tags", "schemes", "security", "servers", "x-codegen-request-body-name",
-        "x-kubernetes-action", "x-kubernetes-group-version-kind",
+        "x-kubernetes-action", "x-kubernetes-group-version-kind", *CODE_SAMPLE_KEYS,
     },
 )  # fmt: skip
 
@@ -241,6 +242,7 @@ class OpenApiReader:
             responses=tuple(_with_content(response, produces) for response in responses),
             consumes=consumes,
             produces=produces or tuple(sorted({each.name for response in responses for each in response.content})),
+            code_samples=read_code_samples(data, at, self._resolver, self._context),
             source=self._document.source,
             tag=next(iter(tags), ""),
             other_tags=tuple(filter(None, tuple(dict.fromkeys(tags))[1:])),

@@ -178,6 +178,37 @@ class Resolver:
             return schema
         return target.value | {key: value for key, value in schema.items() if key != "$ref"}
 
+    def find_value(self, value: Any) -> Any:
+        """Return a value, or what it refers to if it is a `$ref`. An unresolved one gives None."""
+        ref = value.get("$ref") if isinstance(value, dict) else None
+        return self._fetch_value(ref) if isinstance(ref, str) else value
+
+    def read_code(self, ref: str) -> Any:
+        """Return the text of a referenced file of any type, or the value that a reference with a `#` points to.
+
+        Raises:
+            ValueError: The file cannot be shown. The message says why.
+        """
+        if "#" in ref:
+            return self._fetch_value(ref)
+        if _URL.match(ref):
+            raise ValueError("URLs are never fetched; download the file and use a relative path")
+        # The whole file is published, so it must not be one such as .env or .git/config.
+        if any(part.startswith(".") and part != ".." for part in PurePath(unquote(ref)).parts):
+            raise ValueError("a hidden file is never published; move the code to another file")
+        if self._document.file.is_redirected:
+            raise ValueError("the source is a link to another folder; name that one, or set `source_root`")
+        file = self._locate_file(ref)
+        try:
+            known = self.registry.documents.get(file)
+            text = (known.data if known else self._read(file)).decode("utf-8-sig")
+        except _UnresolvedError as error:
+            raise ValueError(str(error) or "the file does not exist") from None
+        except UnicodeError:
+            raise ValueError("a referenced text must be UTF-8; convert the file") from None
+        self.registry.referenced_files.add(known.name if known else file)
+        return text
+
     def _declared_name(self, ref: str) -> str | None:
         match = _NAMED.match(ref.partition("#")[2])
         return name if match and (name := unescape_segment(match[1])) in self.registry.declared else None

@@ -36,6 +36,10 @@ class Paragraph(Record, frozen=True, kw_only=True, tag=True):
     """The anchor of such a heading."""
     quoted: bool = False
     """Whether a localized text is part of a block quote."""
+    alert: str = ""
+    """The kind of callout that such a quote is: `note`, `tip`, `important`, `warning` or `caution`."""
+    starts_alert: bool = False
+    """Whether it is the first paragraph of that callout, and so starts with its label."""
     part: Literal["", "first", "rest"] = ""
     """Set if a localized text is only the first sentence of its message, or only what follows that."""
 
@@ -180,5 +184,6 @@ def split_first_sentence(blocks: tuple[Block, ...]) -> tuple[Paragraph | None, t
     if not rest:
         return first, blocks[1:]
     if not first.state:
-        return replace(first, text=sentence), (replace(first, text=rest), *blocks[1:])
-    return replace(first, text=sentence, part="first"), (replace(first, text=rest, part="rest"), *blocks[1:])
+        return replace(first, text=sentence), (replace(first, text=rest, starts_alert=False), *blocks[1:])
+    remainder = replace(first, text=rest, part="rest", starts_alert=False)
+    return replace(first, text=sentence, part="first"), (remainder, *blocks[1:])

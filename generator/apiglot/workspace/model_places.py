@@ -130,6 +130,8 @@ def _find_operation_part(steps: Sequence[str]) -> str | None:
             return "body"
         case ["responses", code, "description"]:
             return f"response.{code}"
+        case ["x-codeSamples" | "x-code-samples", index, "label"] if index.isdecimal():
+            return f"code-sample.{int(index) + 1}"
     return None
 
 

@@ -1,6 +1,6 @@
 """The prose of a project's sources, with the corrections of its overlays, and the messages that only the sources have.
 
-The model leaves out what pages do not show, such as the API's title or the label of a code sample. A translated source
+The model leaves out what pages do not show, such as the API's title or the description of a link. A translated source
 shows all of it, so a project with a `source` output has further messages.
 """
 

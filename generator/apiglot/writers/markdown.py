@@ -381,7 +381,9 @@ def _list_marker(block: Block | None) -> str:
 
 def _write_block(block: Block, prose: Prose) -> list[str]:
     if isinstance(block, Paragraph):
-        return _write_heading(block, prose) if block.level else _write_text(block, prose, *["quote"] * block.quoted)
+        classes = ["callout", f"callout-{block.alert}"] if block.alert else ["quote"] * block.quoted
+        classes += ["callout-start"] * block.starts_alert
+        return _write_heading(block, prose) if block.level else _write_text(block, prose, *classes)
     if isinstance(block, ListBlock):
         return _write_list(block, prose)
     if isinstance(block, Table):

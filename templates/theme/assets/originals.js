@@ -90,7 +90,7 @@ if (!window.apiglotOriginals) {
   /** Returns the name and the URL of the field, type or operation that a translation belongs to. */
   function findPlace(mark) {
     const node = mark.closest("[role=treeitem]")?.node;
-    if (node) return { name: node.path, url: node.field.url || location.href };
+    if (node) return { name: node.valuePath || node.path, url: node.field.url || location.href };
     for (let each = mark; each; each = each.previousElementSibling ?? each.parentElement) {
       if (each.matches(PLACES)) return { name: each.id, url: new URL(`#${each.id}`, location.href).href };
     }

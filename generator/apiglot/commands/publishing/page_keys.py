@@ -28,7 +28,8 @@ class PageKeys:
         self._common = ""
         self._partials: dict[str, str] = {}
         if translations.locale in project.languages.targets and not is_overridden:
-            self._common = _digest_nodes(translations.glossary, _read_ui_strings(project, translations))
+            ui_strings = _read_ui_strings(project, translations)
+            self._common = _digest_nodes(translations.glossary, ui_strings, _translate_qualifiers(document))
             self._partials = {partial.name: _digest_nodes(partial) for partial in document.partials}
 
     def compute(self, src_uri: str) -> str:
@@ -46,6 +47,13 @@ class PageKeys:
 def _digest_nodes(*nodes: object) -> str:
     """Return a digest of the values in some nodes. It omits their classes, which a translation does not change."""
     return digest(msgspec.json.encode(nodes, enc_hook=repr))
+
+
+def _translate_qualifiers(document: Document) -> list[str]:
+    """Return the titles in the names of types. Like a UI string, one is translated only when a page is written."""
+    sections = (section for page in document.outline.pages for section in getattr(page, "sections", ()))
+    titles = dict.fromkeys(title for section in sections for title in section.qualifiers)
+    return [document.locale.translate_title(title) for title in titles]
 
 
 def _read_ui_strings(project: ProjectState, translations: Translations) -> list[object]:

@@ -35,6 +35,8 @@ class Alternative(Record, frozen=True, kw_only=True):
     type_name: str
     name: str
     """What readers choose it by: its discriminator value or title."""
+    title: str = ""
+    """The author's title, if that is its name. It is translated."""
 
 
 class BodyFieldFinder:
@@ -114,11 +116,15 @@ class BodyFieldFinder:
             # A subtype may have inherited the discriminator, but it cannot stand for its siblings.
             type_names = [name for name in mapped if self._extends(name, owners[0])] if owners else []
 
-        names = [self._name_alternative(name, discriminator) for name in type_names]
+        named = [self._name_alternative(name, discriminator) for name in type_names]
+        names = [name for name, _ in named]
         alternatives = []
-        for number, (type_name, name) in enumerate(zip(type_names, names, strict=True), 1):
-            distinct = name if names.count(name) == 1 else self._sitemap.name_alternative(type_name)
-            alternatives.append(Alternative(number=number, type_name=type_name, name=distinct))
+        for number, (type_name, (name, title)) in enumerate(zip(type_names, named, strict=True), 1):
+            if names.count(name) == 1:
+                alternatives.append(Alternative(number=number, type_name=type_name, name=name, title=title))
+            else:
+                distinct = self._sitemap.name_alternative(type_name)
+                alternatives.append(Alternative(number=number, type_name=type_name, name=distinct))
         return tuple(alternatives)
 
     def _extends(self, name: str, parent: str) -> bool:
@@ -131,24 +137,30 @@ class BodyFieldFinder:
                 pending += bases
         return name != parent and parent in seen
 
-    def _name_alternative(self, type_name: str, discriminator: Discriminator | None) -> str:
-        """Return the discriminator value that selects a type, or else its title, or else its name."""
+    def _name_alternative(self, type_name: str, discriminator: Discriminator | None) -> tuple[str, str]:
+        """Return the discriminator value that selects a type, or else its title, or else its name.
+
+        The second value is the title as the author wrote it, if that was chosen.
+        """
         definition = self._definitions[type_name]
         if discriminator:
             values = [value for value, name in discriminator.mapping if name == type_name]
             enums = [field.enum for field in definition.fields if field.name == discriminator.field]
             values += [str(enum[0].value) for enum in enums if len(enum) == 1]
             if values and values[0].strip():
-                return values[0]
+                return values[0], ""
         title = " ".join(plain_text(definition.title).split())
-        return title if 0 < len(title) <= _MAX_NAME_LENGTH else self._sitemap.name_alternative(type_name)
+        if 0 < len(title) <= _MAX_NAME_LENGTH:
+            return title, definition.title
+        return self._sitemap.name_alternative(type_name), ""
 
     def _summarize(self, alternative: Alternative, anchor: str, taken: set[str]) -> Entry:
         type_name = alternative.type_name
         return Entry(
             anchor=claim_anchor(taken, f"{anchor}-{anchor_id(self._sitemap.name_alternative(type_name))}"),
             name=alternative.name,
-            type=abbreviate(self._sitemap.type_text(Ref(type_name))),
+            title=alternative.title,
+            type=abbreviate(self._sitemap.type_text(Ref(type_name), is_rest=True)),
             details=Details(blocks=self._section(type_name).details.blocks),
         )
 

@@ -45,7 +45,7 @@ class CurlCommand:
         self._cookies: list[str] = []
         self._options: list[str] = []
         self._sent: set[tuple[str, str]] = set()
-        """The location and name of the inputs that a credential or the body supplies."""
+        """The location and name of the inputs that the command already has."""
 
     def build(self, parameters: Iterable[Parameter], sample: BodySample | None = None) -> str:
         """Return the command with the first server, one way to authenticate, and all required inputs.
@@ -68,6 +68,9 @@ class CurlCommand:
                 in_path[parameter.name] = self._format_segment(parameter)
             elif parameter.required and _identify(parameter.location, parameter.name) not in self._sent:
                 self._add_parameter(parameter)
+                self._sent.add(_identify(parameter.location, parameter.name))
+        if ("header", "accept") not in self._sent and (accepted := self._samples.find_accepted_type(operation)):
+            self._add_header("Accept", accepted)
         if self._cookies:
             self._options.append(f'-b "{"; ".join(self._cookies)}"')
         if body and (sample := sample or self._samples.list_choices(operation, body).default):

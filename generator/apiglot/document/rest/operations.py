@@ -13,6 +13,7 @@ from apiglot.document.rest.bodies.samples import BodySamples
 from apiglot.document.rest.bodies.value_examples import ValueExamples
 from apiglot.document.rest.body_fields import BodyFieldFinder
 from apiglot.document.rest.callbacks import CallbackFacts
+from apiglot.document.rest.code_samples import list_code_samples
 from apiglot.document.rest.curl import CurlCommand
 from apiglot.document.rest.overview import locate_overviews, scheme_anchor
 from apiglot.document.rest.payloads import PayloadGroups
@@ -57,6 +58,7 @@ class RestSections:
             facts=(*self._list_facts(operation), *security),
             security=security,
             commands=(command,) if command else (),
+            code_samples=list_code_samples(operation),
             notes=(),
             setup=None,
         )

@@ -13,7 +13,7 @@ from apiglot.document.anchors import anchor_id
 from apiglot.document.details import build_details
 from apiglot.document.nodes import BodyFields, Details, Entry, Link, ParameterGroup, Phrase
 from apiglot.document.operation_titles import response_anchor
-from apiglot.document.rest.bodies.choices import find_side
+from apiglot.document.rest.bodies.choices import find_side, is_success
 from apiglot.document.rest.bodies.samples import BodySamples
 from apiglot.document.rest.body_fields import BodyFieldFinder
 from apiglot.document.rest.sample_entries import CommandWriter, SampleEntries, ShownBody, show_example
@@ -22,7 +22,6 @@ from apiglot.document.type_words import abbreviate
 from apiglot.kubernetes.badges import BadgeResolver
 from apiglot.model.api import Body, Definition, Example, Facts, Field, Operation, Response
 from apiglot.model.types import AnyType, Type
-from apiglot.schema.conversion import Side
 from apiglot.text.description import parse_description
 
 _NO_OWNER = Definition(name="")
@@ -64,7 +63,7 @@ class PayloadGroups:
     def _build_request(self, operation: Operation, body: Body, anchor: str) -> Iterator[ParameterGroup]:
         description = parse_description(body.description).blocks
         for number, format_ in enumerate(_list_formats(operation, body), 1):
-            group = self._build_body(phrases.REQUEST_BODY, format_, find_side(operation, body), _number(anchor, number))
+            group = self._build_body(phrases.REQUEST_BODY, format_, operation, body, _number(anchor, number))
             (entry,) = group.entries
             details = entry.details
             if description != details.blocks:
@@ -83,27 +82,28 @@ class PayloadGroups:
         for (format_, number, _), responses in sharing.items():
             label = _label(phrases.RESPONSE_BODY, phrases.RESPONSES_BODY, responses)
             start = _number(f"{response_anchor(anchor, responses[0])}-body", number)
-            is_open = _is_success(responses[0], operation)
-            group = self._build_body(label, format_, find_side(operation, responses[0]), start, is_open=is_open)
+            group = self._build_body(label, format_, operation, responses[0], start)
             fields = group.fields if operation.is_rest else ()
             yield replace(group, of_response=True, fields=fields, statuses=_locate(responses, operation), number=number)
 
     def _build_body(
-        self, label: Phrase, format_: _Format, side: Side, anchor: str, *, is_open: bool = True
+        self, label: Phrase, format_: _Format, operation: Operation, payload: Body | Response, anchor: str
     ) -> ParameterGroup:
+        is_open = isinstance(payload, Body) or is_success(payload, operation)
         type_, facts, media_types = format_
         own = self.describe_schema(type_, facts and replace(facts, example=UNSET, examples=()))
         named = self._fields.describe(type_)
         media = (phrases.CONTENT_TYPES.filled(types=media_types),) if media_types else ()
         constraints = tuple(dict.fromkeys((*media, *own.constraints, *named.constraints)))
-        fields = self._fields.find(type_, facts, side, anchor, is_open=is_open)
+        fields = self._fields.find(type_, facts, find_side(operation, payload), anchor, is_open=is_open)
         details = replace(
             own,
             blocks=own.blocks or (named.blocks if is_open else ()),
             values=own.values or named.values,
             constraints=_drop_mapping(constraints, fields),
         )
-        entry = Entry(anchor=anchor, name="body", type=abbreviate(self._sitemap.type_text(type_)), details=details)
+        type_text = abbreviate(self._sitemap.type_text(type_, is_rest=operation.is_rest))
+        entry = Entry(anchor=anchor, name="body", type=type_text, details=details)
         return ParameterGroup(label=label, role="body", entries=(entry,), fields=fields)
 
     # Headers
@@ -123,7 +123,7 @@ class PayloadGroups:
             entry = Entry(
                 anchor=first.anchor,
                 name=header.name,
-                type=self._sitemap.type_text(header.type),
+                type=self._sitemap.type_text(header.type, is_rest=operation.is_rest),
                 required=phrases.REQUIRED_PARAMETER if header.required else None,
                 details=self._describe(header),
                 responses=tuple(others),
@@ -160,7 +160,7 @@ class PayloadGroups:
         for responses in sharing.values():
             first = responses[0]
             if entries := self._list_samples(operation, first, response_anchor(anchor, first), lambda _: ""):
-                is_open = not has_open and _is_success(first, operation)
+                is_open = not has_open and is_success(first, operation)
                 has_open |= is_open
                 yield ParameterGroup(
                     label=_label(phrases.RESPONSE_EXAMPLES, phrases.RESPONSES_EXAMPLES, responses),
@@ -183,7 +183,9 @@ class PayloadGroups:
             for type_, facts, media_types in _list_formats(operation, payload)
         ]
         entries = SampleEntries(anchor, bodies, examples, write_command)
-        return entries.build(self._samples.list_choices(operation, payload))
+        is_result = isinstance(payload, Response) and is_success(payload, operation) and not operation.webhook
+        is_negotiated = is_result and bool(self._samples.find_accepted_type(operation))
+        return entries.build(self._samples.list_choices(operation, payload), has_every_format=is_negotiated)
 
 
 def _list_examples(operation: Operation, payload: Body | Response) -> list[Example]:
@@ -225,10 +227,6 @@ def _number(anchor: str, number: int) -> str:
 def _label(one: Phrase, several: Phrase, responses: list[Response]) -> Phrase:
     codes = tuple(response.code for response in responses)
     return several.filled(codes=codes) if codes[1:] else one.filled(code=codes)
-
-
-def _is_success(response: Response, operation: Operation) -> bool:
-    return response.code.startswith(("1", "2", "3")) or (response.code == "default" and not operation.responses[1:])
 
 
 def _locate(responses: list[Response], operation: Operation) -> tuple[int, ...]:

@@ -5,6 +5,7 @@ from __future__ import annotations
 import re
 from collections.abc import Callable, Sequence
 
+from msgspec import UNSET
 from msgspec.structs import replace
 
 from apiglot.document import phrases
@@ -15,6 +16,7 @@ from apiglot.document.rest.bodies.choices import BodySample, Choices
 from apiglot.document.rest.bodies.labels import list_labels
 from apiglot.document.rest.body_fields import Alternative
 from apiglot.model.api import Example
+from apiglot.model.media_types import find_syntax
 from apiglot.record import Record
 from apiglot.text.blocks import Block, CodeBlock
 from apiglot.text.description import parse_description
@@ -57,14 +59,19 @@ class SampleEntries:
         self._write_command = write_command
         self._taken: set[str] = set()
 
-    def build(self, choices: Choices) -> tuple[Sample, ...]:
-        """Return an entry for each sample that has something to show, and for each example that is no sample."""
+    def build(self, choices: Choices, *, has_every_format: bool = False) -> tuple[Sample, ...]:
+        """Return an entry for each sample that has something to show, and for each example that is no sample.
+
+        Args:
+            choices: The samples.
+            has_every_format: Whether a media type without a sample gets an entry too, so that a reader can ask for it.
+        """
         entries: list[Sample] = []
         for sample in choices.samples:
             entry = self._show_sample(sample, is_default=sample is choices.default)
             if entry.details.blocks or entry.command:
                 entries.append(replace(entry, anchor=self._take_example_anchor(sample) if entry.details.blocks else ""))
-            elif self._is_only_way_to_fields(sample, choices):
+            elif self._is_only_way_to_fields(sample, choices) or (has_every_format and _is_only_entry(sample, choices)):
                 entries.append(replace(entry, details=Details(constraints=(phrases.NO_SAMPLE,))))
         entries += (self._show_leftover(example, number) for number, example in self._unshown.items())
 
@@ -76,7 +83,7 @@ class SampleEntries:
         body = self._find_body(sample.media_type)
         alternatives = self._bodies[body - 1].alternatives
         alternative = next((each for each in alternatives if each.type_name == sample.alternative), None)
-        name = alternative.name if alternative and not sample.example else sample.name
+        named = alternative if alternative and not sample.example else sample
 
         blocks: list[Block] = []
         if sample.example:
@@ -89,7 +96,8 @@ class SampleEntries:
         body_file = _BODY_FILE.search(command)
         return Sample(
             anchor="",
-            name=name or "example",
+            name=named.name or "example",
+            title=named.title,
             type=TypeText(parts=(Link(text=sample.media_type),)),
             details=Details(blocks=(*blocks, code) if code else tuple(blocks), constraints=list_labels(sample)),
             body=body,
@@ -103,6 +111,10 @@ class SampleEntries:
 
     def _show_leftover(self, example: Example, number: int) -> Sample:
         entry = show_example(example, self._anchor, number)
+        if find_syntax(example.media_type) == "xml" and example.value is not UNSET and example.value.text[0] in "[{":
+            # XML cannot express the value, and as JSON it would pass for the body.
+            blocks = tuple(example_blocks(replace(example, value=UNSET)))
+            entry = replace(entry, details=Details(blocks=blocks, constraints=(phrases.NO_SAMPLE,)))
         body = self._find_body(example.media_type)
         return Sample(anchor=entry.anchor, name=entry.name, type=entry.type, details=entry.details, body=body)
 
@@ -127,3 +139,9 @@ class SampleEntries:
 
     def _claim_anchor(self) -> str:
         return claim_anchor(self._taken, f"{self._anchor}-sample")
+
+
+def _is_only_entry(sample: BodySample, choices: Choices) -> bool:
+    """Return whether a sample without text has to stand for its media type."""
+    siblings = [each for each in choices.samples if each.media_type == sample.media_type]
+    return sample is siblings[0] and not any(each.text or each.example for each in siblings)

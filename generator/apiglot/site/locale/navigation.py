@@ -200,6 +200,18 @@ def label_operations(page: Page, methods: Mapping[str, str], webhooks: Mapping[s
             entry.title = f'<b data-method="{kind}">{word}</b> <span>{entry.title.removeprefix(f"{label} ")}</span>'
 
 
+def mark_deprecated(page: Page, words: Mapping[str, str]) -> None:
+    """Mark the deprecated operations that `label_operations` has labelled. `words` has the mark by their anchor."""
+    pending = list(page.toc)
+    while pending:
+        entry = pending.pop()
+        pending += entry.children
+        if entry.id in words and "<s>" not in entry.title:
+            method, _, title = entry.title.removesuffix("</span>").partition("<span>")
+            mark = f'<small class="deprecated">{escape(words[entry.id])}</small>'
+            entry.title = f"{method}<span><s>{title}</s> {mark}</span>"
+
+
 def nest_contents(contents: TableOfContents, parents: Mapping[str, str]) -> None:
     """Move each entry of a table of contents below its parent, if the two are siblings."""
     for siblings in (contents.items, *(top.children for top in contents.items)):

@@ -52,7 +52,7 @@ from apiglot.site.locale.home import (
     split_at_introduction,
 )
 from apiglot.site.locale.inputs import loads_other_code
-from apiglot.site.locale.navigation import arrange_navigation, label_operations, nest_contents
+from apiglot.site.locale.navigation import arrange_navigation, label_operations, mark_deprecated, nest_contents
 from apiglot.site.locale.originals import add_switch, locate_originals
 from apiglot.site.locale.private_api import cache_frame, cache_sidebar
 from apiglot.site.locale.reuse import PageReuse
@@ -200,6 +200,7 @@ class LocalePlugin(BasePlugin[NoSettings]):
         if index:
             nest_contents(page.toc, index.toc_parents)
             label_operations(page, index.methods, index.webhooks)
+            mark_deprecated(page, index.deprecated)
         if shown := self._find_shown_index(page):
             self._add_notices(page, shown)
         self.extras.add_page(page, shown and (index or replace(shown, former_urls=())), self.credits)

@@ -4,7 +4,7 @@
 // to. The boxes that are not chosen are hidden only on screen.
 "use strict";
 {
-  const { Panel, Tabs, element, listChildren, readName, readNumbers, readSample, setShown } = window.apiglotOperations;
+  const { Panel, Tabs, element, linkAcceptHeader, listChildren, readName, readNumbers, readSample, setShown } = window.apiglotOperations;
   const WIDE = matchMedia("print, (min-width: 76.25em)");
   /** On a narrow screen, the panel follows a description of up to this many characters, and interrupts a longer one. */
   const SHORT_DESCRIPTION = 400;
@@ -25,6 +25,7 @@
     #option = 0;
     #mediaType;
     #sample;
+    #askFor = null;
 
     constructor(box) {
       this.#box = box;
@@ -42,6 +43,8 @@
       this.#addStatusTabs(box, labels);
       this.placePanel();
       this.#chooseStatus(this.#statuses.length ? this.#findFirstSuccess() : 0);
+      // The commands already ask for the response that the page opens with.
+      if (this.#statuses.length) this.#askFor = linkAcceptHeader(box, this.#samples.map(({ media }) => media));
       box.addEventListener("beforematch", (event) => this.reveal(event.target));
     }
 
@@ -137,7 +140,7 @@
     #chooseMediaType(mediaType) {
       const candidates = this.#offered.filter((each) => each.media === mediaType);
       const alike = candidates.find((each) => each.name === this.#sample?.name);
-      this.#chooseSample(alike ?? candidates.find((each) => !each.isWrong) ?? candidates[0], true);
+      this.#chooseSample(alike ?? candidates.find((each) => each.isUsable) ?? candidates[0], true);
     }
 
     #chooseSample(sample, isByReader = false) {
@@ -153,7 +156,7 @@
     #chooseFields(body, option) {
       const ofBody = this.#offered.filter((each) => each.body === body);
       const fitting = ofBody.filter((each) => !option || each.option === option || (!each.option && !each.text));
-      const inOrder = [this.#sample, ...fitting.filter((each) => each.media === this.#mediaType && !each.isWrong), ...fitting];
+      const inOrder = [this.#sample, ...fitting.filter((each) => each.media === this.#mediaType && each.isUsable), ...fitting];
       this.#sample = inOrder.find((each) => fitting.includes(each));
       this.#mediaType = (this.#sample ?? ofBody.find((each) => each.media === this.#mediaType) ?? ofBody[0])?.media;
       this.#option = option || this.#sample?.option || (body === this.#body ? this.#option : 0);
@@ -180,6 +183,8 @@
       for (const sample of this.#samples) setShown(sample.box, sample === this.#sample);
       const status = this.#statuses[this.#status - 1];
       this.#panel?.show(this.#sample, this.#offered, this.#mediaType, status && { text: status.name, code: status.code });
+      const isSuccess = status && (/^[123]/.test(status.code) || this.#statuses.length === 1);
+      if (isSuccess && this.#sample?.media && !this.#sample.media.includes("*")) this.#askFor?.(this.#sample.media);
       this.#announceSample(isByReader);
     }
 

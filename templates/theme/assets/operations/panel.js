@@ -1,7 +1,7 @@
 // The panel beside a request or a response, with the menus of its samples.
 "use strict";
 {
-  const { Menu, Tabs, element, listChildren, readName, readNumbers } = window.apiglotOperations;
+  const { Menu, Tabs, element, listChildren, offerFolds, readName, readNumbers, setShown } = window.apiglotOperations;
   const SHORT_SUMMARY = 60;
 
   function readSample(box) {
@@ -21,10 +21,12 @@
       option: readNumbers(box, "option")[0] ?? 0,
       isDefault: box.matches(".default"),
       isWrong: Boolean(box.querySelector(".wrong")),
+      /** Only a command needs a valid body. */
+      isUsable: !box.querySelector(".wrong") || !box.querySelector(".command"),
     };
   }
 
-  /** The dark panel, which shows one sample: its command or its body. */
+  /** The dark panel, which shows one sample: its command or its body, or else one of the author's code samples. */
   class Panel {
     #title;
     #heading;
@@ -33,7 +35,10 @@
     #examples;
     #mediaTypes;
     #none;
-    #views = null;
+    /** What each tab shows: `command`, `payload`, or the box of a code sample. */
+    #views = [];
+    #viewTabs = null;
+    #codeSamples;
     #content;
 
     constructor(box, labels, onExample, onMediaType) {
@@ -49,18 +54,28 @@
       for (const each of boxes) each.open = true;
       this.#content = element("div", "shown", ...boxes, this.#none);
       const head = element("div", "panel-head", this.#heading);
-      // A command that reads the body from a file is shown together with it.
-      if (this.#content.querySelector(".command + .payload")) {
-        const name = this.#title.textContent;
-        this.#views = new Tabs("views", name, ["curl", labels.body], this.#content, (index) => this.#showView(index));
-        head.append(this.#views.list);
-        this.#showView(0);
-      } else if (this.#content.querySelector(".cmd, .command")) {
-        head.append(element("span", "tool", "curl"));
-      }
+      this.#addViews(head, labels);
       head.append(this.#mediaType);
       box.append(head, this.#menus, this.#content);
       box.classList.add("panel");
+    }
+
+    #addViews(head, labels) {
+      this.#codeSamples = listChildren(this.#content, ".code-sample");
+      const names = new Map();
+      if (this.#content.querySelector(".cmd, .command")) names.set("command", "curl");
+      // A command that reads the body from a file is shown together with it.
+      if (this.#content.querySelector(names.size ? ".command + .payload" : ".payload")) names.set("payload", labels.body);
+      for (const each of this.#codeSamples) names.set(each, each.querySelector("summary").textContent);
+      this.#views = [...names.keys()];
+      if (names.size > 1) {
+        const onSelect = (index) => this.#showView(index);
+        this.#viewTabs = new Tabs("views", this.#title.textContent, [...names.values()], this.#content, onSelect);
+        head.append(this.#viewTabs.list);
+        this.#showView(0);
+      } else if (names.size && !names.has("payload")) {
+        head.append(element("span", "tool", ...names.values()));
+      }
     }
 
     /** Shows a sample, or none, among those that the menus offer. */
@@ -80,17 +95,24 @@
         this.#heading.dataset.statusClass = status.code[0];
       }
       this.#none.hidden = Boolean(sample) || !offered.length;
-      this.box.classList.toggle("vacant", !offered.length && !this.#content.querySelector(".cmd"));
+      this.box.classList.toggle("vacant", !offered.length && !this.#content.querySelector(".cmd, .code-sample"));
+      if (sample) offerFolds(sample.box);
     }
 
     /** Shows the tab that has an element. */
     reveal(target) {
-      if (this.#views && target.closest(".command, .payload")) this.#showView(target.closest(".command") ? 0 : 1);
+      const box = target.closest(".code-sample, .command, .payload");
+      const index = this.#views.findIndex((view) => view === box || (typeof view === "string" && box?.matches(`.${view}`)));
+      if (this.#viewTabs && index >= 0) this.#showView(index);
+      // A link to a sample leads away from the author's code.
+      else if (this.#viewTabs && this.#content.dataset.view === "code" && target.closest(".sample")) this.#showView(0);
     }
 
     #showView(index) {
-      this.#views.show(index);
-      this.#content.dataset.view = index ? "payload" : "command";
+      const view = this.#views[index];
+      this.#viewTabs.show(index);
+      this.#content.dataset.view = typeof view === "string" ? view : "code";
+      for (const each of this.#codeSamples) setShown(each, each === view);
     }
   }
 

@@ -27,14 +27,14 @@
 
   /** All words must be in the path, and one of them in the name. */
   function hasWords(node, words) {
-    const path = plainPath(node.path).toLowerCase();
+    const path = plainPath(`${node.valuePath} ${node.path}`).toLowerCase();
     const isInName = (word) => word.includes(".") || node.name.toLowerCase().includes(word);
     return !words.length || (words.every((word) => path.includes(word)) && words.some(isInName));
   }
 
   /** Lower is better. Paths through alpha or deprecated fields come last, and exact names first. */
   function rank(node, words) {
-    const path = `.${plainPath(node.path).toLowerCase()}`;
+    const path = `.${plainPath(node.field.isChoice ? node.path : node.valuePath).toLowerCase()}`;
     const isDiscouraged = [...node.ancestors, node].some((each) => each.cautions.length);
     const isPartial = !words.some((word) => path.endsWith(`.${word}`));
     const isBookkeeping = /^\.status\.|\.metadata\.(ownerreferences|managedfields)\./.test(path);

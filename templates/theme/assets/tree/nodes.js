@@ -31,6 +31,23 @@
       return this.field.name;
     }
 
+    /** The path in a value. Unlike `path`, it does not have the names of alternatives. */
+    get valuePath() {
+      if (!this.parent) return this.field.isChoice ? "" : this.path;
+      const above = this.parent.valuePath + this.parent.shapes.join("");
+      return this.field.isChoice ? above : [above, this.name].filter(Boolean).join(".");
+    }
+
+    /** What selects this alternative: a constant field such as `type: tiered`, or else its name. */
+    get condition() {
+      const listConstants = (node) =>
+        (node.children ?? [])
+          .filter(({ field }) => field.requirements?.values?.length === 1 && !field.shapes.length)
+          .map(({ name, field }) => `${name}: ${field.requirements.values[0]}`);
+      const shared = this.siblings.filter((each) => each !== this).flatMap(listConstants);
+      return listConstants(this).find((each) => !shared.includes(each)) ?? this.name;
+    }
+
     get type() {
       return this.field.type.map((part) => part.text).join("");
     }

@@ -8,7 +8,8 @@
 
   /** Returns the path above a field, which may wrap after each dot. */
   function createPrefix(node) {
-    const steps = node.path.slice(0, -node.name.length).split(/(?<=\.)/);
+    const above = node.field.isChoice ? `${node.valuePath} ` : node.valuePath.slice(0, -node.name.length);
+    const steps = above.split(/(?<=\.)/);
     return element("span", "above", ...steps.flatMap((step) => [step, element("wbr")]));
   }
 
@@ -26,6 +27,12 @@
     return node.ancestors.flatMap((above) =>
       above.cautions.filter(isNew).map((badge) => element("em", "warn", `${above.name}: ${badgeText(badge)}`)),
     );
+  }
+
+  /** Returns a label for each alternative that a field lies in. One that only leads to others needs none. */
+  function createConditions(node) {
+    const alternatives = node.ancestors.filter(({ field, children }) => field.isChoice && !children?.[0]?.field.isChoice);
+    return alternatives.map((each) => element("em", "condition", each.condition));
   }
 
   class Rows {
@@ -57,7 +64,7 @@
       return all.slice(0, all.indexOf(row)).findLast((each) => levelOf(each) < levelOf(row));
     }
 
-    /** Creates a row. A result of the filter also shows its path, and the cautions of the fields above it. */
+    /** Creates a row. A result of the filter also shows its path, its alternatives and the cautions above it. */
     create(node, level, { isResult = false } = {}) {
       const row = Object.assign(this.#blank.cloneNode(true), { node, ariaLevel: level });
       const [term, says] = row.querySelectorAll(".term, .says");
@@ -65,7 +72,7 @@
       const code = element("code", "", isResult ? createPrefix(node) : "", node.name);
       const name = Object.assign(link(this.#address.format({ path: node.path }), code), { tabIndex: -1 });
       const parts = [name, createType(node), ...createLabels(node.field)];
-      if (isResult) parts.push(...createInheritedCautions(node));
+      if (isResult) parts.push(...createConditions(node), ...createInheritedCautions(node));
       term.replaceChildren(...parts.flatMap((part) => [part, " "]));
       says.textContent = summary.text;
       says.classList.toggle("has-more", Boolean(hasMore));

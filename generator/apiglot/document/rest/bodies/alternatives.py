@@ -26,6 +26,13 @@ class Alternative(NamedTuple):
         """The full name of its type, if it has one."""
         return self.type.name if isinstance(self.type, Ref) else ""
 
+    @property
+    def title(self) -> str:
+        """Its name, if that is the author's title and not the value of a discriminator."""
+        shape = self.shapes[0]
+        is_value = any(self.name in values for values in shape.selectors.values())
+        return self.name if shape.alternative and shape.alternative.title == self.name and not is_value else ""
+
 
 def list_alternatives(finder: ShapeFinder, shapes: tuple[Shape, ...]) -> list[Alternative]:
     """Return the alternatives of a body in the author's order. A body of one type has none."""

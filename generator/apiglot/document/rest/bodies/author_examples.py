@@ -53,6 +53,8 @@ class ExampleReader:
         sample = replace(sample, violation=self._find_violation(sent, serializer))
         if written := serializer.write(sent):
             return replace(sample, text=written.text, parts=written.parts, language=serializer.language, value=sent)
+        if text := serializer.write_without_root(sent):
+            return replace(sample, text=text, language=serializer.language, value=sent, has_unnamed_root=True)
         return replace(sample, origin="none", removed_fields="")
 
     def _read_as_text(self, value: Any, serializer: Serializer) -> Any:

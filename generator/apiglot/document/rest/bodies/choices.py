@@ -11,6 +11,9 @@ from apiglot.record import Record
 from apiglot.schema.conversion import Side
 from apiglot.schema.verdicts import Violation
 
+MORE = "…"
+"""The name and the value of a last field that stands for those that an abridged sample leaves out."""
+
 
 class Part(Record, frozen=True, kw_only=True):
     """One named value of a form."""
@@ -38,6 +41,8 @@ class BodySample(Record, frozen=True, kw_only=True):
     """The syntax of the text, for highlighting: `json`, `xml`, or empty."""
     name: str = ""
     """The name of the author's example, or the discriminator value or title of the alternative."""
+    title: str = ""
+    """The title of the alternative, if that is its name. It is translated."""
     alternative: str = ""
     """The full name of the type that the sample has, if the body has several alternatives."""
     example: Example | None = None
@@ -54,6 +59,12 @@ class BodySample(Record, frozen=True, kw_only=True):
     """Whether an invented value has a pattern that could not be evaluated."""
     is_shortened: bool = False
     """Whether optional fields were left out of a generated sample."""
+    is_abridged: bool = False
+    """Whether a generated sample has marks in place of some fields. Its value then has `MORE`."""
+    has_exclusive_fields: bool = False
+    """Whether a generated sample has top-level fields that exclude each other."""
+    has_unnamed_root: bool = False
+    """Whether the root element of an XML example is a placeholder, because the document does not name it."""
     removed_fields: Literal["", "read-only", "write-only"] = ""
     """The kind of fields that were removed from the author's example, because its sender does not send them."""
 
@@ -65,7 +76,8 @@ class BodySample(Record, frozen=True, kw_only=True):
     @property
     def is_sendable(self) -> bool:
         """Whether there is a body that a command can send: one that is written out and not known to be wrong."""
-        return self.origin in ("author", "generated") and self.value is not UNSET and self.violation is None
+        is_whole = self.value is not UNSET and not (self.is_abridged or self.has_unnamed_root)
+        return self.origin in ("author", "generated") and is_whole and self.violation is None
 
 
 class Choices(Record, frozen=True, kw_only=True):
@@ -86,3 +98,8 @@ def find_side(operation: Operation, payload: Body | Response) -> Side:
     """
     is_from_reader = isinstance(payload, Body) != operation.webhook
     return "request" if is_from_reader else "response"
+
+
+def is_success(response: Response, operation: Operation) -> bool:
+    """Return whether a response is what a correct request gets."""
+    return response.code.startswith(("1", "2", "3")) or (response.code == "default" and not operation.responses[1:])

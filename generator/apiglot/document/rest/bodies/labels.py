@@ -5,6 +5,7 @@ from __future__ import annotations
 from apiglot.document import phrases
 from apiglot.document.nodes import Phrase
 from apiglot.document.rest.bodies.choices import BodySample
+from apiglot.document.rest.bodies.xml_text import UNNAMED_ROOT
 from apiglot.schema.verdicts import Violation
 
 
@@ -21,6 +22,12 @@ def list_labels(sample: BodySample) -> tuple[Phrase, ...]:
         labels.append(phrases.UNCHECKED_SAMPLE)
     if sample.is_shortened:
         labels.append(phrases.SHORTENED_SAMPLE)
+    if sample.is_abridged:
+        labels.append(phrases.ABRIDGED_SAMPLE)
+    if sample.has_exclusive_fields:
+        labels.append(phrases.EXCLUSIVE_FIELDS)
+    if sample.has_unnamed_root:
+        labels.append(phrases.UNNAMED_ROOT.filled(name=UNNAMED_ROOT))
     if sample.removed_fields:
         labels.append(phrases.WITHOUT_READ_ONLY if sample.removed_fields == "read-only" else phrases.WITHOUT_WRITE_ONLY)
     return tuple(labels)

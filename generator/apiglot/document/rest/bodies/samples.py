@@ -9,9 +9,10 @@ from typing import Any
 from msgspec import UNSET
 from msgspec.structs import replace
 
+from apiglot.document.rest.bodies.abridging import Abridger, find_excluded_fields
 from apiglot.document.rest.bodies.alternatives import Alternative, identify_alternative, list_alternatives, name_type
 from apiglot.document.rest.bodies.author_examples import ExampleReader, list_schema_examples
-from apiglot.document.rest.bodies.choices import BodySample, Choices, Part, find_side
+from apiglot.document.rest.bodies.choices import BodySample, Choices, Part, find_side, is_success
 from apiglot.document.rest.bodies.serializer import Serializer
 from apiglot.document.rest.bodies.shapes import FILE, Shape, ShapeFinder
 from apiglot.document.rest.bodies.values import MAX_LINES, Composed, ValueComposer
@@ -32,6 +33,7 @@ class BodySamples:
     def __init__(self, definitions: Mapping[str, Definition]) -> None:
         self._finder = ShapeFinder(definitions)
         self._converters = {side: Converter(definitions, side) for side in _SIDES}
+        self._abridger = Abridger(self._finder, self._converters["response"])
         self._budget = ExampleBudget()
         self._composed: dict[tuple[Side, Type, int, Type | None], Composed | None] = {}
         self._choices: dict[tuple[int, int], tuple[Choices, Operation, Body | Response]] = {}
@@ -49,8 +51,17 @@ class BodySamples:
     ) -> BodySample | None:
         """Return the default sample of a body or of one of its formats, or None if there is no text to show."""
         samples = self.list_choices(operation, payload).samples
-        sample = _choose_default([each for each in samples if media is None or each.media_type == media.name])
+        offered = [each for each in samples if media is None or each.media_type == media.name]
+        sample = _choose_default(offered, find_side(operation, payload))
         return sample if sample and sample.origin != "none" else None
+
+    def find_accepted_type(self, operation: Operation) -> str:
+        """Return the media type of the success that the page opens with, or "" if a client has no choice."""
+        successes = [self.list_choices(operation, each) for each in operation.responses if is_success(each, operation)]
+        names = [each.default.media_type for each in successes if each.default]
+        names += (sample.media_type for each in successes for sample in each.samples)
+        concrete = [name for name in names if "*" not in name]
+        return concrete[0] if concrete and len(set(names)) > 1 else ""
 
     def list_examples(self, operation: Operation, payload: Body | Response) -> list[BodySample]:
         """Return only the author's examples of a body, each with its verdict."""
@@ -105,7 +116,7 @@ class BodySamples:
             generated = list(filter(None, (self._generate(serializer, side, alternative) for alternative in wanted)))
             samples += examples + generated or [BodySample(media_type=serializer.media.name, origin="none", text="")]
             omitted = max(omitted, len(uncovered) - _MAX_ALTERNATIVES)
-        return Choices(samples=tuple(samples), default=_choose_default(samples), omitted=omitted)
+        return Choices(samples=tuple(samples), default=_choose_default(samples, side), omitted=omitted)
 
     def _read_examples(self, payload: Body | Response, serializer: Serializer, side: Side) -> list[BodySample]:
         """Return the examples of a format, then those of its schema. Those of a named type count if none is usable."""
@@ -129,7 +140,8 @@ class BodySamples:
             if found in uncovered and example.is_sendable:
                 uncovered.remove(found)
             if found:
-                assigned.append(replace(example, name=example.name or found.name, alternative=found.definition))
+                name, title = (example.name, "") if example.name else (found.name, found.title)
+                assigned.append(replace(example, name=name, title=title, alternative=found.definition))
             else:
                 assigned.append(example)
         return assigned, uncovered
@@ -144,6 +156,7 @@ class BodySamples:
             origin="skeleton",
             text="",
             name=alternative.name if alternative else "",
+            title=alternative.title if alternative else "",
             alternative=alternative.definition if alternative else "",
         )
         composed = self._compose(serializer, side, alternative)
@@ -153,7 +166,9 @@ class BodySamples:
             return self._fill_skeleton(sample, shapes[0], side, is_item=bool(alternative and alternative.is_item))
 
         value = serializer.add_files(composed.value)
-        written = serializer.write(value, composed.invented_fields)
+        top = next(iter(self._finder.list_item_shapes(shapes[0])), shapes[0])
+        is_abridged = side == "response" and composed.is_shortened
+        written = serializer.write_abridged(value) if is_abridged else serializer.write(value, composed.invented_fields)
         return written and replace(
             sample,
             origin="generated",
@@ -163,16 +178,24 @@ class BodySamples:
             value=value,
             has_placeholders=composed.has_placeholders,
             is_unchecked=composed.is_unchecked,
-            is_shortened=composed.is_shortened,
+            is_shortened=composed.is_shortened and not is_abridged,
+            is_abridged=is_abridged,
+            has_exclusive_fields=side == "response" and bool(find_excluded_fields(top)),
         )
 
     def _compose(self, serializer: Serializer, side: Side, alternative: Alternative | None) -> Composed | None:
         key = (side, serializer.type, id(serializer.facts), alternative.type if alternative else None)
-        if key not in self._composed:
+        if key in self._composed:
+            return self._composed[key]
+        shapes = alternative.shapes if alternative else ()
+        composed: Composed | None
+        if side == "response":
+            composed = self._abridger.compose_body(serializer.type, serializer.facts, next(iter(shapes), None))
+        else:
             composer = ValueComposer(self._finder, self._converters[side])
-            shapes = alternative.shapes if alternative else ()
-            self._composed[key] = composer.compose_body(serializer.type, serializer.facts, shapes)
-        return self._composed[key]
+            composed = composer.compose_body(serializer.type, serializer.facts, shapes)
+        self._composed[key] = composed
+        return composed
 
     def _fill_skeleton(self, sample: BodySample, shape: Shape, side: Side, *, is_item: bool) -> BodySample:
         is_list = is_item or isinstance(shape.type, Array)
@@ -189,10 +212,16 @@ class BodySamples:
         return " | ".join(dict.fromkeys(names))
 
 
-def _choose_default(samples: list[BodySample]) -> BodySample | None:
-    """Return the author's first usable example, else the first generated sample, else the first with any text."""
+def _choose_default(samples: list[BodySample], side: Side) -> BodySample | None:
+    """Return the sample that a panel opens with.
 
-    def rank(sample: BodySample) -> tuple[bool, bool, bool]:
-        return not sample.is_sendable, sample.origin != "author", not sample.text
+    What the reader sends must be valid, so there a generated sample comes before a wrong example. What the reader
+    receives should be realistic, so there any example of the author comes first.
+    """
+
+    def rank(sample: BodySample) -> tuple[bool, ...]:
+        if side == "request":
+            return not sample.is_sendable, sample.origin != "author", not sample.text
+        return not sample.text, sample.origin != "author", sample.has_unnamed_root, bool(sample.violation)
 
     return min(samples, key=rank, default=None)

@@ -3,13 +3,14 @@
 from __future__ import annotations
 
 import json
+import re
 from collections.abc import Collection
 from typing import Any, NamedTuple
 
-from apiglot.document.rest.bodies.choices import Part
+from apiglot.document.rest.bodies.choices import MORE, Part
 from apiglot.document.rest.bodies.forms import Form, UnwritableError, format_plain
 from apiglot.document.rest.bodies.shapes import ShapeFinder
-from apiglot.document.rest.bodies.xml_text import format_xml
+from apiglot.document.rest.bodies.xml_text import format_unnamed_xml, format_xml
 from apiglot.kubernetes.schema import NO_FACTS
 from apiglot.model.api import Encoding, MediaType
 from apiglot.model.media_types import find_syntax
@@ -17,6 +18,8 @@ from apiglot.model.types import AnyType
 from apiglot.model.yaml_writer import dump_data
 
 _HIGHLIGHTED = ("json", "xml", "yaml")
+_ONLY_MORE = re.compile(rf'\{{\n *"{MORE}": "{MORE}"\n *\}}')
+_LAST_MORE = re.compile(rf',(\n *)"{MORE}": "{MORE}"$', re.MULTILINE)
 
 
 class Written(NamedTuple):
@@ -73,6 +76,18 @@ class Serializer:
             case "text" if not isinstance(value, dict | list):
                 text = format_plain(value)
         return None if text is None else Written(text)
+
+    def write_abridged(self, value: Any) -> Written | None:
+        """Return the same as `write`. In JSON, the fields that mark omissions become comments."""
+        written = self.write(value)
+        if written is None or self.syntax != "json":
+            return written
+        text = _ONLY_MORE.sub(f"{{ /* {MORE} */ }}", written.text)
+        return Written(_LAST_MORE.sub(rf"\1// {MORE}", text))
+
+    def write_without_root(self, value: Any) -> str | None:
+        """Return a value as XML with a placeholder for its root element. Any other syntax gives None."""
+        return format_unnamed_xml(self._finder, self.shapes, value) if self.syntax == "xml" else None
 
     def _write_form(self, value: dict[str, Any], invented: Collection[str]) -> Written | None:
         closest = self._finder.find_closest(self.shapes, value)

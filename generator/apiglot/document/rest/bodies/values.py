@@ -12,6 +12,7 @@ from msgspec import UNSET, UnsetType
 from apiglot.document.rest.bodies.adaptation import ExampleAdapter
 from apiglot.document.rest.bodies.placeholders import MAX_LENGTH, iter_placeholders, iter_variations
 from apiglot.document.rest.bodies.shapes import Shape, ShapeFinder
+from apiglot.kubernetes.schema import NO_FACTS
 from apiglot.model.api import Facts, Field
 from apiglot.model.types import AnyType, Array, Json, Map, Object, Ref, Type, iter_references
 from apiglot.schema.conversion import Converter
@@ -94,6 +95,21 @@ class ValueComposer:
             return self._choose(type_, facts, self._iter_text_examples(type_, facts)) or self._compose(type_, facts, 0)
         return None
 
+    def find_stated(self, type_: Type, facts: Facts) -> Composed | None:
+        """Return the first example, default or enum value that is not wrong."""
+        shapes = self._finder.list_shapes(type_, facts)
+        with suppress(_BudgetError, RecursionError):
+            stated = (each for shape in shapes for each in self._iter_stated(shape, shape.layers, shapes))
+            return self._choose(type_, facts, stated)
+        return None
+
+    def find_stated_alternative(self, shape: Shape) -> Composed | None:
+        """Return the first example of an alternative's own type that is not wrong."""
+        if shape.alternative is None:
+            return None
+        stated = self.find_stated(Ref(shape.alternative.name), NO_FACTS)
+        return stated if stated and _is_selected(shape, stated) else None
+
     def _iter_text_examples(self, type_: Type, facts: Facts) -> Iterator[Composed]:
         """Yield the examples of a parameter as a server reads them. Its named ones override that of its schema."""
         shapes = self._finder.list_shapes(type_, facts)
@@ -169,7 +185,7 @@ class ValueComposer:
         for stated in (*examples, *defaults, *constants):
             if stated is not UNSET and stated.text != "null":
                 value = self._adapter.remove_absent_fields(shapes, stated.value)
-                lines = _count_lines(value)
+                lines = count_lines(value)
                 if lines <= MAX_LINES or stated in constants:
                     yield Composed(value, lines=lines)
 
@@ -202,7 +218,7 @@ class ValueComposer:
                 items += [item, *[item and item._replace(has_placeholders=True)] * (missing - 1)]
         found = list(filter(None, items))
         if len(found) == len(items) and sum(item.lines for item in found) <= _MAX_REQUIRED_LINES:
-            yield _list(found)
+            yield join_items(found)
 
     def _list_distinct(self, type_: Type, facts: Facts, first: Composed, count: int) -> list[Composed]:
         """Return up to `count` different values: the first, others that the document states, then variations."""
@@ -230,7 +246,7 @@ class ValueComposer:
                 entries.append((key.value, shape.type.values, shape.items))
         for name, type_, facts in entries:
             if inner := self._compose(type_, facts, levels):
-                yield _join({name: inner})._replace(has_placeholders=True)
+                yield join_fields({name: inner})._replace(has_placeholders=True)
 
     def _iter_objects(self, shape: Shape, levels: int) -> Iterator[Composed]:
         fields = {name: field for name, field in shape.fields.items() if not self._converter.is_absent(field)}
@@ -244,20 +260,20 @@ class ValueComposer:
             if (composed := self._compose_field(shape, fields[name], levels)) is None:
                 return
             needed[name] = composed
-        if _join(needed).lines > _MAX_REQUIRED_LINES:
+        if join_fields(needed).lines > _MAX_REQUIRED_LINES:
             return
 
         optional = [field for field in fields.values() if field.name not in required and not field.deprecated]
         for chosen in self._iter_field_sets(shape, optional, levels, has_required=bool(needed)):
             values = self._add_optional(shape, needed, chosen, levels)
-            composed = _join({name: values[name] for name in fields if name in values})
+            composed = join_fields({name: values[name] for name in fields if name in values})
             lacks_fields = any(field.name not in values for field in optional)
             yield composed._replace(is_shortened=composed.is_shortened or lacks_fields)
 
     def _add_optional(
         self, shape: Shape, needed: dict[str, Composed], optional: list[Field], levels: int
     ) -> dict[str, Composed]:
-        values, lines = dict(needed), _join(needed).lines
+        values, lines = dict(needed), join_fields(needed).lines
         for field in optional:
             composed = self._compose_field(shape, field, levels) if lines < MAX_LINES else None
             if composed and lines + composed.lines <= MAX_LINES:
@@ -272,7 +288,7 @@ class ValueComposer:
     ) -> Iterator[list[Field]]:
         """Yield the optional fields to try, the most informative set first."""
         if levels:
-            yield optional if self._converter.side == "response" else self._choose_for_request(shape, optional, levels)
+            yield self._choose_for_request(shape, optional, levels)
         if not has_required:
             yield optional[:1]
         yield []
@@ -323,10 +339,10 @@ def _count_items(shape: Shape) -> int:
 
 def _repeat(shape: Shape, item: Composed) -> Composed:
     """Return the shortest list of a shape that has an item."""
-    return _list([item, *[item._replace(has_placeholders=True)] * (_count_items(shape) - 1)])
+    return join_items([item, *[item._replace(has_placeholders=True)] * (_count_items(shape) - 1)])
 
 
-def _list(items: list[Composed]) -> Composed:
+def join_items(items: list[Composed]) -> Composed:
     """Return the list with some items."""
     return Composed(
         [item.value for item in items],
@@ -337,7 +353,7 @@ def _list(items: list[Composed]) -> Composed:
     )
 
 
-def _join(fields: dict[str, Composed]) -> Composed:
+def join_fields(fields: dict[str, Composed]) -> Composed:
     """Return the object with some fields."""
     invented = frozenset(name for name, field in fields.items() if field.has_placeholders)
     return Composed(
@@ -350,7 +366,8 @@ def _join(fields: dict[str, Composed]) -> Composed:
     )
 
 
-def _count_lines(value: Any) -> int:
+def count_lines(value: Any) -> int:
+    """Return the length of a value as indented JSON."""
     if not isinstance(value, dict | list) or not value:
         return 1
-    return 2 + sum(map(_count_lines, value.values() if isinstance(value, dict) else value))
+    return 2 + sum(map(count_lines, value.values() if isinstance(value, dict) else value))

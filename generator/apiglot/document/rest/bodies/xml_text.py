@@ -5,13 +5,16 @@ from __future__ import annotations
 import json
 from typing import TYPE_CHECKING, Any
 
+from apiglot.document.rest.bodies.choices import MORE
 from apiglot.document.rest.bodies.shapes import Shape, ShapeFinder
-from apiglot.model.api import Xml
+from apiglot.model.api import Facts, Xml
 from apiglot.model.resolution import merge_xml
+from apiglot.model.types import AnyType, Array
 
 if TYPE_CHECKING:
     from lxml.etree import _Element
 
+UNNAMED_ROOT = "root"
 _XML_NAMESPACE = "http://www.w3.org/XML/1998/namespace"
 """That of `xml:lang`, which no document declares."""
 
@@ -38,6 +41,15 @@ def format_xml(finder: ShapeFinder, shapes: tuple[Shape, ...], value: Any, root:
     return etree.tostring(holder[0], encoding="unicode")
 
 
+def format_unnamed_xml(finder: ShapeFinder, shapes: tuple[Shape, ...], value: Any) -> str | None:
+    """Return a value that has no root element as XML, with `UNNAMED_ROOT` in its place."""
+    if not isinstance(value, list):
+        return format_xml(finder, shapes, value, UNNAMED_ROOT)
+    wrapper = Facts(xml=Xml(wrapped=True))
+    lists = tuple(Shape(shape.type, (wrapper, *shape.layers)) for shape in shapes)
+    return format_xml(finder, (*lists, Shape(Array(AnyType()), (wrapper,))), value, UNNAMED_ROOT)
+
+
 class _XmlWriter:
     """Builds elements. lxml raises ValueError for a name or a character that XML does not allow."""
 
@@ -47,6 +59,9 @@ class _XmlWriter:
     def add(self, parent: _Element, shapes: tuple[Shape, ...], value: Any, name: str, *, is_root: bool = False) -> None:
         """Add a value to an element. `name` applies unless the schema has its own."""
         if value is None:
+            return
+        if name == MORE:
+            _add_comment(parent, f" {MORE} ")
             return
         shape = next(iter(self._finder.find_closest(shapes, value)), None)
         hints = _merge_hints(shape)
@@ -97,6 +112,12 @@ def _create_element(parent: _Element, name: str, hints: Xml) -> _Element:
 
     declared: Any = {hints.prefix or None: hints.namespace} if hints.namespace else None
     return etree.SubElement(parent, _qualify(parent, name, hints), nsmap=declared)
+
+
+def _add_comment(parent: _Element, text: str) -> None:
+    from lxml import etree  # noqa: PLC0415 - few APIs use XML
+
+    parent.append(etree.Comment(text))
 
 
 def _format_text(value: Any) -> str:

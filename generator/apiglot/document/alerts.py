@@ -1,0 +1,96 @@
+"""Show GitHub's alerts, such as `> [!WARNING]`, as callouts.
+
+The marker of an alert is a message like any other paragraph, and stays one. It is read only after translation.
+"""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Callable, Iterator, Sequence
+
+from msgspec.structs import replace
+
+from apiglot.document import phrases
+from apiglot.document.nodes import Phrase
+from apiglot.text.blocks import Block, ListBlock, Paragraph
+from apiglot.text.inline import plain_text
+from apiglot.text.stand_ins import make_literal
+
+_ALERT = re.compile(rf"> ?\[!({'|'.join(phrases.ALERTS)})\](?: |$)", re.IGNORECASE)
+_MARKER = re.compile(r"\A(?:> ?)?\[!([^\[\]]*)\] ?")
+_QUOTE_SIGN = re.compile(r"\A> ?(?!=)")
+_NOT_PROSE = re.compile(r">\s*(?:$|[-*+] |\d+[.)] |```|~~~|#|\|)")
+"""A quoted line that is a paragraph of its own, although no blank line precedes or follows it."""
+
+
+def has_alert(text: str) -> bool:
+    """Return whether an English paragraph starts an alert."""
+    return bool(_ALERT.match(text))
+
+
+def mark_alerts(
+    sources: Sequence[Block], blocks: Sequence[Block], label: Callable[[Phrase], str]
+) -> list[Block | None]:
+    """Return the blocks with each alert's paragraphs marked, and with None in place of its marker.
+
+    Args:
+        sources: The English blocks.
+        blocks: The translation of each.
+        label: Translates the word that starts a callout.
+    """
+    marked: list[Block | None] = list(blocks)
+    for index, (source, block) in enumerate(zip(sources, blocks, strict=True)):
+        if isinstance(source, ListBlock) and isinstance(block, ListBlock):
+            items = []
+            for english, item in zip(source.items, block.items, strict=True):
+                items.append(replace(item, blocks=tuple(filter(None, mark_alerts(english.blocks, item.blocks, label)))))
+            marked[index] = replace(block, items=tuple(items))
+        elif isinstance(source, Paragraph) and has_alert(source.text):
+            end = _find_end(sources, index)
+            marked[index:end] = _mark_alert(sources[index:end], blocks[index:end], label)
+    return marked
+
+
+def _find_end(sources: Sequence[Block], start: int) -> int:
+    """Return the position after an alert. Two paragraphs without an empty quoted line between them are two quotes."""
+    previous, has_code = "", False
+    for index, source in enumerate(sources[start:], start):
+        if not isinstance(source, Paragraph) or not source.text.startswith(">"):
+            return index
+        is_apart = previous and not (has_code or _NOT_PROSE.match(previous) or _NOT_PROSE.match(source.text))
+        if index > start and (is_apart or has_alert(source.text)):
+            return index
+        has_code |= "```" in source.text
+        previous = "" if _ALERT.fullmatch(source.text) else source.text
+    return len(sources)
+
+
+def _mark_alert(
+    sources: Sequence[Block], blocks: Sequence[Block], label: Callable[[Phrase], str]
+) -> Iterator[Block | None]:
+    """Yield the paragraphs of one alert. The first that has words starts with the alert's label."""
+    english = [each.text for each in sources if isinstance(each, Paragraph)]
+    marker, *others = (each for each in blocks if isinstance(each, Paragraph))
+    kind = english[0].partition("[!")[2].partition("]")[0].lower()
+    is_alone = bool(_ALERT.fullmatch(english[0]))
+    own_word = _read_own_word(marker.text, is_alone=is_alone)
+    paragraphs = [replace(marker, text="" if is_alone else _MARKER.sub("", marker.text)), *others]
+    texts = [_QUOTE_SIGN.sub("", each.text) for each in paragraphs]
+
+    first = next((index for index, text in enumerate(texts) if text), 0)
+    for index, (paragraph, text) in enumerate(zip(paragraphs, texts, strict=True)):
+        if index == first:
+            # A paragraph that is marked as English must not start in another language.
+            word = own_word or (str if paragraph.lang else label)(phrases.ALERTS[kind])
+            labelled = f"<b>{make_literal(word)}</b> {text}".rstrip()
+            yield replace(paragraph, text=labelled, quoted=True, alert=kind, starts_alert=True)
+        else:
+            yield replace(paragraph, text=text, quoted=True, alert=kind) if text else None
+
+
+def _read_own_word(marker: str, *, is_alone: bool) -> str:
+    """Return the word that a translator wrote in place of a marker, with a colon, or ""."""
+    found = _MARKER.match(marker)
+    word = found[1] if found else plain_text(marker) if is_alone else ""
+    word = word.strip("> :")
+    return "" if not word or word.lower() in phrases.ALERTS else f"{word}:"

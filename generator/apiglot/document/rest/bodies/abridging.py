@@ -1,0 +1,188 @@
+"""Compose the sample of a body that the API sends. Nobody sends it back, so it is abridged instead of kept valid.
+
+It has every top-level field and one item in each list. Deeper objects are shortened until the sample fits.
+"""
+
+from __future__ import annotations
+
+from contextlib import suppress
+from typing import Any
+
+from apiglot.document.rest.bodies.choices import MORE
+from apiglot.document.rest.bodies.placeholders import iter_placeholders
+from apiglot.document.rest.bodies.shapes import Shape, ShapeFinder
+from apiglot.document.rest.bodies.values import Composed, ValueComposer, count_lines, join_fields, join_items
+from apiglot.model.api import Facts, Field
+from apiglot.model.types import AnyType, Array, Map, Object, Ref, Type
+from apiglot.schema.conversion import Converter
+
+MAX_NESTED_LINES = 60
+"""The lines that a sample may have in addition to one for each top-level field."""
+_MAX_STATED_LINES = 20
+"""A longer example of a nested value would leave no room for the other fields."""
+_MAX_NESTING = 12
+_WIDTHS = ((40, 40, 40, 40), (40, 20, 6), (40, 20), (20, 8), (20, 3), (40,), (20,), (10,), (6,))
+"""The layouts to try, the fullest first: the most fields of an object at each level below the top."""
+_NARROWEST = (3,)
+_LEFT_OUT = Composed(MORE, is_shortened=True)
+
+
+class _TooLongError(Exception):
+    """The layout has more lines than allowed."""
+
+
+class Abridger:
+    """Composes the abridged samples of one API. It remembers the values of fields, which many samples share."""
+
+    def __init__(self, finder: ShapeFinder, converter: Converter) -> None:
+        self._finder = finder
+        self._converter = converter
+        self._values: dict[tuple[Type, int, bool], tuple[Composed | None, Facts]] = {}
+        self._widths: tuple[int, ...] = ()
+        self._lines_left = 0.0
+
+    def compose_body(self, type_: Type, facts: Facts, alternative: Shape | None = None) -> Composed:
+        """Return the fullest sample that fits. `MORE` marks where something is left out.
+
+        Args:
+            type_: The type of the body.
+            facts: The constraints beside that type.
+            alternative: The shape of the body or of its items. The default is the first that has something to show.
+        """
+        for widths in _WIDTHS:
+            self._widths, self._lines_left = widths, MAX_NESTED_LINES
+            with suppress(_TooLongError):
+                return self._compose_top(type_, facts, alternative)
+        self._widths, self._lines_left = _NARROWEST, float("inf")
+        return self._compose_top(type_, facts, alternative)
+
+    def _compose_top(self, type_: Type, facts: Facts, alternative: Shape | None) -> Composed:
+        if alternative is None:
+            return self._compose(type_, facts, 0, ())
+        stated = ValueComposer(self._finder, self._converter).find_stated_alternative(alternative)
+        composed = self._compose_shape(alternative, stated, 0, ())
+        if composed is None:
+            valid = ValueComposer(self._finder, self._converter).compose_body(type_, facts, (alternative,))
+            return valid or _LEFT_OUT
+        return composed if alternative in self._finder.list_shapes(type_, facts) else join_items([composed])
+
+    def _compose(self, type_: Type, facts: Facts, level: int, parents: tuple[Shape, ...]) -> Composed:
+        """Return a value. `level` counts the objects with fields around it, and `parents` has lists and maps too."""
+        shapes = self._finder.list_shapes(type_, facts)
+        if not shapes or len(parents) > _MAX_NESTING:
+            return _LEFT_OUT
+        shape = next((each for each in shapes if each.fields or not isinstance(each.type, AnyType)), shapes[0])
+
+        stated = None
+        if shape.fields or isinstance(shape.type, Array | Map | Object):
+            stated = self._find_value(type_, facts, is_stated=True)
+            if stated and stated.value and level and stated.lines <= _MAX_STATED_LINES:
+                self._spend(stated.lines - 1)
+                return stated
+        composed = self._compose_shape(shape, stated if len(shapes) == 1 else None, level, parents)
+        return composed or self._find_value(type_, facts, is_stated=False) or _invent(shape)
+
+    def _compose_shape(
+        self, shape: Shape, stated: Composed | None, level: int, parents: tuple[Shape, ...]
+    ) -> Composed | None:
+        """Return an object, list or map; None for any other value, which needs no abridging."""
+        if shape.fields:
+            return self._compose_object(shape, stated, level, parents)
+        if not isinstance(shape.type, Array | Map) or shape.positions or shape.required or shape.pattern_fields:
+            return None
+        self._spend(2)
+        if isinstance(shape.type, Array):
+            return self._compose_list(shape, shape.type.items, level, parents)
+        key = shape.key_rule and self._find_value(*shape.key_rule, is_stated=False)
+        name = key.value if key and isinstance(key.value, str) else "key"
+        value = self._compose(shape.type.values, shape.items, level, (*parents, shape))
+        return join_fields({name: value})._replace(has_placeholders=True)
+
+    def _compose_list(self, shape: Shape, item_type: Type, level: int, parents: tuple[Shape, ...]) -> Composed | None:
+        """Return a list with one item; None if it must be empty, or must have several scalars."""
+        item = self._compose(item_type, shape.items, level, (*parents, shape))
+        needs_more = any((layer.min_items or 0) > 1 for layer in shape.layers) and item.lines == 1
+        return None if needs_more or any(layer.max_items == 0 for layer in shape.layers) else join_items([item])
+
+    def _compose_object(
+        self, shape: Shape, stated: Composed | None, level: int, parents: tuple[Shape, ...]
+    ) -> Composed:
+        fields = [field for field in shape.fields.values() if not self._converter.is_absent(field)]
+        shown = self._choose_fields(shape, fields, level, parents) if level else fields
+        if level and shown:
+            self._spend(len(shown) + 1)
+
+        examples: dict[str, Any] = stated.value if stated and isinstance(stated.value, dict) and not level else {}
+        values = {}
+        for field in shown:
+            if field.name in examples and examples[field.name] != []:
+                values[field.name] = Composed(examples[field.name], lines=count_lines(examples[field.name]))
+            elif selector := _find_selector(shape, field):
+                values[field.name] = selector
+            else:
+                values[field.name] = self._compose(field.type, field, level + 1, (*parents, shape))
+        for name, selectors in shape.selectors.items():
+            if selectors and shown and name not in shape.fields:
+                values[name] = Composed(selectors[0])
+        if len(shown) < len(fields):
+            values[MORE] = _LEFT_OUT
+        return join_fields(values)
+
+    def _choose_fields(self, shape: Shape, fields: list[Field], level: int, parents: tuple[Shape, ...]) -> list[Field]:
+        """Return the fields to show of a nested object, in the author's order."""
+        owners = [owner.name for owner in shape.definitions]
+        is_repeated = any([owner.name for owner in parent.definitions] == owners for parent in parents)
+        if level > len(self._widths) or (is_repeated and level > 1):
+            return []
+
+        def rank(field: Field) -> tuple[bool, bool, bool]:
+            is_needed = field.name in shape.required or isinstance(field.type, Array)
+            return field.name not in shape.selectors, not is_needed, field.deprecated
+
+        width = _NARROWEST[0] if is_repeated else self._widths[level - 1]
+        excluded = find_excluded_fields(shape)
+        compatible = [field for field in fields if field.name not in excluded]
+        chosen = {field.name for field in sorted(compatible, key=rank)[:width]}
+        return [field for field in fields if field.name in chosen]
+
+    def _find_value(self, type_: Type, facts: Facts, *, is_stated: bool) -> Composed | None:
+        """Return a valid value: one that the document states, or without `is_stated` also an invented one."""
+        # The facts are kept, so that their id stays unique.
+        key = (type_, id(facts), is_stated)
+        if key not in self._values:
+            composer = ValueComposer(self._finder, self._converter)
+            value = composer.find_stated(type_, facts) if is_stated else composer.compose_body(type_, facts)
+            self._values[key] = (value, facts)
+        return self._values[key][0]
+
+    def _spend(self, lines: int) -> None:
+        self._lines_left -= lines
+        if self._lines_left < 0:
+            raise _TooLongError
+
+
+def find_excluded_fields(shape: Shape) -> set[str]:
+    """Return the fields that an object cannot have together with the first choice of each exclusive set."""
+    excluded: set[str] = set()
+    for layer in shape.layers:
+        for choice in layer.required_sets:
+            if choice.rule in ("exactly-one", "at-most-one") and choice.members:
+                first, *others = choice.members
+                excluded |= {name for member in others for name in member} - set(first)
+    return excluded & shape.fields.keys()
+
+
+def _find_selector(shape: Shape, field: Field) -> Composed | None:
+    """Return the value by which a discriminator selects a shape, unless the field allows only others."""
+    allowed = [each.value for each in field.enum]
+    for value in shape.selectors.get(field.name, ()):
+        if not allowed or value in allowed:
+            return Composed(value)
+    return None
+
+
+def _invent(shape: Shape) -> Composed:
+    """Return a stand-in where no valid value was found."""
+    if isinstance(shape.type, Ref | Array | Map | Object):
+        return _LEFT_OUT
+    return Composed(next(iter_placeholders(shape)), has_placeholders=True)

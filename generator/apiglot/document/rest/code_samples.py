@@ -1,0 +1,30 @@
+"""Show the author's code samples of an operation."""
+
+from __future__ import annotations
+
+from apiglot.document.nodes import CodeSample
+from apiglot.model.api import Operation
+from apiglot.text.blocks import CodeBlock
+from apiglot.text.description import parse_description
+from apiglot.text.lines import normalize_text
+
+_HIGHLIGHTED_AS = {
+    "c#": "csharp",
+    "c++": "cpp",
+    "curl": "sh",
+    "f#": "fsharp",
+    "node": "javascript",
+    "node.js": "javascript",
+    "nodejs": "javascript",
+}
+"""Common values of `lang` that highlighters know by another name."""
+
+
+def list_code_samples(operation: Operation) -> tuple[CodeSample, ...]:
+    """Return the code samples of an operation, in the author's order."""
+    samples = []
+    for sample in operation.code_samples:
+        name = sample.language.lower()
+        code = CodeBlock(text=normalize_text(sample.code).strip("\n"), language=_HIGHLIGHTED_AS.get(name, name))
+        samples.append(CodeSample(label=parse_description(sample.label).blocks, language=sample.language, code=code))
+    return tuple(samples)

@@ -1,0 +1,101 @@
+"""Folds in samples, the Accept header, the author's code and the paths of fields in a browser."""
+
+import json
+
+import pytest
+from apiglot.cli import main
+from click.testing import CliRunner
+from playwright.sync_api import expect
+
+from tests.browser.chromium import serving
+from tests.browser.test_accessibility import barriers
+from tests.browser.test_rest_choices import choose, read
+from tests.rest.pages import describe_api, json_body, ref
+from tests.rest.test_bodies import STRING, requiring
+
+POTTER = {"name": "Ada", "town": "Leeds"}
+FIRINGS = {"content": [{"potter": POTTER, **{f"reading{number}": number for number in range(24)}}], "size": 1}
+
+
+def describe_kilns():
+    formats = {"application/json": {"example": FIRINGS}, "text/csv": {"example": "peak"}, 'text/x; v="1"': {}}
+    operation = {
+        "tags": ["Kilns"],
+        "description": "> [!NOTE]\n> Pages start at zero.",
+        "deprecated": True,
+        "x-codeSamples": [{"lang": "Python", "source": "kilns.search()"}],
+        "requestBody": json_body(requiring(price={"oneOf": [ref("FlatPrice"), ref("TieredPrice")]})),
+        "responses": {"200": {"content": formats}, "404": {"content": {"text/plain": {"example": "Gone"}}}},
+    }
+    schemas = {
+        "FlatPrice": requiring(type={"const": "flat"}, amount=STRING),
+        "TieredPrice": requiring(type={"const": "tiered"}, tiers=STRING),
+    }
+    return describe_api({"/firings": {"post": operation}}, schemas)
+
+
+@pytest.fixture(scope="module")
+def address(tmp_path_factory):
+    folder = tmp_path_factory.mktemp("kilns")
+    (folder / "api.json").write_text(json.dumps(describe_kilns()))
+    result = CliRunner().invoke(main, ["build", str(folder / "api.json"), "--site", str(folder / "site"), "--strict"])
+    assert result.exit_code == 0, result.output
+    with serving(folder / "site") as served:
+        yield served
+
+
+@pytest.fixture
+def page(opened, address):
+    tab = opened()
+    tab.page.goto(address + "en/reference/operations/kilns/")
+    expect(tab.page.locator(".body-fields > dl")).to_have_count(0)
+    yield tab.page
+    assert tab.troubles == []
+
+
+def test_a_deep_part_starts_folded_and_is_copied_whole(page):
+    code = page.locator(".response .sample.default pre > code").first
+    code.scroll_into_view_if_needed()
+    button = code.get_by_role("button", name='"potter": {')
+
+    expect(button).to_have_attribute("aria-expanded", "false")
+    assert '"potter": {}, "reading0": 0' in read(code)
+    assert json.dumps(FIRINGS, indent=2) == code.text_content().strip()
+    assert [] == barriers(page)
+
+    page.context.grant_permissions(["clipboard-read", "clipboard-write"])
+    page.locator(".response .sample.default [data-clipboard-target]").first.click()
+    assert FIRINGS == json.loads(page.evaluate("navigator.clipboard.readText()"))
+
+    button.press("Enter")
+    assert '"town": "Leeds"' in read(code)
+
+
+def test_accept_follows_the_chosen_format_but_not_an_error(page):
+    command, menu = page.locator(".command"), page.locator(".response").get_by_label("Media type")
+    assert '-H "Accept: application/json"' in read(command)
+
+    menu.select_option('text/x; v="1"')
+    assert """-H 'Accept: text/x; v="1"'""" in read(command)
+
+    menu.select_option("text/csv")
+    choose(page, "404")
+    assert '-H "Accept: text/csv"' in read(command)
+
+
+def test_the_authors_code_has_a_tab_beside_the_command(page):
+    panel = page.locator(".request .panel")
+    assert "kilns.search()" not in read(panel)
+
+    choose(panel, "Python")
+    assert read(panel).endswith("Python kilns.search()")
+
+    choose(panel, "curl")
+    assert "curl -X POST" in read(panel)
+
+
+@pytest.mark.parametrize("query", ["tiers", "price.tiers"])
+def test_the_path_of_a_field_has_a_condition_in_place_of_a_type_name(page, query):
+    page.locator(".request .body-tree input").fill(query)
+
+    expect(page.locator(".request .found .term")).to_have_text("price.tiers string required type: tiered")

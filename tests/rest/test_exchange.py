@@ -1,0 +1,125 @@
+"""Commands ask for the response that the page shows, and the author's code is beside them."""
+
+import json
+
+import polib
+import pytest
+from apiglot.config import Output
+from apiglot.project import Project
+
+from tests.rest.pages import OK, describe_api, json_body, render, text_of
+from tests.rest.test_bodies import STRING, requiring
+
+JSON = {"application/json": {"schema": requiring(peak={"type": "integer"})}}
+CSV = {"text/csv": {"schema": STRING, "example": "peak\n1200\n"}}
+PYTHON = {"lang": "Python", "label": "With the SDK", "source": "kilns.report()"}
+
+
+def describe_report(**operation):
+    return describe_api({"/report": {"get": {"tags": ["Kilns"], "responses": OK, **operation}}})
+
+
+def show_report(**operation):
+    return render(describe_report(**operation), "operations/kilns")
+
+
+def answer(**contents):
+    return {code.lstrip("_"): {"description": "", "content": content} for code, content in contents.items()}
+
+
+@pytest.mark.parametrize(
+    ("responses", "header"),
+    [
+        (answer(_200=JSON | CSV), "text/csv"),
+        (answer(_200={"application/pdf": {}} | JSON), "application/json"),
+        (answer(_200={"image/png": {}, "*/*": {}}), "image/png"),
+        (answer(_200=JSON, _206=CSV), "application/json"),
+        (answer(_200=JSON), None),
+        (answer(_200=JSON, _404=CSV), None),
+    ],
+)
+def test_a_command_asks_for_the_first_response_if_there_is_a_choice(responses, header):
+    command = text_of(show_report(responses=responses).find_class("cmd")[0])
+
+    assert f'-H "Accept: {header}"' in command if header else "Accept" not in command
+
+
+def test_a_required_accept_parameter_is_not_repeated():
+    accept = {"name": "accept", "in": "header", "required": True, "schema": {"enum": ["text/x-own"]}}
+
+    command = text_of(show_report(responses=answer(_200=JSON | CSV), parameters=[accept]).find_class("cmd")[0])
+
+    assert 1 == command.lower().count("accept:")
+
+
+def test_a_format_without_a_sample_can_be_chosen():
+    page = show_report(responses=answer(_200=JSON | {"application/xml": JSON["application/json"]}))
+
+    assert "application/xml No sample is available." in text_of(page.find_class("sample")[1])
+
+
+@pytest.mark.parametrize(
+    ("example", "shown"),
+    [({"peak": 9}, "<root> <peak>9</peak> </root>"), ([{"peak": 9}], "<peak>9</peak>"), ({"a b": 9}, "No sample")],
+)
+def test_xml_without_a_root_name_is_never_shown_as_json(example, shown):
+    body = {"content": {"application/xml": {"schema": {}, "example": example}}}
+
+    page = show_report(requestBody=body, responses={"200": body})
+
+    assert all(shown in text_of(side) and "{" not in text_of(side) for side in page.find_class("samples"))
+    assert "--data-binary @body.xml" in text_of(page)
+
+
+@pytest.mark.parametrize("key", ["x-codeSamples", "x-code-samples"])
+def test_the_authors_code_follows_the_command(key):
+    page = show_report(**{key: [PYTHON, {"lang": "C#", "source": "```\n{{ x }}"}]}, requestBody=json_body(STRING))
+
+    boxes = page.find_class("samples")[0].findall("details")
+
+    assert "curl" in text_of(boxes[0])
+    assert ["With the SDK kilns.report()", "C# ``` {{ x }}"] == [text_of(box) for box in boxes[1:]]
+
+
+def import_code(folder, *samples):
+    (folder / "api.json").write_text(json.dumps(describe_report(**{"x-codeSamples": list(samples)})))
+    project = Project.load(folder)
+    left_out = project.import_sources(folder / "api.json", strict=True).result.left_out
+    return project, [each.explanation for each in left_out]
+
+
+@pytest.mark.slow
+def test_code_comes_from_a_file_and_its_label_is_translated_in_every_output(project):
+    (project / "report.py").write_text("if True: kilns.report()\n")
+    loaded, left_out = import_code(project, PYTHON | {"source": {"$ref": "report.py"}})
+    loaded.update_catalogs()
+    catalog = polib.pofile(str(project / "locales/uk/LC_MESSAGES/common.po"))
+    catalog.find("With the SDK").msgstr = "Через SDK"
+    catalog.save()
+    loaded.reload()
+
+    assert [] == left_out
+    for name in ("markdown", "hugo", "source"):
+        loaded.generate(locales=["uk"], output=Output(format=name, folder=name))
+        text = "".join(path.read_text() for path in (project / name).rglob("*.*"))
+        assert "Через SDK" in text
+        assert "kilns.report()" in text or name == "source"
+
+
+@pytest.mark.parametrize(
+    ("source", "explanation"),
+    [
+        (None, "needs its code"),
+        ({"$ref": "missing.py"}, "does not exist"),
+        ({"$ref": ".hidden"}, "hidden file"),
+    ],
+)
+def test_a_faulty_code_sample_is_reported_and_the_others_stay(project, source, explanation):
+    (project / ".hidden").write_text("private")
+
+    _, (reason,) = import_code(project, {"lang": "Go", "source": source}, PYTHON)
+
+    model = (project / "model/discovery.yaml").read_text()
+    assert explanation in reason
+    assert "kilns.report()" in model
+    assert "private" not in model
