@@ -60,7 +60,16 @@ def test_a_request_still_opens_with_a_valid_body():
     assert ({"id": 0}, {"id": "seven"}) == (request.value, response.value)
 
 
-@pytest.mark.parametrize("wrap", [lambda each: each, list_of, lambda each: {"additionalProperties": each}])
+@pytest.mark.parametrize(
+    "wrap",
+    [
+        lambda each: each,
+        list_of,
+        lambda each: {"additionalProperties": each},
+        lambda each: {"type": "object", "patternProperties": {"^[a-z]+$": each}},
+        lambda each: {"type": "array", "prefixItems": [STRING, each]},
+    ],
+)
 def test_no_number_of_top_level_fields_is_too_large(wrap):
     wide = describe_record(400, old=STRING | {"deprecated": True}, parts=list_of(describe_record(90)))
 

@@ -15,12 +15,15 @@ from apiglot.document.rest.bodies.values import Composed, ValueComposer, count_l
 from apiglot.model.api import Facts, Field
 from apiglot.model.types import AnyType, Array, Map, Object, Ref, Type
 from apiglot.schema.conversion import Converter
+from apiglot.schema.patterns import sample_string
 
 MAX_NESTED_LINES = 60
 """The lines that a sample may have in addition to one for each top-level field."""
 _MAX_STATED_LINES = 20
 """A longer example of a nested value would leave no room for the other fields."""
 _MAX_NESTING = 12
+_MAX_TUPLES = 2
+"""Each further tuple inside the others would multiply the work."""
 _WIDTHS = ((40, 40, 40, 40), (40, 20, 6), (40, 20), (20, 8), (20, 3), (40,), (20,), (10,), (6,))
 """The layouts to try, the fullest first: the most fields of an object at each level below the top."""
 _NARROWEST = (3,)
@@ -69,7 +72,8 @@ class Abridger:
     def _compose(self, type_: Type, facts: Facts, level: int, parents: tuple[Shape, ...]) -> Composed:
         """Return a value. `level` counts the objects with fields around it, and `parents` has lists and maps too."""
         shapes = self._finder.list_shapes(type_, facts)
-        if not shapes or len(parents) > _MAX_NESTING:
+        tuples = sum(bool(parent.positions) for parent in parents)
+        if not shapes or len(parents) > _MAX_NESTING or tuples > _MAX_TUPLES:
             return _LEFT_OUT
         shape = next((each for each in shapes if each.fields or not isinstance(each.type, AnyType)), shapes[0])
 
@@ -88,21 +92,33 @@ class Abridger:
         """Return an object, list or map; None for any other value, which needs no abridging."""
         if shape.fields:
             return self._compose_object(shape, stated, level, parents)
-        if not isinstance(shape.type, Array | Map) or shape.positions or shape.required or shape.pattern_fields:
-            return None
-        self._spend(2)
         if isinstance(shape.type, Array):
             return self._compose_list(shape, shape.type.items, level, parents)
-        key = shape.key_rule and self._find_value(*shape.key_rule, is_stated=False)
-        name = key.value if key and isinstance(key.value, str) else "key"
-        value = self._compose(shape.type.values, shape.items, level, (*parents, shape))
-        return join_fields({name: value})._replace(has_placeholders=True)
+        if shape.required:
+            return None
+        if shape.pattern_fields:
+            field = shape.pattern_fields[0]
+            return self._compose_entry(
+                sample_string(field.name) or "key", (field.type, field), level, (*parents, shape)
+            )
+        if isinstance(shape.type, Map):
+            key = shape.key_rule and self._find_value(*shape.key_rule, is_stated=False)
+            name = key.value if key and isinstance(key.value, str) else "key"
+            return self._compose_entry(name, (shape.type.values, shape.items), level, (*parents, shape))
+        return None
+
+    def _compose_entry(self, name: str, of: tuple[Type, Facts], level: int, parents: tuple[Shape, ...]) -> Composed:
+        """Return a map with one invented key."""
+        self._spend(2)
+        return join_fields({name: self._compose(*of, level, parents)})._replace(has_placeholders=True)
 
     def _compose_list(self, shape: Shape, item_type: Type, level: int, parents: tuple[Shape, ...]) -> Composed | None:
-        """Return a list with one item; None if it must be empty, or must have several scalars."""
-        item = self._compose(item_type, shape.items, level, (*parents, shape))
-        needs_more = any((layer.min_items or 0) > 1 for layer in shape.layers) and item.lines == 1
-        return None if needs_more or any(layer.max_items == 0 for layer in shape.layers) else join_items([item])
+        """Return a list with one item, or a tuple; None if it must be empty, or must have further scalars."""
+        positions = shape.positions or ((item_type, shape.items),)
+        self._spend(len(positions) + 1)
+        items = [self._compose(type_, facts, level, (*parents, shape)) for type_, facts in positions]
+        needs_more = any((layer.min_items or 0) > len(items) for layer in shape.layers) and items[-1].lines == 1
+        return None if needs_more or any(layer.max_items == 0 for layer in shape.layers) else join_items(items)
 
     def _compose_object(
         self, shape: Shape, stated: Composed | None, level: int, parents: tuple[Shape, ...]

@@ -12,7 +12,7 @@ from msgspec.structs import replace
 from apiglot.document.rest.bodies.abridging import Abridger, find_excluded_fields
 from apiglot.document.rest.bodies.alternatives import Alternative, identify_alternative, list_alternatives, name_type
 from apiglot.document.rest.bodies.author_examples import ExampleReader, list_schema_examples
-from apiglot.document.rest.bodies.choices import BodySample, Choices, Part, find_side, is_success
+from apiglot.document.rest.bodies.choices import MORE, BodySample, Choices, Part, find_side, is_success
 from apiglot.document.rest.bodies.serializer import Serializer
 from apiglot.document.rest.bodies.shapes import FILE, Shape, ShapeFinder
 from apiglot.document.rest.bodies.values import MAX_LINES, Composed, ValueComposer
@@ -167,7 +167,7 @@ class BodySamples:
 
         value = serializer.add_files(composed.value)
         top = next(iter(self._finder.list_item_shapes(shapes[0])), shapes[0])
-        is_abridged = side == "response" and composed.is_shortened
+        is_abridged = side == "response" and composed.is_shortened and MORE in str(value)
         written = serializer.write_abridged(value) if is_abridged else serializer.write(value, composed.invented_fields)
         return written and replace(
             sample,
