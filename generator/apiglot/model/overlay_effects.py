@@ -22,7 +22,7 @@ _NEVER_SHOWN: dict[type, tuple[str, ...]] = {
 }
 _REST_ONLY = (
     "id", "webhook", "servers", "server_defaults", "security", "produces", "source", "other_tags", "api_type",
-    "unread_parameters",
+    "unread_parameters", "code_samples",
 )  # fmt: skip
 _KUBERNETES_ONLY = ("action", "kind")
 _SECTIONS = {"texts": "description", "examples": "example", "badges": "badges"}

@@ -217,6 +217,7 @@ def _as_kubernetes(operation: Operation) -> Operation:
         tag="",
         other_tags=(),
         unread_parameters=(),
+        code_samples=(),
         body=operation.body and replace(operation.body, content=()),
         responses=tuple(replace(each, content=()) for each in operation.responses),
     )
