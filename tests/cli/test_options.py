@@ -25,7 +25,7 @@ USERS = {
     "--check": "import stubs",
     "--config-file": "adopt stubs",
     "--format": "check diff explain generate harvest stats translate",
-    "--layout": "build generate",
+    "--layout": "adopt build generate",
     "--locale": "build explain generate harvest schemas serve stats translate update",
     "--only": "check import",
     "--output": "diff generate",

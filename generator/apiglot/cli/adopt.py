@@ -7,13 +7,14 @@ from typing import TYPE_CHECKING
 
 import click
 
-from apiglot.cli.context import Run
+from apiglot.cli.context import Run, layout_option, warn_of_no_effect
 from apiglot.cli.printing import print_plan
 from apiglot.output import format_count, format_list, sanitize_line
 
 if TYPE_CHECKING:
     from apiglot.commands.importing.adopting import Adopted
     from apiglot.commands.importing.old_pages import Unmatched
+    from apiglot.config import LayoutName
 
 _ANCHORS_NAMED = 5
 
@@ -33,8 +34,11 @@ _ANCHORS_NAMED = 5
     type=click.Path(path_type=Path, dir_okay=False, exists=True),
     help="The configuration of a site that embeds the reference. Default: zensical.toml or mkdocs.yml.",
 )
+@layout_option
 @click.pass_obj
-def adopt(run: Run, page: Path, sources: tuple[str, ...], path: str, config_file: Path | None) -> None:
+def adopt(
+    run: Run, page: Path, sources: tuple[str, ...], path: str, config_file: Path | None, layout: LayoutName | None
+) -> None:
     """Keep the links, type names and enum texts of an old API page.
 
     PAGE is the output of crd-ref-docs, gen-crd-api-reference-docs, genref or crdoc. Its types are matched with the
@@ -54,10 +58,12 @@ def adopt(run: Run, page: Path, sources: tuple[str, ...], path: str, config_file
     if not (config_file or sources or run.options["project"]):
         config_file = find_site_config()
     if config_file:
+        if layout:
+            warn_of_no_effect("--layout", "in a site that embeds the reference: its settings choose the layout")
         site = SiteConfig(config_file, with_plugin=True)
         result = load_reference(site.settings, site.root).project.adopt(page, path=path or site.locate_page(page))
     else:
-        result = run.project_or_sources(sources, ()).adopt(page, path=path)
+        result = run.project_or_sources(sources, (), layout=layout).adopt(page, path=path)
     _print_result(run, result)
 
 
@@ -75,6 +81,9 @@ def _print_result(run: Run, result: Adopted) -> None:
         types = format_count(result.superseded, "type")
         run.info(f"{types} of versions that the model lacks: their anchors lead to the preferred version")
     _print_anchors(run, result)
+    if result.lost_comments:
+        types = f"{format_count(len(result.lost_comments), 'type')}: {', '.join(result.lost_comments)}"
+        run.info(f"the CRDs lack the comments on {types}; to keep one, move it to the field that has the type")
     for file in result.blocking:
         run.info(f"next: move or delete {relative_path(file)}, which the forwarding page replaces")
     run.info(f"next: build or export the reference, and {result.path} will forward the old anchors")
@@ -98,6 +107,8 @@ def _print_unmatched(unmatched: tuple[Unmatched, ...]) -> None:
 def _print_anchors(run: Run, result: Adopted) -> None:
     placed = result.anchors - len(result.approximate_anchors) - len(result.lost_anchors)
     run.info(f"placed {placed} of {format_count(result.anchors, 'anchor')}")
+    if result.external_anchors:
+        run.info(f"{len(result.external_anchors)} of them on another site, which documents their Kubernetes type")
     for anchors, outcome in ((result.approximate_anchors, "only to a parent"), (result.lost_anchors, "nowhere")):
         if anchors:
             run.info(

@@ -5,9 +5,13 @@ from __future__ import annotations
 import posixpath
 from collections.abc import Iterable, Mapping
 
+from msgspec.structs import replace
+
+from apiglot.config import ConfigFile
 from apiglot.document.nodes import GroupPage, Link, Outline, ResourcePage, Section
-from apiglot.document.sitemap import INDEX, folder_uri
+from apiglot.document.sitemap import INDEX, folder_uri, list_external_urls
 from apiglot.errors import ConfigError
+from apiglot.kubernetes.stages.tables import load_tables
 from apiglot.model import adoption
 from apiglot.model.field_paths import FieldPath, FieldPathResolver, parse_field_path
 from apiglot.model.hiding import Visible
@@ -21,23 +25,32 @@ class ForwardingPage(Record, frozen=True, kw_only=True):
     src_uri: str
     """Its path in the docs folder, which is usually outside the reference."""
     links: tuple[Link, ...]
-    """The new place of each old anchor. The text of a link is that anchor."""
+    """The new place of each old anchor, which is the link's text. It has a `url` inside a linked Kubernetes type."""
     missing: tuple[str, ...]
     """The old anchors that have no counterpart."""
     subject: str = INDEX
     """The `src_uri` of the only kind or group that the old page described, or else of the index."""
+    approximate: tuple[str, ...] = ()
+    """The old anchors that lead to a parent, because no page shows their field."""
 
 
-def build_forwarding_pages(adopted: adoption.Adoption, shown: Visible, outline: Outline) -> tuple[ForwardingPage, ...]:
+class _Place(Record, frozen=True):
+    link: Link
+    is_exact: bool = True
+
+
+def build_forwarding_pages(
+    adopted: adoption.Adoption, shown: Visible, outline: Outline, config: ConfigFile
+) -> tuple[ForwardingPage, ...]:
     """Return a page for each adopted one. The anchor of a removed or hidden field leads to its closest parent."""
     if not adopted.pages:
         return ()
     resolver = FieldPathResolver(shown.api)
-    sections = _SectionFinder(outline, shown.subsets)
+    sections = _SectionFinder(outline, shown.subsets, list_external_urls(config))
 
-    def locate(target: str | None, depth: int | None = None) -> tuple[str, str] | None:
+    def locate(target: str | None, depth: int | None = None) -> _Place | None:
         if target == adoption.INDEX:
-            return INDEX, ""
+            return _place(INDEX, "")
         path = parse_field_path(target or "")
         kind = resolver.find_kind(path.kind) if path else None
         root = resolver.resolve(FieldPath(kind=kind)) if kind else None
@@ -48,12 +61,17 @@ def build_forwarding_pages(adopted: adoption.Adoption, shown: Visible, outline: 
         kinds = filter(None, (locate(target, depth=0) for target in anchors.values()))
         return ForwardingPage(
             src_uri=src_uri,
-            links=tuple(Link(text=old, src_uri=new[0], anchor=new[1]) for old, new in found.items() if new),
+            links=tuple(replace(new.link, text=old) for old, new in found.items() if new),
             missing=tuple(old for old, new in found.items() if not new),
-            subject=_find_subject({kind_uri for kind_uri, _ in kinds} - {INDEX}, outline),
+            subject=_find_subject({kind.link.src_uri for kind in kinds} - {INDEX}, outline),
+            approximate=tuple(old for old, new in found.items() if new and not new.is_exact),
         )
 
     return tuple(build(src_uri, anchors) for src_uri, anchors in adopted.pages.items())
+
+
+def _place(src_uri: str, anchor: str, *, is_exact: bool = True) -> _Place:
+    return _Place(Link(text="", src_uri=src_uri, anchor=anchor), is_exact)
 
 
 def _find_subject(kinds: set[str], outline: Outline) -> str:
@@ -68,8 +86,9 @@ def _find_subject(kinds: set[str], outline: Outline) -> str:
 class _SectionFinder:
     """Follows field paths through the sections of an outline, so it finds a field wherever a layout shows it."""
 
-    def __init__(self, outline: Outline, subsets: Mapping[str, Subset]) -> None:
+    def __init__(self, outline: Outline, subsets: Mapping[str, Subset], urls: Mapping[str, str]) -> None:
         self._subsets = subsets
+        self._urls = urls
         self._sections: dict[str, dict[str, Section]] = {}
         """The sections of each type, by the page that they are on."""
         self._tops: set[tuple[str, str]] = set()
@@ -79,25 +98,37 @@ class _SectionFinder:
             if isinstance(page, ResourcePage):
                 self._tops.add((page.src_uri, page.sections[0].anchor))
 
-    def locate(self, definition: str, fields: tuple[str, ...]) -> tuple[str, str] | None:
-        """Return the page and anchor of a path below a type, or else of the closest parent that a page shows."""
+    def locate(self, definition: str, fields: tuple[str, ...]) -> _Place | None:
+        """Return the place of a path below a type, or else of the closest parent that a page shows."""
         src_uri, section = self._find_section(definition, near="")
         if section is None:
             return None
-        for name in fields:
+        is_exact = True
+        for depth, name in enumerate(fields, 1):
             if (subset := self._subsets.get(section.definition)) and name not in subset.without:
                 base_uri, base = self._find_section(subset.of, near=src_uri)
                 if base:
                     src_uri, section = base_uri, base
             entry = next((each for each in section.fields if each.name == name), None)
             if entry is None:
+                is_exact = False
                 break
             inner_uri, inner = self._find_section(entry.target, near=src_uri)
             if inner is None:
-                return src_uri, entry.anchor
+                if url := self._find_url(entry.target, fields[depth:]):
+                    return _Place(Link(text="", url=url))
+                return _place(src_uri, entry.anchor, is_exact=depth == len(fields))
             src_uri, section = inner_uri, inner
         # A kind has no anchor, so that its page opens at the top.
-        return src_uri, "" if (src_uri, section.anchor) in self._tops else section.anchor
+        return _place(src_uri, "" if (src_uri, section.anchor) in self._tops else section.anchor, is_exact=is_exact)
+
+    def _find_url(self, linked: str, fields: tuple[str, ...]) -> str:
+        """Return the URL of the type at a path inside a linked Kubernetes type, or "" if there is none."""
+        name = linked
+        for field in fields:
+            known = load_tables().types.get(name)
+            name = known.targets.get(field, "") if known else ""
+        return self._urls.get(name, "") if fields else ""
 
     def _find_section(self, definition: str, near: str) -> tuple[str, Section | None]:
         by_page = self._sections.get(definition, {})

@@ -55,6 +55,7 @@ from apiglot.document.sitemap import (
     Family,
     SiteMap,
     group_operations_by_page,
+    list_external_urls,
 )
 from apiglot.document.splitting import MAX_PAGE_SIZE, Part
 from apiglot.document.website.names import is_built_in_kind
@@ -62,7 +63,6 @@ from apiglot.i18n.group_titles import group_title
 from apiglot.i18n.messages import split_texts
 from apiglot.kubernetes.badges import BadgeResolver
 from apiglot.kubernetes.kinds import known_kind
-from apiglot.kubernetes.linking import load_website_urls
 from apiglot.model.api import Api, CommonDefinition, Operation, PrinterColumn, Resource
 from apiglot.model.named_values import copy_named_values
 from apiglot.model.paths import RESERVED
@@ -108,7 +108,7 @@ class _OutlineBuilder:
         self._tagged = list_tagged_operations(api)
         self._groups = {group.name: group for group in settings.groups}
         is_compact = settings.layout == "compact"
-        external_urls = {**(load_website_urls() if is_compact else {}), **settings.definition_links}
+        external_urls = list_external_urls(settings)
         self._sitemap = SiteMap(api, max_page_size=max_page_size, external_urls=external_urls, is_compact=is_compact)
         self._references = ObjectReferences(api, self._sitemap, settings.names)
         self._releases = Releases(api, self._sitemap)

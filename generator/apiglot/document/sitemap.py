@@ -9,6 +9,7 @@ from itertools import groupby
 
 from msgspec.structs import replace
 
+from apiglot.config import ConfigFile
 from apiglot.document import phrases
 from apiglot.document.anchors import anchor_id, claim_anchor
 from apiglot.document.nodes import Link, Phrase, Shape, TypeText, TypeWord
@@ -16,6 +17,7 @@ from apiglot.document.operation_titles import operation_anchors
 from apiglot.document.rest.inline_types import find_shared_pages
 from apiglot.document.splitting import MAX_PAGE_SIZE, split_resource
 from apiglot.document.type_words import join_words
+from apiglot.kubernetes.linking import load_website_urls
 from apiglot.model.api import Api, Operation, Page, Resource
 from apiglot.model.named_values import find_base_type
 from apiglot.model.paths import Stems, operation_stem
@@ -308,6 +310,11 @@ def _relink(words: Iterable[Link | TypeWord], link: Link) -> tuple[Link | TypeWo
 
 def _gloss(phrase: Phrase, link: Link) -> tuple[Link | TypeWord, ...]:
     return replace(link, text=" ("), TypeWord(phrase=phrase, link=link), replace(link, text=")")
+
+
+def list_external_urls(config: ConfigFile) -> dict[str, str]:
+    """Return the URL of each type that another site documents, by the type's full name."""
+    return {**(load_website_urls() if config.layout == "compact" else {}), **config.definition_links}
 
 
 def folder_uri(src_uri: str) -> str:

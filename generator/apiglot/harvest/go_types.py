@@ -22,6 +22,8 @@ _TYPE = re.compile(r"(?P<name>[A-Za-z_]\w*)(?: ?\((?P<underlying>.*) alias\))?")
 _COLLECTION = re.compile(r"\A(?:\[\]|map\[|object\b)| array\Z")
 _UNDERLYING = "Underlying type:"
 _ALIAS_OF = re.compile(r"\(Alias of (.+)\)")
+_LABEL = re.compile(r"\(? ?(?:Appears (?:in|on)|Validation):", re.IGNORECASE)
+"""The start of a paragraph that the generator adds. A list can follow it."""
 _PACKAGE_IN_FRONT_MATTER = re.compile(
     rf"\A---\s(?:(?!^---).)*?^package: *({PACKAGE.pattern})", re.DOTALL | re.MULTILINE
 )
@@ -50,6 +52,8 @@ class GoType(Record, frozen=True, kw_only=True):
     is_collection: bool = False
     """Whether it is a name for a slice or a map."""
     appears_in: tuple[Mention, ...] = ()
+    comment: tuple[str, ...] = ()
+    """The paragraphs of the comment on the type."""
 
     @property
     def full_name(self) -> str:
@@ -104,6 +108,7 @@ def _read_type(package: str, signature: re.Match[str], anchors: tuple[str, ...],
     aliased = _mention_by_name(underlying, f"{package}.")
     appears_in: list[Mention] = []
     rows: list[list[HtmlElement]] = []
+    comment: list[str] = []
     for element in takewhile(lambda each: not _starts_section(each, heading), heading.itersiblings("*")):
         text = " ".join(element.text_content().split())
         if tables := element.xpath("descendant-or-self::table"):
@@ -116,6 +121,8 @@ def _read_type(package: str, signature: re.Match[str], anchors: tuple[str, ...],
             aliased = _mention_by_name(underlying, anchors[0].removesuffix(signature["name"]))
         else:
             appears_in += _iter_mentions(element)
+            if text and not _is_generated(element):
+                comment.append(text)
     rows = [row for row in rows if len(row) > 1]
     return GoType(
         package=package,
@@ -126,7 +133,14 @@ def _read_type(package: str, signature: re.Match[str], anchors: tuple[str, ...],
         underlying=aliased,
         is_collection=bool(_COLLECTION.search(underlying)),
         appears_in=tuple(appears_in),
+        comment=tuple(comment),
     )
+
+
+def _is_generated(element: HtmlElement) -> bool:
+    """Return whether an element is one of the generator's labels, or the list below one."""
+    label = element.getprevious() if element.tag == "ul" else element
+    return label is not None and bool(_LABEL.match(" ".join(label.text_content().split())))
 
 
 def _mention_by_name(underlying: str, anchor_prefix: str) -> tuple[Mention, ...]:

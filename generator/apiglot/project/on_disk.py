@@ -345,7 +345,8 @@ class Project(ProjectState):
 
         Returns:
             The `file` that was written, the number of `matched` types, and the `unmatched` ones. Of its `anchors`,
-            the `approximate_anchors` lead only to a parent, and the `lost_anchors` nowhere.
+            the `approximate_anchors` lead only to a parent, the `external_anchors` to a Kubernetes type on another
+            site, and the `lost_anchors` nowhere. `lost_comments` names the Go types whose comment the model lacks.
         """
         from apiglot.commands.importing.adopting import plan_adoption
 

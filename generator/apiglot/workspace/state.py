@@ -169,7 +169,7 @@ class ProjectState:
         """The pages that take the place of adopted ones."""
         from apiglot.document.forwarding import build_forwarding_pages  # noqa: PLC0415
 
-        return build_forwarding_pages(self.adoption, self.visible, self.outline)
+        return build_forwarding_pages(self.adoption, self.visible, self.outline, self.config)
 
     @property
     def is_sample(self) -> bool:

@@ -59,6 +59,8 @@ def render_export_forwarding(  # noqa: PLR0913 - the last one is optional
 
     def format_link(link: Link) -> tuple[str, str]:
         """Return the markup of a link, and the anchor that the script has to add to it."""
+        if link.url:
+            return md.link(link), ""
         link = link if link.src_uri in locations else replace(link, src_uri=first, anchor="")
         if name == "hugo":
             return md.link(link), ""

@@ -12,6 +12,7 @@ from apiglot.document.forwarding import ForwardingPage
 from apiglot.document.sitemap import INDEX
 from apiglot.file_plan import is_generated_page
 from apiglot.model.yaml_writer import format_scalar
+from apiglot.writers.markdown import safe_uri
 from apiglot.writers.templates import render_template
 
 
@@ -31,7 +32,7 @@ def render_forwarding_page(page: ForwardingPage, jinja: Environment, relocate: C
     def href(src_uri: str, anchor: str = "") -> str:
         return quote(posixpath.relpath(f"/{relocate(src_uri)}", folder)) + (f"#{anchor}" if anchor else "")
 
-    links = [(link.text, href(link.src_uri, link.anchor)) for link in page.links]
+    links = [(link.text, safe_uri(link.url) if link.url else href(link.src_uri, link.anchor)) for link in page.links]
     return render_template(
         jinja,
         "forwarding.md.j2",

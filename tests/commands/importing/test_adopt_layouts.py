@@ -1,9 +1,16 @@
 """`apiglot adopt` reads the pages of crdoc and genref, and says which anchors it could not place."""
 
+import json
+
 import markdown
 import pytest
 import yaml
+from apiglot import Project
+from apiglot.kubernetes.linking import load_website_urls
+from apiglot.writers.forwarding import render_forwarding_page
+from apiglot.writers.templates import create_environment
 
+from tests.operator_sources import POD_TEMPLATE, firing
 from tests.pottery import CRDOC, GENREF, GROUP, KILN, KILN_CRD
 from tests.small_sources import write
 
@@ -83,3 +90,63 @@ def test_anchors_beside_the_headings_of_a_go_page_are_kept(adopt):
 
     assert (anchors["spec"], anchors["note"]) == (f"{KILN}.spec", f"{KILN}.spec.shelves")
     assert "1 anchor leading only to a parent: note" in output
+
+
+POD_SECTIONS = "".join(
+    f"### Firing.spec{path}\n\n" for path in ("", ".template", ".template.spec", ".template.spec.containers[index]")
+)
+
+
+@pytest.fixture
+def firing_page(tmp_path, monkeypatch):
+    """The crdoc page of a kind with a pod template, in the working directory."""
+    page = CRDOC.partition("### ")[0].replace("Kiln", "Firing") + POD_SECTIONS
+    monkeypatch.chdir(write(tmp_path, {"firing.json": json.dumps(firing()), "docs/api.md": page}))
+    return tmp_path / "docs/api.md"
+
+
+@pytest.mark.parametrize("form", ["markdown", "hugo"])
+def test_an_anchor_inside_a_linked_type_leads_to_that_type_and_is_counted(apiglot, firing_page, form):
+    result = apiglot("adopt", firing_page, "firing.json", "--layout", "compact")
+    firing_page.unlink()
+    apiglot("generate", "firing.json", "--layout", "compact", "--format", form, "--output", "docs/new")
+
+    assert "placed 7 of 7 anchors" in result.output
+    assert "2 of them on another site, which documents their Kubernetes type" in result.output
+    lines = {line.split('"')[1]: line for line in firing_page.read_text().splitlines() if line.startswith("- <a")}
+    assert "firing-v1" in lines["firingspectemplate"]
+    assert f'"{load_website_urls()["io.k8s.api.core.v1.Container"]}"' in lines["firingspectemplatespeccontainersindex"]
+
+
+def test_a_site_forwards_to_the_kubernetes_type_too(firing_page):
+    project = Project.from_sources("firing.json", settings={"layout": "compact"})
+    project.adopt(firing_page)
+
+    markup = render_forwarding_page(
+        project.forwarding_pages[0], create_environment(project.template_folders, project.languages.translations("en"))
+    )
+
+    assert f"[`firingspectemplatespec`]({load_website_urls()['io.k8s.api.core.v1.PodSpec']})" in markup
+
+
+@pytest.mark.parametrize(
+    "settings", [{"links": {POD_TEMPLATE: "https://example.org/pod"}}, {"hide": ["*.template.*"]}], ids=["link", "hide"]
+)
+def test_an_anchor_whose_type_no_page_shows_is_not_counted_as_placed(firing_page, settings):
+    result = Project.from_sources("firing.json", settings=settings).adopt(firing_page)
+
+    assert result.approximate_anchors == ("firingspectemplatespec", "firingspectemplatespeccontainersindex")
+    assert not result.external_anchors
+
+
+def test_comments_on_types_that_the_crd_lacks_are_reported(adopt):
+    page = GENREF
+    for name, comment in {"KilnSpec": "<p>Fire it\n<em>slowly</em>.</p>", "Shelf": "<p>A\nsetting.</p>"}.items():
+        heading = f"-{name}}}\n\n"
+        page = page.replace(
+            heading, f"{heading}**Appears in:**\n\n- [Kiln](#pottery-example-org-v1-Kiln)\n\n{comment}\n\n"
+        )
+
+    output, _, _ = adopt(page)
+
+    assert "the CRDs lack the comments on 1 type: KilnSpec; " in output

@@ -7,7 +7,8 @@ from pathlib import Path
 
 import msgspec
 
-from apiglot.commands.importing.old_pages import Unmatched, match_old_page
+from apiglot.commands.importing.old_pages import Forward, Unmatched, match_old_page
+from apiglot.document.forwarding import build_forwarding_pages
 from apiglot.errors import ConfigError, ModelError
 from apiglot.file_plan import Plan, is_generated_page, plan_files, read_files
 from apiglot.model.adoption import ANCHOR, FORMAT, Adoption, is_page_path, parse_adoption
@@ -48,6 +49,10 @@ class Adopted(Record, frozen=True, kw_only=True):
     """Those that lead only to a type or field above their subject."""
     lost_anchors: tuple[str, ...] = ()
     """Those that lead nowhere."""
+    external_anchors: tuple[str, ...] = ()
+    """Those that lead to their type on another site, because it is inside a linked Kubernetes type."""
+    lost_comments: tuple[str, ...] = ()
+    """The names of the Go types whose comment the model lacks, wholly or in part."""
 
 
 def plan_adoption(project: ProjectState, page: Path, path: str = "") -> Adopted:
@@ -66,16 +71,12 @@ def plan_adoption(project: ProjectState, page: Path, path: str = "") -> Adopted:
     if not is_page_path(path):
         raise ConfigError(f"{path!r} is not the path of a page; use --path with one such as api/spec.md")
     targets: dict[str, str | None] = {}
-    approximate, lost = [], []
     for forward in old.forwards:
-        usable = list(filter(ANCHOR.fullmatch, forward.anchors))
-        targets |= dict.fromkeys(usable, forward.target)
-        if forward.target is None or not usable:
-            lost.append(forward.anchors[0])
-        elif not forward.is_exact:
-            approximate.append(forward.anchors[0])
+        targets |= dict.fromkeys(filter(ANCHOR.fullmatch, forward.anchors), forward.target)
+    new = Adoption(format=FORMAT, types=old.types, pages={path: targets})
+    anchors = _sort_anchors(old.forwards, new, project)
     return Adopted(
-        plan=_plan_file(project, Adoption(format=FORMAT, types=old.types, pages={path: targets})),
+        plan=_plan_file(project, new),
         file=project.adoption_file,
         path=path,
         blocking=tuple(_find_blocking_files(project, path)),
@@ -84,9 +85,27 @@ def plan_adoption(project: ProjectState, page: Path, path: str = "") -> Adopted:
         descriptions=sum(bool(text) for each in old.types.values() for text in each.values.values()),
         unmatched=old.unmatched,
         anchors=len(old.forwards),
-        approximate_anchors=tuple(approximate),
-        lost_anchors=tuple(lost),
+        approximate_anchors=tuple(anchors["approximate"]),
+        lost_anchors=tuple(anchors["lost"]),
+        external_anchors=tuple(anchors["external"]),
+        lost_comments=old.lost_comments,
     )
+
+
+def _sort_anchors(forwards: tuple[Forward, ...], new: Adoption, project: ProjectState) -> dict[str, list[str]]:
+    """List the anchors that are `lost`, `approximate` or `external` in the pages of the project's layout."""
+    (page,) = build_forwarding_pages(new, project.visible, project.outline, project.config)
+    links = {link.text: link for link in page.links}
+    anchors: dict[str, list[str]] = {"lost": [], "approximate": [], "external": []}
+    for forward in forwards:
+        link = next((links[anchor] for anchor in forward.anchors if anchor in links), None)
+        if link is None:
+            anchors["lost"].append(forward.anchors[0])
+        elif not forward.is_exact or link.text in page.approximate:
+            anchors["approximate"].append(forward.anchors[0])
+        elif link.url:
+            anchors["external"].append(forward.anchors[0])
+    return anchors
 
 
 def _derive_path(page: Path, project: ProjectState) -> str:

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import re
 from collections.abc import Iterator, Mapping
 from pathlib import Path
 
@@ -47,6 +48,8 @@ class MatchedPage(Record, frozen=True, kw_only=True):
     matched: int
     superseded: int
     unmatched: tuple[Unmatched, ...]
+    lost_comments: tuple[str, ...] = ()
+    """The names of the matched Go types whose comment the model lacks, wholly or in part."""
 
 
 def match_old_page(page: Path, api: Api) -> MatchedPage:
@@ -108,7 +111,23 @@ def _match_go_page(old: GoPage, api: Api) -> MatchedPage:
         matched=len(matches) - superseded,
         superseded=superseded,
         unmatched=tuple(_explain_unmatched(each) for each in old.types if each.full_name not in matches),
+        lost_comments=_find_lost_comments([each for each in old.types if each.full_name in matches], api),
     )
+
+
+def _find_lost_comments(types: list[GoType], api: Api) -> tuple[str, ...]:
+    """Return the names of the types that have a paragraph which is in no description of the model."""
+    descriptions: set[str] = set()
+    for definition in api.definitions():
+        descriptions.update(each.description for each in (definition, *definition.fields))
+    kept = " ".join(map(_strip_formatting, descriptions))
+    lost = (each.name for each in types if any(_strip_formatting(text) not in kept for text in each.comment))
+    return tuple(dict.fromkeys(lost))
+
+
+def _strip_formatting(text: str) -> str:
+    """Keep only the letters, since Markdown changes the punctuation, link targets and list numbers of a comment."""
+    return re.sub(r"\]\([^()\s]*\)|[\W\d_]", "", text)
 
 
 def _iter_adopted_types(old: GoPage, matches: _Matches) -> Iterator[tuple[str, AdoptedType]]:

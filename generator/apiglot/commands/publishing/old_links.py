@@ -32,7 +32,7 @@ class _OldLinks:
         self._output = output
         self.docs = find_docs_folder(folder, project)
         self._locations = move_locations(layout.locations, folder.resolve().relative_to(self.docs).as_posix())
-        self.pages = build_forwarding_pages(project.adoption, project.visible, layout.outline)
+        self.pages = build_forwarding_pages(project.adoption, project.visible, layout.outline, project.config)
 
     def find_obstacle(self, page: ForwardingPage) -> str:
         """Return why a page cannot be forwarded, with the remedy, or "" if it can."""
