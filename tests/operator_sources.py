@@ -6,6 +6,7 @@ import json
 from pathlib import Path
 from typing import Any
 
+from apiglot.kubernetes.originals import load_original_fields
 from apiglot.kubernetes.stages.tables import load_tables
 
 Schema = dict[str, Any]
@@ -46,14 +47,22 @@ def crd(kind: str, spec: Schema, group: str = "pottery.example.org") -> Schema:
 
 
 def embed(name: str, description: str = "") -> Schema:
-    """Inline a Kubernetes type without its descriptions. Only `containers` is a list."""
+    """Inline a Kubernetes type without its descriptions."""
     known = load_tables().types.get(name)
     if name.endswith(".ObjectMeta") or not (known and known.fields):
         return {"type": "object" if name.endswith(".ObjectMeta") else "string"}
-    fields = {field: embed(known.targets.get(field, "")) for field in sorted(known.list_fields(36))}
-    if "containers" in fields:
-        fields["containers"] = {"type": "array", "items": fields["containers"]}
-    return obj(description, (), **fields)
+    originals = load_original_fields()[name]
+    names = sorted(known.list_fields(36))
+    fields = {field: _embed_value(originals[field].shape, known.targets.get(field, "")) for field in names}
+    return obj(description, tuple(field for field in names if originals[field].required == "always"), **fields)
+
+
+def _embed_value(shape: str, target: str) -> Schema:
+    if shape.startswith("[]"):
+        return {"type": "array", "items": _embed_value(shape[2:], target)}
+    if shape.startswith("{}"):
+        return {"type": "object", "additionalProperties": _embed_value(shape[2:], target)}
+    return embed(target) if target else {"type": shape}
 
 
 def firing() -> Schema:

@@ -2,17 +2,19 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping
+import zlib
+from collections.abc import Mapping, Sequence
 from functools import cache
 from pathlib import Path
+from typing import NamedTuple
 
 from apiglot.kubernetes.stages.embedded import list_constant_fields
 from apiglot.kubernetes.stages.tables import KnownType, digest_opening, read_rows
 from apiglot.model.api import Definition, Facts, Field
-from apiglot.model.types import Json
+from apiglot.model.types import Array, Json, Map, Object, Ref, Scalar, Type
 
-REQUIRED_FIELDS = Path(__file__).with_name("required_fields.tsv")
-"""The fields that each type requires in some release. tools/required_fields.py writes it."""
+ORIGINAL_FIELDS = Path(__file__).with_name("original_fields.tsv")
+"""A row for each type, followed by an `OriginalField` for each of its fields. tools/original_fields.py writes it."""
 
 _CONSTRAINTS = (
     "default", "enum", "minimum", "maximum", "multiple_of", "min_length", "max_length", "pattern", "min_items",
@@ -56,14 +58,39 @@ _REFERENT_NAME = Facts(default=Json(""))
 _REQUIRED_IN_GO = frozenset({"IngressPortStatus.error", "PortStatus.error"})
 
 
+class OriginalField(NamedTuple):
+    """What the OpenAPI documents of Kubernetes' recent releases say about a field."""
+
+    shape: str
+    """The start of its type, without formats: `integer`, `[]object`, or `{}string` for a map. Empty if that varies."""
+    required: str
+    """`always`, `sometimes` if releases differ, or empty."""
+    texts: tuple[str, ...]
+    """The `digest_words` of each description that it has had."""
+
+
+_UNRECORDED = OriginalField("", "", ())
+
+
 @cache
-def load_required_fields() -> Mapping[str, frozenset[str]]:
-    """Return the required fields of Kubernetes' types, by the type's full name."""
-    return {name: frozenset(fields.split()) for name, fields in read_rows(REQUIRED_FIELDS)}
+def load_original_fields() -> Mapping[str, Mapping[str, OriginalField]]:
+    """Return the fields of Kubernetes' types, by the type's full name and the field's name."""
+    types: dict[str, dict[str, OriginalField]] = {}
+    for type_name, field, shape, required, texts in read_rows(ORIGINAL_FIELDS):
+        if type_name:
+            fields = types[type_name] = {}
+        else:
+            fields[field] = OriginalField(shape, required, tuple(texts.split()))
+    return types
+
+
+def digest_words(words: Sequence[str]) -> str:
+    """Return the number of words and their checksum: `12:9b68`."""
+    return f"{len(words)}:{zlib.crc32(' '.join(words).encode(errors='replace')) & 0xFFFF:04x}"
 
 
 def has_original_fields(copy: Definition, known: KnownType) -> bool:
-    """Return whether a copy has the fields of the original, with no description or constraint of its own."""
+    """Return whether a copy has the fields of the original, with no type, text or constraint of its own."""
     names = {field.name for field in copy.fields}
     # controller-gen writes only the fields of ObjectMeta that make sense in a template.
     is_complete = known.name.endswith(".ObjectMeta") or list_constant_fields(known.name) <= names
@@ -85,8 +112,33 @@ def _is_original(field: Field, known: KnownType) -> bool:
     if field.description and digest_opening(field.description) not in known.openings[field.name]:
         return False
     key = f"{known.name.rpartition('.')[2]}.{field.name}"
-    if field.required and field.name not in load_required_fields().get(known.name, ()) and key not in _REQUIRED_IN_GO:
+    original = load_original_fields().get(known.name, {}).get(field.name, _UNRECORDED)
+    if not _describe_shape(field.type).startswith(original.shape) or _continues_text(field.description, original):
+        return False
+    if original.required == ("" if field.required else "always") and key not in _REQUIRED_IN_GO:
         return False
     if known.targets.get(field.name, "").endswith(".Quantity"):
         return not adds_constraints(field, _QUANTITY)
     return not adds_constraints(field, _REFERENT_NAME if field.name == "name" else _MARKERS.get(key, _NONE))
+
+
+def _describe_shape(type_: Type) -> str:
+    match type_:
+        case Scalar(name):
+            return name
+        case Array(inner):
+            return f"[]{_describe_shape(inner)}"
+        case Map(inner):
+            return f"{{}}{_describe_shape(inner)}"
+    return "object" if isinstance(type_, (Ref, Object)) else str(type_)
+
+
+def _continues_text(description: str, original: OriginalField) -> bool:
+    """Return whether a description is a whole one of Kubernetes, followed by more."""
+    words = description.split()
+    if digest_words(words) in original.texts:
+        return False
+    lengths = [int(text.partition(":")[0]) for text in original.texts]
+    known = max((length for length in lengths if digest_words(words[:length]) in original.texts), default=0)
+    # Kubernetes' OpenAPI document leaves out these notes, and some versions of controller-gen keep them.
+    return bool(known) and not words[known].startswith(("---", "TODO"))

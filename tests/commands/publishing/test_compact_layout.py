@@ -107,7 +107,14 @@ def test_a_copy_with_a_field_or_rule_of_its_own_is_shown_down_to_that(tmp_path: 
 
 @pytest.mark.parametrize(
     "change",
-    [{"default": "kiln"}, {"enum": ["kiln"]}, {"maxLength": 8}, {"pattern": "^k"}, {"description": "Is ignored."}],
+    [
+        {"default": "kiln"},
+        {"enum": ["kiln"]},
+        {"maxLength": 8},
+        {"pattern": "^k"},
+        {"description": "Is ignored."},
+        {"type": "integer"},
+    ],
     ids=lambda change: next(iter(change)),
 )
 def test_a_copy_with_a_changed_field_is_shown_down_to_that(tmp_path: Path, change: Schema):
@@ -124,8 +131,7 @@ def test_a_copy_with_a_changed_field_is_shown_down_to_that(tmp_path: Path, chang
 
 def test_a_copy_that_requires_or_drops_a_field_is_not_a_link(tmp_path: Path):
     usual, stricter, smaller = (embed("io.k8s.api.core.v1.Container") for _ in range(3))
-    usual["required"] = ["name"]
-    usual["properties"]["ports"]["properties"]["protocol"]["default"] = "TCP"
+    usual["properties"]["ports"]["items"]["properties"]["protocol"]["default"] = "TCP"
     stricter["required"] = ["name", "image"]
     del smaller["properties"]["securityContext"]["properties"]["privileged"]
 
@@ -134,6 +140,23 @@ def test_a_copy_that_requires_or_drops_a_field_is_not_a_link(tmp_path: Path):
     assert ["smaller", "smaller.securityContext", "stricter"] == sorted(
         title.removeprefix("Kiln.spec.") for title in list(sections)[2:]
     )
+
+
+def test_a_copy_that_makes_a_field_optional_is_not_a_link(tmp_path: Path):
+    container = embed("io.k8s.api.core.v1.Container") | {"required": []}
+
+    assert "Kiln.spec.burner" in list_sections(load(tmp_path, crd("Kiln", obj(burner=container))))
+
+
+@pytest.mark.parametrize(
+    ("addition", "is_link"), [("", True), ("\n---\nA note for developers.", True), (" Kilns ignore it.", False)]
+)
+def test_text_after_a_description_of_kubernetes_is_shown(tmp_path: Path, addition: str, *, is_link: bool):
+    document = firing()
+    fields = find_template(document)["properties"]["spec"]["properties"]
+    fields["hostPID"]["description"] = POD_TEXTS["hostPID"].replace(" Optional", "\nOptional") + addition
+
+    assert is_link != ("Firing.spec.template.spec" in list_sections(load(tmp_path, document)))
 
 
 def test_a_type_that_its_author_described_anew_is_not_a_link(tmp_path: Path):
