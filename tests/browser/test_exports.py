@@ -12,6 +12,7 @@ from playwright.sync_api import Browser
 from tests.browser.chromium import serving
 from tests.host_engines import build_docsy, build_sphinx
 from tests.operator_sources import crd, embed, obj, text, write_sources
+from tests.small_sources import write
 
 LONG_WORDS = f"""\
 See https://example.org/{"a-long-folder/" * 9}page.html, or set `{"spec.veryLongFieldName" * 6}`:
@@ -26,7 +27,7 @@ MEASURE = """() => [...document.querySelectorAll("tbody > tr > td:nth-child(2):l
     const edge = Math.min(document.documentElement.clientWidth, cell.closest("table").getBoundingClientRect().right);
     return { width: box.width, inView: Math.min(box.right, edge) - box.left };
   })"""
-IN_VIEW = {1366: (300, 0.99), 360: (130, 0.8)}
+IN_VIEW = {1366: (300, 0.99), 360: (130, 0.99)}
 """For each screen width, the least pixels and the least share of a description that need no scrolling."""
 PAGES = {"docsy": "docs/{}/pottery/kiln-v1/", "sphinx": "api/{}/pottery/kiln-v1.html"}
 
@@ -41,6 +42,7 @@ def page_url(request: pytest.FixtureRequest, tmp_path_factory: pytest.TempPathFa
         LONG_WORDS, affinity=affinity, notes=text(LONG_WORDS), requiredDuringSchedulingIgnoredDuringExecution=rule
     )
     sources = write_sources(folder / "sources", crd("Kiln", obj(replicatedFiringTemplates=obj(burnerTemplate=inner))))
+    write(folder, {".git/HEAD": "", "host/conf.py": ""} if request.param == "sphinx" else {})
     for layout in ("full", "compact"):
         export = Output(format="markdown", folder=str(folder / "host/api" / layout))
         if request.param == "docsy":

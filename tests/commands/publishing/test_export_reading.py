@@ -13,7 +13,8 @@ from apiglot.writers.wrapping import split_at_break_points
 
 from tests.commands.publishing.test_formats import check_links, read
 from tests.host_engines import build_sphinx
-from tests.operator_sources import Schema, firing, kiln, twins, wheel, write_sources
+from tests.operator_sources import Schema, crd, firing, kiln, obj, text, twins, wheel, write_sources
+from tests.small_sources import write
 
 LAYOUTS = pytest.mark.parametrize("layout", ["full", "compact"])
 
@@ -105,6 +106,7 @@ def test_kinds_of_the_same_name_show_their_group(tmp_path: Path):
 @pytest.mark.slow
 def test_sphinx_builds_every_export_without_a_warning_and_every_link_arrives(root: Path, tmp_path: Path):
     sources = write_sources(tmp_path / "sources", kiln(), wheel(), twins())
+    write(tmp_path, {".git/HEAD": "", "docs/conf.py": ""})
     projects = {layout: Project.from_sources(sources, settings={"layout": layout}) for layout in ("full", "compact")}
     projects["rest"] = Project.from_sources(root / "tools/example_rest.yaml")
     for name, project in projects.items():
@@ -123,3 +125,23 @@ def test_sphinx_builds_every_export_without_a_warning_and_every_link_arrives(roo
             assert not anchor or target.xpath("//*[@id=$id]", id=anchor), (path, link)
             between_pages += bool(file and anchor)
     assert between_pages
+
+
+@pytest.mark.slow
+def test_the_smart_quotes_of_sphinx_leave_literals_alone(tmp_path: Path):
+    rule, pattern = """self == 'a--b' || self == "..." || self == '`'""", r"^\d\.\\(a\|b)$"
+    block = 'kiln fire \\\n  --cone "6|7"'
+    description = f"Like the --dry-run flag, in C:\\.kiln:\n\n```\n{block}\n```"
+    mode = text(description) | {"pattern": pattern, "x-kubernetes-validations": [{"rule": rule}]}
+    spec = obj(description, mode=mode) | {"x-kubernetes-validations": [{"rule": "self.mode != 'x'"}]}
+    write(tmp_path, {".git/HEAD": "", "docs/conf.py": ""})
+    project = Project.from_sources(write_sources(tmp_path / "sources", crd("Kiln", spec)))
+    project.generate(output=Output(format="markdown", folder=str(tmp_path / "docs/api")))
+
+    page = lxml.html.parse(build_sphinx(tmp_path / "docs") / "api/pottery/kiln-v1.html").getroot()
+
+    cell = page.xpath("//td[.//a[@id='Kiln.spec-mode']]/following-sibling::td")[0].text_content()
+    for literal in (rule, pattern, block, "--dry-run", "C:\\.kiln"):
+        assert literal in cell
+    assert "self.mode != 'x'" in page.text_content()
+    assert 2 == page.text_content().count(block)

@@ -24,11 +24,13 @@ from apiglot.file_plan import Plan, is_generated_page, locate_errors_in, merge_p
 from apiglot.fragments.theme_strings import load_attributions
 from apiglot.harvest.record import digest_page, read_harvested
 from apiglot.ownership import plan_output
+from apiglot.workspace.docs_folders import is_in_sphinx_site
 from apiglot.workspace.documents import build_document
 from apiglot.workspace.state import ProjectState
 from apiglot.writers.export import export_files
 from apiglot.writers.forwarding import render_forwarding_page
 from apiglot.writers.mkdocs import PARTIALS, MkDocsWriter
+from apiglot.writers.sphinx import adapt_to_sphinx
 from apiglot.writers.templates import create_environment
 
 _OPERATIONS = "operations"
@@ -103,6 +105,8 @@ def _plan_each_export(
                 continue
             folder = output.folder.replace("{locale}", locale)
             files = _render_export(project, locale, output, lay_out(output))
+            if output.format == "markdown" and is_in_sphinx_site(project.root / folder, project):
+                files = {path: adapt_to_sphinx(page) for path, page in files.items()}
             for own_index in find_hand_edited(project.root / folder, lay_out(output).list_indexes()):
                 del files[own_index]
             harvested = read_harvested(project.root, project.config.paths.locales, locale)

@@ -1,0 +1,63 @@
+"""Adapt a page of the Markdown export to Sphinx.
+
+Sphinx applies smart quotes to everything but Markdown's own code and blocks of HTML. In `<code>` that curls quotes,
+joins `--` and removes backslashes. Its themes also let a table grow past the screen.
+"""
+
+from __future__ import annotations
+
+import html
+import re
+
+_STYLE = (
+    "<style>table.docutils td, table.docutils th, code span.pre "
+    "{ white-space: normal !important; overflow-wrap: anywhere } "
+    "pre code.literal { all: unset !important }</style>"
+)
+_FENCE = re.compile(r"`{3,}(?!.*`)")
+_HTML_BLOCK = re.compile(r"<(?:details|div|ol|pre|table|ul)\b")
+_PARTS = re.compile(
+    r"(?P<start><pre><code[^>]*>)(?P<block>[^<]*)|<code[^>]*>(?P<code>[^<]+)</code>"
+    r"|<[^>]*>|\]\([^()]*\)|`[^`]*`|(?P<prose>-(?=-\w)|&#92;)"
+)
+"""Tags, the targets of links and Markdown's code match only so that they stay as they are."""
+_ALTERED = re.compile(r"[\"'`\\]|--|\.\.\.")
+_WORD_BOUNDARY = re.compile(r"( |&#10;)")
+
+
+def adapt_to_sphinx(page: str) -> str:
+    """Return a page whose code survives smart quotes, and whose tables fit the screen."""
+    front_matter, separator, body = page.partition("\n---\n") if page.startswith("---\n") else ("", "", page)
+    lines, fence = [], ""
+    for line in body.split("\n"):
+        if fence:
+            fence = "" if line == fence else fence
+        elif opening := _FENCE.match(line):
+            fence = opening[0]
+        elif not (line.startswith("#") or _HTML_BLOCK.match(line)):
+            lines.append(_protect_literals(line))
+            continue
+        lines.append(line)
+    return front_matter + separator + "\n".join(lines).rstrip("\n") + f"\n\n{_STYLE}\n"
+
+
+def _protect_literals(line: str) -> str:
+    def format_code(markup: str) -> str:
+        code = html.unescape(markup)
+        ticks = "`" * (1 + max(map(len, re.findall(r"`+", code)), default=0))
+        padding = " " if "`" in code else ""
+        code = code.replace("|", r"\|") if line.startswith("|") else code
+        return f"{ticks}{padding}{code}{padding}{ticks}"
+
+    def protect(part: re.Match[str]) -> str:
+        if part["code"]:
+            return format_code(part["code"])
+        if part["start"]:
+            # Markdown's inline code cannot hold a line break or an indentation.
+            words = _WORD_BOUNDARY.split(part["block"])
+            safe = (format_code(word) if _ALTERED.search(html.unescape(word)) else word for word in words)
+            return part["start"] + "".join(safe)
+        # Sphinx does not look across an element.
+        return f"{part[0]}<span></span>" if part["prose"] else part[0]
+
+    return _PARTS.sub(protect, line)
