@@ -45,3 +45,21 @@ def test_translation_of_a_title_is_kept(title, catalog, shown):
     translated = translate_group_title(title, "networking.istio.io", "networking", lambda text: catalog.get(text, text))
 
     assert translated == shown
+
+
+@pytest.mark.parametrize(
+    ("group", "title", "translated"),
+    [
+        ("leaderworkerset.x-k8s.io", "LeaderWorkerSet", "Gruppe"),
+        ("leaderworkerset.kilns.io", "Kilns LeaderWorkerSet", "Gruppe (Kilns)"),
+    ],
+)
+def test_a_group_that_is_named_after_a_kind_has_its_spelling_and_keeps_its_message(group, title, translated):
+    folder = "leaderworkerset"
+
+    def translate(text):
+        return {"Leaderworkerset": "Gruppe"}.get(text, text)
+
+    assert title == group_title(group, folder, ConfigFile(), ["Kilns", "LeaderWorkerSet"])
+    assert title == translate_group_title(title, group, folder, str)
+    assert translated == translate_group_title(title, group, folder, translate)

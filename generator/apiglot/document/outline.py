@@ -337,13 +337,13 @@ class _OutlineBuilder:
 
     def _group_pages(self) -> Iterator[GroupPage]:
         for group, kinds in groupby(self._sitemap.families, key=lambda family: family[0].group):
-            folder = self._sitemap.folder(group)
+            folder, rows = self._sitemap.folder(group), tuple(map(self._kind_row, kinds))
             yield GroupPage(
                 src_uri=f"{ROOT}/{folder}/index.md",
                 template="group.md.j2",
-                title=group_title(group, folder, self._settings),
+                title=group_title(group, folder, self._settings, [row.title for row in rows]),
                 group=group,
-                kinds=tuple(map(self._kind_row, kinds)),
+                kinds=rows,
             )
 
     def _kind_row(self, family: Family) -> KindRow:

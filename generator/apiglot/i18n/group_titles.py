@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import re
-from collections.abc import Callable
+from collections.abc import Callable, Iterable
 
 from apiglot.config import ConfigFile
 
@@ -32,9 +32,16 @@ _PROVIDER_GROUP = re.compile(
 """The group of a Crossplane provider: `ec2.aws.upbound.io`, and `ec2.aws.m.upbound.io` for its namespaced kinds."""
 
 
-def group_title(group: str, folder: str, config: ConfigFile) -> str:
-    """Return a group's configured or well-known title, or else one that names its product: `Istio networking`."""
-    return _find_given_title(group, config) or _name_product(group)[1] or _format_label(folder)
+def group_title(group: str, folder: str, config: ConfigFile, kinds: Iterable[str] = ()) -> str:
+    """Return a group's configured or well-known title, or else one that names its product: `Istio networking`.
+
+    A word that is the name of one of the group's `kinds` gets its inner capitals: `LeaderWorkerSet`.
+    """
+    if given := _find_given_title(group, config):
+        return given
+    spellings = {kind.lower(): kind for kind in kinds if kind != kind.capitalize()}
+    words = (_name_product(group)[1] or _format_label(folder)).split(" ")
+    return " ".join(spellings.get(word.lower(), word) for word in words)
 
 
 def group_title_message(group: str, folder: str, config: ConfigFile) -> str:
@@ -52,9 +59,9 @@ def translate_group_title(title: str, group: str, folder: str, translate: Callab
         translate: Returns the translation of a message, or the message if it has none.
     """
     product, default = _name_product(group)
-    if title != default or translate(title) != title:
-        return translate(title)
     message = _format_label(folder)
+    if title.lower() != (default or message).lower() or translate(title) != title:
+        return translate(title)
     translation = translate(message)
     if translation == message:
         return title
