@@ -126,8 +126,8 @@ def _find_lost_comments(types: list[GoType], api: Api) -> tuple[str, ...]:
 
 
 def _strip_formatting(text: str) -> str:
-    """Keep only the letters, since Markdown changes the punctuation, link targets and list numbers of a comment."""
-    return re.sub(r"\]\([^()\s]*\)|[\W\d_]", "", text)
+    """Keep only the letters, since Markdown changes the punctuation, links, list numbers and `<words>` of a comment."""
+    return re.sub(r"<[^<>\s]*>|\]\([^()\s]*\)|[\W\d_]", "", text)
 
 
 def _iter_adopted_types(old: GoPage, matches: _Matches) -> Iterator[tuple[str, AdoptedType]]:
