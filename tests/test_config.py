@@ -139,7 +139,7 @@ def test_where_the_project_stands_below_the_message_names_it(tmp_path: Path):
 
 
 def test_no_project_and_no_file_say_what_to_run(tmp_path: Path):
-    with pytest.raises(ConfigError, match=r"no apiglot\.yml here or in a parent folder; run `apiglot init DIR`"):
+    with pytest.raises(ConfigError, match=r"no apiglot\.yml here or in a parent folder; run `apiglot init DIR SOURCE`"):
         find_project(tmp_path)
     with pytest.raises(ConfigError) as missing:
         load_config(tmp_path)
@@ -147,8 +147,8 @@ def test_no_project_and_no_file_say_what_to_run(tmp_path: Path):
         load_config(tmp_path / "gone")
 
     assert (
-        f"{tmp_path}: not a project, because it has no apiglot.yml; run `apiglot init {tmp_path}`, or correct --project"
-        == (str(missing.value))
+        f"{tmp_path}: not a project, because it has no apiglot.yml; "
+        f"run `apiglot init {tmp_path} SOURCE`, or correct --project" == (str(missing.value))
     )
     assert f"{tmp_path / 'gone'}: no such folder; correct --project" == str(nowhere.value)
 

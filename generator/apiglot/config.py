@@ -358,7 +358,7 @@ def find_project(start: Path) -> Path:
         message = f"no {FILE_NAME} here, but a subfolder has one; use {options}"
         raise ProjectInSubfolderError(message, where=str(start))
     raise ConfigError(
-        f"no {FILE_NAME} here or in a parent folder; run `apiglot init DIR`, or use --project", where=str(start)
+        f"no {FILE_NAME} here or in a parent folder; run `apiglot init DIR SOURCE`, or use --project", where=str(start)
     )
 
 
@@ -373,8 +373,8 @@ def load_config(project: Path) -> ConfigFile:
     except (FileNotFoundError, NotADirectoryError):
         if not project.is_dir():
             raise ConfigError("no such folder; correct --project", where=str(project)) from None
-        message = f"not a project, because it has no {FILE_NAME}; run `apiglot init {project}`, or correct --project"
-        raise ConfigError(message, where=str(project)) from None
+        advice = f"run `apiglot init {project} SOURCE`, or correct --project"
+        raise ConfigError(f"not a project, because it has no {FILE_NAME}; {advice}", where=str(project)) from None
     except UnicodeError as error:
         raise ConfigError(f"cannot be read: {error}; save it as UTF-8", where=FILE_NAME) from None
     except OSError as error:

@@ -64,13 +64,13 @@ def init(
             run.info(line)
         name = shlex.quote(str(folder))
         if not sources:
-            run.info(
-                f"{format_count(len(written), 'file')} in {folder}; next: apiglot --project {name} import DOCUMENT"
-            )
+            command = f"apiglot --project {name} import DOCUMENT --update"
+            run.info(f"{format_count(len(written), 'file')} in {folder}; next: {command}")
         elif no_site:
             run.info(f"next: list an export under `outputs` in {folder / 'apiglot.yml'}, or add the plugin to a site")
         else:
-            run.info(f"next: cd {name} && apiglot build")
+            change_folder = "" if folder.resolve() == Path.cwd() else f"cd {name} && "
+            run.info(f"next: {change_folder}apiglot build")
 
     Project.create(
         folder,

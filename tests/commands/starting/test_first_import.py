@@ -76,6 +76,28 @@ def test_a_bad_source_leaves_nothing_behind(apiglot, operator, source, message):
     assert not (operator / "api").exists()
 
 
+def test_a_failure_after_the_import_leaves_no_folder(apiglot, operator):
+    write(operator, {"api/locales/de/LC_MESSAGES/ui.po": "broken"})
+
+    result = apiglot("init", "api", "apis", "--locales", "en,de")
+
+    assert result.exit_code == 3
+    assert [path.name for path in (operator / "api").iterdir()] == ["locales"]
+
+
+def test_a_failed_write_leaves_no_new_folder(apiglot, operator):
+    write(operator, {".github": "A file where the workflow needs a folder."})
+
+    result = apiglot("init", "site/api", "apis", "--locales", "en")
+
+    assert result.exit_code != 0
+    assert not (operator / "site").exists()
+
+
+def test_a_project_in_the_working_directory_needs_no_cd(apiglot, operator):  # noqa: ARG001 - the working directory
+    assert "next: apiglot build" in apiglot("init", ".", "apis", "--locales", "en").output
+
+
 def test_a_source_outside_the_repository_is_imported_but_not_listed(apiglot, operator):
     write(operator.parent, {"shop.json": rest_document("/carts")})
 

@@ -2,9 +2,12 @@
 
 from __future__ import annotations
 
+import os
 import re
 import shlex
+import shutil
 from collections.abc import Callable, Iterator
+from contextlib import contextmanager, suppress
 from pathlib import Path
 
 import msgspec
@@ -25,6 +28,7 @@ from apiglot.file_plan import Plan, apply_plan, merge_plans, plan_files, plan_ne
 from apiglot.git_process import run_git
 from apiglot.locking import write_project
 from apiglot.model.suggestions import suggest_name
+from apiglot.site.state_folder import locate_state
 from apiglot.workspace.state import ProjectState, path_in_repository
 
 _SETTINGS = "mkdocs.yml"
@@ -48,17 +52,11 @@ def create_project(folder: Path, new: NewProject, finish: Callable[[], object] =
         OutputError: The directory already contains a project, or cannot be written.
     """
     refuse_existing_project(folder)
-    try:
-        folder.mkdir(parents=True, exist_ok=True)
-    except OSError as error:
-        raise OutputError(
-            f"Cannot create the directory: {error.strerror}. Choose another one.", where=str(folder)
-        ) from None
-    below = "" if _is_ignored_by_git(folder) else path_in_repository(folder)
-    up = "../" * below.count("/")
-    package = new.package or find_install_source(folder / up)
     written = []
-    with write_project(folder):
+    with _create_folder(folder), write_project(folder):
+        below = "" if _is_ignored_by_git(folder) else path_in_repository(folder)
+        up = "../" * below.count("/")
+        package = new.package or find_install_source(folder / up)
         for path, text in project_files(msgspec.structs.replace(new, below=below, package=package)):
             place = f"{up}{path}" if path in OF_THE_REPOSITORY else path
             if not (folder / place).exists():
@@ -66,6 +64,30 @@ def create_project(folder: Path, new: NewProject, finish: Callable[[], object] =
                 written.append(place)
         finish()
     return tuple(sorted(written))
+
+
+@contextmanager
+def _create_folder(folder: Path) -> Iterator[None]:
+    """Create a folder with its parents. If the block raises, remove a new cache and the new, empty folders."""
+    # Writing a plan creates its top folder, which the journal does not undo.
+    folders = (folder / "model", folder / "locales", folder / "docs", folder, *folder.parents)
+    new_folders = [each for each in folders if not os.path.lexists(each)]
+    cache = locate_state(folder)
+    had_cache = os.path.lexists(cache)
+    try:
+        try:
+            folder.mkdir(parents=True, exist_ok=True)
+        except OSError as error:
+            message = f"Cannot create the directory: {error.strerror}. Choose another one."
+            raise OutputError(message, where=str(folder)) from None
+        yield
+    except BaseException:
+        if not had_cache:
+            shutil.rmtree(cache, ignore_errors=True)
+        for each in new_folders:
+            with suppress(OSError):
+                each.rmdir()
+        raise
 
 
 def list_setup_steps(folder: Path, written: tuple[str, ...], new: NewProject) -> Iterator[str]:
