@@ -145,3 +145,11 @@ def test_the_smart_quotes_of_sphinx_leave_literals_alone(tmp_path: Path):
         assert literal in cell
     assert "self.mode != 'x'" in page.text_content()
     assert 2 == page.text_content().count(block)
+
+
+def test_the_legend_explains_the_star_of_a_required_field(tmp_path: Path):
+    project = Project.from_sources(write_sources(tmp_path / "sources", kiln()))
+
+    project.generate(output=Output(format="markdown", folder=str(tmp_path / "api")))
+
+    assert "<strong>required</strong> (<strong>&#42;</strong>)" in (tmp_path / "api/index.md").read_text()
