@@ -56,6 +56,7 @@ from apiglot.document.sitemap import (
     Family,
     SiteMap,
     group_operations_by_page,
+    list_external_urls,
     locate_subpage,
 )
 from apiglot.document.splitting import MAX_PAGE_SIZE, Part
@@ -65,7 +66,6 @@ from apiglot.i18n.messages import split_texts
 from apiglot.i18n.source_language import SourceLanguage
 from apiglot.kubernetes.badges import BadgeResolver
 from apiglot.kubernetes.kinds import known_kind
-from apiglot.kubernetes.linking import load_website_urls
 from apiglot.model.api import Api, CommonDefinition, Operation, PrinterColumn, Resource
 from apiglot.model.named_values import copy_named_values
 from apiglot.model.paths import RESERVED
@@ -112,7 +112,7 @@ class _OutlineBuilder:
         self._tagged = list_tagged_operations(api)
         self._groups = {group.name: group for group in settings.groups}
         is_compact = settings.layout == "compact"
-        external_urls = {**(load_website_urls() if is_compact else {}), **settings.definition_links}
+        external_urls = list_external_urls(settings)
         self._sitemap = SiteMap(api, max_page_size=max_page_size, external_urls=external_urls, is_compact=is_compact)
         self._references = ObjectReferences(api, self._sitemap, settings.names)
         self._releases = Releases(api, self._sitemap)
@@ -355,13 +355,13 @@ class _OutlineBuilder:
 
     def _group_pages(self) -> Iterator[GroupPage]:
         for group, kinds in groupby(self._sitemap.families, key=lambda family: family[0].group):
-            folder = self._sitemap.folder(group)
+            folder, rows = self._sitemap.folder(group), tuple(map(self._kind_row, kinds))
             yield GroupPage(
                 src_uri=f"{ROOT}/{folder}/index.md",
                 template="group.md.j2",
-                title=group_title(group, folder, self._settings),
+                title=group_title(group, folder, self._settings, [row.title for row in rows]),
                 group=group,
-                kinds=tuple(map(self._kind_row, kinds)),
+                kinds=rows,
             )
 
     def _kind_row(self, family: Family) -> KindRow:

@@ -10,6 +10,7 @@ from itertools import groupby
 
 from msgspec.structs import replace
 
+from apiglot.config import ConfigFile
 from apiglot.document import nodes, phrases
 from apiglot.document.anchors import anchor_id, claim_anchor
 from apiglot.document.nodes import Link, Phrase, Shape, TypeText, TypeWord
@@ -17,6 +18,7 @@ from apiglot.document.operation_titles import operation_anchors
 from apiglot.document.rest.inline_types import find_shared_pages
 from apiglot.document.splitting import MAX_PAGE_SIZE, Part, split_resource, split_shared_type, split_type_list
 from apiglot.document.type_words import join_words
+from apiglot.kubernetes.linking import load_website_urls
 from apiglot.model.api import Api, CommonDefinition, Operation, Page, Resource
 from apiglot.model.named_values import find_base_type
 from apiglot.model.paths import Stems, operation_stem
@@ -403,6 +405,11 @@ def find_parent(page: nodes.Page) -> str:
     if isinstance(page, nodes.SplitPage) and not page.kind.src_uri.endswith("/index.md"):
         return page.kind.src_uri
     return ""
+
+
+def list_external_urls(config: ConfigFile) -> dict[str, str]:
+    """Return the URL of each type that another site documents, by the type's full name."""
+    return {**(load_website_urls() if config.layout == "compact" else {}), **config.definition_links}
 
 
 def folder_uri(src_uri: str) -> str:
