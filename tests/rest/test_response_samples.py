@@ -42,6 +42,15 @@ def test_a_page_of_results_has_its_list_with_one_shortened_item():
     assert "Fields are left out" in read_labels(sample)
 
 
+def test_a_nested_page_of_results_keeps_its_list():
+    page = describe_record(9, labels=list_of(STRING), items=list_of(ref("Firing")))
+    found = {"properties": {f"kind{number}": ref("Page") for number in range(7)}}
+
+    sample = respond(found, Page=page, Firing=describe_record(60))
+
+    assert all("items" in each and MORE in each for each in sample.value.values())
+
+
 def test_a_stale_example_opens_first_with_its_warning():
     firing = describe_record(320)
     example = [dict.fromkeys(firing["required"][:-1], "seen")]

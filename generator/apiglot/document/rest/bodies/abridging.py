@@ -151,15 +151,25 @@ class Abridger:
         if level > len(self._widths) or (is_repeated and level > 1):
             return []
 
-        def rank(field: Field) -> tuple[bool, bool, bool]:
+        # In a page of results, the list is the payload, and often follows many required fields.
+        payload = next(filter(self._lists_objects, fields), None)
+
+        def rank(field: Field) -> tuple[bool, ...]:
             is_needed = field.name in shape.required or isinstance(field.type, Array)
-            return field.name not in shape.selectors, not is_needed, field.deprecated
+            return field.name not in shape.selectors, field is not payload, not is_needed, field.deprecated
 
         width = _NARROWEST[0] if is_repeated else self._widths[level - 1]
         excluded = find_excluded_fields(shape)
         compatible = [field for field in fields if field.name not in excluded]
         chosen = {field.name for field in sorted(compatible, key=rank)[:width]}
         return [field for field in fields if field.name in chosen]
+
+    def _lists_objects(self, field: Field) -> bool:
+        """Return whether a field is a list of objects, and not deprecated."""
+        for shape in self._finder.list_shapes(field.type, field)[:1]:
+            if isinstance(shape.type, Array) and not field.deprecated:
+                return any(item.fields for item in self._finder.list_item_shapes(shape))
+        return False
 
     def _find_value(self, type_: Type, facts: Facts, *, is_stated: bool) -> Composed | None:
         """Return a valid value: one that the document states, or without `is_stated` also an invented one."""
