@@ -6,8 +6,16 @@ import re
 import lxml.html
 import polib
 import pytest
+from apiglot.document.commonmark import translate_commonmark
+from apiglot.document.localize import Locale
+from apiglot.i18n.built_in_labels import load_built_in_labels
+from apiglot.i18n.source_language import SourceLanguage
+from apiglot.i18n.translations import Translations
+from apiglot.project import Project
 from apiglot.text.blocks import iter_texts
+from apiglot.text.commonmark import keep_target
 from apiglot.text.description import parse_description
+from apiglot.text.inline import plain_text
 
 from tests.rest.pages import OK, describe_api, json_body, render, text_of
 from tests.rest.test_bodies import STRING, requiring
@@ -51,6 +59,7 @@ def test_a_type_has_no_words_from_go(schema, shown):
         ("> [!TIP] Early.\n\n> [!CAUTION]\n> 30 kilns are hot.", ["Tip: Early.", "Caution: 30 kilns are hot."]),
         ("- Step\n\n  > [!IMPORTANT]\n  > Pay.", ["Important: Pay."]),
         ("> [!NOTE]", ["Note:"]),
+        ("> [!NOTE]\n> - One\n> - Two", ["Note:", "- One", "- Two"]),
         ("> [!OTHER]\n> One.\n\nWrite `> [!NOTE]`.", []),
     ],
 )
@@ -65,6 +74,30 @@ def test_an_alert_keeps_the_messages_of_earlier_releases():
     expected = ["Books a kiln.", "> [!WARNING]", "> A booking cannot be moved."]
 
     assert expected == list(iter_texts(parse_description(WARNING).blocks))
+
+
+@pytest.mark.parametrize(
+    ("source", "label"), [("en", "Warning:"), ("ko", "경고:"), ("de", "Warnung:"), ("fi", "警告：")]
+)
+def test_an_untranslated_alert_has_the_label_of_its_source_language_if_apiglot_knows_it(source, label):
+    translations = Translations("ja", built_in_labels=load_built_in_labels("ja"), source=SourceLanguage(locale=source))
+    blocks = parse_description(WARNING).blocks
+
+    _, alert = translate_commonmark(blocks, Locale(translations, "ja"), frozenset(iter_texts(blocks)), keep_target)
+
+    assert f"{label} A booking cannot be moved." == plain_text(alert.text)
+
+
+@pytest.mark.slow
+def test_coverage_leaves_out_the_markup_that_no_reader_sees(project):
+    def measure(description):
+        (project / "api.json").write_text(json.dumps(describe_booking(description=description)))
+        loaded = Project.load(project)
+        loaded.import_sources(project / "api.json")
+        stats = loaded.stats(locales=["uk"])
+        return stats.coverage[0].total.messages, [len(step.messages) for step in stats.steps["uk"]]
+
+    assert measure("> One.\n\n> Two.") == measure("> [!NOTE]\n> One.\n>\n> Two.\n\n---")
 
 
 @pytest.fixture

@@ -1,6 +1,6 @@
 """Show GitHub's alerts, such as `> [!WARNING]`, as callouts.
 
-The marker of an alert is a message like any other paragraph, and stays one. It is read only after translation.
+The marker of an alert stays a message, so that a translator can choose the label. It is read only after translation.
 """
 
 from __future__ import annotations
@@ -22,19 +22,25 @@ _QUOTE_SIGN = re.compile(r"\A> ?(?!=)")
 _NOT_PROSE = re.compile(r">\s*(?:$|[-*+] |\d+[.)] |```|~~~|#|\|)")
 """A quoted line that is a paragraph of its own, although no blank line precedes or follows it."""
 
+Labeller = Callable[[Phrase, str], str]
+"""Translates the word that starts a callout, given the language of its paragraph; "" is that of the page."""
+
 
 def has_alert(text: str) -> bool:
-    """Return whether an English paragraph starts an alert."""
+    """Return whether an untranslated paragraph starts an alert."""
     return bool(_ALERT.match(text))
 
 
-def mark_alerts(
-    sources: Sequence[Block], blocks: Sequence[Block], label: Callable[[Phrase], str]
-) -> list[Block | None]:
+def is_marker(text: str) -> bool:
+    """Return whether an untranslated paragraph is only the marker of an alert."""
+    return bool(_ALERT.fullmatch(text))
+
+
+def mark_alerts(sources: Sequence[Block], blocks: Sequence[Block], label: Labeller) -> list[Block | None]:
     """Return the blocks with each alert's paragraphs marked, and with None in place of its marker.
 
     Args:
-        sources: The English blocks.
+        sources: The untranslated blocks.
         blocks: The translation of each.
         label: Translates the word that starts a callout.
     """
@@ -61,27 +67,28 @@ def _find_end(sources: Sequence[Block], start: int) -> int:
         if index > start and (is_apart or has_alert(source.text)):
             return index
         has_code |= "```" in source.text
-        previous = "" if _ALERT.fullmatch(source.text) else source.text
+        previous = "" if is_marker(source.text) else source.text
     return len(sources)
 
 
-def _mark_alert(
-    sources: Sequence[Block], blocks: Sequence[Block], label: Callable[[Phrase], str]
-) -> Iterator[Block | None]:
+def _mark_alert(sources: Sequence[Block], blocks: Sequence[Block], label: Labeller) -> Iterator[Block | None]:
     """Yield the paragraphs of one alert. The first that has words starts with the alert's label."""
     english = [each.text for each in sources if isinstance(each, Paragraph)]
     marker, *others = (each for each in blocks if isinstance(each, Paragraph))
     kind = english[0].partition("[!")[2].partition("]")[0].lower()
-    is_alone = bool(_ALERT.fullmatch(english[0]))
+    is_alone = is_marker(english[0])
     own_word = _read_own_word(marker.text, is_alone=is_alone)
     paragraphs = [replace(marker, text="" if is_alone else _MARKER.sub("", marker.text)), *others]
     texts = [_QUOTE_SIGN.sub("", each.text) for each in paragraphs]
 
     first = next((index for index, text in enumerate(texts) if text), 0)
+    if is_alone and (first == 0 or _NOT_PROSE.match(english[first])):
+        # No sentence follows, so the label is a paragraph of its own, in the language of the page.
+        first, paragraphs[0] = 0, Paragraph(text="")
     for index, (paragraph, text) in enumerate(zip(paragraphs, texts, strict=True)):
         if index == first:
-            # A paragraph that is marked as English must not start in another language.
-            word = own_word or (str if paragraph.lang else label)(phrases.ALERTS[kind])
+            # A paragraph that is marked with its source language must not start in another one.
+            word = own_word or label(phrases.ALERTS[kind], paragraph.lang)
             labelled = f"<b>{make_literal(word)}</b> {text}".rstrip()
             yield replace(paragraph, text=labelled, quoted=True, alert=kind, starts_alert=True)
         else:

@@ -8,12 +8,12 @@ msgid, and writers still escape its result.
 from __future__ import annotations
 
 import re
-from collections.abc import Sequence
+from collections.abc import Iterable, Sequence
 from typing import TYPE_CHECKING
 
 from msgspec.structs import replace
 
-from apiglot.document.alerts import has_alert, mark_alerts
+from apiglot.document.alerts import has_alert, is_marker, mark_alerts
 from apiglot.document.nodes import Text
 from apiglot.i18n.texts import iter_descriptions
 from apiglot.model.api import Api
@@ -73,12 +73,18 @@ def translate_commonmark(
 
     converted: Sequence[Block | None] = map_texts(blocks, convert)
     if texts and any(text in texts and has_alert(text) for text in iter_texts(blocks)):
-        converted = mark_alerts(blocks, tuple(filter(None, converted)), locale.phrase)
+        converted = mark_alerts(blocks, tuple(filter(None, converted)), locale.phrase_in)
     kept = []
     for source, block in zip(blocks, converted, strict=True):
         if block and not (isinstance(source, Paragraph) and source.text in texts and _is_only_markup(source.text)):
             kept.append(block)
     return tuple(kept)
+
+
+def find_unseen_texts(api: Api, texts: Iterable[str]) -> frozenset[str]:
+    """Return those of some untranslated texts that are only markup, such as `> [!NOTE]` or `---`."""
+    unseen = frozenset(text for text in texts if is_marker(text) or _is_only_markup(text))
+    return unseen and unseen & find_commonmark_texts(api)
 
 
 def _is_only_markup(text: str) -> bool:

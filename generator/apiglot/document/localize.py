@@ -40,6 +40,7 @@ from apiglot.document.nodes import (
 from apiglot.document.rest.links import resolve_link
 from apiglot.document.traversal import BLOCK_TYPES, attributes_with_text
 from apiglot.document.type_words import join_words
+from apiglot.i18n.built_in_labels import find_built_in_label
 from apiglot.i18n.collation import collation_key, has_alphabet
 from apiglot.i18n.group_titles import translate_group_title
 from apiglot.i18n.locale_matching import language_tag
@@ -80,6 +81,14 @@ class Locale:
         if (text := self._phrases.get(phrase)) is None:
             text = self._phrases[phrase] = self.fill(phrase, self._translate_values(phrase))
         return text
+
+    def phrase_in(self, phrase: Phrase, lang: str) -> str:
+        """Return a UI string without placeholders for a text in the language `lang`; "" is that of the page.
+
+        If Apiglot has no label in that language, the result is in the page's.
+        """
+        built_in = find_built_in_label(lang, (phrase.context, phrase.msgid)) if lang else ""
+        return built_in or self.phrase(phrase)
 
     def _translate_values(self, phrase: Phrase) -> dict[str, str]:
         values = {name: self.punctuation.join(each) for name, each in phrase.values}

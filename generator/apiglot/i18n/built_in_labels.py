@@ -11,7 +11,8 @@ from functools import cache
 from pathlib import Path
 
 from apiglot.bundled import bundled_path
-from apiglot.i18n.entries import Catalog
+from apiglot.config import ENGLISH, language_of
+from apiglot.i18n.entries import Catalog, MessageKey
 from apiglot.i18n.locale_matching import find_closest_locale
 from apiglot.i18n.migrations.template_strings import add_released_wordings
 from apiglot.i18n.migrations.ui_strings import migrate_ui_strings
@@ -28,10 +29,24 @@ def load_built_in_labels(locale: str) -> Catalog:
     `zh-CN` inherits those of `zh_Hans`, and `uk-UA` those of `uk`. `uk` itself inherits nothing, because it reads the
     sample project's catalog directly.
     """
-    complete = {file.parents[1].name: file for file in bundled_path("locales").glob(f"*/LC_MESSAGES/{UI}.po")}
-    if locale in complete:
-        return _NO_LABELS
-    files = complete | list_label_files()
+    return _NO_LABELS if locale in _list_complete_files() else _read_closest(locale)
+
+
+def find_built_in_label(locale: str, key: MessageKey) -> str:
+    """Return Apiglot's own wording of a label in any language, or "" if it has none."""
+    if language_of(locale) == ENGLISH:
+        return key[1]
+    entry = _read_closest(locale).by_key.get(key)
+    return entry.msgstr if entry and entry.translated else ""
+
+
+def _list_complete_files() -> dict[str, Path]:
+    return {file.parents[1].name: file for file in bundled_path("locales").glob(f"*/LC_MESSAGES/{UI}.po")}
+
+
+@cache
+def _read_closest(locale: str) -> Catalog:
+    files = _list_complete_files() | list_label_files()
     closest = find_closest_locale(locale, sorted(files))
     if not closest:
         return _NO_LABELS

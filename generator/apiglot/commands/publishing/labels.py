@@ -7,6 +7,7 @@ from weakref import WeakKeyDictionary
 
 from apiglot.commands.publishing.generating import create_writer
 from apiglot.config import ENGLISH
+from apiglot.document.commonmark import find_unseen_texts
 from apiglot.document.localize import Locale, localize, translate_comments
 from apiglot.document.nodes import ResourcePage
 from apiglot.i18n.entries import MessageKey
@@ -38,13 +39,20 @@ def find_labels(project: ProjectState) -> tuple[MessageKey, ...]:
 
 
 def find_shown_messages(project: ProjectState) -> list[Message]:
-    """Return the project's messages without the UI strings that its site does not show."""
+    """Return the project's messages without the markup and the UI strings that its site does not show."""
     labels = frozenset(find_labels(project))
     has_theme = not project.config.exports_only_sources
-    messages = project.languages.messages
+    messages = list_worded_messages(project)
     return [
         each for each in messages if each.domain != UI or each.key in labels or (has_theme and is_theme_string(each))
     ]
+
+
+def list_worded_messages(project: ProjectState) -> list[Message]:
+    """Return the project's messages without those that are only markup, and so need no translation."""
+    messages = project.languages.messages
+    unseen = find_unseen_texts(project.visible.api, (each.msgid for each in messages))
+    return [each for each in messages if each.msgid not in unseen]
 
 
 def find_unused_labels(project: ProjectState) -> set[MessageKey]:
@@ -52,7 +60,7 @@ def find_unused_labels(project: ProjectState) -> set[MessageKey]:
     shown = {message.key for message in find_shown_messages(project)}
     exports_pages = any(output.format != "source" for output in project.config.outputs)
     unused = set()
-    for message in project.languages.messages:
+    for message in list_worded_messages(project):
         is_exported = exports_pages and any("/formats/" in path.owner for path in message.paths)
         if message.key not in shown and not is_exported:
             unused.add(message.key)
