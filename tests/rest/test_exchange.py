@@ -11,6 +11,7 @@ from tests.rest.pages import OK, describe_api, json_body, render, text_of
 from tests.rest.test_bodies import STRING, requiring
 
 JSON = {"application/json": {"schema": requiring(peak={"type": "integer"})}}
+STALE_JSON = {"application/json": JSON["application/json"] | {"example": {"peak": "high"}}}
 CSV = {"text/csv": {"schema": STRING, "example": "peak\n1200\n"}}
 PYTHON = {"lang": "Python", "label": "With the SDK", "source": "kilns.report()"}
 
@@ -31,6 +32,7 @@ def answer(**contents):
     ("responses", "header"),
     [
         (answer(_200=JSON | CSV), "text/csv"),
+        (answer(_200=CSV | STALE_JSON), "application/json"),
         (answer(_200={"application/pdf": {}} | JSON), "application/json"),
         (answer(_200={"image/png": {}, "*/*": {}}), "image/png"),
         (answer(_200=JSON, _206=CSV), "application/json"),
@@ -53,9 +55,43 @@ def test_a_required_accept_parameter_is_not_repeated():
 
 
 def test_a_format_without_a_sample_can_be_chosen():
-    page = show_report(responses=answer(_200=JSON | {"application/xml": JSON["application/json"]}))
+    page = show_report(responses=answer(_200=JSON | {"text/csv": JSON["application/json"]}))
 
-    assert "application/xml No sample is available." in text_of(page.find_class("sample")[1])
+    assert "text/csv No sample is available." in text_of(page.find_class("sample")[1])
+
+
+@pytest.mark.parametrize(
+    ("content", "is_json"),
+    [
+        ({"text/csv": {}}, False),
+        ({"application/pdf": {"schema": {}}}, False),
+        ({"application/json": {}, "text/csv": {}}, False),
+        ({"application/json": {"schema": {}}}, True),
+    ],
+)
+def test_a_body_without_a_schema_is_called_json_only_if_it_is_json(content, is_json):
+    page = text_of(show_report(requestBody={"content": content}, responses=answer(_200=content)))
+
+    assert ("any JSON" in page) == is_json
+    assert all(name in page for name in content)
+
+
+def test_data_that_stands_for_another_format_is_labelled():
+    page = show_report(responses=answer(_200={"text/csv": {"example": [{"peak": 9}]}}))
+
+    assert "not the text of the body" in text_of(page.find_class("sample")[0])
+
+
+def test_generated_xml_without_a_root_name_has_a_placeholder_that_no_command_sends():
+    content = {"application/xml": JSON["application/json"]}
+
+    page = show_report(requestBody={"content": content}, responses=answer(_200=content))
+
+    request, response = map(text_of, page.find_class("samples"))
+    assert all(
+        "<root> <peak>0</peak> </root>" in side and "root is a placeholder" in side for side in (request, response)
+    )
+    assert "--data-binary @body.xml" in request
 
 
 @pytest.mark.parametrize(
@@ -69,6 +105,12 @@ def test_xml_without_a_root_name_is_never_shown_as_json(example, shown):
 
     assert all(shown in text_of(side) and "{" not in text_of(side) for side in page.find_class("samples"))
     assert "--data-binary @body.xml" in text_of(page)
+
+
+def test_an_xml_example_without_a_root_name_needs_no_generated_sample_beside_it():
+    page = show_report(responses=answer(_200={"application/xml": JSON["application/json"] | {"example": {"peak": 9}}}))
+
+    assert 1 == len(page.find_class("sample"))
 
 
 @pytest.mark.parametrize("key", ["x-codeSamples", "x-code-samples"])
@@ -104,6 +146,20 @@ def test_code_comes_from_a_file_and_its_label_is_translated_in_every_output(proj
         text = "".join(path.read_text() for path in (project / name).rglob("*.*"))
         assert "Через SDK" in text
         assert "kilns.report()" in text or name == "source"
+
+
+@pytest.mark.slow
+def test_an_export_has_the_commands_of_an_operation_without_responses(project):
+    document = describe_report(responses={}, description="Lists the peaks.", **{"x-codeSamples": [PYTHON]})
+    (project / "api.json").write_text(json.dumps(document))
+    loaded = Project.load(project)
+    loaded.import_sources(project / "api.json")
+
+    for name in ("markdown", "hugo"):
+        loaded.generate(locales=["en"], output=Output(format=name, folder=name))
+        text = next((project / name).rglob("kilns.md")).read_text()
+        assert all(each in text for each in ("Lists the peaks.", 'curl "$APISERVER/report"', "kilns.report()"))
+        assert "Response" not in text
 
 
 @pytest.mark.parametrize(

@@ -153,8 +153,6 @@ def test_xml_follows_the_names_attributes_wrappers_and_namespaces_of_the_schema(
 @pytest.mark.parametrize(
     ("media_type", "schema"),
     [
-        (XML, requiring(id=INTEGER)),
-        (XML, {"type": "array", "items": requiring(id=INTEGER) | {"xml": {"name": "a"}}}),
         (XML, requiring(**{"no name": INTEGER}) | {"xml": {"name": "a"}}),
         ("text/csv", requiring(id=INTEGER)),
         ("application/pdf", STRING),
@@ -162,6 +160,16 @@ def test_xml_follows_the_names_attributes_wrappers_and_namespaces_of_the_schema(
 )
 def test_a_value_that_has_no_known_form_in_its_media_type_has_no_sample(media_type, schema):
     assert [("none", "")] == [(sample.origin, sample.text) for sample in list_choices(schema, media_type).samples]
+
+
+@pytest.mark.parametrize(
+    ("items", "name"), [(requiring(id=INTEGER) | {"xml": {"name": "a"}}, "a"), (ref("Boat"), "Boat")]
+)
+def test_the_items_of_an_xml_list_without_a_root_keep_their_names(items, name):
+    sample = list_choices({"type": "array", "items": items}, XML, {"Boat": requiring(id=INTEGER)}).default
+
+    assert f"<root><{name}><id>0</id></{name}></root>" == "".join(sample.text.split())
+    assert not sample.is_sendable
 
 
 def test_an_example_is_not_shown_as_json_under_another_media_type():

@@ -33,6 +33,7 @@ from apiglot.document.operation_titles import (
     title_operations_by_path,
 )
 from apiglot.document.rest.operations import RestSections
+from apiglot.document.rest.payloads import is_undescribed
 from apiglot.document.rest.tags import Tags
 from apiglot.document.sections import Contexts, TypeSections
 from apiglot.document.sitemap import SiteMap
@@ -217,12 +218,19 @@ class OperationSections:
 
     def _build_response(self, response: Response, operation: Operation, anchor: str) -> ResponseRow:
         reason = response.description if response.is_reason else ""
+        type_ = response.type
+        if (
+            type_
+            and operation.is_rest
+            and is_undescribed(type_, (each.name for each in operation.list_content(response)))
+        ):
+            type_ = None
         return ResponseRow(
             anchor=response_anchor(anchor, response),
             code=response.code,
             reason=reason,
             blocks=() if reason else parse_description(response.description).blocks,
-            type=self._sitemap.type_text(response.type, is_rest=operation.is_rest) if response.type else None,
+            type=self._sitemap.type_text(type_, is_rest=operation.is_rest) if type_ else None,
         )
 
 

@@ -594,6 +594,8 @@ ABRIDGED_SAMPLE = N_("Fields are left out where you see “…”.")
 EXCLUSIVE_FIELDS = N_("Some of these fields never occur together.")
 # Translators: a note on an example in XML; {name} is the name that the example uses instead
 UNNAMED_ROOT = N_("The schema does not name the root element, so {name} is a placeholder.")
+# Translators: a note on an example of a body in a format such as CSV
+DATA_AS_JSON = N_("This is the example's data as JSON, not the text of the body.")
 ALERTS = {
     # Translators: starts a highlighted remark in a description
     "note": NP_("alert", "Note:"),

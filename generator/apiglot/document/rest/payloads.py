@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections import defaultdict
-from collections.abc import Iterator
+from collections.abc import Iterable, Iterator
 
 from msgspec import UNSET
 from msgspec.structs import asdict, replace
@@ -11,7 +11,7 @@ from msgspec.structs import asdict, replace
 from apiglot.document import phrases
 from apiglot.document.anchors import anchor_id
 from apiglot.document.details import build_details
-from apiglot.document.nodes import BodyFields, Details, Entry, Link, ParameterGroup, Phrase
+from apiglot.document.nodes import BodyFields, Details, Entry, Link, ParameterGroup, Phrase, TypeText
 from apiglot.document.operation_titles import response_anchor
 from apiglot.document.rest.bodies.choices import find_side, is_success
 from apiglot.document.rest.bodies.samples import BodySamples
@@ -21,6 +21,7 @@ from apiglot.document.sitemap import SiteMap
 from apiglot.document.type_words import abbreviate
 from apiglot.kubernetes.badges import BadgeResolver
 from apiglot.model.api import Body, Definition, Example, Facts, Field, Operation, Response
+from apiglot.model.media_types import find_syntax
 from apiglot.model.types import AnyType, Type
 from apiglot.text.description import parse_description
 
@@ -104,6 +105,8 @@ class PayloadGroups:
             constraints=_drop_mapping(constraints, fields),
         )
         type_text = abbreviate(self._sitemap.type_text(type_, is_rest=operation.is_rest))
+        if is_undescribed(type_, media_types):
+            type_text = TypeText(parts=())
         entry = Entry(anchor=anchor, name="body", type=type_text, details=details)
         return ParameterGroup(label=label, role="body", entries=(entry,), fields=fields)
 
@@ -187,6 +190,11 @@ class PayloadGroups:
         is_result = isinstance(payload, Response) and is_success(payload, operation) and not operation.webhook
         is_negotiated = is_result and bool(self._samples.find_accepted_type(operation))
         return entries.build(self._samples.list_choices(operation, payload), has_every_format=is_negotiated)
+
+
+def is_undescribed(type_: Type, media_types: Iterable[str]) -> bool:
+    """Return whether a body has no type to show: its schema allows anything, but it need not be JSON."""
+    return isinstance(type_, AnyType) and any(find_syntax(name) != "json" for name in media_types)
 
 
 def _list_examples(operation: Operation, payload: Body | Response) -> list[Example]:

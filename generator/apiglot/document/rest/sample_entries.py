@@ -113,10 +113,14 @@ class SampleEntries:
 
     def _show_leftover(self, example: Example, number: int) -> Sample:
         entry = show_example(example, self._anchor, number)
-        if find_syntax(example.media_type) == "xml" and example.value is not UNSET and example.value.text[0] in "[{":
+        is_data = example.value is not UNSET and example.value.text[0] in "[{"
+        syntax = find_syntax(example.media_type) if is_data and example.media_type else "json"
+        if syntax == "xml":
             # XML cannot express the value, and as JSON it would pass for the body.
             blocks = tuple(example_blocks(replace(example, value=UNSET)))
             entry = replace(entry, details=Details(blocks=blocks, constraints=(phrases.NO_SAMPLE,)))
+        elif syntax != "json" and "json" not in example.media_type:
+            entry = replace(entry, details=replace(entry.details, constraints=(phrases.DATA_AS_JSON,)))
         body = self._find_body(example.media_type)
         return Sample(anchor=entry.anchor, name=entry.name, type=entry.type, details=entry.details, body=body)
 

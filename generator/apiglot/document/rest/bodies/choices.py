@@ -64,7 +64,7 @@ class BodySample(Record, frozen=True, kw_only=True):
     has_exclusive_fields: bool = False
     """Whether a generated sample has top-level fields that exclude each other."""
     has_unnamed_root: bool = False
-    """Whether the root element of an XML example is a placeholder, because the document does not name it."""
+    """Whether the root element of an XML sample is a placeholder, because the document does not name it."""
     removed_fields: Literal["", "read-only", "write-only"] = ""
     """The kind of fields that were removed from the author's example, because its sender does not send them."""
 
@@ -74,10 +74,15 @@ class BodySample(Record, frozen=True, kw_only=True):
         return f"{self.violation.location}: {self.violation.rule}" if self.violation else ""
 
     @property
-    def is_sendable(self) -> bool:
-        """Whether there is a body that a command can send: one that is written out and not known to be wrong."""
-        is_whole = self.value is not UNSET and not (self.is_abridged or self.has_unnamed_root)
+    def is_valid(self) -> bool:
+        """Whether the sample has data that is complete and not known to be wrong."""
+        is_whole = self.value is not UNSET and not self.is_abridged
         return self.origin in ("author", "generated") and is_whole and self.violation is None
+
+    @property
+    def is_sendable(self) -> bool:
+        """Whether a command can send the sample as it is written."""
+        return self.is_valid and not self.has_unnamed_root
 
 
 class Choices(Record, frozen=True, kw_only=True):

@@ -13,7 +13,7 @@ from apiglot.document.rest.bodies.abridging import Abridger, find_excluded_field
 from apiglot.document.rest.bodies.alternatives import Alternative, identify_alternative, list_alternatives, name_type
 from apiglot.document.rest.bodies.author_examples import ExampleReader, list_schema_examples
 from apiglot.document.rest.bodies.choices import MORE, BodySample, Choices, Part, find_side, is_success
-from apiglot.document.rest.bodies.serializer import Serializer
+from apiglot.document.rest.bodies.serializer import Serializer, Written
 from apiglot.document.rest.bodies.shapes import FILE, Shape, ShapeFinder
 from apiglot.document.rest.bodies.values import MAX_LINES, Composed, ValueComposer
 from apiglot.model.api import Body, Definition, Facts, Field, MediaType, Operation, Response
@@ -111,7 +111,7 @@ class BodySamples:
             alternatives = list_alternatives(self._finder, serializer.shapes)
             examples, uncovered = self._assign(self._read_examples(payload, serializer, side), alternatives, side)
             wanted: list[Alternative | None] = [*uncovered[:_MAX_ALTERNATIVES]]
-            if not alternatives and not any(example.is_sendable for example in examples):
+            if not alternatives and not any(example.is_valid for example in examples):
                 wanted = [None]
             generated = list(filter(None, (self._generate(serializer, side, alternative) for alternative in wanted)))
             samples += examples + generated or [BodySample(media_type=serializer.media.name, origin="none", text="")]
@@ -137,7 +137,7 @@ class BodySamples:
         for example in examples:
             has_data = isinstance(example.value, dict | list) or example.language == "json"
             found = identify_alternative(alternatives, example.value, converter, self._budget) if has_data else None
-            if found in uncovered and example.is_sendable:
+            if found in uncovered and example.is_valid:
                 uncovered.remove(found)
             if found:
                 name, title = (example.name, "") if example.name else (found.name, found.title)
@@ -169,6 +169,8 @@ class BodySamples:
         top = next(iter(self._finder.list_item_shapes(shapes[0])), shapes[0])
         is_abridged = side == "response" and composed.is_shortened and MORE in str(value)
         written = serializer.write_abridged(value) if is_abridged else serializer.write(value, composed.invented_fields)
+        if written is None and not serializer.has_lost_xml_names and (text := serializer.write_without_root(value)):
+            written, sample = Written(text), replace(sample, has_unnamed_root=True)
         return written and replace(
             sample,
             origin="generated",
@@ -216,12 +218,15 @@ def _choose_default(samples: list[BodySample], side: Side) -> BodySample | None:
     """Return the sample that a panel opens with.
 
     What the reader sends must be valid, so there a generated sample comes before a wrong example. What the reader
-    receives should be realistic, so there any example of the author comes first.
+    receives should be realistic, so there any example of the author comes first. A stale one keeps the preferred
+    media type, because that also sets the `Accept` header of the command.
     """
+    media_types = [sample.media_type for sample in samples]
 
-    def rank(sample: BodySample) -> tuple[bool, ...]:
+    def rank(sample: BodySample) -> tuple[int, ...]:
         if side == "request":
             return not sample.is_sendable, sample.origin != "author", not sample.text
-        return not sample.text, sample.origin != "author", sample.has_unnamed_root, bool(sample.violation)
+        position = media_types.index(sample.media_type)
+        return not sample.text, sample.origin != "author", sample.has_unnamed_root, position, bool(sample.violation)
 
     return min(samples, key=rank, default=None)

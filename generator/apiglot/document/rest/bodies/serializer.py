@@ -11,11 +11,11 @@ from apiglot.document.rest.bodies.choices import MORE, Part
 from apiglot.document.rest.bodies.forms import Form, UnwritableError, format_plain
 from apiglot.document.rest.bodies.shapes import ShapeFinder
 from apiglot.document.rest.bodies.streams import format_records, is_event_stream
-from apiglot.document.rest.bodies.xml_text import format_unnamed_xml, format_xml
+from apiglot.document.rest.bodies.xml_text import format_unnamed_xml, format_xml, name_component
 from apiglot.kubernetes.schema import NO_FACTS
 from apiglot.model.api import Encoding, MediaType
 from apiglot.model.media_types import find_syntax
-from apiglot.model.types import AnyType
+from apiglot.model.types import AnyType, Ref
 from apiglot.model.yaml_writer import dump_data
 
 _HIGHLIGHTED = ("json", "xml", "yaml")
@@ -51,6 +51,11 @@ class Serializer:
         self.language = self.syntax if self.syntax in _HIGHLIGHTED else ""
         self._finder = finder
         self._form = Form(finder, media.name, encodings)
+
+    @property
+    def has_lost_xml_names(self) -> bool:
+        """Whether the model lacks a root name that the document has. Before format 4, it kept no XML names."""
+        return not self.media.xml_root and isinstance(self.type, Ref) and bool(name_component(self.shapes))
 
     def add_files(self, value: Any) -> Any:
         """Return the value of an upload with placeholders for the files that it lacks. Any other value is unchanged."""

@@ -7,9 +7,8 @@ from typing import TYPE_CHECKING, Any
 
 from apiglot.document.rest.bodies.choices import MORE
 from apiglot.document.rest.bodies.shapes import Shape, ShapeFinder
-from apiglot.model.api import Facts, Xml
+from apiglot.model.api import Xml
 from apiglot.model.resolution import merge_xml
-from apiglot.model.types import AnyType, Array
 
 if TYPE_CHECKING:
     from lxml.etree import _Element
@@ -35,19 +34,30 @@ def format_xml(finder: ShapeFinder, shapes: tuple[Shape, ...], value: Any, root:
         _XmlWriter(finder).add(holder, shapes, value, root, is_root=True)
     except (ValueError, RecursionError):
         return None
-    if len(holder) != 1:
-        return None
-    etree.indent(holder[0])
-    return etree.tostring(holder[0], encoding="unicode")
+    return _format_element(holder[0]) if len(holder) == 1 else None
 
 
 def format_unnamed_xml(finder: ShapeFinder, shapes: tuple[Shape, ...], value: Any) -> str | None:
     """Return a value that has no root element as XML, with `UNNAMED_ROOT` in its place."""
+    from lxml import etree  # noqa: PLC0415 - few APIs use XML
+
     if not isinstance(value, list):
         return format_xml(finder, shapes, value, UNNAMED_ROOT)
-    wrapper = Facts(xml=Xml(wrapped=True))
-    lists = tuple(Shape(shape.type, (wrapper, *shape.layers)) for shape in shapes)
-    return format_xml(finder, (*lists, Shape(Array(AnyType()), (wrapper,))), value, UNNAMED_ROOT)
+    items = tuple(item for shape in shapes for item in finder.list_item_shapes(shape))
+    root = etree.Element(UNNAMED_ROOT)
+    try:
+        _XmlWriter(finder).add_items(root, items, value, name_component(items) or UNNAMED_ROOT)
+    except (ValueError, RecursionError):
+        return None
+    return _format_element(root)
+
+
+def name_component(shapes: tuple[Shape, ...]) -> str:
+    """Return the name of the schema that a value refers to, or "" for an inline schema."""
+    for shape in shapes[:1]:
+        for definition in shape.definitions[:1]:
+            return "" if definition.heading else definition.name
+    return ""
 
 
 class _XmlWriter:
@@ -87,14 +97,25 @@ class _XmlWriter:
             parent = _create_element(parent, name, hints)
         elif is_root:
             raise ValueError("a list without a wrapper is no document")
+        self.add_items(parent, self._finder.list_item_shapes(shape) if shape else (), items, name)
+
+    def add_items(self, parent: _Element, shapes: tuple[Shape, ...], items: list[Any], name: str) -> None:
+        """Add the items of a list to an element. `shapes` are those of one item."""
         for item in items:
-            self.add(parent, self._finder.list_item_shapes(shape) if shape else (), item, name)
+            self.add(parent, shapes, item, name)
 
     def _list_field_shapes(self, shape: Shape | None, name: str) -> tuple[Shape, ...]:
         if shape is None:
             return ()
         field = shape.fields.get(name)
         return self._finder.list_shapes(field.type, field) if field else self._finder.list_item_shapes(shape)
+
+
+def _format_element(element: _Element) -> str:
+    from lxml import etree  # noqa: PLC0415 - few APIs use XML
+
+    etree.indent(element)
+    return etree.tostring(element, encoding="unicode")
 
 
 def _merge_hints(shape: Shape | None) -> Xml:
