@@ -46,6 +46,14 @@ def test_a_command_asks_for_the_first_response_if_there_is_a_choice(responses, h
     assert f'-H "Accept: {header}"' in command if header else "Accept" not in command
 
 
+@pytest.mark.parametrize("name", ["text/csv", "application/vnd.ms-excel"])
+def test_the_page_and_the_command_open_with_an_example_that_is_only_data(name):
+    page = show_report(responses=answer(_200={"application/pdf": {}, name: {"example": [{"peak": 9}]}}))
+
+    assert f'"Accept: {name}"' in text_of(page.find_class("cmd")[0])
+    assert name in text_of(page.find_class("default")[0])
+
+
 def test_a_required_accept_parameter_is_not_repeated():
     accept = {"name": "accept", "in": "header", "required": True, "schema": {"enum": ["text/x-own"]}}
 

@@ -78,7 +78,10 @@ class SampleEntries:
         entries += (self._show_leftover(example, number) for number, example in self._unshown.items())
 
         if entries and not any(entry.is_default for entry in entries):
-            entries[0] = replace(entries[0], is_default=True)
+            # The command asks for the media type of the default sample, even if that is shown as a leftover.
+            wanted = choices.default.media_type if choices.default else ""
+            first = next((index for index, each in enumerate(entries) if each.type.parts[0].text == wanted), 0)
+            entries[first] = replace(entries[first], is_default=True)
         return tuple(replace(entry, anchor=entry.anchor or self._claim_anchor()) for entry in entries)
 
     def _show_sample(self, sample: BodySample, *, is_default: bool) -> Sample:

@@ -227,6 +227,6 @@ def _choose_default(samples: list[BodySample], side: Side) -> BodySample | None:
         if side == "request":
             return not sample.is_sendable, sample.origin != "author", not sample.text
         position = media_types.index(sample.media_type)
-        return not sample.text, sample.origin != "author", sample.has_unnamed_root, position, bool(sample.violation)
+        return not sample.text, not sample.example, sample.has_unnamed_root, position, bool(sample.violation)
 
     return min(samples, key=rank, default=None)
