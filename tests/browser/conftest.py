@@ -17,7 +17,7 @@ from apiglot.file_plan import apply_plan
 from apiglot.site.assembly.build import build_site
 from apiglot.site.records import BuildReport
 from apiglot.workspace.state import ProjectState
-from playwright.sync_api import Browser
+from playwright.sync_api import Browser, expect
 
 from tests.browser.chromium import Tab, Tabs, chromium, chromium_path, serving
 from tests.shared_folders import Once
@@ -28,6 +28,9 @@ UNTRANSLATED = "The specification of the CSI driver."
 UNTRANSLATED_IN = "locales/uk/LC_MESSAGES/storage.po"
 
 Opener = Callable[..., Tab]
+
+# No test measures speed, and on a busy machine the largest pages need more than the default of five seconds.
+expect.set_options(timeout=20_000)
 
 
 @pytest.fixture(scope="session")

@@ -246,6 +246,15 @@ def test_tree_moves_nothing_while_the_page_loads(opened: Opener):
     assert moved < 0.01
 
 
+def test_tree_has_its_width_before_the_example_arrives(opened: Opener):
+    shown = opened().open(f"en/{RESOURCE}")
+    width = shown.evaluate("document.querySelector('.fields-main').offsetWidth")
+
+    shown.evaluate("document.querySelector('.fields-side').remove()")
+
+    assert width == shown.evaluate("document.querySelector('.fields-main').offsetWidth")
+
+
 def test_without_script_and_on_paper_the_paths_stand_under_the_titles(opened: Opener):
     shown = opened(java_script_enabled=False).open(f"en/{RESOURCE}")
 
