@@ -9,6 +9,7 @@ from itertools import groupby
 from msgspec.structs import replace
 
 from apiglot.document.nodes import Link, Phrase, TypeText, TypeWord
+from apiglot.document.phrases import MAP
 
 _MARKER = "\ue000"
 """Holds the place of the item type while a phrase is translated."""
@@ -17,6 +18,15 @@ _MARKER = "\ue000"
 def spell_type(type_text: TypeText, translate: Callable[[Phrase], str]) -> tuple[Link, ...]:
     """Return the parts of a type in the language of `translate`."""
     return join_words(type_text.words, translate) if type_text.words else type_text.parts
+
+
+def spell_in_go_style(type_text: TypeText) -> tuple[Link, ...]:
+    """Return the parts of a type in English, with `map[string]` for a map on a REST page too."""
+
+    def spell(phrase: Phrase) -> str:
+        return str(replace(phrase, msgid="map[string]{type}") if phrase.msgid == MAP.msgid else phrase)
+
+    return spell_type(type_text, spell)
 
 
 def abbreviate(type_text: TypeText) -> TypeText:

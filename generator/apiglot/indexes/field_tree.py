@@ -17,7 +17,7 @@ from apiglot.document.localize import Locale
 from apiglot.document.nodes import Badge, Details, Entry, Link, Page, PathFacts, Phrase, ResourcePage, Section, TypeText
 from apiglot.document.sitemap import folder_uri
 from apiglot.document.texts import first_sentence, original_id
-from apiglot.document.type_words import abbreviate, spell_type
+from apiglot.document.type_words import abbreviate, spell_in_go_style, spell_type
 from apiglot.indexes.example import link_example
 from apiglot.indexes.records import FieldTree, TreeExample
 from apiglot.indexes.tree_data import TreeBadge, TreeField, TreeLink, TreePath, TreeSchema, TreeText, TreeTypes
@@ -134,7 +134,7 @@ class TreeBuilder:
             name=entry.name,
             url=self._locate(self._page.src_uri, entry.anchor),
             type=tuple(TreeLink(text=_shorten_type(part, entry, inline), url=self._find_url(part)) for part in parts),
-            english_type=self._build_english_type(entry, type_) if parts != type_.parts else (),
+            english_type=self._build_english_type(entry, type_, parts),
             shapes=tuple("[]" if shape == "list" else "{}" for shape in type_.shapes),
             item_type=_name_item_type(type_, entry),
             value=str(type_) if type_.is_value else "",
@@ -158,9 +158,11 @@ class TreeBuilder:
             choices=self._build_choices(type_),
         )
 
-    def _build_english_type(self, entry: Entry, type_: TypeText) -> tuple[TreeLink, ...]:
-        parts = type_.parts
-        if not type_.shapes and not any(part.src_uri for part in parts):
+    def _build_english_type(self, entry: Entry, type_: TypeText, shown: tuple[Link, ...]) -> tuple[TreeLink, ...]:
+        if not type_.shapes and not any(part.src_uri for part in type_.parts):
+            return ()
+        parts = spell_in_go_style(type_) if "map" in type_.shapes else type_.parts
+        if parts == shown:
             return ()
         return tuple(TreeLink(text=_shorten_type(part, entry, "object"), url=self._find_url(part)) for part in parts)
 
