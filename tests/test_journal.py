@@ -289,7 +289,7 @@ def test_a_kill_at_any_point_hides_no_text_and_leaves_all_or_nothing(tmp_path, e
 
 
 def test_a_project_that_cannot_be_finished_leaves_no_file(original, tmp_path):
-    run(tmp_path, f"init new {original / 'crds'} --locales en,uk", limit=20_000)
+    outcome = run(tmp_path, f"init new {original / 'crds'} --locales en,uk", limit=20_000)
 
-    assert (tmp_path / "new").is_dir()
-    assert not [path for path in tmp_path.rglob("*") if path.is_file()]
+    assert "the disk is full" in outcome.stderr
+    assert not list(tmp_path.iterdir())

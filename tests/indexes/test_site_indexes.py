@@ -275,7 +275,7 @@ def test_page_whose_own_descriptions_are_translated_is_complete(project):
 
     coverage = index_project(project, "de")[PAGE].coverage
 
-    assert (100, True) == (coverage.percent, coverage.has_fallback)
+    assert (100, False) == (coverage.percent, coverage.has_fallback)
 
 
 def test_published_drafts_are_counted_apart_and_labelled_in_tree_and_search(project):

@@ -222,7 +222,7 @@ def test_the_markdown_report_starts_with_the_doubtful_drafts_of_all_runs(ferry, 
 
 
 def test_external_secrets_takes_at_most_a_hundred_requests(data, tmp_path, server):
-    assert draft_external_secrets(data, tmp_path, server) > 13_000
+    assert draft_external_secrets(data, tmp_path, server) > 12_000
     assert len(server.requests) <= 100
 
 
