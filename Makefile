@@ -111,7 +111,7 @@ golden: setup ## regenerate the golden files; review the diff afterwards
 	@$(BIN)/python -m pytest --golden $(ARGS)
 	@git --no-pager diff --stat -- tests/golden
 
-bench: setup ## measure speed and page sizes; select rows with ARGS="peer cold"
+bench: setup ## measure speed and page sizes; select rows with ARGS="peer whole"
 	@$(BIN)/python -m bench --data $(DATA) --rounds $(ROUNDS) $(ARGS)
 
 canary: setup $(TOOLS)/.ready ## build with the newest Zensical and list the pages that differ

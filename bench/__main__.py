@@ -8,7 +8,7 @@ import tempfile
 from pathlib import Path
 
 from bench.measure import BenchError
-from bench.project import BASELINE, REPOSITORY, Workspace
+from bench.project import REPOSITORY, Workspace
 from bench.report import Figure, format_report, update_guide
 from bench.rows import ROWS
 
@@ -25,7 +25,7 @@ def main() -> int:
     status = 0
     # Outside the repository, where `apiglot init` would add CI files at the top level.
     with tempfile.TemporaryDirectory(prefix="apiglot-bench-") as folder:
-        workspace = Workspace(Path(folder), options.data.resolve(), log, options.baseline)
+        workspace = Workspace(Path(folder), options.data.resolve(), log)
         for row in (row for row in ROWS if row in (options.rows or ROWS)):
             print(f"measuring {row} ...", file=sys.stderr, flush=True)
             try:
@@ -44,7 +44,6 @@ def _parse_arguments() -> argparse.Namespace:
     parser.add_argument("rows", nargs="*", metavar="ROW", help=f"any of {', '.join(ROWS)} (default: all)")
     parser.add_argument("--data", type=Path, required=True, help="the folder with the real documents")
     parser.add_argument("--rounds", type=int, default=3, help="runs of each side; the median ratio counts")
-    parser.add_argument("--baseline", type=Path, help=f"an `apiglot` executable, instead of installing {BASELINE}")
     parser.add_argument("--write", action="store_true", help=f"update the measured rows in {_GUIDE.name}")
     options = parser.parse_intermixed_args()
     if unknown := set(options.rows) - ROWS.keys():

@@ -23,40 +23,14 @@ _SHOWS_HEADING = """(text) => [...document.querySelectorAll("h1, h2, h3")].some(
   const { top, bottom } = heading.getBoundingClientRect();
   return bottom > 0 && top < innerHeight;
 })"""
-_SLOWDOWN = 4
 _SETTLE_MS = 3000
 """Scripts may defer work until after the load event."""
 _TIMEOUT_MS = 120_000
-_OBSERVER = """
-window.longestTask = 50; // Shorter tasks are not reported.
-new PerformanceObserver((list) => {
-  window.longestTask = Math.max(window.longestTask, ...list.getEntries().map((task) => task.duration));
-}).observe({type: "longtask", buffered: true});
-"""
 
 
 class _QuietHandler(SimpleHTTPRequestHandler):
     def log_message(self, *_: object) -> None:
         """Keep requests out of the report."""
-
-
-def time_longest_task(site: Path, url: str) -> float:
-    """Return the seconds of the longest task while a new, throttled Chromium loads a page of a site.
-
-    Raises:
-        BenchError: Chromium or the page is missing.
-    """
-    program = _find_chromium()
-    if not (site / url / "index.html").is_file():
-        raise BenchError(f"{site} has no page {url}")
-    with _serve(site) as root, sync_playwright() as playwright:
-        browser = playwright.chromium.launch(executable_path=program, args=_ARGUMENTS)
-        page = browser.new_page(viewport={"width": 1440, "height": 900})
-        page.add_init_script(_OBSERVER)
-        page.context.new_cdp_session(page).send("Emulation.setCPUThrottlingRate", {"rate": _SLOWDOWN})
-        page.goto(f"{root}{url}", timeout=_TIMEOUT_MS)
-        page.wait_for_timeout(_SETTLE_MS)
-        return float(page.evaluate("window.longestTask")) / 1000
 
 
 def time_opening(site: Path, url: str, heading: str) -> float:

@@ -15,7 +15,7 @@ LOCALE = "uk"
 _MESSAGE = re.compile(r'^msgid "([^"\\\n]{20,})"\nmsgstr ""\n(?!")', re.MULTILINE)
 """An entry that has no translation of the project's own, so that the site shows the built-in one."""
 _NOT_OF_THE_API = frozenset({"archive", "ui"})
-_PARTIALS = "/_partials/"
+_PARTIALS = "_partials"
 _MARKED_UP = frozenset("`{%<[*_&~#|")
 
 
@@ -25,8 +25,6 @@ class Edit(msgspec.Struct, frozen=True, kw_only=True):
     catalog: Path
     message: str
     """The msgid and msgstr lines."""
-    page: str
-    """The page's path in the site: `/uk/reference/apps/deployment-v1/`."""
 
     @contextmanager
     def apply(self, msgstr: str) -> Iterator[None]:
@@ -47,7 +45,7 @@ def find_edits(project: Path, count: int) -> tuple[Edit, ...]:
     Raises:
         BenchError: The project has too few.
     """
-    pages = dict(_read_pages(project / "docs/en"))
+    pages = {path: path.read_text(encoding="utf-8") for path in (project / "docs/en").rglob("*.md")}
     messages = [
         (path, match)
         for path in sorted((project / "locales" / LOCALE / "LC_MESSAGES").glob("*.po"))
@@ -59,16 +57,9 @@ def find_edits(project: Path, count: int) -> tuple[Edit, ...]:
     for number in range(count):
         for path, match in messages[len(messages) * number // count :]:
             shown = [page for page, text in pages.items() if match[1] in text]
-            if len(shown) == 1 and _PARTIALS not in shown[0] and match[0] not in found:
-                found[match[0]] = Edit(catalog=path, message=match[0], page=shown[0])
+            if len(shown) == 1 and _PARTIALS not in shown[0].parts and match[0] not in found:
+                found[match[0]] = Edit(catalog=path, message=match[0])
                 break
     if len(found) < count:
         raise BenchError(f"{len(found)} messages of {project.name} stand on one page each, not {count}; lower --rounds")
     return tuple(found.values())
-
-
-def _read_pages(docs: Path) -> Iterator[tuple[str, str]]:
-    for path in sorted(docs.rglob("*.md")):
-        name = path.relative_to(docs).as_posix().removesuffix(".md")
-        folder = "" if name == "index" else f"{name.removesuffix('/index')}/"
-        yield f"/{LOCALE}/{folder}", path.read_text(encoding="utf-8")

@@ -27,7 +27,7 @@ def measure_github(workspace: Workspace, rounds: int) -> Iterator[Figure]:
     """Compare the build of GitHub's API in English with that of release 0.4.0."""
     runs = []
     for _ in range(rounds):
-        projects = [workspace.new_project(each) for each in (workspace.apiglot, workspace.apiglot_before_subpages)]
+        projects = [workspace.new_project(each) for each in (workspace.apiglot, workspace.apiglot_previous)]
         runs.append([project.run("build", workspace.github_api) for project in projects])
         for project in projects:
             project.remove_build()

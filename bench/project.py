@@ -13,10 +13,8 @@ from tempfile import mkdtemp
 from bench.measure import BenchError, Run, run
 
 REPOSITORY = Path(__file__).parent.parent
-BASELINE = "4d2452df"
-"""Release 0.2.0."""
-PREVIOUS = "1e8844d2"
-"""Release 0.3.0."""
+PREVIOUS = "9e212059"
+"""Release 0.4.0."""
 PEER = "mkdocs-crd-viewer==0.2.2"
 LOCALES = ("en", "uk", "ko")
 _SAMPLE_PROJECT = ("apiglot.yml", "docs", "locales", "mkdocs*.yml", "model", "templates")
@@ -47,7 +45,6 @@ class Workspace:
     folder: Path
     data: Path
     log: Path
-    baseline: Path | None = None
 
     def new_project(self, program: tuple[str, ...]) -> BenchProject:
         """Return an empty project."""
@@ -77,34 +74,24 @@ class Workspace:
         return ("env", *settings, str(prefix / "node_modules/.bin/redocly"))
 
     @cached_property
-    def apiglot_baseline(self) -> tuple[str, ...]:
-        """The command that runs the baseline release."""
-        return (str((self.baseline or self._install_release(BASELINE)).absolute()),)
-
-    @cached_property
     def whole_api(self) -> BenchProject:
         """Kubernetes 1.36, with the built-in translations and the current code."""
         return self._import_kubernetes(self.apiglot)
 
     @cached_property
-    def whole_api_baseline(self) -> BenchProject:
-        """The same with the baseline release."""
-        return self._import_kubernetes(self.apiglot_baseline)
-
-    @cached_property
     def whole_api_previous(self) -> BenchProject:
         """The same with the previous release."""
-        return self._import_kubernetes((str(self._install_release(PREVIOUS)),))
+        return self._import_kubernetes(self.apiglot_previous)
 
     @cached_property
     def apiglot_before_page_diff(self) -> tuple[str, ...]:
         """The command that runs release 0.3.0, whose `diff` compared no pages of plain files."""
-        return (str(self._install("0.3.0", (str(self.check_out("1e8844d2")),)) / "apiglot"),)
+        return self._install_release("1e8844d2")
 
     @cached_property
-    def apiglot_before_subpages(self) -> tuple[str, ...]:
-        """The command that runs release 0.4.0, which had one page for each tag."""
-        return (str(self._install("0.4.0", (str(self.check_out("9e212059")),)) / "apiglot"),)
+    def apiglot_previous(self) -> tuple[str, ...]:
+        """The command that runs the previous release."""
+        return self._install_release(PREVIOUS)
 
     @cached_property
     def github_api(self) -> Path:
@@ -134,14 +121,8 @@ class Workspace:
         run(("git", "checkout", "--quiet", "--detach", commit), Path(clone), self.log)
         return Path(clone)
 
-    def _install_release(self, commit: str) -> Path:
-        return self._install(commit, (str(self.check_out(commit)),)) / "apiglot"
-
-    def copy_project(self, project: BenchProject) -> BenchProject:
-        """Return a copy that a row may change."""
-        copy = self.new_project(project.program)
-        shutil.copytree(project.root, copy.root, dirs_exist_ok=True, ignore=shutil.ignore_patterns("site", ".git"))
-        return copy
+    def _install_release(self, commit: str) -> tuple[str, ...]:
+        return (str(self._install(commit, (str(self.check_out(commit)),)) / "apiglot"),)
 
     def _install(self, name: str, requirements: tuple[str, ...]) -> Path:
         scripts = self.folder / name / "bin"
@@ -149,9 +130,16 @@ class Workspace:
         run((str(scripts / "pip"), "install", *requirements), self.folder, self.log)
         return scripts
 
-    def _import_kubernetes(self, program: tuple[str, ...]) -> BenchProject:
+    def start_kubernetes_project(self, program: tuple[str, ...]) -> BenchProject:
+        """Return a new project in three languages. It has the full layout, the only one of the previous release."""
         project = self.new_project(program)
         project.run("init", ".", "--locales", ",".join(LOCALES), "--title", "Bench")
+        settings = project.root / "apiglot.yml"
+        settings.write_text(settings.read_text("utf-8").replace("layout: compact", "layout: full"), "utf-8")
+        return project
+
+    def _import_kubernetes(self, program: tuple[str, ...]) -> BenchProject:
+        project = self.start_kubernetes_project(program)
         project.run("import", self.data / "openapi/kubernetes-1.36-swagger.json")
         project.run("update")
         project.run("generate")

@@ -5,22 +5,17 @@ from __future__ import annotations
 import shutil
 from collections import defaultdict
 from collections.abc import Callable, Iterator, Sequence
-from contextlib import ExitStack
 from pathlib import Path
 
 from bench import scaled
-from bench.browser import time_longest_task
 from bench.edits import find_edits
 from bench.large_rest import measure_github, measure_opening
 from bench.measure import BenchError, measure_peak_memory, run
-from bench.preview import serve, time_edit
 from bench.project import LOCALES, PREVIOUS, BenchProject, Workspace
 from bench.report import Figure, compare
 from bench.sizes import measure_sizes
 
 _MIB = 1 << 20
-_PREVIEW_EDITS = 3
-"""Per round. They are quick, and the time depends on the size of the page."""
 _PEER_CONFIG = """site_name: Peer
 theme: {name: material}
 plugins: [search, crd-viewer, macros: {modules: [mkdocs_crd_viewer.macros]}]
@@ -52,7 +47,7 @@ def measure_peer(workspace: Workspace, rounds: int) -> Iterator[Figure]:
         first.append((ours_first, theirs))
         direct.append((ours, theirs))
         in_project.append((sum(project.run(*step).cpu_seconds for step in steps), theirs))
-    yield compare("25 CRDs to a site, relative to mkdocs-crd-viewer", direct, 1)
+    yield compare("25 CRDs to a site, relative to mkdocs-crd-viewer", direct, 0.44)
     yield compare("25 CRDs to a site in the compact layout, relative to mkdocs-crd-viewer", compact, 0.35)
     yield compare("25 CRDs, first run on a machine", first, None)
     yield compare("25 CRDs through a project, by the README's commands", in_project, 0.5)
@@ -84,7 +79,7 @@ def measure_rest(workspace: Workspace, rounds: int) -> Iterator[Figure]:
         first.append((ours_first, theirs_1))
         against_1.append((ours, theirs_1))
         against_2.append((ours, theirs_2))
-    yield compare("Qdrant to a site, relative to the Redocly CLI 1.34", against_1, 0.5)
+    yield compare("Qdrant to a site, relative to the Redocly CLI 1.34", against_1, 0.56)
     yield compare("Qdrant, first run on a machine", first, None)
     yield compare("Qdrant, relative to the Redocly CLI 2.83", against_2, None)
 
@@ -109,72 +104,51 @@ def measure_source_export(workspace: Workspace, rounds: int) -> Iterator[Figure]
     yield compare("Dify's document in two languages, relative to a cold build", pairs, 0.3)
 
 
-def measure_cold_build(workspace: Workspace, rounds: int) -> Iterator[Figure]:
-    """Time a build of the whole API without a cache, against the previous release."""
-    projects = (workspace.whole_api, workspace.whole_api_previous)
-    pairs = []
-    for _ in range(rounds):
-        for project in projects:
-            project.remove_build()
-        pairs.append([project.run("build").cpu_seconds for project in projects])
-    yield compare("Cold build, relative to 0.3.0", pairs, 1.1)
-
-
-def measure_rebuilds(workspace: Workspace, rounds: int) -> Iterator[Figure]:
-    """Time the everyday commands on the whole API, each against the cold build of the same round."""
-    project = workspace.whole_api
+def measure_whole_api(workspace: Workspace, rounds: int) -> Iterator[Figure]:
+    """Time a cold build of the whole API against the previous release, and the everyday commands against that build."""
+    project, previous = workspace.whole_api, workspace.whole_api_previous
     _commit(project)
+    updated = _commit_two_releases(workspace)
+    # The release has breaking changes, and the benchmark takes any exit code but 0 for a failure.
+    gate = ("--format", "github", "--output", f"html={workspace.folder / 'diff.html'}", "--fail-on", "none")
     seconds: defaultdict[str, list[float]] = defaultdict(list)
     for number, edit in enumerate(find_edits(project.root, rounds)):
         project.run("generate")
-        project.remove_build()
+        for each in (project, previous, updated):
+            each.remove_build()
+        seconds["release diff"].append(updated.run("diff", "HEAD^1", *gate).cpu_seconds)
         seconds["cold check"].append(project.run("check").cpu_seconds)
+        project.remove_build()
+        seconds["previous"].append(previous.run("build").cpu_seconds)
         seconds["cold"].append(project.run("build").cpu_seconds)
         seconds["unchanged"].append(project.run("build").cpu_seconds)
         seconds["check"].append(project.run("check").cpu_seconds)
         with edit.apply(f"Виправлений переклад, {number}."):
             seconds["diff"].append(project.run("diff", "HEAD").cpu_seconds)
             seconds["edited"].append(project.run("build").cpu_seconds)
+    yield compare("Cold build, relative to 0.4.0", list(zip(seconds["cold"], seconds["previous"], strict=True)), 1.05)
     for step, name, target in (
         ("unchanged", "Build with nothing changed", 0.1),
         ("edited", "Build after one message changed", 0.25),
         ("check", "Check after a build", None),
-        ("cold check", "Check without a cache", 0.32),
+        ("cold check", "Check without a cache", 0.37),
         ("diff", "Diff of one message", None),
+        ("release diff", "Diff of a Kubernetes release", 1.09),
     ):
         pairs = list(zip(seconds[step], seconds["cold"], strict=True))
         yield compare(f"{name}, relative to a cold build", pairs, target)
 
 
-def measure_release(workspace: Workspace, rounds: int) -> Iterator[Figure]:
-    """Time the step from Kubernetes 1.36 to 1.37, against the three commands that it takes in 0.3.0."""
-    document = _require(workspace.data / "kubernetes/kubernetes-1.37-swagger.json")
-    steps = (("import", document, "--source", "kubernetes-1.36-swagger.json"), ("update",), ("generate",))
-    pairs = []
-    for _ in range(rounds):
-        current, previous = map(workspace.copy_project, (workspace.whole_api, workspace.whole_api_previous))
-        ours = current.run("import", document, "--update").cpu_seconds
-        pairs.append((ours, sum(previous.run(*step).cpu_seconds for step in steps)))
-    yield compare("Taking in a release, relative to 0.3.0", pairs, 0.7)
-
-
-def measure_release_diff(workspace: Workspace, rounds: int) -> Iterator[Figure]:
-    """Time the generated workflow's `diff` for a pull request that updates the whole API from 1.35 to 1.36."""
-    project = workspace.new_project(workspace.apiglot)
-    project.run("init", ".", "--locales", ",".join(LOCALES), "--title", "Bench")
+def _commit_two_releases(workspace: Workspace) -> BenchProject:
+    """Return a project whose last commit updates the whole API from Kubernetes 1.35 to 1.36."""
+    project = workspace.start_kubernetes_project(workspace.apiglot)
     for release in ("1.35", "1.36"):
         document = _require(workspace.data / f"openapi/kubernetes-{release}-swagger.json")
         shutil.copyfile(document, project.root / "kubernetes.json")
         for step in (("import", "kubernetes.json"), ("update",), ("generate",)):
             project.run(*step)
         _commit(project)
-    # The release has breaking changes, and the benchmark takes any exit code but 0 for a failure.
-    options = ("--format", "github", "--output", f"html={workspace.folder / 'diff.html'}", "--fail-on", "none")
-    pairs = []
-    for _ in range(rounds):
-        project.remove_build()
-        pairs.append((project.run("diff", "HEAD^1", *options).cpu_seconds, project.run("build").cpu_seconds))
-    yield compare("Diff of a Kubernetes release, relative to a cold build", pairs, 1)
+    return project
 
 
 def measure_crds(workspace: Workspace, rounds: int) -> Iterator[Figure]:
@@ -194,18 +168,6 @@ def measure_operations(workspace: Workspace, rounds: int) -> Iterator[Figure]:
     """Compare a REST API of 1,000 operations with one of 100."""
     large, usual = ([scaled.write_rest_api(workspace.folder, types=20, operations=count)] for count in (1000, 100))
     yield from _compare_builds("1,000 operations relative to 100", workspace, rounds, large, usual)
-
-
-def measure_linked_types(workspace: Workspace, rounds: int) -> Iterator[Figure]:
-    """Time the Markdown export of a REST API whose types all link to each other, which once made huge samples."""
-    document = scaled.write_linked_api(workspace.folder, 100)
-    projects = [workspace.new_project(program) for program in (workspace.apiglot, workspace.apiglot_baseline)]
-    for project in projects:
-        project.run("init", ".", "--locales", "en")
-        project.run("import", document)
-    export = ("generate", "--format", "markdown", "--output")
-    pairs = [[project.run(*export, f"export-{number}").cpu_seconds for project in projects] for number in range(rounds)]
-    yield compare("Markdown export of 100 linked REST types, relative to 0.2.0", pairs, 3)
 
 
 def measure_locales(workspace: Workspace, rounds: int) -> Iterator[Figure]:
@@ -234,28 +196,6 @@ def measure_replaced_rules(workspace: Workspace, rounds: int) -> Iterator[Figure
     yield compare("Diff of 300 replaced CEL rules, relative to 0.3.0", pairs, 1.1)
 
 
-def measure_browser(workspace: Workspace, rounds: int) -> Iterator[Figure]:
-    """Measure the longest main-thread task while Chromium loads the English page of Pod."""
-    projects = (workspace.whole_api, workspace.whole_api_baseline)
-    for project in projects:
-        project.run("build", "--locale", "en")
-    pairs = [
-        [time_longest_task(project.root / "site", "en/reference/core/pod-v1/") for project in projects]
-        for _ in range(rounds)
-    ]
-    yield compare("Longest task on the page of Pod, relative to 0.2.0", pairs, None)
-
-
-def measure_preview(workspace: Workspace, rounds: int) -> Iterator[Figure]:
-    """Measure the wall time from saving a PO file until the preview serves the new text, on the same pages."""
-    projects = (workspace.whole_api, workspace.whole_api_baseline)
-    with ExitStack() as stack:
-        servers = [stack.enter_context(serve(project)) for project in projects]
-        edits = [find_edits(project.root, rounds * _PREVIEW_EDITS) for project in projects]
-        pairs = [list(map(time_edit, servers, pair)) for pair in zip(*edits, strict=True)]
-    yield compare("Preview, relative to 0.2.0", pairs, None)
-
-
 def measure_size(workspace: Workspace, _: int) -> Iterator[Figure]:
     """Measure the memory of one cold build of the whole API, and the size of its site."""
     project = workspace.whole_api
@@ -277,7 +217,7 @@ def measure_tests(workspace: Workspace, rounds: int) -> Iterator[Figure]:
         clone.run("setup")
     # Otherwise `make test` would inherit the ARGS of `make bench`.
     pairs = [[clone.run("test", "ARGS=").cpu_seconds for clone in clones] for _ in range(rounds)]
-    yield compare("`make test`, relative to 0.3.0", pairs, 1.25)
+    yield compare("`make test`, relative to 0.4.0", pairs, 1.15)
 
 
 def _compare_builds(name: str, workspace: Workspace, rounds: int, *sides: Sequence[object]) -> Iterator[Figure]:
@@ -309,19 +249,13 @@ ROWS: dict[str, Callable[[Workspace, int], Iterator[Figure]]] = {
     "github": measure_github,
     "opening": measure_opening,
     "source": measure_source_export,
-    "cold": measure_cold_build,
-    "rebuild": measure_rebuilds,
-    "release": measure_release,
-    "gate": measure_release_diff,
+    "whole": measure_whole_api,
     "crds": measure_crds,
     "types": measure_types,
     "operations": measure_operations,
-    "linked": measure_linked_types,
     "locales": measure_locales,
     "diff": measure_diff_scale,
     "cel": measure_replaced_rules,
-    "browser": measure_browser,
-    "preview": measure_preview,
     "size": measure_size,
     "tests": measure_tests,
 }

@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 import json
-import random
 from collections.abc import Callable
 from pathlib import Path
 
@@ -11,8 +10,6 @@ LOCALES = tuple("uk ko de fr es it pl pt ja zh nl sv cs tr fi da hu ro el".split
 _GROUP_SIZE = 10
 """Kinds per group, and operations per tag."""
 _FIELDS = 8
-_LINKS = 12
-"""The strings, and the references to other types, in each type of a linked API."""
 
 
 def write_crds(parent: Path, count: int, certificate: str) -> Path:
@@ -35,24 +32,6 @@ def write_rest_api(folder: Path, *, types: int, operations: int) -> Path:
         "components": {"schemas": {f"Thing{number}": _describe_type(number, types) for number in range(types)}},
     }
     path = folder / f"{types}-types-{operations}-operations.json"
-    path.write_text(json.dumps(document), "utf-8")
-    return path
-
-
-def write_linked_api(folder: Path, count: int) -> Path:
-    """Write an OpenAPI document whose types refer to each other at random, with an operation and a tag for each."""
-    pick = random.Random(1)  # noqa: S311 - the same input in every run
-    schemas, paths = {}, {}
-    for number in range(count):
-        strings = {f"text{field}": {"type": "string"} for field in range(_LINKS)}
-        links = {f"link{field}": _refer_to(pick.randrange(count)) for field in range(_LINKS)}
-        schemas[f"Thing{number}"] = {"type": "object", "properties": {**strings, **links}}
-        response = {"description": "OK", "content": {"application/json": {"schema": _refer_to(number)}}}
-        operation = {"operationId": f"readThing{number}", "tags": [f"things{number}"], "responses": {"200": response}}
-        paths[f"/things{number}"] = {"get": operation}
-    info = {"title": "Linked things", "version": "1"}
-    document = {"openapi": "3.0.3", "info": info, "paths": paths, "components": {"schemas": schemas}}
-    path = folder / f"{count}-linked-types.json"
     path.write_text(json.dumps(document), "utf-8")
     return path
 

@@ -34,7 +34,6 @@ def test_message_stands_on_one_page(project: Path):
     (edit,) = find_edits(project, 1)
 
     assert ONE == edit.message
-    assert "/uk/reference/apps/one-v1/" == edit.page
 
 
 def test_only_the_translation_changes_and_comes_back(project: Path):
