@@ -166,6 +166,20 @@ def test_many_flags_that_vanish_without_an_edit_are_reported(tmp_path, edited, i
     assert "flags-lost" not in run(project, "check", "--only", "catalogs")
 
 
+def test_a_file_that_returns_late_has_not_lost_its_flags(tmp_path):
+    before = {f"shelf{number}": f"Shelf {number} is cold." for number in range(4)}
+    project = make_project(tmp_path, "en,de", before)
+    for number, english in enumerate(before.values()):
+        edit_entry(project, "de", english, msgstr=f"Regal {number} ist kalt.")
+    late_file = po_file(project, "de").read_bytes()
+    after = {name: english.replace("cold", "hot") for name, english in before.items()}
+    run(project, "import", write_crd(project, after), "--update")
+
+    po_file(project, "de").write_bytes(late_file)
+
+    assert "lost their fuzzy flag" not in run(project, "update")
+
+
 def test_a_persons_comment_that_starts_like_a_doubt_stays():
     entry = Entry(msgid=OPEN, msgstr=GERMAN_OPEN, notes="Doubtful: is this the oven's door?")
 

@@ -22,9 +22,12 @@ def check_lost_flags(catalogs: Sequence[Catalog]) -> Finding | None:
     awaiting = {entry.forms for entry in archived if AWAITS_REVIEW in entry.flags}
     # Another message may rightly have the text that an outdated entry still has.
     awaiting -= {entry.forms for catalog in catalogs for entry in catalog.entries if entry.state == "outdated"}
+    # A file that returns late has the texts below the English that they were written for.
+    originals = {(entry.key, entry.forms) for entry in archived}
     unedited: list[tuple[Catalog, Entry]] = []
     for catalog in catalogs:
-        approved = (entry for entry in catalog.by_key.values() if entry.translated and catalog.domain != ARCHIVE)
+        entries = catalog.by_key.values()
+        approved = (entry for entry in entries if entry.translated and (entry.key, entry.forms) not in originals)
         unedited += [(catalog, entry) for entry in approved if _is_unedited(entry, texts, awaiting)]
     if len(unedited) < _MANY:
         return None
