@@ -26,3 +26,12 @@ def run_git(folder: Path, *arguments: str, stdin: bytes = b"") -> subprocess.Com
     """
     command = ["git", "--literal-pathspecs", "-C", str(folder), *arguments]
     return subprocess.run(command, input=stdin, capture_output=True, check=False, env=copy_environment())  # noqa: S603
+
+
+def read_git_output(folder: Path, *arguments: str) -> bytes:
+    """Return the output of git, or nothing if it fails, as it does outside a repository."""
+    try:
+        result = run_git(folder, *arguments)
+    except FileNotFoundError:
+        return b""
+    return b"" if result.returncode else result.stdout

@@ -98,8 +98,7 @@ def test_the_revision_of_an_outdated_entry_is_not_published_after_another_change
 REVERSED = "Die Tür dieses Ofens darf während des Brennens nur von jemandem geöffnet werden, den keiner je nennt."
 
 
-def mix_two_entries(project, repository):
-    """Commit a merge that has the msgid of main above the wrapped translation of a branch."""
+def translate_on_a_branch(project, repository):
     save_with_gettext(project)
     git(repository, "init", "-qb", "main")
     commit(repository)
@@ -108,6 +107,11 @@ def mix_two_entries(project, repository):
     save_with_gettext(project)
     commit(project)
     git(project, "checkout", "-q", "main")
+
+
+def mix_two_entries(project, repository):
+    """Commit a merge that has the msgid of main above the wrapped translation of a branch."""
+    translate_on_a_branch(project, repository)
     release(project, {"door": NEVER})
     translate(project, NEVER, REVERSED)
     run(project, "update")
@@ -139,6 +143,46 @@ def test_a_person_can_approve_a_mixed_entry(tmp_path):
     run(project, "update")
 
     assert read_entries(project, "de")[NEVER].translated
+
+
+def test_an_approval_holds_that_leaves_the_file_as_the_merge_commit_has_it(tmp_path):
+    project = make_project(tmp_path, "en,de", FIRST | {"door": MAY} | LAST)
+    mix_two_entries(project, tmp_path)
+    run(project, "update")
+
+    git(project, "restore", po_file(project, "de"))
+    run(project, "update")
+
+    assert read_entries(project, "de")[NEVER].translated
+    assert read_entries(project, "de", "archive")[MAY].msgstr == GERMAN
+
+
+def test_a_review_before_the_merge_is_committed_holds(tmp_path):
+    project = make_project(tmp_path, "en,de", FIRST | {"door": MAY} | LAST)
+    translate_on_a_branch(project, project)
+    reworded = MAY.replace("anyone", "anybody")
+    release(project, {"door": reworded})
+    assert git(project, "merge", "translator") == 1
+    git(project, "checkout", "--theirs", ".")
+    run(project, "update")
+
+    translate(project, reworded, GERMAN)
+    commit(project)
+    run(project, "update")
+
+    assert read_entries(project, "de")[reworded].translated
+
+
+def test_a_text_that_a_merge_commit_gives_to_a_second_message_is_not_mixed(tmp_path):
+    project = make_project(tmp_path, "en,de", FIRST | {"door": MAY} | LAST)
+    translate_on_a_branch(project, project)
+    git(project, "merge", "--no-ff", "--no-commit", "translator")
+
+    translate(project, LAST["zone"], GERMAN)
+    commit(project)
+    run(project, "update")
+
+    assert read_entries(project, "de")[LAST["zone"]].translated
 
 
 def move_to_another_group(project):

@@ -11,42 +11,46 @@ from collections import defaultdict
 from collections.abc import Iterable, Iterator
 from pathlib import Path, PurePosixPath
 
-from apiglot.errors import CatalogError
-from apiglot.git_process import run_git
+from msgspec.structs import replace
+
+from apiglot.commands.translating.catalog_history import Tree, list_committed_files, read_committed_catalog
+from apiglot.git_process import read_git_output
 from apiglot.i18n.catalogs import Catalogs
 from apiglot.i18n.cosmetic import is_cosmetic_change
 from apiglot.i18n.entries import MAYBE_OUTDATED, WRITTEN_FOR, Catalog, Entry, MessageKey
-from apiglot.i18n.po import read_po
 from apiglot.i18n.provenance import restore_original
+from apiglot.i18n.stored_entries import interpret_entry
+from apiglot.i18n.texts import ARCHIVE
 from apiglot.i18n.stored_entries import interpret_entry
 
 _Pairing = tuple[MessageKey, tuple[str, ...]]
 """A message, and the forms of a translation."""
-_Tree = dict[str, str]
-"""The object ID of each PO file of a commit, by its path in the project."""
 
 
 def mark_mixed_entries(root: Path, stored: Catalogs) -> tuple[Catalog, ...]:
     """Return a project's PO files, with the entries that the checked-out merge commit mixed up as outdated."""
-    parents = _read_git(root, "rev-parse", "HEAD^@").decode().split() if stored.catalogs else []
+    parents = read_git_output(root, "rev-parse", "HEAD^@").decode().split() if stored.catalogs else []
     if len(parents) <= 1:
         return stored.catalogs
 
     folders = sorted({_name_folder(catalog.where) for catalog in stored.catalogs})
-    merged = _read_tree(root, "HEAD", folders)
-    sides = [_read_tree(root, parent, folders) for parent in parents]
+    merged = list_committed_files(root, "HEAD", folders)
+    sides = [list_committed_files(root, parent, folders) for parent in parents]
     contents = dict(stored.contents)
 
     def is_merged_by_lines(path: str) -> bool:
         if path not in merged or any(side.get(path) == merged[path] for side in sides):
             return False
         # A file that has changed since the merge may have a person's approval of a mixed entry.
-        return _read_git(root, "cat-file", "blob", merged[path]).splitlines() == contents[path].splitlines()
+        return read_git_output(root, "cat-file", "blob", merged[path]).splitlines() == contents[path].splitlines()
 
-    return tuple(_mark_file(root, sides, file) if is_merged_by_lines(file.where) else file for file in stored.catalogs)
+    return tuple(
+        _mark_file(root, sides, file, stored.of(file.locale)) if is_merged_by_lines(file.where) else file
+        for file in stored.catalogs
+    )
 
 
-def _mark_file(root: Path, sides: list[_Tree], catalog: Catalog) -> Catalog:
+def _mark_file(root: Path, sides: list[Tree], catalog: Catalog, locale_files: Iterable[Catalog]) -> Catalog:
     known = set(map(_pair, _read_entries(root, sides, [catalog.where])))
     settled = (entry for entry in catalog.entries if entry.has_text and entry.state != "outdated")
     suspects = set(map(_pair, settled)) - known
@@ -54,36 +58,34 @@ def _mark_file(root: Path, sides: list[_Tree], catalog: Catalog) -> Catalog:
         return catalog
 
     siblings = {path for side in sides for path in side if _name_folder(path) == _name_folder(catalog.where)}
-    msgids_by_text: defaultdict[tuple[str, ...], set[str]] = defaultdict(set)
-    for entry in _read_entries(root, sides, siblings):
-        msgids_by_text[entry.forms].add(restore_original(entry).msgid)
+    originals_by_text: defaultdict[tuple[str, ...], list[Entry]] = defaultdict(list)
+    for entry in _read_entries(root, sides, sorted(siblings)):
+        originals_by_text[entry.forms].append(restore_original(interpret_entry(entry)))
 
-    def mark(entry: Entry) -> Entry:
-        written_for = msgids_by_text[entry.forms] if _pair(entry) in suspects else set()
-        if not written_for or any(is_cosmetic_change(msgid, entry.msgid) for msgid in written_for):
-            return entry
-        return entry.without_notes(WRITTEN_FOR).as_fuzzy().with_notes(MAYBE_OUTDATED)
+    # Git moves a text. If it is still below its own msgid, or `update` has archived it since, a person made the copy.
+    archives = [path for path in siblings if PurePosixPath(path).stem == ARCHIVE]
+    in_place = {_pair(entry) for file in locale_files for entry in file.entries}
+    in_place -= set(map(_pair, _read_entries(root, sides, archives)))
 
-    return catalog.mapped(mark)
+    entries = []
+    for entry in catalog.entries:
+        originals = originals_by_text[entry.forms] if _pair(entry) in suspects else []
+        is_explained = any(_pair(old) in in_place or is_cosmetic_change(old.msgid, entry.msgid) for old in originals)
+        if is_explained or not originals:
+            entries.append(entry)
+            continue
+        entries.append(entry.without_notes(WRITTEN_FOR).as_fuzzy().with_notes(MAYBE_OUTDATED))
+        # The merge moves an obsolete entry to the archive.
+        entries += [replace(original, obsolete=True) for original in originals]
+    return replace(catalog, entries=tuple(entries))
 
 
-def _read_entries(root: Path, trees: list[_Tree], paths: Iterable[str]) -> Iterator[Entry]:
+def _read_entries(root: Path, trees: list[Tree], paths: Iterable[str]) -> Iterator[Entry]:
     """Yield the entries of some files in each commit. A file that is missing or broken has none."""
     for path in paths:
-        for blob in {tree[path] for tree in trees if path in tree}:
-            try:
-                yield from map(interpret_entry, read_po(_read_git(root, "cat-file", "blob", blob), path, "").entries)
-            except CatalogError:
-                continue
-
-
-def _read_tree(root: Path, commit: str, folders: list[str]) -> _Tree:
-    tree = {}
-    for line in _read_git(root, "ls-tree", "-r", "-z", commit, "--", *folders).decode(errors="replace").split("\0"):
-        facts, _, path = line.partition("\t")
-        if path.endswith(".po"):
-            tree[path] = facts.split()[2]
-    return tree
+        for blob in dict.fromkeys(tree[path] for tree in trees if path in tree):
+            if catalog := read_committed_catalog(root, blob, path):
+                yield from catalog.entries
 
 
 def _pair(entry: Entry) -> _Pairing:
@@ -92,12 +94,3 @@ def _pair(entry: Entry) -> _Pairing:
 
 def _name_folder(path: str) -> str:
     return str(PurePosixPath(path).parent)
-
-
-def _read_git(root: Path, *arguments: str) -> bytes:
-    """Return the output of git, or nothing if it fails, as it does outside a repository."""
-    try:
-        result = run_git(root, *arguments)
-    except FileNotFoundError:
-        return b""
-    return b"" if result.returncode else result.stdout
