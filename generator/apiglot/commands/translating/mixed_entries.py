@@ -21,7 +21,6 @@ from apiglot.i18n.entries import MAYBE_OUTDATED, WRITTEN_FOR, Catalog, Entry, Me
 from apiglot.i18n.provenance import restore_original
 from apiglot.i18n.stored_entries import interpret_entry
 from apiglot.i18n.texts import ARCHIVE
-from apiglot.i18n.stored_entries import interpret_entry
 
 _Pairing = tuple[MessageKey, tuple[str, ...]]
 """A message, and the forms of a translation."""
