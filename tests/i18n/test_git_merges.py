@@ -185,6 +185,55 @@ def test_a_text_that_a_merge_commit_gives_to_a_second_message_is_not_mixed(tmp_p
     assert read_entries(project, "de")[LAST["zone"]].translated
 
 
+def remove_the_group(project):
+    crd = write_crd(project, OTHER)
+    crd.write_text(crd.read_text().replace("light.", "air.").replace("Lamp", "Fan").replace("lamps", "fans"))
+    run(project, "import", crd)
+    run(project, "update")
+    assert not po_file(project, "de").exists()
+
+
+def restore_the_group(project, door):
+    fan = (project / "lamp.yaml").read_text()
+    crd = write_crd(project, FIRST | {"door": door} | LAST)
+    crd.write_text(f"{fan}---\n{crd.read_text()}")
+    run(project, "import", crd)
+    run(project, "update")
+    save_with_gettext(project)
+    commit(project)
+
+
+@pytest.mark.parametrize(("folder", "is_removal_committed"), [("", True), ("docs", True), ("", False)])
+def test_a_translation_stays_with_its_english_when_a_removed_file_returns(tmp_path, folder, is_removal_committed):
+    (tmp_path / folder).mkdir(exist_ok=True)
+    project = make_project(tmp_path / folder, "en,de", FIRST | {"door": MAY} | LAST)
+    translate_on_a_branch(project, tmp_path)
+    remove_the_group(project)
+    if is_removal_committed:
+        commit(project)
+    restore_the_group(project, NEVER)
+
+    git(project, "checkout", "-q", "translator")
+    assert git(project, "rebase", "--strategy-option=theirs", "main") == 0
+
+    run(project, "update")
+    entry = read_entries(project, "de")[NEVER]
+    assert (entry.state, entry.msgstr) == ("outdated", GERMAN)
+
+
+def test_a_removed_file_that_returns_unchanged_has_no_stand_ins(tmp_path):
+    project = make_project(tmp_path, "en,de", FIRST | {"door": MAY} | LAST)
+    translate_on_a_branch(project, project)
+    remove_the_group(project)
+    commit(project)
+
+    restore_the_group(project, MAY)
+
+    assert git(project, "merge", "--no-edit", "translator") == 0
+    assert read_entries(project, "de")[MAY].translated
+    assert STAND_IN not in po_file(project, "de").read_text(encoding="utf-8")
+
+
 def move_to_another_group(project):
     crd = project / "lamp.yaml"
     crd.write_text(crd.read_text().replace("light.example.com", "heat.example.com"))
@@ -193,13 +242,21 @@ def move_to_another_group(project):
     commit(project)
 
 
-@pytest.mark.parametrize("is_one_release", [True, False])
-def test_a_translation_stays_with_its_english_when_git_follows_a_renamed_file(tmp_path, is_one_release):
+@pytest.mark.parametrize(("is_one_release", "is_return"), [(True, False), (False, False), (True, True)])
+def test_a_translation_stays_with_its_english_when_git_follows_a_renamed_file(tmp_path, is_one_release, is_return):
     others = {f"gauge{number}": f"Gauge {number} shows the heat{', and shows the heat' * 8}." for number in range(5)}
     project = make_project(tmp_path, "en,de", others | {"door": MAY})
     for english in others.values():
         edit_entry(project, "de", english, msgstr=english.replace("shows the heat", "zeigt die Hitze"))
     git(project, "init", "-qb", "main")
+    if is_return:
+        write_crd(project, others | {"door": NEVER})
+        # The file's last version has the final English. A translator clears each stand-in.
+        move_to_another_group(project)
+        edit_entry(project, "de", NEVER, "heat", msgstr="", flags=(), notes="", references=())
+        commit(project)
+        run(project, "import", write_crd(project, others | {"door": MAY}), "--update")
+        edit_entry(project, "de", MAY, msgstr="", flags=(), notes="")
     commit(project)
     git(project, "checkout", "-qb", "translator")
     file, untranslated = po_file(project, "de"), f'msgid "{MAY}"\nmsgstr ""\n'
@@ -211,7 +268,8 @@ def test_a_translation_stays_with_its_english_when_git_follows_a_renamed_file(tm
         run(project, "import", crd, "--update")
     move_to_another_group(project)
 
-    assert git(project, "merge", "--no-edit", "--strategy-option=theirs", "translator") == 0
+    # After a merge commit, `update` would notice a mixed entry even without a stand-in.
+    assert git(project, "merge", "--squash", "--strategy-option=theirs", "translator") == 0
 
     run(project, "update")
     entry = read_entries(project, "de", "heat")[NEVER]

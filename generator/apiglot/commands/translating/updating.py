@@ -11,6 +11,7 @@ from msgspec.structs import replace
 
 from apiglot.bundled import bundled_path
 from apiglot.commands.publishing.labels import find_unused_labels
+from apiglot.commands.translating.catalog_history import find_last_versions
 from apiglot.commands.translating.mixed_entries import mark_mixed_entries
 from apiglot.commands.translating.reviewing import (
     TermUse,
@@ -227,6 +228,8 @@ def plan_catalogs(
     desired = {pot.where: format_po(pot).encode() for pot in result.pots}
     own = set(_find_own_catalogs(languages.catalogs, result))
     has_same_messages = all(existing.get(path) == content for path, content in desired.items())
+    new_files = (catalog for catalog in result.catalogs if catalog.where not in existing and catalog.domain != ARCHIVE)
+    last_versions = find_last_versions(project.root, [catalog.where for catalog in new_files])
 
     for locale in languages.targets:
         built_in, shared = languages.built_in(locale), languages.shared(locale).texts
@@ -243,7 +246,10 @@ def plan_catalogs(
         for catalog in catalogs:
             annotated = annotate_known_sentences(annotate_inherited(catalog, built_in, shared), memory, built_in)
             before = existing.get(catalog.where)
-            former = find_former_file(catalog, removed) if before is None else None
+            former = None
+            if before is None:
+                # A file that is being renamed is more recent than one that had this name.
+                former = find_former_file(catalog, removed) or last_versions.get(catalog.where)
             after = update_po(before, mark_unused_labels(annotated, unused), former)
             if keeps_hints and before and before != after and differ_only_in_hints(before, after):
                 after = before
