@@ -91,6 +91,35 @@ def test_another_api_does_not_replace_a_type_of_the_same_name(project):
         Project.load(project).import_sources(project / "b.json")
 
 
+def with_status_type(schema, path, title):
+    return rest_document(path, title=title, components={"schemas": {"Status": schema}})
+
+
+STATUS = {"type": "string", "enum": ["open", "paid"], "description": "The state of an invoice."}
+
+
+@pytest.mark.parametrize(
+    "change", [{"enum": ["packed", "sent"]}, {"maxLength": 4}, {"description": "The state of a parcel."}], ids=str
+)
+def test_another_api_does_not_replace_a_type_that_differs_outside_its_fields(run, project, change):
+    run("a.json", files={"a.json": with_status_type(STATUS, "/a", "A")})
+    before = snapshot(project / "model")
+
+    refusal = run("b.json", files={"b.json": with_status_type(STATUS | change, "/b", "B")})
+
+    assert "would replace Status of the source a.json" in refusal.stderr
+    assert snapshot(project / "model") == before
+
+
+def test_two_apis_can_share_a_type(run, project):
+    run("a.json", files={"a.json": with_status_type(STATUS, "/a", "A")})
+
+    result = run("b.json", files={"b.json": with_status_type(STATUS, "/b", "B")})
+
+    assert "replaced:" not in result.stderr
+    assert list_paths(project).keys() == {"/a", "/b"}
+
+
 def test_a_new_release_does_not_take_the_paths_of_another_api(run):
     run("a.json", files={"a.json": orders()})
     assert run("b.json", files={"b.json": rest_document("/users", title="Users")}).exit_code == 0

@@ -5,10 +5,12 @@ from __future__ import annotations
 import shlex
 from collections.abc import Iterator
 
+from msgspec.structs import replace
+
 from apiglot.commands.importing.language_hint import suggest_source_locale
 from apiglot.config import ConfigFile
 from apiglot.kubernetes.stages.release import describe_releases
-from apiglot.model.api import Api, Facts, Page, Resource
+from apiglot.model.api import Api, Definition, Facts, Page, Resource
 from apiglot.model.paths import operation_stem
 from apiglot.output import format_count, format_list
 from apiglot.sources import ImportResult, left_out_lines
@@ -92,17 +94,30 @@ def find_takeovers(current: Api, imported: Api, sources: frozenset[str]) -> dict
     kinds = {page.gvk for page in imported.resources}
     types = {each.name: each for each in imported.definitions()}
     requests = {each.request for each in imported.operations()}
+    sources_of_kinds = {page.source for page in current.resources}
     taken: dict[str, list[str]] = {}
     for page in current.pages():
         if isinstance(page, Resource) and page.gvk in kinds:
             names = [str(page.gvk)]
         else:
-            names = [each.short_name for each in page.definitions if types.get(each.name, each).fields != each.fields]
+            pairs = ((each, types[each.name]) for each in page.definitions if each.name in types)
+            has_kinds = page.source in sources_of_kinds
+            names = [old.short_name for old, new in pairs if _is_other_type(old, new, only_fields=has_kinds)]
         taken.setdefault(page.source, []).extend(names)
     for operation in current.discovery:
         if operation.request in requests and operation.tag:
             taken.setdefault(operation.source, []).append(operation.request)
     return {source: names for source, names in sorted(taken.items()) if names and source and source not in sources}
+
+
+def _is_other_type(old: Definition, new: Definition, *, only_fields: bool) -> bool:
+    """Kubernetes documents share types such as ObjectMeta. In REST APIs, an enum of the same name is another type."""
+    if only_fields:
+        return old.fields != new.fields
+    # These come from the project and its other types, not from the schema.
+    return old != replace(
+        new, heading=old.heading, label=old.label, former_headings=old.former_headings, since=old.since
+    )
 
 
 def format_counts(api: Api) -> str:
