@@ -14,6 +14,7 @@ from bench.browser import time_opening
 from bench.measure import BenchError
 from bench.project import Workspace
 from bench.report import Figure, compare
+from bench.sizes import measure_sizes
 
 _MIB = 1 << 20
 _REDOC_PAGE = """<!doctype html>
@@ -24,16 +25,18 @@ _REDOC_PAGE = """<!doctype html>
 
 
 def measure_github(workspace: Workspace, rounds: int) -> Iterator[Figure]:
-    """Compare the build of GitHub's API in English with that of release 0.4.0."""
+    """Compare the build of GitHub's API in English with that of release 0.4.0, and find its largest page."""
     runs = []
     for _ in range(rounds):
         projects = [workspace.new_project(each) for each in (workspace.apiglot, workspace.apiglot_before_subpages)]
         runs.append([project.run("build", workspace.github_api) for project in projects])
+        sizes = measure_sizes(projects[0].root / "site", ("en",))
         for project in projects:
             project.remove_build()
     name = "GitHub's API to a site, relative to 0.4.0"
     yield compare(f"{name}, time", [[each.cpu_seconds for each in pair] for pair in runs], 1.1)
     yield compare(f"{name}, largest process", [[each.peak_bytes / _MIB for each in pair] for pair in runs], 1.1, "MiB")
+    yield Figure("Largest page of GitHub's API, HTML", sizes.largest_page / 1000, 900, "kB", f"{sizes.pages} pages")
 
 
 def measure_opening(workspace: Workspace, rounds: int) -> Iterator[Figure]:
