@@ -49,6 +49,26 @@ def test_a_tag_that_has_become_a_little_smaller_redirects_its_subpages():
     assert {each.uri: each.target for each in outline.redirects}[f"{KILNS}/get-part1/"] == f"{KILNS}.md"
 
 
+def test_the_code_samples_of_an_author_count_towards_the_size_of_a_tag():
+    document = describe_kilns(3)
+    code = "".join(f'kiln.set("shelf{n}", {n})\n' for n in range(2000))
+    for number in range(3):
+        document["paths"][f"/part{number}"]["get"]["x-codeSamples"] = [{"lang": "Python", "source": code}]
+
+    assert f"{KILNS}/get-part1.md" in list_pages(document)
+
+
+@pytest.mark.slow
+def test_the_sidebar_of_a_large_tag_marks_deprecated_operations(apiglot, tmp_path):
+    document = describe_kilns()
+    document["paths"]["/part3"]["get"]["deprecated"] = True
+
+    page = lxml.html.fromstring(build_site(apiglot, tmp_path, document)[f"{KILNS}/get-part1"])
+
+    (mark,) = page.find_class("md-nav--primary")[0].find_class("deprecated")
+    assert text_of(mark.getprevious()) == "Read part 3"
+
+
 def test_the_index_keeps_the_anchors_of_its_operations():
     index = render(describe_kilns(), "operations/kilns")
 

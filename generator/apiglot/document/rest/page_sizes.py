@@ -37,6 +37,8 @@ class SizeEstimator:
         size = _OPERATION + 4 * len(str(operation.title)) + 8 * len(operation.anchor)
         size += _measure_blocks(operation.blocks) + _measure_phrases(operation.facts)
         size += sum(map(_measure_code, operation.commands))
+        for sample in operation.code_samples:
+            size += _SAMPLE + _measure_blocks((*sample.label, sample.code))
         for row in operation.responses:
             size += _RESPONSE + len(row.anchor) + _measure_blocks(row.blocks)
         return size + sum(map(self._measure_group, operation.groups))

@@ -131,6 +131,8 @@ def _title_subpage(page: Page, index: PageIndex) -> str:
     title = escape(index.nav_title) or str(page.title)
     for anchor in index.methods:
         title = _label_operation(title, anchor, index.methods, index.webhooks)
+        if anchor in index.deprecated:
+            title = _strike_out(title, index.deprecated[anchor])
     return title
 
 
@@ -263,9 +265,12 @@ def mark_deprecated(page: Page, words: Mapping[str, str]) -> None:
         entry = pending.pop()
         pending += entry.children
         if entry.id in words and "<s>" not in entry.title:
-            method, _, title = entry.title.removesuffix("</span>").partition("<span>")
-            mark = f'<small class="deprecated">{escape(words[entry.id])}</small>'
-            entry.title = f"{method}<span><s>{title}</s> {mark}</span>"
+            entry.title = _strike_out(entry.title, words[entry.id])
+
+
+def _strike_out(label: str, word: str) -> str:
+    method, _, title = label.removesuffix("</span>").partition("<span>")
+    return f'{method}<span><s>{title}</s> <small class="deprecated">{escape(word)}</small></span>'
 
 
 def nest_contents(contents: TableOfContents, parents: Mapping[str, str]) -> None:

@@ -256,7 +256,7 @@ class PageReuse:
         for src_uri, index in self._indexes.items():
             release = index.home and index.home.release
             shown = (index.position, index.nav_title, index.nav_group, index.former_urls, release)
-            subpage = (index.nav_parent, index.methods, index.webhooks) if index.nav_parent else None
+            subpage = (index.nav_parent, index.methods, index.webhooks, index.deprecated) if index.nav_parent else None
             yield src_uri, msgspec.to_builtins((*shown, subpage))
 
     def is_printed(self, page: Page) -> bool:
