@@ -3,6 +3,7 @@
 import json
 
 import lxml.html
+import polib
 import pytest
 from apiglot.document.outline import build_outline
 from apiglot.document.rest.large_tags import name_operation_pages
@@ -123,6 +124,28 @@ def test_an_operation_that_is_too_large_continues_on_further_pages(apiglot, tmp_
     assert "curl" in text_of(own[0])
     (link,) = own[0].xpath("//details[contains(@class, 'moved')]//a[@id='post-kilns-body-option-1-option0x99']")
     assert link.get("href") == "../post-kilns~part-2/#post-kilns-body-option-1-option0x99"
+
+
+@pytest.mark.slow
+def test_titles_of_alternatives_are_translated_on_a_continued_operation(apiglot, project):
+    titles = {"Gas kiln": "Газова піч", "Wood kiln": "Дров'яна піч", "Solar kiln": "Сонячна піч"}
+    options = [describe_object(2, TEXT * 50) | {"title": title} for title in titles]
+    for option in options:
+        option["properties"]["reading0"]["example"] = "hot " * 60_000
+    operation = {"requestBody": json_body({"oneOf": options}), "responses": OK}
+    (project / "api.json").write_text(json.dumps(describe_api({"/kilns": {"post": operation}})))
+    assert apiglot("--project", project, "import", project / "api.json", "--update").exit_code == 0
+    catalog = polib.pofile(str(project / "locales/uk/LC_MESSAGES/common.po"))
+    for english, translation in titles.items():
+        catalog.find(english).msgstr = translation
+    catalog.save()
+
+    assert apiglot("--project", project, "generate").exit_code == 0
+
+    first, *further = (path.read_text() for path in sorted((project / f"docs/uk/{KILNS}").iterdir()))
+    assert any(line.startswith("## ") and "піч" in line for page in further for line in page.splitlines())
+    for page in (first, *further):
+        assert not [title for title in titles if title in page]
 
 
 @pytest.mark.slow

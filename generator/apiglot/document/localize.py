@@ -36,8 +36,10 @@ from apiglot.document.nodes import (
     ReferencePage,
     Section,
     Text,
+    Topic,
 )
 from apiglot.document.rest.links import resolve_link
+from apiglot.document.rest.overflow import link_topics
 from apiglot.document.traversal import BLOCK_TYPES, attributes_with_text
 from apiglot.document.type_words import join_words
 from apiglot.i18n.collation import collation_key, has_alphabet
@@ -277,18 +279,24 @@ class Document:
             if isinstance(node, OperationPage):
                 title = self.locale.phrase(changes["subject"].operation.title)
                 changes["title"] = f"{title} ({node.part})" if node.part > 1 else title
+                changes["moved"] = link_topics(map(self.page, dict.fromkeys(each.page.src_uri for each in node.moved)))
         elif isinstance(node, OperationSection) and changes.get("summary"):
             (summary,) = changes["summary"]
             title = self.locale.label_title(plain_text(summary.text), is_draft=summary.state == "draft")
             changes["title"] = node.title.filled(text=title)
         elif isinstance(node, Entry) and node.title:
-            changes["name"] = " ".join(plain_text(self.locale.translate_title(node.title)).split())
+            changes["name"] = self._name_alternative(node.title)
+        elif isinstance(node, Topic) and node.alternative:
+            changes["title"] = node.title.filled(name=self._name_alternative(node.alternative))
         elif isinstance(node, BodyFields) and node.summary and node.summary.title:
             name = changes["summary"].name
             changes |= {"name": name, "title": phrases.BODY_ALTERNATIVE.filled(name=name)}
         elif isinstance(node, Section) and node.qualifiers:
             changes |= self._translate_qualifiers(node)
         return replace(node, **changes) if changes else node
+
+    def _name_alternative(self, title: str) -> str:
+        return " ".join(plain_text(self.locale.translate_title(title)).split())
 
     def _translate_qualifiers(self, section: Section) -> dict[str, Any]:
         """Return the attributes of a section that name inline alternatives, with their titles translated."""

@@ -380,6 +380,8 @@ class Topic(Record, frozen=True, kw_only=True):
     anchor: str
     title: Phrase
     entries: tuple[Entry, ...]
+    alternative: str = ""
+    """The English title of the alternative whose fields it lists. In a Document, `title` has its translation."""
 
 
 class Setup(Record, frozen=True, kw_only=True):

@@ -17,16 +17,14 @@ from apiglot.document.nodes import (
     Details,
     DiscoveryPage,
     Link,
-    MovedTypes,
     OperationPage,
     OperationSection,
     Page,
     Phrase,
     Redirect,
     Section,
-    Topic,
 )
-from apiglot.document.rest.overflow import divide_operation
+from apiglot.document.rest.overflow import divide_operation, link_topics
 from apiglot.document.rest.page_sizes import SizeEstimator
 from apiglot.document.rest.tags import link_operation
 from apiglot.document.sitemap import folder_uri, locate_subpage
@@ -105,8 +103,7 @@ class TagSplitter:
         for number, topics in enumerate(further, 2):
             uri = f"{src_uri.removesuffix('.md')}~part-{number}.md"
             continued.append(replace(first, src_uri=uri, title=f"{first.title} ({number})", part=number, topics=topics))
-        moved = tuple(_link_topic(topic, page.src_uri) for page in continued for topic in page.topics)
-        yield replace(first, operations=(kept,), moved=moved)
+        yield replace(first, operations=(kept,), moved=link_topics(continued))
         yield from continued
 
     def _relink_page(self, page: Page) -> Page:
@@ -128,12 +125,3 @@ class TagSplitter:
 
     def _relink(self, link: Link) -> Link:
         return replace(link, src_uri=self._subpages.get((link.src_uri, link.anchor), link.src_uri))
-
-
-def _link_topic(topic: Topic, src_uri: str) -> MovedTypes:
-    names = dict.fromkeys((topic.entries[0].name, topic.entries[-1].name))
-    return MovedTypes(
-        page=Link(text=" … ".join(names), src_uri=src_uri, anchor=topic.anchor),
-        count=topic.title,
-        types=tuple(Link(text=entry.name, src_uri=src_uri, anchor=entry.anchor) for entry in topic.entries),
-    )

@@ -6,7 +6,17 @@ from collections.abc import Iterable, Iterator
 
 from msgspec.structs import replace
 
-from apiglot.document.nodes import BodyFields, Entry, OperationSection, ParameterGroup, Sample, Topic
+from apiglot.document.nodes import (
+    BodyFields,
+    Entry,
+    Link,
+    MovedTypes,
+    OperationSection,
+    Page,
+    ParameterGroup,
+    Sample,
+    Topic,
+)
 from apiglot.document.rest.page_sizes import SizeEstimator
 from apiglot.text.blocks import CodeBlock
 
@@ -41,18 +51,35 @@ def divide_operation(
     return kept, _fill_pages(moved, sizes, limit)
 
 
+def link_topics(pages: Iterable[Page]) -> tuple[MovedTypes, ...]:
+    """Return the links from an operation's first page to the lists on the pages that continue it."""
+    return tuple(_link_topic(topic, page.src_uri) for page in pages for topic in getattr(page, "topics", ()))
+
+
+def _link_topic(topic: Topic, src_uri: str) -> MovedTypes:
+    names = dict.fromkeys((topic.entries[0].name, topic.entries[-1].name))
+    return MovedTypes(
+        page=Link(text=" … ".join(names), src_uri=src_uri, anchor=topic.anchor),
+        count=topic.title,
+        types=tuple(Link(text=entry.name, src_uri=src_uri, anchor=entry.anchor) for entry in topic.entries),
+    )
+
+
 def _list_topics(operation: OperationSection) -> Iterator[Topic]:
     """Yield the lists that can move, in page order."""
     for group in operation.groups:
         defaults = tuple(entry for entry in group.entries if isinstance(entry, Sample) and entry.is_default)
         others = tuple(entry for entry in group.entries if not (isinstance(entry, Sample) and entry.is_default))
-        lists = [] if group.role == "body" else [(group.label, defaults), (group.label, others)]
+        for entries in () if group.role == "body" else filter(None, (defaults, others)):
+            yield Topic(anchor=_name_topic(entries[0]), title=group.label, entries=entries)
         for fields in group.fields:
-            alternative = fields.title if fields.option else None
-            lists.append((alternative or group.label, fields.entries))
-        for title, entries in lists:
-            if entries:
-                yield Topic(anchor=_name_topic(entries[0]), title=title, entries=entries)
+            if fields.entries:
+                yield Topic(
+                    anchor=_name_topic(fields.entries[0]),
+                    title=fields.title if fields.option and fields.title else group.label,
+                    entries=fields.entries,
+                    alternative=fields.summary.title if fields.summary else "",
+                )
 
 
 def _name_topic(first: Entry) -> str:
@@ -113,4 +140,11 @@ def _show_in_list(entry: Entry, sizes: SizeEstimator, limit: int) -> Entry:
     if sizes.measure_entries([entry]) > limit:
         blocks = [replace(block, language="text") if isinstance(block, CodeBlock) else block for block in blocks]
     details = replace(entry.details, blocks=tuple(blocks))
-    return Entry(anchor=entry.anchor, name=entry.name, type=entry.type, details=details, body_text=entry.body_text)
+    return Entry(
+        anchor=entry.anchor,
+        name=entry.name,
+        type=entry.type,
+        details=details,
+        body_text=entry.body_text,
+        title=entry.title,
+    )
