@@ -11,7 +11,7 @@ from apiglot.model.merging import merge_import
 from click.testing import CliRunner
 from msgspec.structs import replace
 
-from tests.sources.build import KIND, api, crd, document
+from tests.sources.build import KIND, api, crd, document, result
 
 ENTRY = "/apis/catalog/v2/entries/{name}"
 OBJECT = {"properties": {name: {"type": "string"} for name in ("apiVersion", "kind", "metadata")}}
@@ -85,6 +85,16 @@ def test_the_groups_of_an_api_server_are_recorded_as_kubernetes(source):
     operation = find_entry(api(source))
 
     assert ("kubernetes", False, ()) == (operation.api_type, operation.is_rest, operation.servers)
+
+
+def test_a_type_with_the_name_of_discovery_data_counts_only_at_a_discovery_path():
+    source = gateway({"v1.APIResourceList": {"type": "object"}}, {"/apis/catalog/v2/resources": RESOURCES})
+
+    assert find_entry(api(source)).is_rest
+
+
+def test_an_import_does_not_ask_for_the_crds_of_a_rest_api():
+    assert result(gateway({"Entry": OBJECT})).unplaced == ()
 
 
 def test_objects_with_the_metadata_of_kubernetes_are_kinds_on_any_server():

@@ -10,7 +10,7 @@ from collections.abc import Iterable, Mapping
 from msgspec.structs import replace
 
 from apiglot.model.api import GROUP_PATH, Definition, Operation, Source
-from apiglot.sources.paths import choose_tag
+from apiglot.sources.paths import choose_tag, is_discovery_path
 
 _DISCOVERY_TYPES = (".APIGroup", ".APIGroupList", ".APIResourceList", ".APIVersions")
 
@@ -30,7 +30,8 @@ def find_kubernetes_sources(sources: Iterable[Source], operations: Iterable[Oper
 
 
 def _returns_discovery_data(operation: Operation) -> bool:
-    return any(name.endswith(_DISCOVERY_TYPES) for name in operation.used_types())
+    has_discovery_type = any(name.endswith(_DISCOVERY_TYPES) for name in operation.used_types())
+    return has_discovery_type and is_discovery_path(operation.path)
 
 
 def find_independent_sources(

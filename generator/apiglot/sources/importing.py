@@ -19,6 +19,7 @@ from apiglot.model.order import used_types
 from apiglot.output import format_list
 from apiglot.record import Record
 from apiglot.sources import xrd
+from apiglot.sources.api_types import find_independent_sources
 from apiglot.sources.assembly import Parts, assemble_model
 from apiglot.sources.crd import CustomResource, read_crd
 from apiglot.sources.documents import Document, ParsedDocument, named_schemas, parse_documents
@@ -91,7 +92,9 @@ def import_documents(
         )
         sources = (msgspec.structs.replace(each, left_out=each.left_out + omissions) for each in api.sources)
         api = msgspec.structs.replace(api, sources=tuple(sources))
-    kinds = (page.definitions[0] for page in whole.common if is_kind(page.definitions[0]))
+    independent = find_independent_sources(parts.sources, whole.discovery, parts.definitions)
+    first_types = (page.definitions[0] for page in whole.common if page.source not in independent)
+    kinds = filter(is_kind, first_types)
     without_api = {each.name for each in files} - {each.file.name for each in found} - notes.referenced_files
     return ImportResult(
         skipped_files=dict.fromkeys(sorted(without_api)) | notes.errors,

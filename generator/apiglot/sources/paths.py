@@ -73,6 +73,11 @@ _DISCOVERY_PATH = re.compile(
 _PREFIX = re.compile(r"/(?:apis?/)?(?:v\d[^/]*/)?")
 
 
+def is_discovery_path(path: str) -> bool:
+    """Return whether every Kubernetes API server has this endpoint."""
+    return _DISCOVERY_PATH.match(path) is not None
+
+
 def choose_tag(operation: Operation, *, kubernetes: bool = True) -> str:
     """Return the page title for an operation without a kind: its tag, or the first meaningful path segment.
 
@@ -80,7 +85,7 @@ def choose_tag(operation: Operation, *, kubernetes: bool = True) -> str:
     """
     if operation.webhook:
         return operation.tag or "Webhooks"
-    if kubernetes and _DISCOVERY_PATH.match(operation.path):
+    if kubernetes and is_discovery_path(operation.path):
         return ""
     segment = _PREFIX.sub("", operation.path, count=1).partition("/")[0].strip("{}")
     return operation.tag or segment.replace(".well-known", "well-known") or "Root"
