@@ -196,3 +196,21 @@ def test_a_host_site_lists_the_tag_and_not_its_operations(tmp_path):
     assert [text_of(each).rstrip("¶") for each in page.xpath("//h1")] == ["Read part 3"]
     assert page.xpath("//article//a[@href='../']/text()") == ["Kilns"]
     assert "Read part 4" not in text_of(page.getroot())
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("is_host", [True, False], ids=["host site", "own site"])
+def test_a_link_to_a_field_of_a_moved_operation_stays_valid(apiglot, tmp_path, is_host):
+    guide = f"# Guide\n\n[Door]({KILNS}.md#post-fire-body-fields-door) [Lid]({KILNS}.md#post-fire-body-fields-lid)\n"
+    (tmp_path / "api.json").write_text(json.dumps(describe_kilns()))
+    if is_host:
+        config = "site_name: Kilns\nvalidation: {anchors: warn}\nplugins: [{apiglot: {sources: [api.json]}}]\n"
+        write_files(tmp_path, {"mkdocs.yml": config, "docs/index.md": guide})
+        output = run(tmp_path, HOSTS["bare"].program, "build").stderr
+    else:
+        assert apiglot("init", tmp_path / "own", tmp_path / "api.json", "--locales", "en").exit_code == 0
+        write_files(tmp_path, {"own/docs/en/guide.md": guide})
+        output = apiglot("--project", tmp_path / "own", "build").output
+
+    assert "#post-fire-body-fields-lid" in output
+    assert "#post-fire-body-fields-door" not in output

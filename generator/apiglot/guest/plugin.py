@@ -20,6 +20,7 @@ from mkdocs.structure.pages import Page
 
 from apiglot.document.sitemap import find_parent
 from apiglot.errors import ApiglotError
+from apiglot.fragments.forwarded_links import accept_forwarded_links
 from apiglot.fragments.originals import move_originals_to_files
 from apiglot.fragments.theme_strings import API_REFERENCE
 from apiglot.fragments.tree import move_tree_types_to_files
@@ -132,16 +133,21 @@ class GuestPlugin(BasePlugin[_NoOptions]):
     @event_priority(_AFTER_STATIC_I18N)
     def on_nav(self, nav: Navigation, /, *, files: Files, **_: Any) -> None:
         """Add the reference to the navigation."""
+        self._parents: dict[str, str] = {}
         if self._settings.pages:
             # Most themes repeat the whole navigation on every page, so only their index lists these subpages.
-            titles, parents = {}, {}
+            titles = {}
             for src_uri, title in iter_titles(self._document):
                 if parent := find_parent(self._document.page(src_uri)):
-                    parents[self._settings.host_uri(src_uri)] = self._settings.host_uri(parent)
+                    self._parents[self._settings.host_uri(src_uri)] = self._settings.host_uri(parent)
                 else:
                     titles[self._settings.host_uri(src_uri)] = title
             insert_reference(nav, files, escape(self._document.locale.translations.ui(API_REFERENCE)), titles)
-            place_subpages(files, parents)
+            place_subpages(files, self._parents)
+
+    def on_env(self, _env: object, /, *, files: Files, **_: Any) -> None:
+        """Accept the site's links to fields that are now on subpages."""
+        accept_forwarded_links(files, self._parents)
 
     def on_page_content(self, html: str, /, *, page: Page, config: MkDocsConfig, **_: Any) -> str:
         """Let the page load its originals and large trees on demand, and keep the search results of languages apart."""

@@ -126,6 +126,7 @@ class LiveLocale:
                 return Rebuilt(stale=True)
         for page in pages:
             write_page(page, config, files, self._observer.nav, self._observer.env)
+        plugin.accept_forwarded_links(files)
         self._unchecked += pages
         while self._unchecked and opened is None:
             self._unchecked.pop(0).validate_anchor_links(files=files, log_level=config.validation.links.anchors)

@@ -21,6 +21,7 @@ from mkdocs.utils.templates import TemplateContext
 from msgspec.structs import replace
 
 from apiglot.fragments.conversion.page import PageConverter, install_fast_pages
+from apiglot.fragments.forwarded_links import accept_forwarded_links
 from apiglot.fragments.notices import Notices, mark_untranslated
 from apiglot.fragments.originals import encode_originals, number_marks
 from apiglot.fragments.theme import configure_environment, escaping
@@ -166,7 +167,12 @@ class LocalePlugin(BasePlugin[NoSettings]):
         for page in self.reuse.select_pages(files, env, self.extras) if self.reuse else ():
             self.converter.convert(page, files)
             page.content = _drop_inert_markup(page.content or "")
+        self.accept_forwarded_links(files)
         return env
+
+    def accept_forwarded_links(self, files: Files) -> None:
+        """Exempt the links that subpages answer from validation. Call it after converting pages."""
+        accept_forwarded_links(files, {src_uri: index.nav_parent for src_uri, index in self.indexes.items()})
 
     def on_template_context(
         self, context: TemplateContext, /, *, template_name: str, config: MkDocsConfig
