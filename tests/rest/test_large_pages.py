@@ -3,6 +3,7 @@
 import json
 
 import lxml.html
+import polib
 import pytest
 from apiglot.document.outline import build_outline
 from apiglot.document.rest.large_tags import name_operation_pages
@@ -47,6 +48,26 @@ def test_a_tag_that_has_become_a_little_smaller_redirects_its_subpages():
 
     assert f"{KILNS}/get-part1.md" not in [page.src_uri for page in outline.pages]
     assert {each.uri: each.target for each in outline.redirects}[f"{KILNS}/get-part1/"] == f"{KILNS}.md"
+
+
+def test_the_code_samples_of_an_author_count_towards_the_size_of_a_tag():
+    document = describe_kilns(3)
+    code = "".join(f'kiln.set("shelf{n}", {n})\n' for n in range(2000))
+    for number in range(3):
+        document["paths"][f"/part{number}"]["get"]["x-codeSamples"] = [{"lang": "Python", "source": code}]
+
+    assert f"{KILNS}/get-part1.md" in list_pages(document)
+
+
+@pytest.mark.slow
+def test_the_sidebar_of_a_large_tag_marks_deprecated_operations(apiglot, tmp_path):
+    document = describe_kilns()
+    document["paths"]["/part3"]["get"]["deprecated"] = True
+
+    page = lxml.html.fromstring(build_site(apiglot, tmp_path, document)[f"{KILNS}/get-part1"])
+
+    (mark,) = page.find_class("md-nav--primary")[0].find_class("deprecated")
+    assert text_of(mark.getprevious()) == "Read part 3"
 
 
 def test_the_index_keeps_the_anchors_of_its_operations():
@@ -106,6 +127,28 @@ def test_an_operation_that_is_too_large_continues_on_further_pages(apiglot, tmp_
 
 
 @pytest.mark.slow
+def test_titles_of_alternatives_are_translated_on_a_continued_operation(apiglot, project):
+    titles = {"Gas kiln": "Газова піч", "Wood kiln": "Дров'яна піч", "Solar kiln": "Сонячна піч"}
+    options = [describe_object(2, TEXT * 50) | {"title": title} for title in titles]
+    for option in options:
+        option["properties"]["reading0"]["example"] = "hot " * 60_000
+    operation = {"requestBody": json_body({"oneOf": options}), "responses": OK}
+    (project / "api.json").write_text(json.dumps(describe_api({"/kilns": {"post": operation}})))
+    assert apiglot("--project", project, "import", project / "api.json", "--update").exit_code == 0
+    catalog = polib.pofile(str(project / "locales/uk/LC_MESSAGES/common.po"))
+    for english, translation in titles.items():
+        catalog.find(english).msgstr = translation
+    catalog.save()
+
+    assert apiglot("--project", project, "generate").exit_code == 0
+
+    first, *further = (path.read_text() for path in sorted((project / f"docs/uk/{KILNS}").iterdir()))
+    assert any(line.startswith("## ") and "піч" in line for page in further for line in page.splitlines())
+    for page in (first, *further):
+        assert not [title for title in titles if title in page]
+
+
+@pytest.mark.slow
 @pytest.mark.parametrize("shape", ["fields", "alternatives", "inline"])
 def test_a_large_page_of_types_gets_subpages(apiglot, tmp_path, shape):
     types = [describe_object(30, TEXT * 3, f"type{n}x") for n in range(14)]
@@ -153,3 +196,21 @@ def test_a_host_site_lists_the_tag_and_not_its_operations(tmp_path):
     assert [text_of(each).rstrip("¶") for each in page.xpath("//h1")] == ["Read part 3"]
     assert page.xpath("//article//a[@href='../']/text()") == ["Kilns"]
     assert "Read part 4" not in text_of(page.getroot())
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("is_host", [True, False], ids=["host site", "own site"])
+def test_a_link_to_a_field_of_a_moved_operation_stays_valid(apiglot, tmp_path, is_host):
+    guide = f"# Guide\n\n[Door]({KILNS}.md#post-fire-body-fields-door) [Lid]({KILNS}.md#post-fire-body-fields-lid)\n"
+    (tmp_path / "api.json").write_text(json.dumps(describe_kilns()))
+    if is_host:
+        config = "site_name: Kilns\nvalidation: {anchors: warn}\nplugins: [{apiglot: {sources: [api.json]}}]\n"
+        write_files(tmp_path, {"mkdocs.yml": config, "docs/index.md": guide})
+        output = run(tmp_path, HOSTS["bare"].program, "build").stderr
+    else:
+        assert apiglot("init", tmp_path / "own", tmp_path / "api.json", "--locales", "en").exit_code == 0
+        write_files(tmp_path, {"own/docs/en/guide.md": guide})
+        output = apiglot("--project", tmp_path / "own", "build").output
+
+    assert "#post-fire-body-fields-lid" in output
+    assert "#post-fire-body-fields-door" not in output
