@@ -166,6 +166,35 @@ def test_types_that_all_link_to_each_other_are_expanded_once():
     assert (12, 11 * 12, 12 * 12) == (depths.count(0), depths.count(1), len(depths))
 
 
+def wrap_description(description: str, width: int) -> list[str]:
+    """Return the lines in which the terminal shows the description of a field."""
+    of = api(resource("Thing", definition("g.v1.Thing", field("size", description=description))))
+    reference = reference_of(of, build_outline(of), ProjectState(ROOT).languages.translations("en"))
+    lines = format_answer(reference, resolve_query(reference, "thing.size"), width=width)
+    return "\n".join(map(strip_styles, lines)).split("\n\n")[1].splitlines()
+
+
+@pytest.mark.parametrize("width", range(16, 24))
+@pytest.mark.parametrize(
+    "text",
+    [
+        "サーバーは`maxSize`（上限）を超えたチャンクを「破棄」し、Kubernetesに通知します。",
+        "服务器会丢弃超过`maxSize`（上限）的数据块，并通知Kubernetes。其余的数据块会保留。",
+    ],
+)
+def test_chinese_and_japanese_wrap_without_spaces(text: str, width: int):
+    lines = wrap_description(text, width)
+
+    assert "".join(lines) == "".join(wrap_description(text, 200))
+    assert max(len(line.encode("gbk")) for line in lines) <= width
+    assert not [line for line in lines if line.startswith(tuple("。、，）」ーャ")) or line.endswith(tuple("（「"))]
+    assert all(any(name in line for line in lines) for name in ("maxSize", "Kubernetes"))
+
+
+def test_no_break_space_keeps_a_french_colon_with_its_word():
+    assert wrap_description("Deux valeurs\u00a0: A et B.", 12) == ["Deux", "valeurs\u00a0: A", "et B."]
+
+
 @pytest.mark.parametrize("width", [40, 80, 120])
 @pytest.mark.parametrize("locale", ["uk", "ko"])
 def test_no_line_of_prose_is_wider_than_the_terminal(locale: str, width: int):

@@ -5,6 +5,7 @@ from __future__ import annotations
 import re
 import unicodedata
 from collections.abc import Iterator
+from typing import NamedTuple
 
 from msgspec.structs import replace
 
@@ -19,7 +20,24 @@ from apiglot.text.inline import iter_leaf_spans
 from apiglot.writers.explain import answer_sections, answer_title, flatten_fields
 from apiglot.writers.plain_text import Row, as_typed, layout_blocks, spell_span
 
-_PARTS = re.compile(r"\s+|\S+")
+_SPACE = r"[^\S\u00a0\u202f]"
+"""Any but a no-break space."""
+_PARTS = re.compile(rf"(?P<space>{_SPACE}+)|(?:(?!{_SPACE}).)+")
+_WIDE = "[\u3001-\u30ff\u3400-\u9fff\uff01-\uff5e]"
+_NEVER_LAST = "（「『【《〈“‘(["  # noqa: RUF001
+_NEVER_FIRST = "、。，．：；！？）」』】》〉”’・ー々ぁぃぅぇぉっゃゅょァィゥェォッャュョ)],.:;!?"  # noqa: RUF001
+_UNSPACED_BREAK = re.compile(
+    rf"(?:(?<={_WIDE})(?=.)|(?<=.)(?={_WIDE}))(?<![{re.escape(_NEVER_LAST)}])(?![{re.escape(_NEVER_FIRST)}])"
+)
+"""Chinese and Japanese lines may end after almost any character."""
+
+
+class _Word(NamedTuple):
+    """Text that stays on one line."""
+
+    space: str
+    """What separates it from the word before it on the same line."""
+    parts: list[Styled]
 
 
 def format_kinds(reference: Reference) -> Iterator[Line]:
@@ -73,17 +91,17 @@ def _wrap(row: Row, width: int) -> Iterator[Line]:
         yield (Styled(row.first), Styled(_replace_controls(row.text), "code")) if row.text else ()
         return
     line: list[Styled] = []
-    used = width
-    for word in _split_words(row.text):
-        length = sum(_display_width(part.text) for part in word)
-        if used + 1 + length > width:
+    used = 0
+    for space, parts in _split_words(row.text):
+        length = sum(_display_width(part.text) for part in parts)
+        if not line or used + len(space) + length > width:
             if line:
                 yield tuple(line)
-            line = [Styled(row.others if line else row.first), *word]
+            line = [Styled(row.others if line else row.first), *parts]
             used = len(line[0].text) + length
         else:
-            line += (Styled(" "), *word)
-            used += 1 + length
+            line += (Styled(space), *parts)
+            used += len(space) + length
     yield tuple(line)
 
 
@@ -98,17 +116,27 @@ def _type_and_badges(brief: Brief) -> Iterator[Styled]:
         yield Styled(f"  {_badges(brief)}", "warning" if brief.deprecated else "faint")
 
 
-def _split_words(text: str) -> Iterator[list[Styled]]:
-    """Yield each word as its styled parts. A link is followed by its URL."""
-    word: list[Styled] = []
+def _split_words(text: str) -> list[_Word]:
+    """Split a text wherever a line may end. A link is followed by its URL."""
+    words = [_Word("", [])]
     for span in iter_leaf_spans(text):
-        for part in _PARTS.findall(_replace_controls(spell_span(span))):
-            if part.isspace():
-                yield word
-                word = []
+        is_code = span.kind == "code"
+        for match in _PARTS.finditer(_replace_controls(spell_span(span))):
+            if match["space"]:
+                words.append(_Word(" ", []))
+            elif is_code or "://" in match[0]:
+                words[-1].parts.append(Styled(match[0], "code" if is_code else ""))
             else:
-                word.append(Styled(part, "code" if span.kind == "code" else ""))
-    yield word
+                _append_prose(words, match[0])
+    return words
+
+
+def _append_prose(words: list[_Word], text: str) -> None:
+    """Continue the last word with a text that has no spaces, and start a new word at each break in it."""
+    before = words[-1].parts[-1].text[-1:] if words[-1].parts else ""
+    first, *others = _UNSPACED_BREAK.split(before + text)
+    words[-1].parts.append(Styled(first.removeprefix(before)))
+    words.extend(_Word("", [Styled(piece)]) for piece in others)
 
 
 def _replace_controls(text: str) -> str:
