@@ -49,6 +49,9 @@ def test_a_changed_sign_gets_a_warning(locale, english, text):
         ("de", "The code matches ^[a-f]{8}-[a-f]{4}$ exactly.", "Der Code passt genau zu ^[a-f]{4}-[a-f]{8}$."),
         ("de", "The rule is size >= 5 && size < 90.", "Die Regel ist size >= 90 && size < 5."),
         ("uk", "Adds 4 cups in 15s.", "За 4 с додає 15 чашок."),
+        ("ja", "At least 30 and at most 50,000 cups.", "30杯以下、5万杯以上です。"),
+        ("ko", "At least 30 and at most 50000 cups.", "5만 컵 이상 30컵 이하이다."),
+        ("uk", "Between 10 and 2,000 cups.", "Від 2 000 до 10 чашок."),
     ],
 )
 def test_exchanged_numbers_get_a_warning(locale, english, text):
@@ -74,6 +77,10 @@ def test_exchanged_numbers_get_a_warning(locale, english, text):
         ("uk", "An RFC 1123 name of 64 letters.", "Назва з 64 літер за RFC 1123."),
         ("uk", "Holds 2^6 cups, or 3 jugs.", "Вміщує 3 глеки або 2^6 чашок."),
         ("uk", "Adds 4 cups in 15s.", "За 15 с додає 4 чашки."),
+        ("ja", "At least 30 and at most 50,000 cups.", "30杯以上、5万杯以下です。"),
+        ("uk", "Between 10 and 2,000 cups.", "Від 10 до 2 000 чашок."),
+        ("fr", "minKey and maxKey are 64-bit FNV-1a hashes.", "minKey et maxKey sont des hachages FNV-1a de 64 bits."),
+        ("ja", "oldText and newText have 16-bit UTF-8.", "oldTextとnewTextはUTF-8の16ビット形式です。"),
         ("ko", "Fills 3 of 9 cups.", "9컵 중 3컵을 채운다."),
         ("de", "Heats for 5 minutes. Rests for 30 seconds.", "Ruht 30 Sekunden lang. Heizt 5 Minuten lang."),
     ],

@@ -12,12 +12,16 @@ from collections.abc import Iterable, Iterator, Sequence
 from itertools import combinations
 
 from apiglot.i18n.checks.finding import Context, Hit, hit
+from apiglot.i18n.checks.number_words import read_numeral
 from apiglot.i18n.checks.pair import Pair
 from apiglot.i18n.checks.quantities import find_unit_after
 from apiglot.i18n.checks.sentences import Excerpt, Passage, whole_passage
 from apiglot.i18n.checks.vocabulary import COMPARISONS, MINUS_WORDS, RANGES, WORDS
 
-_NUMBER = re.compile(r"(?<![A-Za-z0-9_.,/])[0-9]+(?:[.,][0-9]+)*")
+_GROUPED = r"[1-9][0-9]{0,2}(?:[., \u00a0\u202f][0-9]{3})+(?![.,]?[0-9])"
+_NUMBER = re.compile(rf"(?<![A-Za-z0-9_.,/])(?:{_GROUPED}|[0-9]+(?:[.,][0-9]+)*(?: ?[万萬亿億]|[만억])?)")
+_NAME_WITH_DIGITS = re.compile(r"\b[A-Z]{2,}-[0-9]+", re.ASCII)
+"""The digits of UTF-8 and FNV-1a stay with their name, wherever it stands."""
 _NEGATIVE = re.compile(r"(?<![^\s(\[=:<>\"'`«“\u3000-\u9fff\uff08\uff0c\uff1a])[-\u2212\uff0d]([0-9]+)")
 _DASH = "[-\u2010-\u2013\u2212\uff0d]"
 _ANY_MINUS_WORD = "|".join(("minus", "negative", *MINUS_WORDS.values()))
@@ -177,8 +181,11 @@ def _label_passages(excerpts: Iterable[Excerpt]) -> _Labels:
 
 
 def _list_numbers(text: Excerpt) -> set[str]:
-    return set(map(_read, _NUMBER.findall(text.prose)))
+    return set(map(_read, _NUMBER.findall(_NAME_WITH_DIGITS.sub(" ", text.prose))))
 
 
 def _read(number: str) -> str:
-    return number.replace(",", ".")
+    """Return one spelling for 50,000, 50 000 and 5万."""
+    if re.fullmatch(_GROUPED, number):
+        return re.sub("[^0-9]", "", number)
+    return number.replace(",", ".") if number.isascii() else read_numeral(number)
