@@ -7,7 +7,14 @@ from collections.abc import Iterator, Sequence
 
 from apiglot.i18n.checks.finding import Context, Hit, hit
 from apiglot.i18n.checks.sentences import Excerpt, Passage
-from apiglot.i18n.checks.vocabulary import NEGATIONS, NEGATIVE_COUNTERPARTS, WORDS, MeaningWords
+from apiglot.i18n.checks.vocabulary import (
+    COMPARISONS,
+    NEGATIONS,
+    NEGATIVE_COUNTERPARTS,
+    WORDS,
+    ComparisonWords,
+    MeaningWords,
+)
 
 _NOT = re.compile(r"\b(?:not|cannot|never|neither|unless|without|none|no)\b(?!-)|\b[a-z]+n['’]t\b")
 _VALUE = re.compile(
@@ -17,6 +24,7 @@ _VALUE = re.compile(
 _QUOTED = re.compile(r'"([^"]+)"')
 _NEUTRAL = re.compile(
     r"\bor not\b|\bnot only\b|\bnot just\b|\bno (?:more|less|later|fewer|earlier|sooner|longer|greater|larger) than\b"
+    r"|\bnot (?:later|earlier|sooner) than\b"
     r"|\bno matter\b|\bnot necessarily\b|\bif not\b(?=,)|\bnot (?:be )?up.to.date\b"
 )
 _IMPLIED = re.compile(
@@ -25,6 +33,8 @@ _IMPLIED = re.compile(
 )
 """Words whose translation needs a negative word."""
 _IF_NOT_SET = re.compile(r"\b(?:if|when)(?: \w+){0,3} (?:not |un)(?:set|specified|provided|given)\b")
+_NEGATED_COMPARISON = re.compile(rf"(?:\bnot|\bcannot|\bnever|n['’]t) (?:be )?(?:{COMPARISONS['en'].pattern.pattern})")
+_BOUND_BY_NEGATED = {">": "<=", "<": ">="}
 _NEGATED_VERB = re.compile(
     r"\b(?:cannot|(?:can|do|does|may|must|should|will) not|(?:do|does|wo)n't|never) "
     r"(?:be \w+ed\b|(?!be |exist|have|need)\w+)"
@@ -92,6 +102,8 @@ def _has_lost_one(count: int, english: Excerpt, translation: Excerpt, language: 
 
     if _states_default_instead(english, text, words):
         count -= 1
+    bounds = _count_bounds_instead(english, text, language)
+    count -= bounds
     plain = len(re.findall(words.denial, text))
     others = len(re.findall(words.negative, re.sub(words.denial, " ", text)))
     implied = len(_find_implied(english, translation))
@@ -100,7 +112,7 @@ def _has_lost_one(count: int, english: Excerpt, translation: Excerpt, language: 
     if plain + spare < count + implied:
         return True
     # "Cannot be updated" needs a plain negation or a prohibition; an adjective with a prefix does not negate a verb.
-    return plain + len(re.findall(words.prohibition, text)) < len(
+    return plain + bounds + len(re.findall(words.prohibition, text)) < len(
         _NEGATED_VERB.findall(_VALUE.sub(" ", english.prose).lower())
     )
 
@@ -110,6 +122,16 @@ def _states_default_instead(english: Excerpt, translation: str, words: MeaningWo
     return bool(
         _IF_NOT_SET.search(english.lower) and "default" not in english.lower and re.search(words.default, translation)
     )
+
+
+def _count_bounds_instead(english: Excerpt, translation: str, language: str) -> int:
+    """Count the negations that became a bound, as "must not exceed" becomes "at most"."""
+    negated = [ComparisonWords.relation(match) for match in _NEGATED_COMPARISON.finditer(english.lower)]
+    if not negated:
+        return 0
+    words = COMPARISONS[language]
+    found = {words.relation(match) for match in words.pattern.finditer(translation)}
+    return sum(_BOUND_BY_NEGATED.get(relation) in found and relation not in found for relation in negated)
 
 
 def _find_denial(translation: Excerpt, words: MeaningWords) -> re.Match[str] | None:
