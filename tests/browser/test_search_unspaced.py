@@ -37,6 +37,9 @@ TEXTS = (
     ("List pets", "获取宠物列表", "ペットの一覧を取得"),
     ("Create a pet", "创建宠物", "ペットを作成"),
     ("Delete a pet", "删除宠物", "ペットを削除"),
+    ("Get the history of feeding", "获取喂食历史", "給餌の履歴を取得"),
+    ("Each visit has one.", "每次访问都有一条。", "訪問ごとに1件あります。"),
+    ("Its visit history is lost.", "其访问历史会丢失。", "訪問履歴は失われます。"),
     ("What its friends call it.", "朋友使用的昵称。", "友達が使う愛称です。"),
 )
 SPEC = {"type": "object", "properties": {name: {"type": "string", "description": FIELDS[name][0]} for name in FIELDS}}
@@ -58,7 +61,8 @@ PATHS = {
         "get": {"summary": "List pets", "responses": OK},
         "post": {"summary": "Create a pet", "requestBody": json_body(PET), "responses": OK},
     },
-    "/pets/{id}": {"delete": {"summary": "Delete a pet", "responses": OK}},
+    "/pets/{id}": {"delete": {"summary": "Delete a pet", "description": "Its visit history is lost.", "responses": OK}},
+    "/feeds": {"get": {"summary": "Get the history of feeding", "description": "Each visit has one.", "responses": OK}},
 }
 needs_node = pytest.mark.skipif(not shutil.which("node"), reason="needs Node.js")
 
@@ -98,24 +102,49 @@ def search(browser, address):
         yield ask
 
 
-@pytest.mark.parametrize(
-    ("locale", "query", "field"),
-    [
-        ("zh", "存储桶名称", "bucket"),
-        ("zh", "密钥轮换", "rotate"),
-        ("zh", "如何设置服务器地址", "host"),
-        ("zh", "Ｖａｕｌｔ的密钥", "rotate"),
-        ("ja", "バケット名", "bucket"),
-        ("ja", "ﾊﾞｹｯﾄ", "bucket"),
-        ("ja", "鍵をローテーションしたい", "rotate"),
-        ("ja", "サーバーアドレス", "host"),
-        ("ja", "手紙を送る", "notify"),
-    ],
-)
+FIELD_QUERIES = [
+    ("zh", "存储桶名称", "bucket"),
+    ("zh", "密钥轮换", "rotate"),
+    ("zh", "如何设置服务器地址", "host"),
+    ("zh", "Ｖａｕｌｔ的密钥", "rotate"),
+    ("ja", "バケット名", "bucket"),
+    ("ja", "ﾊﾞｹｯﾄ", "bucket"),
+    ("ja", "鍵をローテーションしたい", "rotate"),
+    ("ja", "サーバーアドレス", "host"),
+    ("ja", "手紙を送る", "notify"),
+]
+
+
+@pytest.mark.parametrize(("locale", "query", "field"), FIELD_QUERIES)
 def test_every_word_of_an_unspaced_query_is_found(search, locale, query, field):
     best = max(search(locale, query).rows, key=lambda row: row.score)
 
     assert (best.title, best.missing) == (f"Vault.spec.{field}", [])
+
+
+@pytest.mark.parametrize("locale", LOCALES)
+def test_browser_without_a_segmenter_finds_the_same_fields(browser, address, locale):
+    fields = {query: field for each, query, field in FIELD_QUERIES if each == locale}
+    # Only a segmenter can split a compound of two katakana words.
+    fields.pop("サーバーアドレス", None)
+    changed = []
+
+    def remove_segmenter(route):
+        changed.append(route.request.url)
+        route.fulfill(body=f"delete Intl.Segmenter;\n{route.fetch().text()}", content_type="text/javascript")
+
+    with browser.new_page() as page:
+        page.route("**/unspaced.js", remove_segmenter)
+        page.goto(f"{address}{locale}/")
+        best = [max(answer.rows, key=lambda row: row.score) for answer in ask_worker(page, list(fields))]
+
+    assert changed
+    assert [(row.title, row.missing) for row in best] == [(f"Vault.spec.{field}", []) for field in fields.values()]
+
+
+@pytest.mark.parametrize(("locale", "query"), [("zh", "访问历史"), ("ja", "訪問履歴")])
+def test_whole_phrase_in_a_description_comes_before_one_of_its_words_in_a_title(search, locale, query):
+    assert search(locale, query).url == f"{PETS}#delete-pets-id"
 
 
 @pytest.mark.parametrize(("locale", "query"), [("zh", "上传速度"), ("ja", "アップロード速度")])

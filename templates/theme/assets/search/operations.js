@@ -242,7 +242,7 @@ globalThis.OperationSearch = (() => {
     /** Return the operations and sections that match a query, the best first. */
     rank(text) {
       const query = this.#readQuery(text);
-      const scorer = new Scorer(this.finder, query.terms, [...this.candidates, ...this.fields]);
+      const scorer = new Scorer(this.finder, text, query.terms, [...this.candidates, ...this.fields]);
       const hits = this.candidates.flatMap((candidate) => this.#findHit(candidate, query, scorer) ?? []);
       const ranked = Scorer.keepBest(hits, MOST_RESULTS);
       // A title, an operationId or a field name of several words comes first if it is typed in full.

@@ -5,6 +5,7 @@
 // - `around`: the same for what it belongs to, which can only supply the other terms;
 // - `names`: what it is called, each name as a list of roots;
 // - `traits`: evidence that does not depend on the query, by the names in WEIGHT.
+/* global UNSPACED, keyOf, wordsOf */
 "use strict";
 
 globalThis.Scorer = (() => {
@@ -53,14 +54,27 @@ globalThis.Scorer = (() => {
     return best;
   }
 
+  /** Move the sorted hits that have the whole phrase before the first one that has only scattered words. */
+  function putPhrasesFirst(hits) {
+    const at = hits.findIndex(({ isScattered }) => isScattered);
+    if (at < 0) return hits;
+    const rest = hits.slice(at);
+    // Results are shown by score, and equal scores keep their order.
+    const phrases = rest.filter(({ hasPhrase }) => hasPhrase).map((hit) => ({ ...hit, score: hits[at].score }));
+    return [...hits.slice(0, at), ...phrases, ...rest.filter(({ hasPhrase }) => !hasPhrase)];
+  }
+
   /** Scores the candidates of one query. */
   return class {
     /**
      * @param finder the `TermFinder` that found the terms.
+     * @param text the query as it was typed.
      * @param candidates those among which the rarity of a term is counted: a rare term has a larger share of the query.
      */
-    constructor(finder, terms, candidates) {
+    constructor(finder, text, terms, candidates) {
       this.finder = finder;
+      /** Splitting a Chinese or Japanese query is a guess, so the whole of it is tried first. */
+      this.phrase = terms.length > 1 && wordsOf(text).some(({ word }) => UNSPACED.test(word)) ? keyOf(text) : "";
       this.terms = terms;
       this.matching = new Set();
       for (const term of terms) {
@@ -87,7 +101,7 @@ globalThis.Scorer = (() => {
     }
 
     /**
-     * Return a hit as {entry, score, missing}.
+     * Return a hit as {entry, score, missing}. For an unspaced query, it also has `hasPhrase` or `isScattered`.
      * @param fit the caller's evidence for this query: `subject` and `intent`, each from -1 to 1.
      */
     score(candidate, fit) {
@@ -106,7 +120,24 @@ globalThis.Scorer = (() => {
       };
       let score = terms.reduce((sum, { share }, at) => sum + share * worths[at], 0);
       for (const name in evidence) score += WEIGHT[name] * evidence[name];
-      return { entry: candidate.entry, score, missing: terms.filter((_, at) => !worths[at]).map(({ text }) => text) };
+      const missing = terms.filter((_, at) => !worths[at]).map(({ text }) => text);
+      const hit = { entry: candidate.entry, score, missing };
+      if (!this.phrase) return hit;
+      if (this.#hasPhrase(candidate)) return { ...hit, hasPhrase: true };
+      return { ...hit, isScattered: missing.length > 0 || !this.#isNamed(candidate) };
+    }
+
+    /** Whether the query has the whole of a candidate's name, or only words of its names and of those around it. */
+    #isNamed({ names, own, around }) {
+      if (names.some((roots) => roots.length > 1 && roots.every((root) => this.roots.has(root)))) return true;
+      const [ownNames, namesAround] = [own, around].map(({ name, owner, alias }) => ({ name, owner, alias }));
+      return this.terms.every((term) => weighTerm(term, { own: ownNames, around: namesAround }) > 0);
+    }
+
+    /** Whether one of a candidate's own strings has the whole query as it was typed, apart from spaces and punctuation. */
+    #hasPhrase({ own }) {
+      const isWhole = (string) => this.terms.every(({ found }) => found[string]) && keyOf(this.finder.texts[string]).includes(this.phrase);
+      return Object.values(own).some((strings) => strings.some(isWhole));
     }
 
     #weighNames({ names }, covered) {
@@ -137,7 +168,7 @@ globalThis.Scorer = (() => {
     /** Return the hits that are worth showing, the best first. */
     static keepBest(hits, most) {
       hits.sort((one, other) => other.score - one.score);
-      return hits.filter(({ score }, at) => at === 0 || score >= hits[0].score * LEAST_SHARE).slice(0, most);
+      return putPhrasesFirst(hits).filter(({ score }, at) => at === 0 || score >= hits[0].score * LEAST_SHARE).slice(0, most);
     }
   };
 })();

@@ -118,7 +118,7 @@ globalThis.SentenceSearch = (() => {
 
     /** Return the URLs of the fields that match every word, the best first. */
     listFields(text) {
-      const hits = this.#score(this.finder.find(text), []).filter(({ entry, missing }) => entry.kind === FIELD && !missing.length);
+      const hits = this.#score(text, this.finder.find(text), []).filter(({ entry, missing }) => entry.kind === FIELD && !missing.length);
       return hits.sort((one, other) => other.score - one.score).slice(0, MOST_FIELDS).map(({ entry }) => `${entry.page.url}#${entry.anchor}`);
     }
 
@@ -126,7 +126,7 @@ globalThis.SentenceSearch = (() => {
     search(text) {
       const terms = this.finder.find(text, (word) => this.#inferEnglish(word));
       const kinds = this.#findNamedKinds(terms);
-      const hits = Scorer.keepBest(this.#score(terms, kinds), MOST_RESULTS);
+      const hits = Scorer.keepBest(this.#score(text, terms, kinds), MOST_RESULTS);
       return { groups: this.#groupByPage(hits, kinds), terms };
     }
 
@@ -154,8 +154,8 @@ globalThis.SentenceSearch = (() => {
       return best && agreement(best) >= LEAST_AGREEMENT ? [best.root] : [];
     }
 
-    #score(terms, kinds) {
-      const scorer = new Scorer(this.finder, terms, this.candidates);
+    #score(text, terms, kinds) {
+      const scorer = new Scorer(this.finder, text, terms, this.candidates);
       const said = terms.flatMap(({ words, meanings }) => [words, ...meanings]).map((words) => words.join(" "));
       const [asksForStatus, asksForSwitch] = [ASKS_FOR_STATUS, ASKS_FOR_SWITCH].map((words) => said.some((word) => words.has(word)));
       return Array.from(scorer.matching, (candidate) => {

@@ -21,9 +21,12 @@ globalThis.Unspaced = (() => {
   const KATAKANA = /^[\p{Script=Katakana}ー]+$/u;
   const HAN_CHARACTER = /^\p{Script=Han}$/u;
   const segmenter = Intl.Segmenter && new Intl.Segmenter("zh", { granularity: "word" });
+  const KNOWN_WORDS = [...FILLERS, ...Object.values(VERBS).flat()].sort((one, other) => other.length - one.length);
+  /** The pieces for a browser without a segmenter: a word from the lists above, a run of kana, or a character. */
+  const PIECE = new RegExp(String.raw`${KNOWN_WORDS.join("|")}|[\p{Script=Katakana}ー]+|\p{Script=Hiragana}+|.`, "gu");
 
   function segment(run) {
-    if (!segmenter) return run.match(/[\p{Script=Katakana}ー]+|./gu);
+    if (!segmenter) return run.match(PIECE);
     return Array.from(segmenter.segment(run), (each) => each.segment);
   }
 
