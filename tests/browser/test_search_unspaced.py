@@ -14,6 +14,7 @@ from playwright.sync_api import expect
 from tests.browser.chromium import serving
 from tests.browser.search_worker import ask_worker
 from tests.commands.conftest import apiglot  # noqa: F401 - a shared fixture
+from tests.i18n.projects import edit_entry
 from tests.rest.pages import OK, describe_api, json_body
 
 LOCALES = ("zh", "ja")
@@ -71,7 +72,7 @@ needs_node = pytest.mark.skipif(not shutil.which("node"), reason="needs Node.js"
 def address(apiglot, tmp_path_factory):  # noqa: F811
     """A site with a CRD and a REST API, in the compact layout and without a glossary."""
     folder = tmp_path_factory.mktemp("unspaced")
-    assert apiglot("init", folder, "--locales", "en,zh,ja").exit_code == 0
+    assert apiglot("init", folder, "--locales", "en,zh,ja,fr").exit_code == 0
     (folder / "vault.json").write_text(json.dumps(CRD))
     (folder / "pets.json").write_text(json.dumps(describe_api(PATHS, {})))
     project = Project.load(folder)
@@ -84,6 +85,8 @@ def address(apiglot, tmp_path_factory):  # noqa: F811
             for entry in catalog:
                 entry.msgstr = translations.get(entry.msgid, entry.msgstr)
             catalog.save()
+    edit_entry(folder, "fr", "Sends a letter.", "safe", msgstr="Déclenche l’envoi d'une lettre.")
+    edit_entry(folder, "fr", "Some long notes.", "safe", msgstr="Notes sur chaque envoi.")
     result = apiglot("--project", folder, "build")
     assert result.exit_code == 0, result.output
     with serving(folder / "site") as served:
@@ -174,6 +177,13 @@ def test_word_finds_the_english_name_that_other_fields_translate_with_it(search,
 )
 def test_task_leads_to_its_operation(search, locale, query, url):
     assert search(locale, query).url == url
+
+
+@pytest.mark.parametrize("query", ["envoi lettre", "L'envoi d’une lettre"])
+def test_french_word_is_found_after_an_elided_article(search, query):
+    best = max(search("fr", query).rows, key=lambda row: row.score)
+
+    assert (best.title, best.missing) == ("Vault.spec.notify", [])
 
 
 def test_long_text_is_shown_around_the_word(search):

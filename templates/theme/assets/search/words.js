@@ -3,6 +3,8 @@
 "use strict";
 
 const APOSTROPHES = /(?<=\p{L})['’‘ʼ`´](?=\p{L})/gu;
+// French joins short words to the next one: l’adresse, d’une, qu’il.
+const ELIDED = /(?<![\p{L}\p{N}_])(?:[cdjlmnst]|qu)['’](?=[aeiouyhàâéèêîôœ])/giu;
 // Chinese and Japanese have no spaces. A run of their letters is one word here, and unspaced.js splits those of a query.
 const HAN_KANA = String.raw`\p{Script=Han}\p{Script=Hiragana}\p{Script=Katakana}ー`;
 const UNSPACED = new RegExp(`^[${HAN_KANA}]`, "u");
@@ -16,7 +18,7 @@ const CYRILLIC = /^\p{Script=Cyrillic}/u;
 // Scripts that write compounds, or everything, without spaces: a word is found inside a longer one.
 const JOINED = /^[\p{Script=Hangul}\p{Script=Han}\p{Script=Hiragana}\p{Script=Katakana}\p{Script=Thai}]/u;
 
-const plain = (text) => text.normalize("NFC").replace(OTHER_WIDTH, (run) => run.normalize("NFKC")).replace(APOSTROPHES, "");
+const plain = (text) => text.normalize("NFC").replace(OTHER_WIDTH, (run) => run.normalize("NFKC")).replace(ELIDED, "").replace(APOSTROPHES, "");
 
 // The letters and digits of a name alone: `CSI driver`, `CSIDriver` and `csi-driver` have the same key.
 const keyOf = (text) => plain(text).toLowerCase().replace(/[^\p{L}\p{N}$]+/gu, "");
