@@ -11,7 +11,7 @@ from urllib.parse import urljoin
 
 import jinja2
 from mkdocs.config.defaults import MkDocsConfig
-from mkdocs.structure.files import Files
+from mkdocs.structure.files import File, Files
 from mkdocs.structure.nav import Navigation, Section
 from mkdocs.structure.pages import Page
 
@@ -129,9 +129,10 @@ class Extras:
         write_file(self._site / LLMS, "\n".join(lines))
         positions = {page.url: number for number, page in enumerate(self._nav.pages)}
         articles = sorted(self._articles.values(), key=lambda each: (positions.get(each.url, len(positions)), each.url))
+        pages = self._files.documentation_pages()
         for view in build_print_views(articles):
             name = f"{view.url}index.html"
-            write_file(self._site / name, self._render_print_view(view, config))
+            write_file(self._site / name, self._render_print_view(view, pages, config))
             self.print_views.setdefault(self._find_group(view.url), []).append(name)
 
     def _copy_page(self, page: Page, index: PageIndex | None, attribution: str) -> str:
@@ -154,9 +155,9 @@ class Extras:
                 f"- {link}: {markdown.inline(about)}",
             )
 
-    def _render_print_view(self, view: PrintView, config: MkDocsConfig) -> str:
+    def _render_print_view(self, view: PrintView, pages: Sequence[File], config: MkDocsConfig) -> str:
         context: dict[str, Any] = {
-            **create_theme_context(self._nav, self._files, config, base_url=get_relative_url(".", view.url)),
+            **create_theme_context(self._nav, pages, config, base_url=get_relative_url(".", view.url)),
             "view": view,
             "home": relative_url("", view.url),
             "back": relative_url(view.back, view.url),

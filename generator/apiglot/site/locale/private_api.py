@@ -10,7 +10,7 @@ from __future__ import annotations
 
 import os
 import re
-from collections.abc import Callable, Iterable, Iterator
+from collections.abc import Callable, Iterable, Iterator, Sequence
 from functools import cache
 from pathlib import Path
 from types import SimpleNamespace
@@ -21,7 +21,7 @@ from mkdocs.commands import build
 from mkdocs.config.defaults import MkDocsConfig
 from mkdocs.plugins import PluginCollection
 from mkdocs.structure import StructureItem
-from mkdocs.structure.files import Files
+from mkdocs.structure.files import File, Files
 from mkdocs.structure.nav import Navigation
 from mkdocs.structure.pages import Page
 from mkdocs.theme import Theme
@@ -53,12 +53,14 @@ def write_page(page: Page, config: MkDocsConfig, files: Files, nav: Navigation, 
     build._build_page(page, config, files.documentation_pages(), nav, env)  # noqa: SLF001
 
 
-def create_theme_context(nav: Navigation, files: Files, config: MkDocsConfig, base_url: str) -> TemplateContext:
+def create_theme_context(
+    nav: Navigation, pages: Sequence[File], config: MkDocsConfig, base_url: str
+) -> TemplateContext:
     """Return the variables that the theme's templates expect, for an HTML file that is not a page (MkDocs 1.6).
 
     MkDocs renders such a template only once per site, under a fixed name. There is a print view for each group.
     """
-    return build.get_context(nav, files, config, base_url=base_url)
+    return build.get_context(nav, pages, config, base_url=base_url)
 
 
 def skip_writing(pages: Iterable[Page], env: jinja2.Environment) -> None:
