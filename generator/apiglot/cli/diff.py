@@ -9,7 +9,7 @@ from typing import TYPE_CHECKING, Literal
 
 import click
 
-from apiglot.cli.context import Run, report_format_option
+from apiglot.cli.context import Run, check_locales, report_format_option, source_locale_option
 from apiglot.cli.exit_codes import FINDINGS
 from apiglot.cli.printing import colorize
 from apiglot.output import format_count, sanitize_json
@@ -68,6 +68,7 @@ def _parse_outputs(_context: click.Context, _option: click.Parameter, values: tu
     type=click.Path(path_type=Path, dir_okay=False),
     help="A file with settings of apiglot.yml, such as the `diff` policy, for sources without a project.",
 )
+@source_locale_option
 @click.option(
     "--released",
     metavar="RELEASE",
@@ -93,6 +94,7 @@ def diff(
     record: str | None,
     ack: Path | None,
     settings: Path | None,
+    source_locale: str,
     released: str | None,
     render: str | None,
 ) -> None:
@@ -130,6 +132,8 @@ def diff(
         if value is not None and not value.strip():
             # An unset shell variable must not pass for "no changes".
             raise click.UsageError(f"{name} is empty. If it comes from a variable, check that the variable is set.")
+    if source_locale:
+        check_locales((source_locale,), "--source-locale")
     project = run.project_if_any()
     if record and (project is None or revision is not None):
         raise click.UsageError("--record writes to the project's model. Run it in a project and give BASE alone.")
@@ -139,6 +143,7 @@ def diff(
         revision=revision,
         sources=sources,
         settings=settings,
+        source_locale=source_locale,
         ack=ack,
         stability=stability,
         fail_on=threshold,

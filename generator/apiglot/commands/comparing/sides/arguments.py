@@ -132,8 +132,9 @@ def _load_pair(
     project: ProjectState | None, request: DiffRequest, base: str, revision: str | None
 ) -> tuple[Side, Side]:
     are_sources = revision is not None and _is_source(base) and _is_source(revision)
-    if request.settings and (project or not are_sources):
-        raise ConfigError(f"This is for sources without a project. A project uses {FILE_NAME}.", where="--settings")
+    if request.source_option and (project or not are_sources):
+        message = f"This is for sources without a project. A project uses {FILE_NAME}."
+        raise ConfigError(message, where=request.source_option)
     if revision and are_sources:
         inputs = _describe_plain_inputs(project, request)
         old, new = import_path(base, inputs), import_path(revision, inputs)
@@ -159,7 +160,7 @@ def _describe_plain_inputs(project: ProjectState | None, request: DiffRequest) -
     if project:
         config = replace(project.config, locales=(project.config.source_locale,))
     else:
-        config = read_settings(tree, request.settings)
+        config = read_settings(tree, request)
     return Inputs(tree=tree, root=root, config=config, is_project=False)
 
 

@@ -50,8 +50,10 @@ def load_embedded_sources(request: DiffRequest, host: Host) -> tuple[Side, Side]
         ConfigError: A commit does not exist, or the revision's configuration is invalid.
         SourceError: A source of the revision cannot be imported.
     """
-    if request.settings:
-        raise ConfigError(f"The plugin has its `settings` in {host.file.name}. Leave this out.", where="--settings")
+    if request.source_option:
+        raise ConfigError(
+            f"The plugin has its `settings` in {host.file.name}. Leave this out.", where=request.source_option
+        )
     folder = host.file.parent
     has_base = not NULL_COMMIT.fullmatch(request.base)
     if has_base:

@@ -38,9 +38,7 @@ def load_named_sources(request: DiffRequest) -> tuple[Side, Side]:
         GitRevision(root, request.base)  # A wrong name is reported before anything is rendered or imported.
     tree = open_revision(root, request.revision, request.render)
     # Like the policy of a project, the settings are those of the working tree.
-    inputs = Inputs(
-        tree=tree, root=tree.locate(root), config=read_settings(Tree(root), request.settings), is_project=False
-    )
+    inputs = Inputs(tree=tree, root=tree.locate(root), config=read_settings(Tree(root), request), is_project=False)
     revision = import_revision(request.revision or WORKING_TREE, inputs, request.sources)
     if not has_base:
         return create_empty_side(request.base, "is not a commit"), revision.side
@@ -51,7 +49,7 @@ def load_named_sources(request: DiffRequest) -> tuple[Side, Side]:
 
     notices = []
     try:
-        config = _read_base_settings(base_tree, request.settings, inputs.config)
+        config = _read_base_settings(base_tree, request, inputs.config)
     except ConfigError as error:
         config = inputs.config
         notices.append(report_base_fault(str(request.settings), error.message))
@@ -60,22 +58,25 @@ def load_named_sources(request: DiffRequest) -> tuple[Side, Side]:
     return report_generated_sources(base, revision.side, base_tree, request), revision.side
 
 
-def read_settings(tree: Tree, file: Path | None) -> ConfigFile:
-    """Return the settings in a file of the working tree, as a tree has it. Without a file, return the defaults.
+def read_settings(tree: Tree, request: DiffRequest) -> ConfigFile:
+    """Return the request's settings file as a tree has it, or the defaults, with the request's source locale.
 
     Raises:
         ConfigError: The file is missing or invalid.
     """
-    if file is None:
-        return ConfigFile()
+    config = _read_settings_file(tree, request.settings) if request.settings else ConfigFile()
+    return replace(config, locales=(request.source_locale,)) if request.source_locale else config
+
+
+def _read_settings_file(tree: Tree, file: Path) -> ConfigFile:
     content = tree.read(tree.locate(file.resolve()))
     if content is None:
         raise ConfigError("No such file. Check the path.", where=str(file))
     return parse_config(decode_unicode(content, where=str(file), error=ConfigError), where=str(file))
 
 
-def _read_base_settings(tree: CommitTree, file: Path | None, current: ConfigFile) -> ConfigFile:
+def _read_base_settings(tree: CommitTree, request: DiffRequest, current: ConfigFile) -> ConfigFile:
     """Return the base's version of the settings. If the file is new, the base had the default policy."""
-    if file and tree.read(tree.locate(file.resolve())) is None:
+    if request.settings and tree.read(tree.locate(request.settings.resolve())) is None:
         return replace(current, diff=ConfigFile().diff)
-    return read_settings(tree, file)
+    return read_settings(tree, request)
