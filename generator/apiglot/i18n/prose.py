@@ -5,7 +5,6 @@ from __future__ import annotations
 import re
 from collections.abc import Iterable
 from http import HTTPStatus
-from typing import NamedTuple
 
 from apiglot.config import language_of
 from apiglot.i18n.locale_matching import have_same_script, uses_latin_script
@@ -51,23 +50,14 @@ _ASSIGNMENT = re.compile(r"[\w./-]+: \S+|[^=]+=.+")
 _SENTENCE_ENDS = (".", ":", "?", "!")
 _MIN_WORDS_IN_LATIN_SCRIPT = 3
 """A shorter phrase, such as "Access token", may be a loan."""
-_ENGLISH_MARKERS = frozenset(
-    "and are be been from if must not of should that the this to when which with".split()  # noqa: SIM905 - words in a row
-)
-"""Frequent in English, and rare in other languages."""
+_MIN_FUNCTION_SHARES = (0.3, 0.1)
+"""The share of function words that shows a text to be English, if one or several of them exist only in English."""
 _OTHER_SCRIPT = re.compile(r"(?=[^\W\d_])[^\x00-\u036f\u03bc\u1e00-\u1eff\u2100-\u214f]")
 """A letter that is not Latin. The letters of units, as in 5 μs, do not count."""
 _UNSPACED = re.compile(r"[\u3040-\u30ff\u3400-\u9fff]")
+_UNSPACED_PAIR = re.compile(f"(?=({_UNSPACED.pattern}{{2}}))")
 _KANA = re.compile(r"[\u3040-\u30ff]")
 _CHARACTERS_PER_WORD = 2
-
-
-class EnglishShare(NamedTuple):
-    """How many of a text's words are typical of English."""
-
-    words: int
-    distinct_markers: int
-    share: float
 
 
 def is_prose(english: str, locale: str) -> bool:
@@ -153,11 +143,19 @@ def has_other_script(text: str) -> bool:
     return not text.isascii() and _OTHER_SCRIPT.search(text) is not None
 
 
-def measure_english(text: str) -> EnglishShare:
-    """Count the words of a text that are typical of English, outside code and quotations."""
-    words = re.findall(r"[^\W\d_]+", _UNSPACED.sub(r" \g<0> ", _LITERAL.sub(" ", text).lower()))
-    markers = [word for word in words if word in _ENGLISH_MARKERS]
-    return EnglishShare(len(words), len(set(markers)), len(markers) / max(len(words), 1))
+def is_plainly_english(text: str) -> bool:
+    """Return whether the function words of a text, outside code, names and quotations, show that it is English."""
+    words = list_prose_words(_LITERAL.sub(" ", text))
+    evidence = _ONLY_ENGLISH.intersection(words)
+    if not evidence:
+        return False
+    function_share = sum(word in FUNCTION_WORDS for word in words) / len(words)
+    return function_share >= _MIN_FUNCTION_SHARES[len(evidence) > 1]
+
+
+def list_unspaced_pairs(text: str) -> list[str]:
+    """Return each pair of adjacent Chinese or Japanese characters. These can stand in for words in a comparison."""
+    return _UNSPACED_PAIR.findall(text)
 
 
 def count_words(text: str) -> int:

@@ -11,15 +11,14 @@ from functools import cache, lru_cache
 
 from apiglot.config import ENGLISH, language_of
 from apiglot.i18n.built_in import match_built_in
+from apiglot.i18n.built_in_labels import load_built_in_labels
 from apiglot.i18n.locale_matching import uses_latin_script
 from apiglot.i18n.messages import Message, match_pattern
-from apiglot.i18n.prose import has_other_script, is_prose, measure_english
+from apiglot.i18n.prose import has_other_script, is_plainly_english, is_prose, list_plain_words
 from apiglot.record import Record
 
 _COMPLETE_LANGUAGE = "uk"
 """Its built-in translations cover all the English that Apiglot and Kubernetes wrote, and so can identify it."""
-_MIN_ENGLISH_SHARE = 0.1
-_MIN_ENGLISH_WORDS = 2
 _MENTION = re.compile(r"(?<![\w`“\"])English(?![\w`”\"])")
 
 
@@ -92,15 +91,18 @@ def _is_foreign_english(text: str, locale: str) -> bool:
     if match_pattern(text):
         return True
     if not uses_latin_script(locale):
-        return is_prose(text, locale) or _is_built_in(text)
+        return is_prose(text, locale) or is_built_in_english(text)
 
     # Built-in translations do not cover every release of Kubernetes, nor the types of other projects.
-    english = measure_english(text)
-    if english.distinct_markers >= _MIN_ENGLISH_WORDS and english.share >= _MIN_ENGLISH_SHARE:
+    if is_plainly_english(text):
         return True
+    if len(text.split()) > 1:
+        # A paragraph such as "Valid values:" is translated as the label that it equals.
+        return is_built_in_english(text) or ("", text) in load_built_in_labels(locale).by_key
     # One word, such as "Optional.", can belong to several languages.
-    return len(text.split()) > 1 and _is_built_in(text)
+    return not list_plain_words(text) and is_built_in_english(text)
 
 
-def _is_built_in(text: str) -> bool:
+def is_built_in_english(text: str) -> bool:
+    """Return whether a paragraph is known to be one of Apiglot's or of Kubernetes'."""
     return bool(match_built_in(_COMPLETE_LANGUAGE, [Message(msgid=text, domain="")]))

@@ -7,16 +7,20 @@ from collections.abc import Iterator
 from itertools import islice
 
 from apiglot.config import ConfigFile
-from apiglot.i18n.prose import has_other_script, measure_english
-from apiglot.i18n.source_language import SourceLanguage, name_language
+from apiglot.i18n.messages import match_pattern
+from apiglot.i18n.prose import count_words, has_other_script, is_plainly_english
+from apiglot.i18n.source_language import SourceLanguage, is_built_in_english, name_language
 from apiglot.i18n.texts import iter_descriptions
 from apiglot.kubernetes.schema import is_built_in
 from apiglot.model.api import Api
+from apiglot.text.blocks import iter_texts
+from apiglot.text.description import parse_description
 
-_SAMPLE_SIZE = 500
+_SAMPLE_SIZE = 2000
 _MIN_LATIN_WORDS = 200
-_MAX_ENGLISH_SHARE = 0.005
-"""Even terse English has several times this share of words such as "the" and "of"."""
+_MAX_ENGLISH_TEXTS = 0.05
+"""Even in terse English, several times this share of the texts has words such as "the" and "if"."""
+_FOREIGN_LETTER = re.compile(r"[^\W\x00-\x7fµμ]")
 _MIN_ACCENTED_TEXTS = 0.1
 _TYPICAL_LETTERS = {"ja": r"[\u3040-\u30ff]", "ko": r"[\uac00-\ud7af]", "zh": r"[\u4e00-\u9fff]", "uk": "[іїєґ]"}
 """In the order in which they are tried: Japanese has Chinese characters too."""
@@ -27,6 +31,9 @@ def suggest_source_locale(api: Api, config: ConfigFile) -> Iterator[str]:
     if not SourceLanguage(locale=config.source_locale).is_english:
         return
     texts = list(dict.fromkeys(islice(_iter_own_texts(api), _SAMPLE_SIZE)))
+    if api.resources and any(map(_FOREIGN_LETTER.search, texts)):
+        # One embedded pod template outweighs all that the authors of a CRD wrote.
+        texts = [text for text in texts if not _is_embedded(text)]
     if not _is_other_language(texts):
         return
     sample = " ".join(texts)
@@ -48,11 +55,19 @@ def _iter_own_texts(api: Api) -> Iterator[str]:
             yield described.text
 
 
+def _is_embedded(description: str) -> bool:
+    """Return whether Apiglot or Kubernetes wrote a description."""
+    if not description.isascii():
+        return False
+    texts = iter_texts(parse_description(description).blocks)
+    return any(match_pattern(text) or is_built_in_english(text) for text in texts)
+
+
 def _is_other_language(texts: list[str]) -> bool:
     not_ascii = [text for text in texts if not text.isascii()]
     if len(not_ascii) <= _MIN_ACCENTED_TEXTS * len(texts):
         return False
     if 2 * sum(map(has_other_script, not_ascii)) > len(texts):
         return True
-    english = measure_english("\n".join(texts))
-    return english.words >= _MIN_LATIN_WORDS and english.share < _MAX_ENGLISH_SHARE
+    is_long_enough = sum(map(count_words, texts)) >= _MIN_LATIN_WORDS
+    return is_long_enough and sum(map(is_plainly_english, texts)) < _MAX_ENGLISH_TEXTS * len(texts)

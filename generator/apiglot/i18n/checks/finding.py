@@ -134,6 +134,9 @@ class Context(Record, frozen=True, kw_only=True, dict=True):
         """Return the language that an entry's msgid was written in."""
         if self.source.is_english:
             return self.source.locale
+        if self.source.is_native(self.locale, self.source.of_label(entry.msgid)):
+            # The locale needs no such label, so this is a text of the API with the same spelling.
+            return self.source.of(entry.msgid)
         # Only the path of a UI string has no block number.
         path = self.path(entry.key)
         is_label = bool(entry.msgid_plural) or (bool(path) and not parse_reference(path).block)

@@ -8,6 +8,8 @@ from collections import Counter
 from itertools import chain
 from typing import NamedTuple
 
+from apiglot.i18n.prose import list_unspaced_pairs
+
 _WORD = re.compile(r"\w{4,}")
 _MATCHES = 3
 _MIN_SIMILARITY = 0.3
@@ -60,4 +62,4 @@ class TranslationMemory:
 
 
 def _extract_words(text: str) -> frozenset[str]:
-    return frozenset(_WORD.findall(text.lower()))
+    return frozenset((*_WORD.findall(text.lower()), *list_unspaced_pairs(text)))
