@@ -126,10 +126,11 @@ def kind_messages(api: Api, messages: Iterable[Message]) -> dict[str, list[Messa
 def _measure_locale(
     translations: Translations, messages: Iterable[Message], kinds: dict[str, list[Message]]
 ) -> LocaleStats:
-    shown = [message for message in messages if message.concerns(translations.locale)]
+    is_counted = partial(_is_counted, translations)
+    shown = list(filter(is_counted, messages))
     left_out = {message.key: message.domain for message in shown if translations.inherits_own_text(message.key)}
     labels = sum(domain == UI for domain in left_out.values())
-    kinds = {name: [each for each in members if each.concerns(translations.locale)] for name, members in kinds.items()}
+    kinds = {name: list(filter(is_counted, members)) for name, members in kinds.items()}
 
     domains: dict[str, list[Message]] = {}
     for message in shown:
@@ -151,6 +152,15 @@ def _measure_locale(
     )
 
 
+def _is_counted(translations: Translations, message: Message) -> bool:
+    """Return whether a locale's coverage includes a message. That of the source locale includes the API's own text."""
+    return message.concerns(translations.locale) or (message.domain != UI and _is_original(translations, message.msgid))
+
+
+def _is_original(translations: Translations, text: str) -> bool:
+    return translations.locale == translations.source.locale and translations.is_native(text)
+
+
 class _Status(NamedTuple):
     origin: TextOrigin
     """Empty if the message is untranslated."""
@@ -165,6 +175,8 @@ class _Status(NamedTuple):
 def _find_status(translations: Translations, key: MessageKey) -> _Status:
     context, msgid = key
     entry = translations.entry(msgid, context)
+    if entry is None and _is_original(translations, msgid):
+        return _Status("project", is_fuzzy=False, is_draft=False)
     if entry is None or not (entry.has_text and entry.fuzzy):
         return _Status(translations.origin(key), is_fuzzy=False, is_draft=False)
     return _Status(translations.origin(key), is_fuzzy=True, is_draft=entry.state == "draft")

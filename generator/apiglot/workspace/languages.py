@@ -100,7 +100,15 @@ class Languages:
         source = self.source
         if source.is_english:
             return tuple(messages)
-        return tuple(replace(each, locales=self._list_translators(source.of(each.msgid))) for each in messages)
+        group_titles = {title.key for title in self.group_titles}
+        addressed = []
+        for message in messages:
+            locales = self._list_translators(source.of(message.msgid))
+            if message.key in group_titles:
+                # The authors named the group, and the `groups` setting gives it a title in their language.
+                locales = tuple(code for code in locales if code != source.locale)
+            addressed.append(replace(message, locales=locales))
+        return tuple(addressed)
 
     def _list_translators(self, written_in: str) -> tuple[str, ...]:
         return tuple(code for code in self.targets if not self.source.is_native(code, written_in))

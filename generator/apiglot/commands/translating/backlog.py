@@ -49,7 +49,7 @@ def collect_backlogs(project: ProjectState) -> tuple[Backlog, ...]:
                 counts[job] += 1
                 counts["words"] += count_words(message.msgid)
                 files[languages.layout.po_path(locale, message.domain)] += 1
-        percent = measure_messages(messages, translations).percent
+        percent = measure_messages(shown, translations).percent
         backlogs.append(Backlog(locale=locale, percent=percent, files=dict(files.most_common()), **counts))
     return tuple(backlogs)
 
