@@ -16,7 +16,7 @@ from apiglot.errors import ConfigError
 from apiglot.harvest.alignment import TOO_LONG, split_blocks
 from apiglot.harvest.api_index import PageText
 from apiglot.harvest.matching import Match, fingerprint
-from apiglot.harvest.outcomes import Harvester
+from apiglot.harvest.outcomes import NATIVE, Harvester
 from apiglot.harvest.results import Candidate, Drift, Outcome
 from apiglot.i18n.checks.finding import Context
 from apiglot.i18n.messages import FLAG, Message, match_pattern
@@ -155,7 +155,7 @@ class DocumentHarvester(Harvester):
             return outcome
         outcome = replace(outcome, path=description.path.part)
         if not outcome.needed:
-            return replace(outcome, why=NOT_EXPORTED)
+            return outcome if outcome.why == NATIVE else replace(outcome, why=NOT_EXPORTED)
 
         candidates = [_verify_exactly(candidate, description.english) for candidate in outcome.found]
         # The same sequence of paragraphs, items and cells leaves nothing to align.

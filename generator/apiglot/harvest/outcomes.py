@@ -40,6 +40,8 @@ _BLOCKING_WARNINGS = frozenset({
 })  # fmt: skip
 """The warnings that make a text doubtful. `update --accept` holds back those with other warnings about content."""
 
+NATIVE = "the source text is already in this language"
+
 _Translation = tuple[MessageKey, str]
 """A message and a msgstr. Several pages can have the same one."""
 
@@ -127,8 +129,21 @@ class Harvester:
         for owner in dict.fromkeys(owners):
             for field in ("", *self._field_names.get(owner, ())):
                 path = Path(owner=owner, field=field)
-                if path not in given_paths and path.at(1) in self._messages:
+                if path not in given_paths and self._needs_translation(path):
                     yield path
+
+    def _needs_translation(self, path: Path) -> bool:
+        """Return whether a description has a message that was not written in the locale's language."""
+        number = 1
+        while message := self._messages.get(path.at(number)):
+            if not self._is_native(message):
+                return True
+            number += 1
+        return False
+
+    def _is_native(self, message: Message) -> bool:
+        source = self._context.source
+        return not source.is_english and source.is_native(self._context.locale, source.of(message.msgid))
 
     def _match(self, description: PageText, paths_with_same_text: set[Path]) -> Outcome:
         """Return the outcome of a description before the translation checks, with a candidate for each message."""
@@ -140,8 +155,9 @@ class Harvester:
             return Outcome(label=description.label, state="orphan", why="the API has no description for it")
 
         outcome = Outcome(label=description.label, path=_format_path(path), state="english")
-        if path.at(1) not in self._messages:
-            return replace(outcome, state="kept", why="Apiglot's pages omit this boilerplate", needed=False)
+        if not self._needs_translation(path):
+            why = NATIVE if path.at(1) in self._messages else "Apiglot's pages omit this boilerplate"
+            return replace(outcome, state="kept", why=why, needed=False)
         if _is_english(description.text, f"{english} {description.english}"):
             return outcome
 
@@ -151,7 +167,7 @@ class Harvester:
         message_count = 0
         for block_number, match in enumerate(matches, 1):
             message = self._messages.get(path.at(block_number))
-            if message is None:
+            if message is None or self._is_native(message):
                 continue
             message_count += 1
             if match.translation and not _is_english_prose(match.translation, match.english):
