@@ -49,6 +49,7 @@ from apiglot.kubernetes.manifest_yaml import replace_comments
 from apiglot.text.blocks import Block, Paragraph, iter_texts, iter_translatable, map_texts
 from apiglot.text.commonmark import LinkResolver, keep_target, simplify_markup
 from apiglot.text.description import parse_description
+from apiglot.text.emphasis import settle_unspaced_bold
 from apiglot.text.inline import plain_text, rewrite_urls
 from apiglot.text.link_titles import LinkTitle, present_links
 from apiglot.text.translation import read_translation
@@ -123,7 +124,7 @@ class Locale:
         if resolve and isinstance(source, Paragraph) and source.level:
             text = text.strip("# ")
         if translation is None:
-            text = rewrite_urls(text, self.url_map)
+            text = settle_unspaced_bold(rewrite_urls(text, self.url_map))
             return simplify_markup(text, resolve) if resolve else text
         text = read_translation(text, source.text, is_markdown=bool(resolve), resolve=resolve or keep_target)
         return rewrite_urls(text, self.url_map)
@@ -139,6 +140,14 @@ class Locale:
         for part in parts:
             title = title.replace(part.source, part.text, 1)
         return self.label_title(title, is_draft=any(part.state == "draft" for part in parts))
+
+    def find_title_lang(self, title: str) -> str:
+        """Return the `lang` of a title that stays in a source language other than English, or else an empty string."""
+        for text in iter_texts(parse_description(title).blocks):
+            found = self.translations.lookup(text)
+            if found.state == "fallback" and not self.translations.source.has_english(text):
+                return language_tag(found.language)
+        return ""
 
     def title_links(self, text: Text) -> Text:
         """Return a translated text with the link titles that its English has, in this language."""
@@ -281,6 +290,7 @@ class Document:
             (summary,) = changes["summary"]
             title = self.locale.label_title(plain_text(summary.text), is_draft=summary.state == "draft")
             changes["title"] = node.title.filled(text=title)
+            changes["title_lang"] = self.locale.find_title_lang(summary.msgid) if summary.lang else ""
         elif isinstance(node, Entry) and node.title:
             changes["name"] = " ".join(plain_text(self.locale.translate_title(node.title)).split())
         elif isinstance(node, BodyFields) and node.summary and node.summary.title:
@@ -350,9 +360,10 @@ class Document:
         if isinstance(page, OperationPage):
             return {"tag": translate_links((page.tag,))[0]}
         if isinstance(page, DiscoveryPage):
-            return (
-                {"title": translate(page.title), "tag_group": translate(page.tag_group)} if page.has_tag_title else {}
-            )
+            if not page.has_tag_title:
+                return {}
+            lang = self.locale.find_title_lang(page.title)
+            return {"title": translate(page.title), "title_lang": lang, "tag_group": translate(page.tag_group)}
         groups = (
             replace(each, title=translate(each.title), tags=translate_links(each.tags)) for each in page.tag_groups
         )

@@ -408,6 +408,8 @@ class OperationSection(Record, frozen=True, kw_only=True):
     """The operationId."""
     anchor: str
     title: Phrase
+    title_lang: str = ""
+    """The language of an untranslated title, unless that is English."""
     summary: tuple[Block, ...] = ()
     """The paragraph that `title` shows, if the author wrote a summary."""
     facts: tuple[Phrase, ...] = ()
@@ -640,6 +642,8 @@ class DiscoveryPage(Page, frozen=True, kw_only=True):
 
     has_tag_title: bool = False
     """Whether the title is that of a tag, which is translated."""
+    title_lang: str = ""
+    """The language of an untranslated title, unless that is English."""
     tag_group: str = ""
     """The heading above the page in the navigation."""
     topics: tuple[Topic, ...] = ()

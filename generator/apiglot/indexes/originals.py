@@ -12,6 +12,7 @@ from apiglot.document.texts import is_translation
 from apiglot.i18n.locale_matching import language_tag
 from apiglot.indexes.original_data import Correction, IssueForm, Original, PageOriginals, Runs, Styled
 from apiglot.text.commonmark import simplify_markup
+from apiglot.text.emphasis import settle_unspaced_bold
 from apiglot.text.inline import Span, parse_spans, plain_text, rewrite_urls
 from apiglot.text.summary import split_summary
 
@@ -60,7 +61,7 @@ class OriginalCollector:
 
     def _build_original(self, msgid: str, context: str) -> Original:
         if (msgid, context) not in self._originals:
-            english = rewrite_urls(msgid, self._document.locale.url_map)
+            english = settle_unspaced_bold(rewrite_urls(msgid, self._document.locale.url_map))
             if msgid in self._document.outline.commonmark:
                 english = simplify_markup(english, self._document.resolve_link)
             first, rest = _split_into_runs(english)

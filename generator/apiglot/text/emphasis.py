@@ -92,6 +92,19 @@ def settle_marks(translation: str, english: str, *, is_markdown: bool = False) -
     return "".join(characters)
 
 
+def settle_unspaced_bold(source: str) -> str:
+    """Record the bold words of a source text in a language whose marks touch their neighbours: `これは**必須**です`."""
+    if "**" not in source or source.isascii():
+        return source
+    prose = mask_code_and_urls(source)
+    characters = list(source)
+    for start, end, mark in _find_pairs(prose, 0, len(prose)):
+        if mark == "**" and _UNSPACED_LETTER.search(prose, max(start - 1, 0), end + 1):
+            characters[start : start + len(mark)] = make_opening(mark)
+            characters[end - len(mark) : end] = make_closing(mark)
+    return "".join(characters)
+
+
 def has_ambiguous_marks(shown: str) -> bool:
     """Return whether a result of `settle_marks` has a literal asterisk that could as well be one of its marks."""
     return bool(_TOUCHING_LITERAL.search(shown) and _SINGLE_OPENING.search(shown))

@@ -6,7 +6,7 @@ import re
 from functools import lru_cache
 
 from apiglot.text.commonmark import LinkResolver, keep_target, simplify_markup
-from apiglot.text.emphasis import settle_marks
+from apiglot.text.emphasis import settle_marks, settle_unspaced_bold
 from apiglot.text.inline import ESCAPED, list_urls, mask_code_and_urls, resolves_escapes, show_prose
 from apiglot.text.stand_ins import make_literal
 from apiglot.text.urls import end_known_urls
@@ -46,6 +46,7 @@ def read_translation(
 @lru_cache(maxsize=4096)
 def read_english(english: str, *, is_markdown: bool = False) -> str:
     """Return a msgid in the form that `read_translation` gives to its translation."""
+    english = settle_unspaced_bold(english)
     return simplify_markup(english, keep_target) if is_markdown else english
 
 

@@ -401,7 +401,8 @@ class PageMarkdown(ReleasedLayouts):
     def operation_heading(self, operation: OperationSection) -> str:
         """Format the heading of a REST operation, which is directly below the title of its page."""
         classes = ("operation", "webhook") if operation.is_webhook else ("operation",)
-        attributes = self.attr(operation.anchor, *classes, data_original=self._identify_title(operation))
+        original = self._identify_title(operation)
+        attributes = self.attr(operation.anchor, *classes, lang=operation.title_lang, data_original=original)
         return f"{self.heading(self.operation_title(operation), 2)} {attributes}"
 
     def _identify_title(self, operation: OperationSection) -> str:
