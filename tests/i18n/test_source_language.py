@@ -1,11 +1,13 @@
 """Projects whose API is not written in English."""
 
 import json
+import re
 
 import pytest
 from apiglot.i18n.checks.finding import Context
 from apiglot.i18n.checks.locale import check_translation
 from apiglot.i18n.entries import Entry
+from apiglot.i18n.machine.memory import TranslationMemory
 from apiglot.i18n.prose import count_words
 from apiglot.i18n.source_language import SourceLanguage
 
@@ -50,6 +52,11 @@ def project(tmp_path):
         ("uk", False, EMBEDDED, "uk"),
         ("de", True, "Der Name, der in der Liste an erster Stelle steht.", "de"),
         ("de", True, "Optional.", "de"),
+        ("de", True, "Sendet If-Not-Modified an den Server.", "de"),
+        ("de", True, "Die Felder from und to grenzen den Zeitraum ein.", "de"),
+        ("de", True, "Siehe Proof of Concept und Time to Live.", "de"),
+        ("de", True, "Valid values:", "en"),
+        ("de", True, "spec.hostPID", "en"),
         ("de", True, "Create a Lamp.", "en"),
         ("de", True, "Container image name.", "en"),
         ("de", True, "A field that no release of Kubernetes has.", "en"),
@@ -235,3 +242,121 @@ def test_a_translated_document_is_harvested_into_english(tmp_path, data):
     assert sum(entry.state == "draft" for entry in entries) > 0.9 * len(entries)
     findings = json.loads(run(tmp_path, "--quiet", "check", "--only", "catalogs", "--format", "json"))["findings"]
     assert len([finding for finding in findings if finding["severity"] != "notice"]) <= 5
+
+
+def test_the_source_locale_counts_its_own_text_as_complete(tmp_path):
+    source = write_crd(tmp_path, {"colour": "Die Farbe der Lampe."})
+
+    assert "de: 100% translated; nothing to translate" in invoke("init", tmp_path, source, "--locales", "de,en")
+
+    run(tmp_path, "import", write_crd(tmp_path, {"colour": "Die Farbe der Lampe.", "name": EMBEDDED}), "--update")
+    total = read_stats(tmp_path, "de")["total"]
+    assert (total["messages"], total["translated"]) == (2, 1)
+
+
+def test_the_descriptions_that_apiglot_adds_are_in_the_source_language(tmp_path):
+    source = write_crd(tmp_path, {"colour": "Die Farbe der Lampe."})
+
+    invoke("generate", source, "--source-locale", "de", "--format", "markdown", "--output", tmp_path / "out")
+
+    page = (tmp_path / "out/light/lamp-v1.md").read_text(encoding="utf-8")
+    assert "werden Änderungen nicht gespeichert" in page
+    assert "Valid values" not in page
+
+
+@pytest.mark.parametrize(
+    ("locale", "text", "bold"),
+    [
+        ("zh", "**警告：**Archive 将被删除。", "警告："),
+        ("ja", "これは**必須**です。", "必須"),
+        ("ko", "**「이름」**을 지정합니다.", "「이름」"),
+        ("zh", "结果是 2**3 和 2**4，匹配 **/a 或 **/b。", ""),
+    ],
+)
+def test_bold_source_text_needs_no_spaces(tmp_path, locale, text, bold):
+    source = write_crd(tmp_path, {"colour": text})
+
+    invoke("generate", source, "--source-locale", locale, "--format", "markdown", "--output", tmp_path / "out")
+
+    page = (tmp_path / "out/light/lamp-v1.md").read_text(encoding="utf-8")
+    assert re.findall("<strong>([^<]*[^ -~][^<]*)</strong>", page.partition("-colour")[2].partition("\n")[0]) == (
+        [bold] if bold else []
+    )
+
+
+def test_bold_that_a_translation_leaves_open_is_found():
+    entry = Entry(msgid="**警告：**Archive 将被删除。", msgstr="**Warning: the Archive is deleted.")
+
+    findings = check_translation(entry, Context(locale="en", source=SourceLanguage(locale="zh")))
+
+    assert "markup-raw" in [finding.check for finding in findings]
+
+
+def test_untranslated_headings_have_their_language(tmp_path):
+    operation = {"summary": "請求書の一覧", "tags": ["請求書"], "responses": {"204": {"description": "No Content"}}}
+    document = {"openapi": "3.1.0", "info": {"title": "A", "version": "1"}, "paths": {"/a": {"get": operation}}}
+    (tmp_path / "api.json").write_text(json.dumps(document))
+    invoke("init", tmp_path, tmp_path / "api.json", "--locales", "ja,en")
+
+    def list_marked(locale):
+        run(tmp_path, "generate")
+        pages = (tmp_path / "docs" / locale / "reference/operations").glob("*.md")
+        lines = [line for page in pages for line in page.read_text(encoding="utf-8").splitlines()]
+        return [line.split()[0] for line in lines if "lang=ja" in line]
+
+    assert list_marked("en") == ["#", "|", "##"]
+    assert list_marked("ja") == []
+
+    edit_entry(tmp_path, "en", "請求書", domain="common", msgstr="Invoices")
+    edit_entry(tmp_path, "en", "請求書の一覧", domain="common", msgstr="List invoices")
+    assert list_marked("en") == []
+
+
+def test_diff_takes_the_source_language_of_documents(tmp_path, monkeypatch):
+    monkeypatch.chdir(tmp_path)
+    old = write_crd(tmp_path, {"mode": "Режим лампи."}).rename(tmp_path / "old.yaml")
+    new = write_crd(tmp_path, {"mode": MODE})
+
+    report = invoke("diff", old, new, "--source-locale", "uk")
+
+    assert "uk/reference/light/lamp-v1/" in report
+    assert "en/reference" not in report
+
+
+def test_diff_takes_no_source_language_in_a_project(project):
+    assert "--source-locale: This is for sources without a project" in run(
+        project, "diff", project, "--source-locale", "uk", code=3
+    )
+
+
+def test_embedded_english_does_not_hide_the_hint(tmp_path):
+    embedded = {"name": EMBEDDED, "image": "Container image name.", "secret": "Name of the referent."}
+    source = write_crd(tmp_path, {"colour": COLOUR, "delay": DELAY} | embedded)
+
+    assert "seem to be in Ukrainian" in invoke("generate", source, "--format", "markdown", "--output", tmp_path / "out")
+
+
+def test_harvest_expects_no_translation_of_english_into_english(project, tmp_path_factory):
+    english = {"colour": "The colour.", "delay": "The lamp waits 30 seconds.", "name": EMBEDDED}
+    twin = write_crd(tmp_path_factory.mktemp("twin"), english)
+
+    summary = json.loads(run(project, "--quiet", "harvest", "--locale", "en", twin, "--format", "json"))["summary"]
+
+    assert (summary["english"], summary["expected"]) == (0, 3)
+
+
+def test_a_text_that_is_spelled_like_a_label_is_translated_from_the_source_language():
+    entry = Entry(msgid="Name")
+    context = Context(locale="en", source=SourceLanguage(locale="de"), paths={entry.key: ("templates/a.md.j2",)})
+
+    assert context.find_source_locale(entry) == "de"
+
+
+def test_similar_texts_are_found_without_spaces():
+    memory = TranslationMemory()
+    memory.add("請求書の一覧を取得します。", "Lists the invoices.")
+    memory.add("事業所を削除する", "Delete a company")
+
+    assert [match.english for match in memory.find_similar("見積書の一覧を取得します。")] == [
+        "請求書の一覧を取得します。"
+    ]
