@@ -1,9 +1,11 @@
 """Tags, operations and types that are too large for one page."""
 
 import json
+import re
 
 import lxml.html
 import pytest
+from apiglot.bundled import bundled_path
 from apiglot.document.outline import build_outline
 from apiglot.document.rest.large_tags import name_operation_pages
 
@@ -153,3 +155,12 @@ def test_a_host_site_lists_the_tag_and_not_its_operations(tmp_path):
     assert [text_of(each).rstrip("¶") for each in page.xpath("//h1")] == ["Read part 3"]
     assert page.xpath("//article//a[@href='../']/text()") == ["Kilns"]
     assert "Read part 4" not in text_of(page.getroot())
+
+
+def test_no_style_makes_the_frame_of_a_page_depend_on_its_content():
+    """With `:has()` on such an element, the browser restyles the whole page for each button that a script adds."""
+    frame = re.compile(r"(?<![\w.-])(?:html|body|main|article|\.md-(?:container|main|content)(?:__inner)?):has\(")
+    styles = list((bundled_path() / "templates/theme/assets").glob("*.css"))
+
+    assert styles
+    assert [style.name for style in styles if frame.search(style.read_text(encoding="utf-8"))] == []
