@@ -22,7 +22,7 @@ from apiglot.commands.comparing.sides.hosts import Host
 from apiglot.commands.comparing.sides.moves import choose_former_project, list_lost_projects
 from apiglot.commands.comparing.sides.trees import CommitTree, Tree
 from apiglot.config import FILE_NAME, ConfigFile, load_config
-from apiglot.errors import ApiglotError, CatalogError, ConfigError, SourceError
+from apiglot.errors import ApiglotError, CatalogError, ConfigError, ModelError, SourceError
 from apiglot.file_plan import read_tree
 from apiglot.i18n.catalogs import Catalogs, Layout, read_catalogs
 from apiglot.i18n.migrations.msgids import migrate_catalogs
@@ -35,7 +35,7 @@ from apiglot.model.overlay import apply_overlays, follow_renames, load_overlays
 from apiglot.record import Record
 from apiglot.sources import Document, ImportOptions, import_documents
 from apiglot.workspace.decoding import decode_yaml_files
-from apiglot.workspace.languages import list_targets
+from apiglot.workspace.languages import Languages, list_targets
 from apiglot.workspace.source_files import read_documents
 from apiglot.workspace.state import ProjectState
 
@@ -299,6 +299,7 @@ def _load_catalogs(side: Side, inputs: Inputs, current: ProjectState, revision: 
     layout = Layout(locales=tuple(locales), folder=config.paths.locales, source=config.source_locale)
     stored = read_catalogs(inputs.root, layout)
     sound = migrate_catalogs(replace(stored, errors=()), lambda: current.visible_of(side.api).api, config.splits)
+    sound = _settle_copies(sound, current.languages)
     if revision is None:
         # Name the revision, because the same catalog may be valid in the working tree.
         commit = side.name.rpartition(":")[0]
@@ -308,6 +309,15 @@ def _load_catalogs(side: Side, inputs: Inputs, current: ProjectState, revision: 
         return sound, {}
     folders = config.paths.locales, (revision.inputs or inputs).config.paths.locales
     return replace_faulty_catalogs(replace(sound, errors=stored.errors), read_side_catalogs(revision), folders)
+
+
+def _settle_copies(catalogs: Catalogs, languages: Languages) -> Catalogs:
+    """Read copies of the source text as the project does, so that an unchanged copy is no lost translation."""
+    try:
+        return replace(catalogs, catalogs=tuple(map(languages.settle_english_copies, catalogs.catalogs)))
+    except ModelError:
+        # The sides can be valid although the model of the working tree is not.
+        return catalogs
 
 
 def read_side_catalogs(side: Side) -> Catalogs:
