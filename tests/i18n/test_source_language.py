@@ -2,6 +2,7 @@
 
 import json
 import re
+import shutil
 
 import pytest
 from apiglot.i18n.checks.finding import Context
@@ -360,3 +361,19 @@ def test_similar_texts_are_found_without_spaces():
     assert [match.english for match in memory.find_similar("見積書の一覧を取得します。")] == [
         "請求書の一覧を取得します。"
     ]
+
+
+def test_diff_reports_no_loss_of_a_copy_of_the_source_text(project, tmp_path):
+    edit_entry(project, "en", DELAY, msgstr=DELAY)
+    base = shutil.copytree(project, tmp_path / "base")
+    edit_entry(project, "en", COLOUR, msgstr="The colour.")
+
+    report = run(project, "diff", base)
+
+    assert "en: 1 changed" in report
+    assert "lost" not in report
+
+
+def test_stats_do_not_call_the_text_of_the_authors_a_translation(project):
+    assert "Written or translated in this project: 3 messages" in run(project, "stats", "--locale", "uk")
+    assert "Translated in this project: 1 message" in run(project, "stats", "--locale", "en")

@@ -97,6 +97,8 @@ class LocaleStats(Record, frozen=True, kw_only=True):
     """The labels that the figures leave out. They would lift an untranslated language over its `min_coverage`."""
     built_in_descriptions: int = 0
     """The descriptions that the figures leave out for the same reason: those that Apiglot adds to a CRD."""
+    is_source: bool = False
+    """Whether the API is written in this locale. Its own text then counts as translated and reviewed."""
 
 
 def measure_locales(api: Api, messages: Iterable[Message], locales: Iterable[Translations]) -> tuple[LocaleStats, ...]:
@@ -149,6 +151,7 @@ def _measure_locale(
         kinds=tuple(Part(name=name, coverage=measure(members)) for name, members in kinds.items()),
         built_in_labels=labels,
         built_in_descriptions=len(left_out) - labels,
+        is_source=translations.locale == translations.source.locale,
     )
 
 

@@ -39,7 +39,7 @@ def format_stats(
     for locale in stats:
         code = locale.locale
         yield from _format_table(locale, verbose=verbose)
-        yield from _format_origins(locale.total, "On the site" if has_pages else "In the documents")
+        yield from _format_origins(locale, "On the site" if has_pages else "In the documents")
         if locale.built_in_labels:
             yield f"Built-in labels (model-written, not counted above): {locale.built_in_labels}"
         if locale.built_in_descriptions:
@@ -86,12 +86,14 @@ def _keep_most_urgent(parts: Sequence[Part]) -> list[Part]:
     return [part for part in parts if not part.coverage.is_finished][:_ROWS]
 
 
-def _format_origins(total: Coverage, scope: str) -> Iterator[str]:
+def _format_origins(locale: LocaleStats, scope: str) -> Iterator[str]:
+    total = locale.total
     yield f"{scope}: {_format_size(total.messages, total.words)}"
     if total.translated:
         own = total.translated - total.built_in - total.shared
         own_words = total.translated_words - total.built_in_words - total.shared_words
-        yield f"Translated in this project: {_format_size(own, own_words)}"
+        origin = "Written or translated" if locale.is_source else "Translated"
+        yield f"{origin} in this project: {_format_size(own, own_words)}"
     if total.shared:
         yield f"From shared catalogs: {_format_size(total.shared, total.shared_words)}"
     if total.built_in:
