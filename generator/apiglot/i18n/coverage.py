@@ -97,6 +97,8 @@ class LocaleStats(Record, frozen=True, kw_only=True):
     """The labels that the figures leave out. They would lift an untranslated language over its `min_coverage`."""
     built_in_descriptions: int = 0
     """The descriptions that the figures leave out for the same reason: those that Apiglot adds to a CRD."""
+    is_source: bool = False
+    """Whether the API is written in this locale. Its own text then counts as translated and reviewed."""
 
 
 def measure_locales(api: Api, messages: Iterable[Message], locales: Iterable[Translations]) -> tuple[LocaleStats, ...]:
@@ -126,10 +128,11 @@ def kind_messages(api: Api, messages: Iterable[Message]) -> dict[str, list[Messa
 def _measure_locale(
     translations: Translations, messages: Iterable[Message], kinds: dict[str, list[Message]]
 ) -> LocaleStats:
-    shown = [message for message in messages if message.concerns(translations.locale)]
+    is_counted = partial(_is_counted, translations)
+    shown = list(filter(is_counted, messages))
     left_out = {message.key: message.domain for message in shown if translations.inherits_own_text(message.key)}
     labels = sum(domain == UI for domain in left_out.values())
-    kinds = {name: [each for each in members if each.concerns(translations.locale)] for name, members in kinds.items()}
+    kinds = {name: list(filter(is_counted, members)) for name, members in kinds.items()}
 
     domains: dict[str, list[Message]] = {}
     for message in shown:
@@ -148,7 +151,17 @@ def _measure_locale(
         kinds=tuple(Part(name=name, coverage=measure(members)) for name, members in kinds.items()),
         built_in_labels=labels,
         built_in_descriptions=len(left_out) - labels,
+        is_source=translations.locale == translations.source.locale,
     )
+
+
+def _is_counted(translations: Translations, message: Message) -> bool:
+    """Return whether a locale's coverage includes a message. That of the source locale includes the API's own text."""
+    return message.concerns(translations.locale) or (message.domain != UI and _is_original(translations, message.msgid))
+
+
+def _is_original(translations: Translations, text: str) -> bool:
+    return translations.locale == translations.source.locale and translations.is_native(text)
 
 
 class _Status(NamedTuple):
@@ -165,6 +178,8 @@ class _Status(NamedTuple):
 def _find_status(translations: Translations, key: MessageKey) -> _Status:
     context, msgid = key
     entry = translations.entry(msgid, context)
+    if entry is None and _is_original(translations, msgid):
+        return _Status("project", is_fuzzy=False, is_draft=False)
     if entry is None or not (entry.has_text and entry.fuzzy):
         return _Status(translations.origin(key), is_fuzzy=False, is_draft=False)
     return _Status(translations.origin(key), is_fuzzy=True, is_draft=entry.state == "draft")
