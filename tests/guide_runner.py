@@ -41,9 +41,14 @@ def blocks(guide: str, locale: str = "en") -> list[Block]:
 
 def read_blocks(page: Path) -> list[Block]:
     """Return the code blocks of a Markdown file, with their snippets expanded."""
+    return parse_blocks(page.read_text(encoding="utf-8"))
+
+
+def parse_blocks(markdown: str) -> list[Block]:
+    """Return the code blocks of Markdown text, with their snippets expanded."""
     return [
         Block(match["language"], match["title"] or "", _expand_snippets(dedent(match["text"])))
-        for match in _BLOCK.finditer(page.read_text(encoding="utf-8"))
+        for match in _BLOCK.finditer(markdown)
     ]
 
 
