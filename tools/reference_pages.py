@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import json
+import re
 from collections.abc import Iterator
 from pathlib import Path
 from typing import Any
@@ -54,10 +55,12 @@ _SHARED_OPTIONS = """\
 ## Shared options {#shared-options}
 
 An option has the same meaning in every command that takes it. If it can have no effect in a run, the command says so.
-`--project` and `--quiet` go before or after the command's name.
+`--project`, `--quiet` and `--help` go before or after any command's name, and are not repeated below.
 
 | Option | Meaning |
 |---|---|"""
+_GLOBAL_OPTION = re.compile(r"\n  (?:--project|-q, --quiet|-h, --help) .*(?:\n {4,}.*)*")
+"""An option of every command in a help text, with its continuation lines."""
 _SETTINGS = """\
 # Settings
 
@@ -79,7 +82,8 @@ def render_commands() -> str:
     parts.append("\n".join([_SHARED_OPTIONS, *rows, ""]))
     for name, command in sorted(main.commands.items()):
         context = click.Context(command, info_name=name, parent=root, **settings, **command.context_settings)
-        parts.append(f"## {name}\n\n```text\n{context.get_help()}\n```\n")
+        own_help = _GLOBAL_OPTION.sub("", context.get_help())
+        parts.append(f"## {name}\n\n```text\n{own_help}\n```\n")
     return "\n".join(parts)
 
 
