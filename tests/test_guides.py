@@ -123,13 +123,18 @@ def test_checks_are_real_and_the_same_in_each_language(root: Path):
     assert len(named) > 15
 
 
-def test_settings_in_the_guide_are_valid(guide: str):
-    shown = [code for kind, code in CODE.findall(guide) if kind == "yaml"]
+@pytest.mark.parametrize("locale", LOCALES)
+def test_settings_in_the_guide_are_valid(root: Path, locale: str):
+    shared, contexts = (code for kind, code in CODE.findall(text(root, locale, "reviewing")) if kind == "yaml")
 
-    assert 3 == len(shown)
-    assert parse_config(shown[0]).translations.shared
-    assert parse_config(shown[1]).split
-    assert parse_config(shown[2]).checks.ignore
+    assert parse_config(shared).translations.shared
+    assert parse_config(contexts).split
+
+
+def test_the_setting_that_dismisses_a_finding_is_valid(root: Path):
+    ignore, _ = (code for kind, code in CODE.findall(text(root, "en", "checks")) if kind == "yaml")
+
+    assert parse_config(ignore).checks.ignore
 
 
 def test_messages_in_the_guide_are_valid(guide: str):
