@@ -29,7 +29,7 @@ USERS = {
     "--locale": "build explain generate harvest schemas serve stats translate update",
     "--only": "check import",
     "--output": "diff generate",
-    "--source-locale": "build generate serve",
+    "--source-locale": "build diff generate serve",
     "--strict": "build import",
     "--title": "build init serve",
     "--verbose": "build check harvest stats",

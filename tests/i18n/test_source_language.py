@@ -324,6 +324,14 @@ def test_diff_takes_the_source_language_of_documents(tmp_path, monkeypatch):
     assert "en/reference" not in report
 
 
+def test_diff_without_a_project_hints_at_the_source_language(tmp_path):
+    old = write_crd(tmp_path, {"mode": "Режим лампи."}).rename(tmp_path / "old.yaml")
+    new = write_crd(tmp_path, {"mode": MODE})
+
+    assert "seem to be in Ukrainian" in invoke("diff", old, new)
+    assert "hint:" not in invoke("diff", old, new, "--source-locale", "uk")
+
+
 def test_diff_takes_no_source_language_in_a_project(project):
     assert "--source-locale: This is for sources without a project" in run(
         project, "diff", project, "--source-locale", "uk", code=3

@@ -32,6 +32,7 @@ from apiglot.commands.comparing.api.last_release import judge_by_release
 from apiglot.commands.comparing.request import DiffRequest
 from apiglot.commands.comparing.sides.arguments import load_request
 from apiglot.commands.comparing.sides.loading import Side
+from apiglot.commands.importing.language_hint import suggest_source_locale
 from apiglot.config import FILE_NAME, Diff, Stability, require_choice
 from apiglot.errors import ConfigError
 from apiglot.workspace.state import ProjectState
@@ -62,6 +63,9 @@ def run_comparison(project: ProjectState | None, request: DiffRequest, log: Call
     if log:
         for note in filter(None, (before.note, after.note)):
             log(note)
+        if not project and after.inputs and not request.api_only:
+            for hint in suggest_source_locale(after.api, after.inputs.config):
+                log(hint)
     policy = find_policy(after, project)
     check_policy(policy, where=FILE_NAME if project else _name_policy_file(request, after))
     report = _compare_apis(before, after, project, request, acks)
