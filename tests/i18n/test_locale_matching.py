@@ -3,6 +3,7 @@
 import pytest
 from apiglot.hosting.settings import match_locales
 from apiglot.i18n.built_in import has_built_in
+from apiglot.i18n.locale_matching import rank_locales
 from apiglot.site.languages import theme_language
 
 
@@ -53,3 +54,12 @@ def test_a_host_site_gets_no_locale_in_another_script(language, codes, expected)
 
 def test_built_in_descriptions_apply_only_in_their_own_script():
     assert [has_built_in(locale) for locale in ("uk", "uk-UA", "uk-Latn", "ja")] == [True, True, False, False]
+
+
+@pytest.mark.parametrize(
+    ("locale", "expected"),
+    [("zh", ["zh-Hans", "zh-CN"]), ("zh-Hans-CN", ["zh-CN", "zh-Hans"])],
+)
+def test_a_regional_locale_comes_first_only_for_readers_who_name_the_region(locale, expected):
+    assert rank_locales(locale, ["zh-CN", "zh-Hans"]) == expected
+    assert rank_locales(locale, ["zh-Hans", "zh-CN"]) == expected

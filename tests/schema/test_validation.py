@@ -149,3 +149,35 @@ def test_costly_examples_share_a_budget_and_leave_ordinary_ones_decided():
     assert violations[0].keyword == "oneOf"
     assert violations[-1] is None
     assert budget.find_violation(ordinary, {"a": 1}).keyword == "type"
+
+
+@pytest.mark.parametrize(
+    ("bound", "inside"),
+    [
+        ({"minimum": 2, "exclusiveMinimum": True}, [3]),
+        ({"minimum": 2, "exclusiveMinimum": False}, [2, 3]),
+        ({"maximum": 2, "exclusiveMaximum": True}, [1]),
+        ({"maximum": 2, "exclusiveMaximum": False}, [1, 2]),
+    ],
+    ids=str,
+)
+def test_a_flag_makes_the_bound_of_a_raw_schema_exclusive(bound, inside):
+    verdicts = {value: judge({"not": bound}, value) for value in (1, 2, 3)}
+
+    assert verdicts == {value: "$: not" if value in inside else "valid" for value in (1, 2, 3)}
+
+
+@pytest.mark.parametrize(
+    ("choice", "counts"),
+    [
+        ({"oneOf": [{"required": ["a"]}, {"required": ["b"]}]}, [1]),
+        ({"anyOf": [{"required": ["a"]}, {"required": ["b"]}]}, [1, 2]),
+        ({"not": {"required": ["a", "b"]}}, [0, 1]),
+    ],
+    ids=["exactly-one", "at-least-one", "at-most-one"],
+)
+def test_a_choice_accepts_the_right_numbers_of_fields(choice, counts):
+    schema = {"properties": {"a": INTEGER, "b": INTEGER}, **choice}
+    values = [{}, {"a": 1}, {"a": 1, "b": 1}]
+
+    assert [len(value) for value in values if judge(schema, value) == "valid"] == counts

@@ -5,7 +5,8 @@ from pathlib import Path
 
 import pytest
 from apiglot import Project
-from apiglot.commands.publishing.imported_model import load_imported_model
+from apiglot.commands.publishing.imported_model import load_imported_model, store_imported_model
+from apiglot.model.api import Api
 from apiglot.workspace.state import ProjectState
 
 SPECS = Path(__file__).parents[2] / "specs"
@@ -84,3 +85,10 @@ def test_a_dry_run_leaves_nothing_in_the_cache(tmp_path):
     result = project.import_sources(SPECS / "lamp.yaml", dry_run=True)
 
     assert load_imported_model(tmp_path, result.files) is None
+
+
+def test_the_cached_model_is_not_used_after_a_model_file_is_renamed(tmp_path):
+    store_imported_model(tmp_path, {"light/lamp-v1.yaml": b"kind: Lamp"}, Api())
+
+    assert load_imported_model(tmp_path, {"light/lamp-v1.yaml": b"kind: Lamp"}) == Api()
+    assert load_imported_model(tmp_path, {"garden/lamp-v1.yaml": b"kind: Lamp"}) is None

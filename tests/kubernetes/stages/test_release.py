@@ -5,7 +5,10 @@ import re
 import pytest
 from apiglot import Project
 from apiglot.document.home import name_release
+from apiglot.kubernetes.stages.release import fits_release, recognize_release
 from apiglot.kubernetes.stages.tables import load_tables
+from apiglot.model.api import Definition, Field
+from apiglot.model.types import parse_type
 from apiglot.sources import parse_selector
 
 from tests.kubernetes.stages.documents import (
@@ -226,3 +229,36 @@ def test_openapi_v3_is_recognized_from_one_group(data, tmp_path):
     copy.write_bytes((data / "openapi/kubernetes-1.35-v3/apis_apps_v1.json").read_bytes())
 
     assert "release: Kubernetes 1.35" in Project.from_sources(copy).notices
+
+
+def define_type(known, release):
+    return Definition(
+        name=known.name,
+        fields=tuple(Field(name=name, type=parse_type("string")) for name in known.list_fields(release)),
+    )
+
+
+def find_distinctive_type(release):
+    """Return a type outside the pod's spec whose fields are those of one release of the tables alone."""
+    tables = load_tables()
+    for known in tables.types.values():
+        definition = define_type(known, release)
+        matches = [each for each in tables.releases if fits_release([definition], each)]
+        if matches == [release] and known.name != f"{CORE}PodSpec":
+            return definition
+    raise AssertionError(f"no type is distinctive of 1.{release}")
+
+
+@pytest.mark.parametrize("edge", [0, -1], ids=["first", "last"])
+def test_part_without_a_pod_may_be_older_or_newer_than_the_tables(edge):
+    release = load_tables().releases[edge]
+    part, pod = find_distinctive_type(release), define_type(load_tables().types[f"{CORE}PodSpec"], release)
+
+    assert recognize_release([part]) is None
+    assert recognize_release([part, pod]) == release
+
+
+def test_part_without_a_pod_is_recognized_between_the_ends_of_the_tables():
+    release = load_tables().releases[2]
+
+    assert recognize_release([find_distinctive_type(release)]) == release
