@@ -6,7 +6,7 @@ import polib
 import pytest
 from apiglot.i18n.entries import DRAFT, WRITTEN_FOR, Entry
 from apiglot.i18n.proposals import add_proposal, proposal_note
-from apiglot.i18n.provenance import is_unedited_machine_draft, record_machine_draft
+from apiglot.i18n.provenance import is_unedited_machine_draft, mark_outdated, read_provenance, record_machine_draft
 from msgspec.structs import replace
 
 from tests.i18n.builders import entry, message, started, texts, translated, updated
@@ -172,3 +172,63 @@ def test_a_persons_comment_that_starts_like_a_doubt_stays():
     assert entry.as_reviewed().notes == entry.notes
     assert entry.remarks == (entry.notes,)
     assert not entry.with_notes(DRAFT).as_fuzzy().as_reviewed().has_note(DRAFT)
+
+
+def write_draft(english, record=lambda found: found):
+    return edit(started(door(english)), english, lambda found: record(replace(found, msgstr=GERMAN_OPEN).as_fuzzy()))
+
+
+@pytest.mark.parametrize("by_model", [False, True])
+def test_the_record_of_a_draft_restores_a_draft_without_the_archive(by_model):
+    state = write_draft(OPEN, record_machine_draft) if by_model else write_draft(OPEN)
+
+    found = entry(updated(drop_archive(updated(state, door(LOCKED))), door(OPEN)), OPEN)
+
+    assert (found.msgstr, found.state) == (GERMAN_OPEN, "draft")
+    assert is_unedited_machine_draft(found) == by_model
+
+
+@pytest.mark.parametrize("previous", ["", OPEN])
+def test_a_machine_draft_is_still_one_after_a_cosmetic_change(previous):
+    state = write_draft(OPEN, lambda found: record_machine_draft(replace(found, previous=previous)))
+    respelled = OPEN.rstrip(".")
+
+    found = entry(updated(state, door(respelled)), respelled)
+
+    assert found.state == "draft"
+    assert read_provenance(found) == (respelled, "model")
+
+
+def test_a_cosmetic_change_leaves_an_outdated_text_with_the_english_that_it_was_written_for(outdated):
+    respelled = LOCKED.rstrip(".")
+
+    found = entry(updated(outdated, door(respelled)), respelled)
+
+    assert (found.state, found.previous) == ("outdated", OPEN)
+    assert getattr(read_provenance(found), "english", "") != respelled
+
+
+def test_no_review_is_restored_if_an_editor_dropped_the_previous_english(outdated):
+    state = edit(drop_archive(outdated), LOCKED, lambda found: replace(found, previous=""))
+
+    assert read_provenance(entry(state, LOCKED)) == ("", "reviewer")
+    assert entry(updated(state, door(OPEN)), OPEN).state == "outdated"
+
+
+def test_an_entry_that_only_its_previous_english_shows_to_be_outdated_gets_the_note():
+    from_msgmerge = Entry(msgid=LOCKED, msgstr=GERMAN_OPEN, previous=OPEN, flags=("fuzzy",))
+
+    assert replace(mark_outdated(from_msgmerge), previous="").state == "outdated"
+
+
+def test_a_machine_draft_that_lives_on_in_its_successor_is_not_archived():
+    state = updated(write_draft(OPEN, record_machine_draft), door(LOCKED))
+
+    assert entry(state, LOCKED).msgstr == GERMAN_OPEN
+    assert "archive" not in {catalog.domain for catalog in state.catalogs}
+
+
+def test_a_machine_draft_without_a_successor_is_archived():
+    state = updated(write_draft(OPEN, record_machine_draft))
+
+    assert entry(state, OPEN, "archive").msgstr == GERMAN_OPEN

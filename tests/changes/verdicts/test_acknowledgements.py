@@ -4,8 +4,15 @@ from __future__ import annotations
 
 import pytest
 from apiglot.changes.change import Change
-from apiglot.changes.verdicts.acknowledgements import Ack, apply_acknowledgements, parse_acks
+from apiglot.changes.verdicts.acknowledgements import (
+    Ack,
+    apply_acknowledgements,
+    fingerprint_subtree,
+    format_entry,
+    parse_acks,
+)
 from apiglot.errors import ConfigError
+from msgspec.structs import replace
 
 REMOVED = Change(rule="field-removed", level="error", path="a.B.c", base="string")
 ADDED = Change(rule="field-added", level="info", path="a.B.d", revision="string")
@@ -83,3 +90,44 @@ def test_a_file_of_another_form_is_refused(text: str):
 
 def test_the_last_entry_can_be_deleted():
     assert () == parse_acks("acknowledgements:\n", where="acks.yaml")
+
+
+@pytest.mark.parametrize("text", ["", "\n", "---\n", "# Nothing yet.\n\n  # Later.\n"])
+def test_a_file_may_be_empty(text: str):
+    assert () == parse_acks(text, where="acks.yaml")
+
+
+def test_the_fingerprint_of_an_embedded_type_acknowledges_all_its_changes():
+    members = [replace(change, group="0a1b2c3d4e5f") for change in (REMOVED, ADDED)]
+    own = replace(REMOVED, path="a.B.e")
+
+    assert (own,) == apply_acknowledgements(
+        [*members, own], (Ack(fingerprint="0a1b2c3d4e5f", reason="Known."),)
+    ).remaining
+
+
+def acknowledge_subtree(subtree: str, *changes: Change) -> tuple[Ack, ...]:
+    lines = format_entry(fingerprint_subtree(subtree, changes), "the route", subtree)
+    return parse_acks("\n".join(["acknowledgements:", *lines]), where="acks.yaml")
+
+
+@pytest.mark.parametrize("subtree", ["a.B.c", "B.c"], ids=["path", "label"])
+def test_a_subtree_acknowledges_the_changes_at_and_below_it(subtree: str):
+    at, below, beside = (replace(REMOVED, path=f"a.{label}", label=label) for label in ("B.c", "B.c.d", "B.cd"))
+
+    found = apply_acknowledgements([at, below, beside], acknowledge_subtree(subtree, at, below))
+
+    assert ((beside,), ()) == (found.remaining, found.unused)
+
+
+def test_a_subtree_acknowledges_nothing_once_it_has_another_change():
+    acks = acknowledge_subtree("a.B", ADDED)
+
+    found = apply_acknowledgements([ADDED, REMOVED], acks)
+
+    assert ((ADDED, REMOVED), acks) == (found.remaining, found.unused)
+
+
+@pytest.mark.parametrize("other", [replace(ADDED, rule="description-changed"), replace(ADDED, cause="0a1b2c3d4e5f")])
+def test_a_text_or_an_implied_change_does_not_void_the_entry_of_a_subtree(other: Change):
+    assert (other,) == apply_acknowledgements([REMOVED, other], acknowledge_subtree("a.B", REMOVED)).remaining
