@@ -4,6 +4,7 @@ import pytest
 from apiglot.i18n.built_in_review import make_copy
 from apiglot.i18n.entries import DOUBTFUL, OUTDATED, SENTENCE_DRAFT, Catalog, Entry
 from apiglot.i18n.shared_catalogs import SharedTranslations
+from apiglot.i18n.source_language import SourceLanguage
 from apiglot.i18n.supplied import checksum_text
 from apiglot.i18n.translations import Translations
 from msgspec.structs import replace
@@ -104,3 +105,11 @@ def test_an_archived_draft_or_a_text_that_a_current_pattern_covers_is_not_shown(
     found = Translations("de", [archive, catalog(Entry(msgid="name of the {kind}"))], drafts=[KEY])
 
     assert [found.lookup(text).state for text in (ENGLISH, "name of the Pod")] == ["fallback", "fallback"]
+
+
+def test_an_english_text_in_a_japanese_project_does_not_pass_for_japanese():
+    japanese = Translations("ja", source=SourceLanguage(locale="ja", english_titles=frozenset({ENGLISH})))
+
+    shown = [japanese.lookup(text) for text in ("扉。", ENGLISH)]
+
+    assert [(each.state, each.language) for each in shown] == [("translated", "ja"), ("fallback", "en")]

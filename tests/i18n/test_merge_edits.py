@@ -2,9 +2,9 @@
 
 import pytest
 from apiglot.i18n.built_in_review import make_copy
-from apiglot.i18n.entries import AWAITS_REVIEW, DOUBTFUL, DRAFT, Entry
+from apiglot.i18n.entries import AWAITS_REVIEW, DOUBTFUL, DRAFT, SENTENCE_DRAFT, Entry
 from apiglot.i18n.merge import merge_catalogs
-from apiglot.i18n.supplied import is_unedited_copy
+from apiglot.i18n.supplied import checksum_text, is_unedited_copy
 from msgspec.structs import replace
 
 from tests.i18n.builders import LAYOUT, entry, message, started, translated, updated
@@ -35,13 +35,15 @@ def test_a_text_that_an_editor_commented_out_returns_to_its_message():
     assert updated(state, *door(OPEN)).report.locales[0].returned == (OPEN,)
 
 
-@pytest.mark.parametrize(("msgstr", "is_reviewed"), [(OPEN_UK, False), (FAN_UK, True)], ids=["other", "own"])
-def test_a_removed_message_that_comes_back_with_the_text_of_another_is_not_reviewed(msgstr, is_reviewed):
+@pytest.mark.parametrize(
+    ("msgstr", "expected"), [(OPEN_UK, "untranslated"), (FAN_UK, "translated")], ids=["other", "own"]
+)
+def test_a_removed_message_that_comes_back_with_the_text_of_another_is_not_reviewed(msgstr, expected):
     resolved = put(updated(reviewed(), *door(LOCKED)), Entry(msgid=FAN, msgstr=msgstr))
 
     state = updated(updated(resolved, *door(LOCKED)), *door(LOCKED), message(FAN))
 
-    assert entry(state, FAN).translated == is_reviewed
+    assert entry(state, FAN).state == expected
     assert entry(state, OPEN, "archive").msgstr == OPEN_UK
 
 
@@ -165,3 +167,26 @@ def test_the_report_tells_a_replaced_translation_from_one_that_goes_out_of_use()
 
     assert (report.added, report.removed) == ((LOCKED, "A tray."), (OPEN, FAN))
     assert (report.locales[0].archived, report.locales[0].untranslated) == ((FAN,), ("A tray.",))
+
+
+def test_an_archived_comment_does_not_keep_a_message_from_the_translation_of_its_predecessor():
+    commented = put(started(*door(LOCKED)), Entry(msgid=LOCKED, notes="Ask the baker."))
+    state = translated(updated(commented, *door(OPEN)), {OPEN: OPEN_UK})
+
+    found = entry(updated(state, *door(LOCKED)), LOCKED, "storage")
+
+    assert (found.msgstr, found.state, found.remarks) == (OPEN_UK, "outdated", ("Ask the baker.",))
+
+
+def test_an_unedited_draft_from_known_sentences_is_not_passed_on():
+    draft = Entry(msgid=OPEN, msgstr=OPEN_UK, flags=("fuzzy",), notes=SENTENCE_DRAFT + checksum_text(OPEN_UK))
+
+    assert not entry(updated(put(started(*door(OPEN)), draft), *door(LOCKED)), LOCKED).has_text
+
+
+def test_joined_paragraphs_quote_the_english_that_an_outdated_part_was_written_for():
+    state = updated(translated(started(*door(OPEN, FAN)), {OPEN: OPEN_UK, FAN: FAN_UK}), *door(LOCKED, FAN))
+
+    state = updated(state, *door(f"{LOCKED} {FAN}"))
+
+    assert state.report.locales[0].fuzzy == ((f"{OPEN}\n\n{FAN}", f"{LOCKED} {FAN}"),)

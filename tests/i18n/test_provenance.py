@@ -6,7 +6,13 @@ import polib
 import pytest
 from apiglot.i18n.entries import DRAFT, WRITTEN_FOR, Entry
 from apiglot.i18n.proposals import add_proposal, proposal_note
-from apiglot.i18n.provenance import is_unedited_machine_draft, mark_outdated, read_provenance, record_machine_draft
+from apiglot.i18n.provenance import (
+    is_unedited_machine_draft,
+    mark_outdated,
+    read_provenance,
+    record_machine_draft,
+    restore_original,
+)
 from msgspec.structs import replace
 
 from tests.i18n.builders import entry, message, started, texts, translated, updated
@@ -232,3 +238,9 @@ def test_a_machine_draft_without_a_successor_is_archived():
     state = updated(write_draft(OPEN, record_machine_draft))
 
     assert entry(state, OPEN, "archive").msgstr == GERMAN_OPEN
+
+
+def test_a_text_that_was_confirmed_for_its_new_english_is_not_taken_back_to_the_old(outdated):
+    confirmed = replace(entry(outdated, LOCKED), flags=())
+
+    assert restore_original(confirmed) == confirmed

@@ -97,3 +97,12 @@ def test_a_platforms_copy_of_the_english_is_untranslated_and_stays_in_the_file()
 
     assert found.state == "untranslated"
     assert store(OPEN, before=copy) == copy
+
+
+def test_an_entry_that_is_later_added_where_another_was_removed_gets_a_stand_in():
+    fan = Entry(msgid="The fan.", msgstr="Der Lüfter.")
+    stored = None
+    for entries in ((fan, OPEN), (fan,), (fan, LOCKED)):
+        stored = prepare_entries(catalog(*entries), stored)
+
+    assert stored.by_key[LOCKED.key].has_note(STAND_IN)

@@ -169,3 +169,9 @@ def test_the_version_of_a_path_without_a_kind_counts_too(version, expected):
     model = api(discovery=(operation(f"/apis/example.com/{version}/"),))
 
     assert lacks_stable_version([model], Diff(), "error") == expected
+
+
+def test_a_changed_policy_does_not_displace_a_notice_that_fails_the_run():
+    notices = list_notices(project(), DOCUMENT.add_notices(UNREAD), Diff(stability="stable"), [])
+
+    assert summarize(notices) == [("not-checked", "api.yaml", "error"), ("policy-changed", "diff.stability", "note")]
