@@ -326,7 +326,7 @@ def test_diff_takes_the_source_language_of_documents(tmp_path, monkeypatch):
 
 def test_diff_without_a_project_hints_at_the_source_language(tmp_path):
     old = write_crd(tmp_path, {"mode": "Режим лампи."}).rename(tmp_path / "old.yaml")
-    new = write_crd(tmp_path, {"mode": MODE})
+    new = write_crd(tmp_path, {"mode": COLOUR})
 
     assert "seem to be in Ukrainian" in invoke("diff", old, new)
     assert "hint:" not in invoke("diff", old, new, "--source-locale", "uk")
