@@ -219,7 +219,8 @@ def test_new_sources_can_change_the_source_language(tmp_path):
     assert "X-Source-Language: uk" in (project / "locales/light.pot").read_text(encoding="utf-8")
 
 
-def test_a_command_without_a_project_hints_at_the_source_language(tmp_path):
+def test_a_command_without_a_project_hints_at_the_source_language(tmp_path, monkeypatch):
+    monkeypatch.chdir(tmp_path)
     source = tmp_path / "api.json"
     tags = [{"name": "invoices", "description": "請求書"}]
     source.write_text(rest_document("/invoices", tags=tags, servers=[{"url": "/", "description": "本番のサーバー"}]))

@@ -31,6 +31,8 @@ LAYOUT = [
     "former_anchor",
     "former_anchors",
     "has_tag_title",
+    "title_lang",
+    "Topic.alternative",
     "tag_group",
     "tag_groups",
     "commonmark",
