@@ -219,8 +219,7 @@ def test_new_sources_can_change_the_source_language(tmp_path):
     assert "X-Source-Language: uk" in (project / "locales/light.pot").read_text(encoding="utf-8")
 
 
-def test_a_command_without_a_project_hints_at_the_source_language(tmp_path, monkeypatch):
-    monkeypatch.chdir(tmp_path)
+def test_a_command_without_a_project_hints_at_the_source_language(tmp_path):
     source = tmp_path / "api.json"
     tags = [{"name": "invoices", "description": "請求書"}]
     source.write_text(rest_document("/invoices", tags=tags, servers=[{"url": "/", "description": "本番のサーバー"}]))
@@ -325,7 +324,8 @@ def test_diff_takes_the_source_language_of_documents(tmp_path, monkeypatch):
     assert "en/reference" not in report
 
 
-def test_diff_without_a_project_hints_at_the_source_language(tmp_path):
+def test_diff_without_a_project_hints_at_the_source_language(tmp_path, monkeypatch):
+    monkeypatch.chdir(tmp_path)
     old = write_crd(tmp_path, {"mode": "Режим лампи."}).rename(tmp_path / "old.yaml")
     new = write_crd(tmp_path, {"mode": COLOUR})
 
