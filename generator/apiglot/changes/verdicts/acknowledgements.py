@@ -33,6 +33,10 @@ class Ack(Record, frozen=True, kw_only=True):
         """The fingerprint, or else the subtree, or else the rule and path."""
         return self.fingerprint or self.subtree or f"{self.rule} {self.path}"
 
+    def covers(self, change: Change) -> bool:
+        """Return whether this entry accepts a change. One for a subtree depends on the other changes too."""
+        return self.subject in _list_subjects(change)
+
 
 def _list_subjects(change: Change) -> set[str]:
     return {change.fingerprint, change.group or change.fingerprint, f"{change.rule} {change.path}"}
