@@ -11,12 +11,13 @@ UNSPACED = "\u0e00-\u0e7f\u3005\u3040-\u30ff\u3400-\u9fff\uac00-\ud7a3"
 """Thai, Japanese, Chinese and Korean letters, which may touch a URL or a mark: `cronを参照`, `_안내서_를`."""
 _COMBINING = "\u0300-\u036f\u064b-\u065f\u0900-\u0963\u0966-\u0dff"
 _SPACED_LETTER = rf"(?:[^\W\x00-\x7f{UNSPACED}\uff00-\uffef]|[{_COMBINING}])"
-_LETTER = rf"(?:{_SPACED_LETTER}|(?!を)[{UNSPACED}])"
-"""A letter outside ASCII. を is only ever a particle."""
+_UNSPACED_SIGNS = "\u0e00-\u0e7f\u3040-\u30ff"
+_LETTER = rf"(?:(?!を)(?:[^\W\x00-\x7f\uff00-\uffef]|[{_COMBINING}{_UNSPACED_SIGNS}]))"
+"""A letter outside ASCII. を is only ever a particle. This avoids UNSPACED, each copy of which is slow to compile."""
 _PARTICLE = rf"(?:[을를은는이가와과의로에]|으로|에서)(?![{UNSPACED}])"
 
 _IN_HOST = rf"(?:[A-Za-z0-9]|{_SPACED_LETTER})"
-_HOST = rf"https?://(?:[{UNSPACED}]{{1,63}}\.)?{_IN_HOST}(?:[.-]*+{_IN_HOST})*(?::[0-9]+)?"
+_HOST = rf"https?://(?:[{UNSPACED}]{{1,63}}\.)?(?![.-])(?:[.-]*+{_IN_HOST})+(?::[0-9]+)?"
 _ASCII = r"[A-Za-z0-9\-._~:/?#@!$&()*+,;=%]"
 _FIRST_LETTER = (
     rf"(?<=[/#=&_+-])(?!{_PARTICLE}){_LETTER}"  # wiki/루멘
