@@ -247,7 +247,6 @@ ROWS: dict[str, Callable[[Workspace, int], Iterator[Figure]]] = {
     "compact": measure_compact_export,
     "rest": measure_rest,
     "github": measure_github,
-    "opening": measure_opening,
     "source": measure_source_export,
     "whole": measure_whole_api,
     "crds": measure_crds,
@@ -257,5 +256,7 @@ ROWS: dict[str, Callable[[Workspace, int], Iterator[Figure]]] = {
     "diff": measure_diff_scale,
     "cel": measure_replaced_rules,
     "size": measure_size,
+    # After the rows that measure memory: this one makes the benchmark large, and a child reports its parent's peak.
+    "opening": measure_opening,
     "tests": measure_tests,
 }
