@@ -124,9 +124,7 @@ def harvest(
 
 
 def _report_omissions(run: Run, result: Harvest) -> None:
-    from apiglot.harvest.documents import NOT_EXPORTED
-
-    if count := sum(text.why == NOT_EXPORTED for page in result.pages for text in page.texts):
+    if count := sum(text.needs_source_output for page in result.pages for text in page.texts):
         advice = "to keep them, add an output with `format: source` to apiglot.yml, and harvest again"
         run.info(f"warning: {format_count(count, 'text')} that pages do not show had no message; {advice}")
     if result.skipped:

@@ -16,7 +16,7 @@ from apiglot.errors import ConfigError
 from apiglot.harvest.alignment import TOO_LONG, split_blocks
 from apiglot.harvest.api_index import PageText
 from apiglot.harvest.matching import Match, fingerprint
-from apiglot.harvest.outcomes import NATIVE, Harvester
+from apiglot.harvest.outcomes import Harvester
 from apiglot.harvest.results import Candidate, Drift, Outcome
 from apiglot.i18n.checks.finding import Context
 from apiglot.i18n.messages import FLAG, Message, match_pattern
@@ -31,7 +31,7 @@ from apiglot.sources.prose.places import Place, ProseDocument, is_localized_path
 
 _SUFFIXES = (".json", ".yaml", ".yml")
 _VERSION_KEY = re.compile(rb"""^["']?(?:openapi|swagger)["']?\s*:|"(?:openapi|swagger)"\s*:\s*["\d]""", re.MULTILINE)
-NOT_EXPORTED = "it has no message, because pages do not show it and the project has no `source` output"
+_NOT_EXPORTED = "it has no message, because pages do not show it and the project has no `source` output"
 
 _Position = tuple[SourceFile, Pointer]
 
@@ -155,7 +155,7 @@ class DocumentHarvester(Harvester):
             return outcome
         outcome = replace(outcome, path=description.path.part)
         if not outcome.needed:
-            return outcome if outcome.why == NATIVE else replace(outcome, why=NOT_EXPORTED)
+            return outcome if outcome.is_native else replace(outcome, why=_NOT_EXPORTED, needs_source_output=True)
 
         candidates = [_verify_exactly(candidate, description.english) for candidate in outcome.found]
         # The same sequence of paragraphs, items and cells leaves nothing to align.

@@ -40,7 +40,7 @@ _BLOCKING_WARNINGS = frozenset({
 })  # fmt: skip
 """The warnings that make a text doubtful. `update --accept` holds back those with other warnings about content."""
 
-NATIVE = "the source text is already in this language"
+_NATIVE = "the source text is already in this language"
 
 _Translation = tuple[MessageKey, str]
 """A message and a msgstr. Several pages can have the same one."""
@@ -156,8 +156,9 @@ class Harvester:
 
         outcome = Outcome(label=description.label, path=_format_path(path), state="english")
         if not self._needs_translation(path):
-            why = NATIVE if path.at(1) in self._messages else "Apiglot's pages omit this boilerplate"
-            return replace(outcome, state="kept", why=why, needed=False)
+            is_native = path.at(1) in self._messages
+            why = _NATIVE if is_native else "Apiglot's pages omit this boilerplate"
+            return replace(outcome, state="kept", why=why, needed=False, is_native=is_native)
         if _is_english(description.text, f"{english} {description.english}"):
             return outcome
 

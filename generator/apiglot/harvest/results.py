@@ -49,6 +49,10 @@ class Outcome(Record, frozen=True, kw_only=True):
     found: tuple[Candidate, ...] = ()
     needed: bool = True
     """False for boilerplate that has no message, which does not count towards the share."""
+    is_native: bool = False
+    """Whether it needs no translation because the source text is in the locale's language."""
+    needs_source_output: bool = False
+    """Whether it is a text of a document that would have a message only with a `source` output."""
 
     @property
     def verified(self) -> bool:
