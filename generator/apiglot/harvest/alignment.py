@@ -20,7 +20,6 @@ from apiglot.text.inline import split_sentences
 
 PARAGRAPH = "paragraph"
 ITEM = "list item"
-TOO_LONG = "the description is too long to align reliably"
 _VALUE = "value "
 """The start of the kind of an enum value's block. The value follows."""
 
@@ -79,6 +78,8 @@ class Aligned(NamedTuple):
 
     text: str = ""
     doubt: str = ""
+    is_too_long: bool = False
+    """Whether the doubt is that the description was too long to align."""
 
 
 class _Fragment(NamedTuple):
@@ -222,11 +223,11 @@ def _align_prose(english: Sequence[Block], translated: Sequence[Block]) -> list[
     if len(english) * len(fragments) ** 2 <= 2 * _MAX_SPANS:
         return _Aligner(english, fragments).solve()
 
-    doubt = TOO_LONG
+    doubt = "the description is too long to align reliably"
     if len(english) == len(translated):
-        return [Aligned(block.text, doubt) for block in translated]
+        return [Aligned(block.text, doubt, is_too_long=True) for block in translated]
     whole_text = join_sentences(block.text for block in translated)
-    return [Aligned(whole_text, doubt)] + [Aligned()] * (len(english) - 1)
+    return [Aligned(whole_text, doubt, is_too_long=True)] + [Aligned()] * (len(english) - 1)
 
 
 def _split_fragments(blocks: Sequence[Block]) -> Iterator[_Fragment]:

@@ -13,7 +13,7 @@ from typing import NamedTuple
 from msgspec.structs import replace
 
 from apiglot.errors import ConfigError
-from apiglot.harvest.alignment import TOO_LONG, split_blocks
+from apiglot.harvest.alignment import split_blocks
 from apiglot.harvest.api_index import PageText
 from apiglot.harvest.matching import Match, fingerprint
 from apiglot.harvest.outcomes import Harvester
@@ -160,7 +160,9 @@ class DocumentHarvester(Harvester):
         candidates = [_verify_exactly(candidate, description.english) for candidate in outcome.found]
         # The same sequence of paragraphs, items and cells leaves nothing to align.
         if _list_kinds(description.text) == _list_kinds(description.english or self._full_english[description.path]):
-            candidates = [replace(each, doubt="") if each.doubt == TOO_LONG else each for each in candidates]
+            candidates = [
+                replace(each, doubt="", is_too_long=False) if each.is_too_long else each for each in candidates
+            ]
         return replace(outcome, found=tuple(candidates))
 
     def _create_candidate(self, message: Message, match: Match) -> Candidate:

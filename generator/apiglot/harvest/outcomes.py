@@ -172,8 +172,8 @@ class Harvester:
                 continue
             message_count += 1
             if match.translation and not _is_english_prose(match.translation, match.english):
-                doubt = placement_doubt or match.doubt
-                candidates.append(self._create_candidate(message, match._replace(doubt=doubt)))
+                placed = match._replace(doubt=placement_doubt, is_too_long=False) if placement_doubt else match
+                candidates.append(self._create_candidate(message, placed))
 
         untranslated = message_count - len(candidates)
         if untranslated:
@@ -185,6 +185,7 @@ class Harvester:
         msgstr = match_markup(match.english, match.translation, self._context.names)
         is_from_english = self._context.source.has_english(match.english)
         doubt = match.doubt or (_find_damage(msgstr, match.english) if is_from_english else "")
+        is_too_long = match.is_too_long
 
         shared_message = match_pattern(match.english)
         if shared_message:
@@ -192,13 +193,21 @@ class Harvester:
             with_placeholders = self._insert_names(msgstr, names)
             if with_placeholders is None:
                 doubt = "the name that the placeholder replaces is missing"
+                is_too_long = False
             else:
                 msgstr = with_placeholders
 
         entry = apply_safe_fixes(Entry(msgid=message.msgid, msgstr=msgstr), self._context.locale)
         is_verified = match.source == match.english
         previous = "" if is_verified else match.source
-        return Candidate(key=message.key, msgstr=entry.msgstr, previous=previous, verified=is_verified, doubt=doubt)
+        return Candidate(
+            key=message.key,
+            msgstr=entry.msgstr,
+            previous=previous,
+            verified=is_verified,
+            doubt=doubt,
+            is_too_long=is_too_long,
+        )
 
     def _insert_names(self, translation: str, names: Mapping[str, str]) -> str | None:
         """Replace names with their placeholders. A language can spell the name of a kind in its own script."""

@@ -26,6 +26,8 @@ class Candidate(Record, frozen=True, kw_only=True):
     previous: str = ""
     """The English that it translates, if that is known to differ from the msgid."""
     doubt: str = ""
+    is_too_long: bool = False
+    """Whether the doubt is that the description was too long to align."""
 
     @property
     def problem(self) -> str:
