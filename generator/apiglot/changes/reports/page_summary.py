@@ -162,7 +162,10 @@ def describe_origins(change: TranslationChange) -> str:
     before, after = (_name_origin(wording) for wording in (change.before, change.after))
     if before and after and before != after:
         return f"was {before}, now {after}"
-    return "" if (after or before) == "the project's own" else after or f"was {before}"
+    latest = change.after or change.before
+    if latest and latest.origin == "project" and not latest.is_draft:
+        return ""
+    return after or f"was {before}"
 
 
 def _name_origin(wording: Wording | None) -> str:
