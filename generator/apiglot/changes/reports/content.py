@@ -13,6 +13,7 @@ from msgspec.structs import replace
 from apiglot.changes.change import LEVELS, Change, Level, severity_order
 from apiglot.changes.notices import Notice
 from apiglot.changes.pages import PageDiff
+from apiglot.changes.reports.page_summary import format_page_summary
 from apiglot.changes.rules import ADJUSTMENTS, TEXT_RULES, get_rule
 from apiglot.changes.verdicts.acknowledgements import Ack, Acknowledged
 from apiglot.changes.wording import format_name, format_placeholders
@@ -414,16 +415,21 @@ def _common_length(base: list[str], revision: list[str]) -> int:
 
 
 def format_counts(counts: dict[Level, int]) -> str:
-    """Format counts as `1 error, 2 notes`, or as `no changes`."""
+    """Format counts as `1 error, 2 notes`; empty if there are none."""
     shown = [format_count(number, level) for level, number in counts.items() if number and level != "hidden"]
-    return ", ".join(shown) or "no changes"
+    return ", ".join(shown)
 
 
 def format_summary(report: Report) -> str:
+    """Return the counts of API and page changes. It never says "no changes" when pages change."""
+    pages = format_page_summary(report.pages) if report.pages else ""
+    api = _format_api_summary(report, if_unchanged="no API changes" if pages or report.is_api_only else "no changes")
+    return f"{api}; {pages}" if pages else api
+
+
+def _format_api_summary(report: Report, if_unchanged: str) -> str:
     """Return the counts, with anything that could make them look better than they are."""
-    text = format_counts(count_levels(report.changes))
-    if report.is_api_only:
-        text = text.replace("no changes", "no API changes")
+    text = format_counts(count_levels(report.changes)) or if_unchanged
     changes = [entry.change for entry in group_entries(report.changes)]
     if tolerated := sum(each.effect == "breaking" and each.level != "error" for each in changes):
         text += f" ({format_count(tolerated, 'breaking change')} below error level)"

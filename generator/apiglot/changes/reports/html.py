@@ -31,7 +31,6 @@ from apiglot.changes.reports.content import (
 )
 from apiglot.changes.reports.counterexample import format_counterexample
 from apiglot.changes.reports.page_folds import fold_pages, join_translations
-from apiglot.changes.reports.pages import add_page_summary
 from apiglot.changes.reports.translation_counts import COLUMNS, count_translations
 from apiglot.changes.reports.verdict import format_verdict
 from apiglot.changes.reports.words import compare_words
@@ -62,7 +61,7 @@ def render_html(report: Report, where: Locator = locate_nothing) -> str:
         verdict=format_verdict(report),
         has_failed=reaches_threshold(report, report.fail_on),
         notice_titles=NOTICE_TITLES,
-        totals=add_page_summary(format_summary(report), report.pages),
+        totals=format_summary(report),
         api_errors=group_sections(select_level(urgent, "error")),
         api_breaks=group_sections(tolerated),
         api_sections={level: group_sections(select_level(others, level)) for level in LEVELS[1:-1]},

@@ -44,7 +44,6 @@ from apiglot.changes.reports.content import (
 from apiglot.changes.reports.counterexample import format_counterexample
 from apiglot.changes.reports.pages import (
     PageList,
-    add_page_summary,
     list_page_annotations,
     list_page_details,
     list_page_problems,
@@ -200,7 +199,7 @@ def _render_head(report: Report) -> Iterator[str]:
     for notice in shorten_notices(report.notices):
         detail = f" ({code_span(truncate_middle(notice.detail))})" if notice.detail else ""
         yield f"- **{NOTICE_TITLES[notice.reason]}:** {code_span(notice.what)}: {notice.explanation}{detail}"
-    summary = add_page_summary(format_summary(report), report.pages)
+    summary = format_summary(report)
     yield from ("", f"{code_span(report.base)} → {code_span(report.revision)}: {summary}", "")
     for advice in list_advice(report):
         yield from (advice, "")

@@ -26,7 +26,6 @@ from apiglot.changes.reports.page_summary import (
     describe_origins,
     excerpt_changes,
     format_page_counts,
-    format_page_summary,
     group_passages,
     index_pages,
     list_problems,
@@ -61,12 +60,6 @@ _ANNOTATED = 5
 _WORD_MARKS = {"": "{}", "removed": "[-{}-]", "added": "{{+{}+}}"}
 """The notation of `git diff --word-diff`, which needs no colour."""
 _WORD_TAGS = {"": "{}", "removed": "<del>{}</del>", "added": "<ins>{}</ins>"}
-
-
-def add_page_summary(api_summary: str, diff: PageDiff | None) -> str:
-    """Extend the last line of the text report, so that it never says "no changes" when pages change."""
-    pages = format_page_summary(diff) if diff else ""
-    return f"{api_summary.replace('no changes', 'no API changes')}; {pages}" if pages else api_summary
 
 
 def list_page_sections(diff: PageDiff) -> dict[str, Iterator[tuple[Span, ...]]]:

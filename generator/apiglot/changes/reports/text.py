@@ -27,7 +27,7 @@ from apiglot.changes.reports.content import (
     split_breaking,
 )
 from apiglot.changes.reports.counterexample import format_counterexample
-from apiglot.changes.reports.pages import Span, add_page_summary, list_page_sections
+from apiglot.changes.reports.pages import Span, list_page_sections
 from apiglot.changes.reports.translation_counts import COLUMNS, count_translations
 from apiglot.changes.reports.verdict import format_verdict, shorten_notices
 from apiglot.output import sanitize_value, truncate_middle
@@ -75,7 +75,7 @@ def render_text(report: Report, where: Locator = locate_nothing) -> Iterator[Lin
         yield from ((Styled(line, "code"),) for line in lines)
         yield ()
     names = f"{sanitize_value(report.base)} to {sanitize_value(report.revision)}: "
-    yield (Styled(names), Styled(add_page_summary(format_summary(report), report.pages), "heading"))
+    yield (Styled(names), Styled(format_summary(report), "heading"))
 
 
 def _render_notice(notice: Notice) -> Line:
