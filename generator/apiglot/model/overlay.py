@@ -389,9 +389,7 @@ def _suggest_key(key: str, known: Iterable[str]) -> str:
         if known_parent and known_name == name:
             same_name_elsewhere.add(known_key)
 
-    suggestion = suggest_name(name, sibling_names)
-    if suggestion and parent:
-        return suggestion.replace("did you mean ", f"did you mean {parent}.")
+    suggestion = suggest_name(name, sibling_names, prefix=f"{parent}." if parent else "")
     return suggestion or suggest_name(key, same_name_elsewhere)
 
 

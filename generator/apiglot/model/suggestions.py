@@ -6,7 +6,10 @@ import difflib
 from collections.abc import Iterable
 
 
-def suggest_name(name: str, names: Iterable[str]) -> str:
-    """Return `; did you mean attachRequired?` for the end of a message, or "" if no name is similar."""
+def suggest_name(name: str, names: Iterable[str], *, prefix: str = "") -> str:
+    """Return `; did you mean attachRequired?` for the end of a message, or "" if no name is similar.
+
+    `prefix` is shown before the suggested name, but is not compared.
+    """
     close = difflib.get_close_matches(name, sorted(names), n=1)
-    return f"; did you mean {close[0]}?" if close else ""
+    return f"; did you mean {prefix}{close[0]}?" if close else ""
