@@ -690,7 +690,7 @@ class Project(ProjectState):
             The number of `pages`, the `warnings`, whether the site was `published`, and a `source_warning` if
             the model is behind its sources.
         """
-        from apiglot.commands.checking.source_status import NEVER_IMPORTED, find_source_warning
+        from apiglot.commands.checking.source_status import find_source_warning, was_never_imported
         from apiglot.commands.publishing.generated import GeneratedFiles
         from apiglot.commands.publishing.layout_hint import recommend_layout
         from apiglot.site.assembly.build import build_site
@@ -701,7 +701,7 @@ class Project(ProjectState):
         generated = GeneratedFiles(self)
         plan = self._write_site_inputs(generated, selected)
         source_warning = find_source_warning(self)
-        if strict and source_warning == NEVER_IMPORTED:
+        if strict and was_never_imported(self):
             return BuildReport(published=False, pages=0, source_warning=source_warning)
         whole = generated.describe_site(Path(site_dir) if site_dir else None)
         options = mkdocs or whole.options

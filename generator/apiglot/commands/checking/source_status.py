@@ -20,7 +20,7 @@ from apiglot.workspace.state import ProjectState
 
 _ENTRY = "sources"
 _ADVICE = "run `apiglot import --update`"
-NEVER_IMPORTED = f"the reference is empty, because the sources in {FILE_NAME} were never imported; {_ADVICE}"
+_NEVER_IMPORTED = f"the reference is empty, because the sources in {FILE_NAME} were never imported; {_ADVICE}"
 _CHANGED = f"the sources have changed since the last import, so the reference is out of date; {_ADVICE}"
 _FILE_REFERENCE = re.compile(rb"""\$ref["']?\s*:\s*["']?[\w./]""")
 
@@ -31,12 +31,17 @@ class _Status(Record, frozen=True, kw_only=True):
     warning: str = ""
 
 
+def was_never_imported(project: ProjectState) -> bool:
+    """Return whether the project lists sources to import, but has no model."""
+    return not project.reads_sources_directly and bool(project.config.sources) and not project.model_texts
+
+
 def find_source_warning(project: ProjectState) -> str:
     """Return a warning if an import would change the model, and otherwise "". Missing sources are left to `check`."""
     if project.reads_sources_directly:
         return ""
-    if project.config.sources and not project.model_texts:
-        return NEVER_IMPORTED
+    if was_never_imported(project):
+        return _NEVER_IMPORTED
     try:
         return _compare_with_sources(project) if _list_source_paths(project) else ""
     except ApiglotError as error:
