@@ -254,3 +254,12 @@ def test_help_of_explain_names_the_earlier_spellings():
 @pytest.mark.usefixtures("project")
 def test_explain_refuses_two_different_formats():
     assert invoke("explain lamp --format json -o markdown").exit_code == 2
+
+
+@pytest.mark.parametrize("command", USERS["--source-locale"].split())
+def test_an_invalid_source_locale_is_a_usage_error(command, tmp_path):
+    with chdir(tmp_path):
+        result = invoke(f"{command} {shlex.quote(str(CRD))} --source-locale 'not a code'")
+
+    assert result.exit_code == 2
+    assert "Invalid value for --source-locale: " in result.stderr

@@ -74,8 +74,6 @@ class Run:
                 raise click.UsageError("SOURCE is empty. If it comes from a variable, check that the variable is set.")
             if Path(source, FILE_NAME).is_file():
                 raise click.UsageError(f"{source} is a project, not a source. Pass it with --project.")
-        if source_locale:
-            check_locales((source_locale,), "--source-locale")
         codes = tuple(dict.fromkeys((source_locale or ENGLISH, *locales)))
         check_locales(codes, "--locale")
         settings = {"locales": list(codes), **({"title": title} if title else {})}
@@ -141,8 +139,19 @@ layout_option = click.option(
     help="compact links embedded Kubernetes types, and shortens operations and repeats. Default: the setting, or full.",
 )
 
+
+def _check_source_locale(_context: click.Context, _option: click.Parameter, code: str) -> str:
+    if code:
+        check_locales((code,), "--source-locale")
+    return code
+
+
 source_locale_option = click.option(
-    "--source-locale", default="", metavar="CODE", help="With SOURCE: the language that it is written in. Default: en."
+    "--source-locale",
+    default="",
+    metavar="CODE",
+    callback=_check_source_locale,
+    help="With SOURCE: the language that it is written in. Default: en.",
 )
 
 

@@ -9,7 +9,7 @@ from typing import TYPE_CHECKING, Literal
 
 import click
 
-from apiglot.cli.context import Run, check_locales, report_format_option, source_locale_option
+from apiglot.cli.context import Run, report_format_option, source_locale_option
 from apiglot.cli.exit_codes import FINDINGS
 from apiglot.cli.printing import colorize
 from apiglot.output import format_count, sanitize_json
@@ -132,8 +132,6 @@ def diff(
         if value is not None and not value.strip():
             # An unset shell variable must not pass for "no changes".
             raise click.UsageError(f"{name} is empty. If it comes from a variable, check that the variable is set.")
-    if source_locale:
-        check_locales((source_locale,), "--source-locale")
     project = run.project_if_any()
     if record and (project is None or revision is not None):
         raise click.UsageError("--record writes to the project's model. Run it in a project and give BASE alone.")
