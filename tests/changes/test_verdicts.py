@@ -421,3 +421,12 @@ def test_a_parameter_encoding_that_format_1_stored_as_raw_keywords_is_no_change(
     )
 
     assert [] == list(find_changes(old, new))
+
+
+def test_a_rule_with_the_words_of_the_report_gets_a_counterexample():
+    rule = {"rule": "self != 'a; message: b'", "message": "is reserved"}
+
+    (change,) = compare_crds({"type": "string"}, {"type": "string", "x-kubernetes-validations": [rule]})
+
+    assert change.counterexample
+    assert "a; message: b" in change.counterexample.manifest.text

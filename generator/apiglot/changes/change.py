@@ -89,6 +89,10 @@ class Change(Record, frozen=True, kw_only=True):
     """The fingerprint of all changes that have the same `embedded`."""
     lowered_from: Level | None = None
     """The level that it would have without `unreleased` and `embedded`, if that is higher."""
+    base_expression: str = ""
+    """For a CEL rule, the old expression alone. `base` can also have its message."""
+    revision_expression: str = ""
+    """For a CEL rule, the new expression alone."""
 
     @property
     def fingerprint(self) -> str:

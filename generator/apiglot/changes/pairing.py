@@ -10,6 +10,8 @@ from itertools import pairwise, product
 from operator import attrgetter
 from typing import NamedTuple, TypeVar
 
+from msgspec.structs import replace
+
 from apiglot.changes.change import Change
 from apiglot.changes.location import Location
 from apiglot.changes.verdicts.effects import judge_required_set, judge_validation
@@ -73,7 +75,8 @@ def compare_validations(base: Facts, revision: Facts, location: Location) -> Ite
         same_message = old and new and _format_message(old) == _format_message(new)
         operands = (each and (_format_expression if same_message else _format_rule)(each) for each in (old, new))
         adjustment = judge_validation(new, location.context) if new else ""
-        yield location.compare_optional("validation", *operands, adjustment=adjustment)
+        change = location.compare_optional("validation", *operands, adjustment=adjustment)
+        yield replace(change, base_expression=old.rule if old else "", revision_expression=new.rule if new else "")
 
 
 def _format_expression(rule: Validation) -> str:

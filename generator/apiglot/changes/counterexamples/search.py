@@ -161,10 +161,12 @@ class _Search:
         change, route, sampler = self._change, self._route, self._sampler
         old, new = self._root.follow(route) or Node(AnyType(), None, {}), self._new_root.follow(route)
         replaced = list_removed_rules(old, new)[:_MAX_HINT_RULES] if new else []
-        hints = extract_hints(*(text.partition("; message")[0] for text in (change.revision, change.base)), *replaced)
+        hints = extract_hints(
+            change.revision_expression or change.revision, change.base_expression or change.base, *replaced
+        )
         if change.rule.startswith("one-of-") and new:
             hints = extract_hints(repr(old.facts.required_sets), repr(new.facts.required_sets))
-        if change.rule.startswith("validation-") and "oldSelf" in change.revision and new:
+        if "oldSelf" in change.revision_expression and new:
             for first, second in permutations(islice(sampler.iter_valid(old, hints), 8), 2):
                 if sampler.validate(new, second, first).errors and not sampler.validate(new, second).errors:
                     yield self._embed(second, route), self._embed(first, route)
@@ -241,7 +243,7 @@ class _Search:
         if change.rule == "field-added":
             return _is_at(problem.path, route, None)
         if change.rule.startswith(("validation-", "schema-")):
-            rule = change.revision.partition("; message")[0].removesuffix(" (optionalOldSelf)")
+            rule = change.revision_expression or change.revision
             return problem.rule == rule and _is_at(problem.path, route, None)
         keywords = next((each for prefix, each in _KEYWORDS.items() if change.rule.startswith(prefix)), ())
         if change.rule.startswith("bound-"):

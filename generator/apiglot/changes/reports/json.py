@@ -59,6 +59,7 @@ def _convert_change(change: Change, where: Locator) -> dict[str, Any]:
     """Return a change as plain data, with its fingerprint, file and line."""
     fields = asdict(change)
     del fields["page"]  # `file` identifies the page
+    del fields["base_expression"], fields["revision_expression"]  # `base` and `revision` contain them
     if example := change.counterexample:
         manifests = {"manifest": example.manifest.value, "previous": example.previous and example.previous.value}
         fields["counterexample"] = asdict(example) | manifests
