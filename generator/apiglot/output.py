@@ -13,7 +13,7 @@ import json
 import re
 import unicodedata
 from collections.abc import Collection
-from typing import Literal
+from typing import Literal, NamedTuple
 
 # Bidirectional controls and tag characters reorder or hide the surrounding text.
 _HIDING = re.compile("[\u061c\u200b\u200e\u200f\u2028\u2029\u202a-\u202e\u2060-\u2069\ufeff\U000e0000-\U000e007f]")
@@ -21,6 +21,19 @@ _HIDING = re.compile("[\u061c\u200b\u200e\u200f\u2028\u2029\u202a-\u202e\u2060-\
 _COMMAND = re.compile(r"^\s*:(?=:)|(?<=#)#(?=\[)", re.MULTILINE)
 _BACKTICKS = re.compile(r"`+")
 _MAX_LENGTH = 240
+
+
+class StatusLine(NamedTuple):
+    """A line for the user about what a command did."""
+
+    text: str
+    is_warning: bool = False
+    """Whether --quiet still prints it."""
+
+
+def create_warning(message: str) -> StatusLine:
+    """Return a message as a status line that starts with `warning: `."""
+    return StatusLine(f"warning: {message}", is_warning=True)
 
 
 def escape_unencodable_output(*streams: object) -> None:

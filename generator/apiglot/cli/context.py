@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import json
-from collections.abc import Callable
+from collections.abc import Callable, Iterable
 from pathlib import Path
 from typing import TYPE_CHECKING, Any, TypeVar
 
@@ -11,7 +11,7 @@ import click
 
 from apiglot.cli.printing import print_plan
 from apiglot.errors import ConfigError
-from apiglot.output import sanitize_line
+from apiglot.output import StatusLine, sanitize_line
 
 if TYPE_CHECKING:
     from apiglot.config import LayoutName
@@ -37,7 +37,7 @@ class Run:
 
         project = Project.load(self._folder(), on_scaffold=lambda plan: print_plan(plan, ""))
         for notice in project.recovery_notices:
-            self.info(notice)
+            print_to_stderr(notice)
         return project
 
     def project_or_sources(
@@ -78,8 +78,7 @@ class Run:
         check_locales(codes, "--locale")
         settings = {"locales": list(codes), **({"title": title} if title else {})}
         project = MemoryProject(sources, settings | ({"layout": layout} if layout else {}))
-        for notice in project.notices:
-            self.info(notice)
+        self.print_status(project.status_lines)
         return project
 
     def project_if_any(self) -> Project | None:
@@ -99,9 +98,15 @@ class Run:
         return self.options["project"] or find_project(Path.cwd())
 
     def info(self, text: str) -> None:
-        """Print a status line to stderr, unless --quiet is set. A warning is printed even then."""
-        if not self.quiet or text.startswith("warning: "):
+        """Print a status line to stderr, unless --quiet is set."""
+        if not self.quiet:
             print_to_stderr(text)
+
+    def print_status(self, lines: Iterable[StatusLine]) -> None:
+        """Print status lines to stderr. With --quiet, print only the warnings."""
+        for line in lines:
+            if line.is_warning or not self.quiet:
+                print_to_stderr(line.text)
 
 
 def _refuse_source_options(title: str, source_locale: str) -> None:

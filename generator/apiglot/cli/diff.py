@@ -9,7 +9,7 @@ from typing import TYPE_CHECKING, Literal
 
 import click
 
-from apiglot.cli.context import Run, report_format_option, source_locale_option
+from apiglot.cli.context import Run, print_to_stderr, report_format_option, source_locale_option
 from apiglot.cli.exit_codes import FINDINGS
 from apiglot.cli.printing import colorize
 from apiglot.output import format_count, sanitize_json
@@ -151,7 +151,7 @@ def diff(
         caller=_find_caller(),
     )
     compare = project.compare if project else Project.compare_without_project
-    report, before, after, compared = compare(request, log=run.info)
+    report, before, after, compared = compare(request, log=run.info, warn=print_to_stderr)
     written = _record(project, report, record) if project and record else ""
     locator = create_locator(compared, after, before, from_top=form == "github")
     for file, file_format in outputs.items():

@@ -126,7 +126,7 @@ def harvest(
 def _report_omissions(run: Run, result: Harvest) -> None:
     if count := sum(text.needs_source_output for page in result.pages for text in page.texts):
         advice = "to keep them, add an output with `format: source` to apiglot.yml, and harvest again"
-        run.info(f"warning: {format_count(count, 'text')} that pages do not show had no message; {advice}")
+        print_to_stderr(f"warning: {format_count(count, 'text')} that pages do not show had no message; {advice}")
     if result.skipped:
         run.info(f"skipped {format_count(result.skipped, 'page')} that Apiglot generated")
     for place in result.unused_edits:

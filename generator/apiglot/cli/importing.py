@@ -141,8 +141,9 @@ def _print_import(run: Run, result: Import | None, label: str = "") -> None:
     if result is None:
         run.info("nothing imported: apiglot.yml lists no sources, or one of them is missing")
         return
-    for line in (format_counts(result.result.api), label + summarize_plan(result.plan), *result.notices):
-        run.info(line)
+    run.info(format_counts(result.result.api))
+    run.info(label + summarize_plan(result.plan))
+    run.print_status(result.status_lines)
 
 
 def _print_intake(run: Run, project: Project, intake: Intake) -> None:

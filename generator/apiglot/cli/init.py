@@ -92,8 +92,10 @@ def _print_intake(run: Run, intake: Intake) -> None:
     from apiglot.commands.translating.backlog import describe_backlog
 
     assert intake.imported
-    for line in (format_counts(intake.imported.api), *intake.imported.notices, *map(describe_backlog, intake.backlogs)):
-        run.info(line)
+    run.info(format_counts(intake.imported.api))
+    run.print_status(intake.imported.status_lines)
+    for backlog in intake.backlogs:
+        run.info(describe_backlog(backlog))
 
 
 def _choose_folder(argument: Path | None, option: Path | None) -> Path:

@@ -48,8 +48,9 @@ class MemoryProject(Project):
         super().__init__(root)
         self._sources, self._settings = tuple(map(str, sources)), settings
         self._adoption_name, self._adoption_file = str(adopted), Path(adopted).absolute()
-        self.imported, self.notices = import_in_memory(ProjectState(root), self._sources)
+        self.imported, self.status_lines = import_in_memory(ProjectState(root), self._sources)
         """The model, and one line for each input that the import skipped."""
+        self.notices = tuple(line.text for line in self.status_lines)
         self.overlays = ()
         self._is_model_written = False
 

@@ -615,18 +615,26 @@ class Project(ProjectState):
         )
         return self.compare(request).report
 
-    def compare(self, request: DiffRequest, *, log: Callable[[str], None] | None = None) -> Comparison:
+    def compare(
+        self,
+        request: DiffRequest,
+        *,
+        log: Callable[[str], None] | None = None,
+        warn: Callable[[str], None] | None = None,
+    ) -> Comparison:
         """Return the report of `diff` together with both sides, from which the command takes file names and lines."""
         from apiglot.commands.comparing.comparison import run_comparison
 
-        return run_comparison(self, request, log)
+        return run_comparison(self, request, log, warn)
 
     @staticmethod
-    def compare_without_project(request: DiffRequest, *, log: Callable[[str], None] | None = None) -> Comparison:
+    def compare_without_project(
+        request: DiffRequest, *, log: Callable[[str], None] | None = None, warn: Callable[[str], None] | None = None
+    ) -> Comparison:
         """Return the same as `compare` for documents, other projects, or sources at git revisions."""
         from apiglot.commands.comparing.comparison import run_comparison
 
-        return run_comparison(None, request, log)
+        return run_comparison(None, request, log, warn)
 
     def record_release(self, name: str, report: Report) -> Release:
         """Save a report of `diff` in the model for the "What changed" page, like `apiglot diff --record NAME`."""

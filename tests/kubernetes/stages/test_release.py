@@ -4,12 +4,14 @@ import re
 
 import pytest
 from apiglot import Project
+from apiglot.cli import main
 from apiglot.document.home import name_release
 from apiglot.kubernetes.stages.release import fits_release, recognize_release
 from apiglot.kubernetes.stages.tables import load_tables
 from apiglot.model.api import Definition, Field
 from apiglot.model.types import parse_type
 from apiglot.sources import parse_selector
+from click.testing import CliRunner
 
 from tests.kubernetes.stages.documents import (
     CORE,
@@ -262,3 +264,15 @@ def test_part_without_a_pod_is_recognized_between_the_ends_of_the_tables():
     release = load_tables().releases[2]
 
     assert recognize_release([find_distinctive_type(release)]) == release
+
+
+@pytest.mark.parametrize("command", ["import {}", "init other {}", "generate {} --format markdown --output out"])
+def test_quiet_import_prints_only_its_warnings(tmp_path, monkeypatch, command):
+    source = save(tmp_path, kubernetes(37, kinds=(STORAGE_CLASS,)), "swagger.json")
+    write_files(tmp_path, {"apiglot.yml": "site: false"})
+    monkeypatch.chdir(tmp_path)
+
+    result = CliRunner().invoke(main, ["--quiet", *command.format(source.name).split()])
+
+    assert 0 == result.exit_code
+    assert ["warning: the Kubernetes release is unknown"] == [line.split(",")[0] for line in result.stderr.splitlines()]

@@ -47,8 +47,15 @@ class Comparison(NamedTuple):
     project: ProjectState | None
 
 
-def run_comparison(project: ProjectState | None, request: DiffRequest, log: Callable[[str], None] | None) -> Comparison:
-    """Compare two sides. `log` gets notes on how they were read, and a warning if the model is behind its sources.
+def run_comparison(
+    project: ProjectState | None,
+    request: DiffRequest,
+    log: Callable[[str], None] | None,
+    warn: Callable[[str], None] | None = None,
+) -> Comparison:
+    """Compare two sides. `log` gets notes on how they were read.
+
+    `warn` gets the warnings among those notes, such as that the model is behind its sources. It defaults to `log`.
 
     Raises:
         ApiglotError: An option is invalid, a side is empty or does not exist, or the revision cannot be read.
@@ -60,12 +67,13 @@ def run_comparison(project: ProjectState | None, request: DiffRequest, log: Call
     require_choice(request.fail_on, get_args(FailOn), where="fail_on")
     acks = read_acknowledgements(request.ack)
     project, before, after = load_request(project, request)
-    if log:
-        for note in filter(None, (before.note, after.note)):
-            log(note)
-        if not project and after.inputs and not request.api_only:
-            for hint in suggest_source_locale(after.api, after.inputs.config):
-                log(hint)
+    for side in (before, after):
+        receive = (warn or log) if side.is_note_a_warning else log
+        if side.note and receive:
+            receive(side.note)
+    if log and not project and after.inputs and not request.api_only:
+        for hint in suggest_source_locale(after.api, after.inputs.config):
+            log(hint)
     policy = find_policy(after, project)
     check_policy(policy, where=FILE_NAME if project else _name_policy_file(request, after))
     report = _compare_apis(before, after, project, request, acks)

@@ -15,12 +15,13 @@ from apiglot.config import parse_config
 from apiglot.errors import ConfigError
 from apiglot.model.api import Api
 from apiglot.model.merging import merge_import
+from apiglot.output import StatusLine
 from apiglot.sources import ImportOptions, import_documents
 from apiglot.workspace.source_files import read_sources
 from apiglot.workspace.state import ProjectState
 
 
-def import_in_memory(empty: ProjectState, sources: tuple[str, ...]) -> tuple[Api, tuple[str, ...]]:
+def import_in_memory(empty: ProjectState, sources: tuple[str, ...]) -> tuple[Api, tuple[StatusLine, ...]]:
     """Return the model and the notices of a first import, which has no files to plan and no edits to protect."""
     config = empty.config
     documents = tuple(read_sources(empty, sources, "") if sources else read_tracked_sources(empty, skip_missing=False))

@@ -18,6 +18,7 @@ from apiglot.kubernetes.stages.release import mark_mixed_sources
 from apiglot.model import baseline
 from apiglot.model.api import Api
 from apiglot.model.merging import merge_import
+from apiglot.output import StatusLine
 from apiglot.record import Record
 from apiglot.sources import Document, ImportOptions, ImportResult, Selector, import_documents
 from apiglot.workspace.model_writing import plan_model
@@ -56,6 +57,8 @@ class Import(Record, frozen=True, kw_only=True):
     """The model of the imported documents alone."""
     notices: tuple[str, ...] = ()
     """One line for each thing that the import leaves out, removes, replaces or keeps."""
+    status_lines: tuple[StatusLine, ...] = ()
+    """The same lines, with the warnings marked."""
     files: Mapping[str, bytes]
     """The content of the model folder after the import."""
 
@@ -120,18 +123,22 @@ def plan_import(project: ProjectState, request: ImportRequest) -> Import:
     # If the import is interrupted, an edit must already be in its overlay, and no old value may look like an edit.
     changed = sorted(plan.changed, key=lambda file: (file.path == baseline.FILE, file.path not in guard.files))
 
-    notices = [f"added as {new}: the model already has a different source named {old}" for old, new in renamed.items()]
-    notices += succession.describe(continued)
-    notices += describe_import(project, result, merged.api, sources)
+    lines = []
+    for old, new in renamed.items():
+        lines.append(StatusLine(f"added as {new}: the model already has a different source named {old}"))
+    lines += succession.describe(continued)
+    lines += describe_import(project, result, merged.api, sources)
     if not request.sources and not request.cluster:
-        notices += describe_unlisted_sources(merged.api, config, sources)
+        lines += map(StatusLine, describe_unlisted_sources(merged.api, config, sources))
+    lines += map(StatusLine, guard.notices)
     files = {path: content for path, content in project.model_files.items() if path not in plan.removed}
     files |= {file.path: file.content for file in (*plan.added, *plan.changed, *plan.last)}
     return Import(
         api=merged.api,
         plan=replace(plan, changed=tuple(changed)),
         result=result,
-        notices=(*notices, *guard.notices),
+        notices=tuple(line.text for line in lines),
+        status_lines=tuple(lines),
         files=dict(sorted(files.items())),
     )
 

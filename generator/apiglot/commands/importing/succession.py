@@ -15,6 +15,7 @@ from apiglot.commands.importing.origins import Origin, read_origins
 from apiglot.commands.importing.other_apis import PROBE, RELEASE, describe_difference
 from apiglot.commands.importing.tracking import is_in_repository, list_tracked_sources, list_vanished_sources
 from apiglot.model.api import Api, Source
+from apiglot.output import StatusLine, create_warning
 from apiglot.sources import Document, Selector
 from apiglot.workspace.state import ProjectState
 
@@ -107,12 +108,14 @@ class Succession:
         stripped = {_strip_numbers(name, number) for name in names}
         return any(_strip_numbers(spelling, number) in stripped for spelling in spellings)
 
-    def describe(self, names: dict[str, str]) -> Iterator[str]:
+    def describe(self, names: dict[str, str]) -> Iterator[StatusLine]:
         """Yield a line for each replaced source, and one more if the settings would undo the replacement."""
         for new, old in names.items():
-            yield f"replaced: the source {old} with {new}; to keep both, give each its own project"
+            yield StatusLine(f"replaced: the source {old} with {new}; to keep both, give each its own project")
             if path := self._project.config.sources.get(old):
-                yield f"warning: apiglot.yml still reads {old} from {path}; change it, or the next import undoes this"
+                yield create_warning(
+                    f"apiglot.yml still reads {old} from {path}; change it, or the next import undoes this"
+                )
 
 
 def _is_other_release(old: Source | None, new: Source | None) -> bool:

@@ -12,7 +12,7 @@ from apiglot.config import ConfigFile
 from apiglot.kubernetes.stages.release import describe_releases
 from apiglot.model.api import Api, Definition, Facts, Page, Resource
 from apiglot.model.paths import operation_stem
-from apiglot.output import format_count, format_list
+from apiglot.output import StatusLine, create_warning, format_count, format_list
 from apiglot.sources import ImportResult, left_out_lines
 from apiglot.workspace.state import ProjectState
 
@@ -20,13 +20,20 @@ _NAMED_SOURCES = 3
 _NAMED_KINDS = 5
 
 
-def describe_import(project: ProjectState, result: ImportResult, api: Api, sources: frozenset[str]) -> Iterator[str]:
-    """Yield one line for each thing that an import of `sources` leaves out, removes, replaces or keeps."""
+def describe_import(
+    project: ProjectState, result: ImportResult, api: Api, sources: frozenset[str]
+) -> Iterator[StatusLine]:
+    """Yield the hints and warnings of an import of `sources`, and then its effects on the model."""
     if not result.api.resources:
-        yield _explain_missing_kinds(result)
-    yield from suggest_source_locale(result.api, project.config)
+        yield StatusLine(_explain_missing_kinds(result))
+    yield from map(StatusLine, suggest_source_locale(result.api, project.config))
     yield from describe_releases(api, project.config.release, sources)
-    yield from (f"warning: {line}" for line in result.warnings)
+    yield from map(create_warning, result.warnings)
+    yield from map(StatusLine, _describe_effects(project, result, api, sources))
+
+
+def _describe_effects(project: ProjectState, result: ImportResult, api: Api, sources: frozenset[str]) -> Iterator[str]:
+    """Yield one line for each thing that an import leaves out, removes, replaces or keeps."""
     yield from (f"left out: {line}" for line in left_out_lines(result.left_out))
     yield from _describe_removed_kinds(project.imported, api)
     yield from _describe_other_removals(project.imported, api)

@@ -13,6 +13,7 @@ from msgspec.structs import replace
 
 from apiglot.kubernetes.stages.tables import UNDATED, format_release, load_tables
 from apiglot.model.api import Api, Definition, Source
+from apiglot.output import StatusLine, create_warning
 
 TITLE = "Kubernetes"
 BUILT_IN_PREFIXES = ("io.k8s.api.", "io.k8s.apiextensions-apiserver.", "io.k8s.kube-aggregator.")
@@ -167,7 +168,7 @@ def find_releases(api: Api, setting: str = "") -> dict[str, int | None]:
     return {name: configured or stated.get(name) for name in list_kubernetes_sources(api)}
 
 
-def describe_releases(api: Api, setting: str, sources: Iterable[str]) -> Iterator[str]:
+def describe_releases(api: Api, setting: str, sources: Iterable[str]) -> Iterator[StatusLine]:
     """Yield one line for each Kubernetes release among some sources. It is a warning if the tables do not cover it."""
     api = add_recognized_release(api)
     stated, effective, mixed = find_releases(api), find_releases(api, setting), _list_mixed_sources(api)
@@ -178,25 +179,27 @@ def describe_releases(api: Api, setting: str, sources: Iterable[str]) -> Iterato
     yield from dict.fromkeys(lines)
 
 
-def _describe_mixed_source(name: str) -> str:
-    return (
-        f"warning: the source {name} mixes Kubernetes releases, so its stages can be out of date; "
+def _describe_mixed_source(name: str) -> StatusLine:
+    return create_warning(
+        f"the source {name} mixes Kubernetes releases, so its stages can be out of date; "
         "import all its kinds in one command"
     )
 
 
-def _describe_release(release: int | None, stated: int | None) -> str:
+def _describe_release(release: int | None, stated: int | None) -> StatusLine:
     covered = load_tables().releases
     span = f"{format_release(covered[0])} to {format_release(covered[-1])}"
     consequence = "so stages follow the descriptions, which can be out of date"
     if release is None:
         advice = f"if it is one of {span}, set `release: {TITLE} {format_release(covered[-1])}` or similar"
-        return f"warning: the Kubernetes release is unknown, {consequence}; {advice} in apiglot.yml"
+        return create_warning(f"the Kubernetes release is unknown, {consequence}; {advice} in apiglot.yml")
     name = f"{TITLE} {format_release(release)}"
     if stated not in (None, release):
         actual = format_release(stated or UNDATED)
-        return f"warning: the `release` setting says {name}, but the source is {actual}; correct or remove the setting"
+        return create_warning(
+            f"the `release` setting says {name}, but the source is {actual}; correct or remove the setting"
+        )
     if release not in covered:
         advice = "; upgrade Apiglot" if release > covered[-1] else ""
-        return f"warning: {name} is outside the built-in tables ({span}), {consequence}{advice}"
-    return f"release: {name}"
+        return create_warning(f"{name} is outside the built-in tables ({span}), {consequence}{advice}")
+    return StatusLine(f"release: {name}")

@@ -124,7 +124,8 @@ def _name_base(side: Side, name: str, root: Path, base: str, revision: str | Non
     notices = tuple(replace(each, what=name) if each.reason == "base-empty" else each for each in side.notices)
     side = replace(side, name=name, notices=notices)
     if _is_commit(base) and (revision is None or _is_commit(revision)) and not side.note:
-        return replace(side, note=warn_if_behind(root, base, revision))
+        warning = warn_if_behind(root, base, revision)
+        return replace(side, note=warning, is_note_a_warning=bool(warning))
     return side
 
 

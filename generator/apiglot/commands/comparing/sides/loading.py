@@ -70,6 +70,7 @@ class Side(Record, frozen=True, kw_only=True):
     """The model files by path, for line numbers. Empty for a source document."""
     note: str = ""
     """A line for the user: why the side is treated as empty, or may mislead."""
+    is_note_a_warning: bool = False
     unread: tuple[Omission, ...] = ()
     """The sources whose current content may not be in the model."""
     imported: Api | None = None

@@ -31,7 +31,9 @@ def add_unread_sources(revision: Side, base: Side, project: ProjectState) -> Sid
         for name, reason in iter_unchecked_sources(project):
             unread.append(Omission(reason=_UNCHECKED, what=f"changes to {name} since its import", explanation=reason))
     warnings = (f"warning: {each.what}: {each.explanation}" for each in unread if each.reason != _UNCHECKED)
-    revision = replace(revision, unread=tuple(unread), note=next(warnings, revision.note))
+    revision = replace(revision, unread=tuple(unread))
+    if warning := next(warnings, ""):
+        revision = replace(revision, note=warning, is_note_a_warning=True)
     if not (base.inputs and isinstance(base.inputs.tree, CommitTree)):
         return revision
     if any(each.reason == _UNCHECKED for each in unread):
