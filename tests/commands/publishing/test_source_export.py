@@ -318,6 +318,19 @@ def test_any_change_since_the_original_makes_a_translation_outdated(team: Run) -
     assert (entry.fuzzy, entry.previous_msgid) == (True, "The wanted color?")
 
 
+@pytest.mark.parametrize(("paragraphs", "is_doubtful"), [(60, False), (59, True)])
+def test_a_long_description_needs_no_alignment_if_it_has_the_same_paragraphs(
+    team: Run, paragraphs: int, *, is_doubtful: bool
+) -> None:
+    english = "\n\n".join(f"The lamp has {number} bulbs." for number in range(60))
+    ukrainian = "\n\n".join(f"Лампа має {number} жарівок." for number in range(paragraphs))
+    edit("en.yaml", "The wanted color.", json.dumps(english))
+    edit("uk.yaml", "Бажаний колір.", json.dumps(ukrainian))
+    team("import", "en.yaml")
+
+    assert is_doubtful == ("too long to align" in team(*HARVEST, "--format", "json").stdout)
+
+
 def test_without_the_original_the_text_is_unverified(team: Run) -> None:
     assert "the source text of" in team(*HARVEST[:4], "--accept").output
     entry = read_catalogs()["The wanted color."]
