@@ -56,7 +56,6 @@ def update(run: Run, /, *, export_glossary: bool, if_translated: bool, **options
       apiglot update --locale uk --accept Deployment
       apiglot update --locale uk --review term:claim
     """
-    from apiglot.commands.checking.catalogs import uses_catalogs
     from apiglot.commands.translating.update_report import update_lines
 
     for flag in ("unverified", "doubtful"):
@@ -68,7 +67,7 @@ def update(run: Run, /, *, export_glossary: bool, if_translated: bool, **options
             "--locale needs --review, --accept, --proposals or --fix. New messages reach every locale."
         )
     project = run.project()
-    if if_translated and not uses_catalogs(project):
+    if if_translated and not project.languages.uses_catalogs:
         run.info("The project is English only, so it needs no catalogs.")
         return
     with project.writing():

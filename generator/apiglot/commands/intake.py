@@ -3,14 +3,17 @@
 from __future__ import annotations
 
 from collections.abc import Mapping
+from typing import TYPE_CHECKING
 
 from apiglot.commands.importing.planning import Import
 from apiglot.commands.translating.backlog import Backlog
-from apiglot.commands.translating.updating import Update
 from apiglot.file_plan import Plan
 from apiglot.i18n.migrations.msgid_quotes import has_joined_quotes
 from apiglot.record import Record
 from apiglot.workspace.state import ProjectState
+
+if TYPE_CHECKING:
+    from apiglot.commands.translating.updating import Update
 
 
 class Intake(Record, frozen=True, kw_only=True):

@@ -327,11 +327,10 @@ class Project(ProjectState):
             return Intake(imported=imported, update=update, generated=self.generate(), backlogs=collect_backlogs(self))
 
     def _update_after_import(self, *, migrates_model: bool) -> Update | None:
-        from apiglot.commands.checking.catalogs import uses_catalogs
+        if not self.languages.uses_catalogs:
+            return None
         from apiglot.commands.translating.updating import UpdateOptions
 
-        if not uses_catalogs(self):
-            return None
         update = self._write_catalogs(UpdateOptions(draft=True, mark_labels=True), migrates_model=migrates_model)
         self.languages.reload_catalogs()
         return update

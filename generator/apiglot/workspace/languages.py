@@ -72,6 +72,11 @@ class Languages:
         self._shared: dict[str, SharedTranslations] = {}
         self._drafts: dict[str, frozenset[MessageKey]] = {}
 
+    @property
+    def uses_catalogs(self) -> bool:
+        """Whether the project is translated, or keeps POT files although it has one language."""
+        return bool(self.targets or self.catalogs.pots)
+
     def require_target(self, locale: str) -> None:
         """Raise a ConfigError unless the project has catalogs for a locale."""
         if locale in self.targets:

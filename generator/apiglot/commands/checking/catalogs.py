@@ -34,7 +34,7 @@ def check_catalogs(project: ProjectState) -> Iterator[Finding]:
     errors = project.languages.catalogs.errors
     yield from map(report_catalog_error, errors)
     yield from check_locale_folders(project)
-    if not errors and uses_catalogs(project):
+    if not errors and project.languages.uses_catalogs:
         yield from report_drift(plan_update(project).plan, project, "", "catalog")
     for context in contexts(project):
         yield from _check_locale(project, context)
@@ -42,11 +42,6 @@ def check_catalogs(project: ProjectState) -> Iterator[Finding]:
         yield create_finding(
             "split-unused", FILE_NAME, f"message_contexts: {path} has no description; correct or remove the entry"
         )
-
-
-def uses_catalogs(project: ProjectState) -> bool:
-    """Return whether a project is translated, or keeps POT files although it is English only."""
-    return bool(project.languages.targets or project.languages.catalogs.pots)
 
 
 def _check_locale(project: ProjectState, context: Context) -> Iterator[Finding]:

@@ -5,7 +5,6 @@ from __future__ import annotations
 from collections import Counter
 from collections.abc import Mapping
 
-from apiglot.commands.publishing.labels import find_shown_messages
 from apiglot.i18n.coverage import measure_messages
 from apiglot.i18n.messages import Message
 from apiglot.i18n.prose import count_words
@@ -37,7 +36,11 @@ class Backlog(Record, frozen=True, kw_only=True):
 def collect_backlogs(project: ProjectState) -> tuple[Backlog, ...]:
     """Return the backlog of each locale that has catalogs."""
     languages = project.languages
-    shown = find_shown_messages(project) if languages.targets else []
+    if not languages.targets:
+        return ()
+    from apiglot.commands.publishing.labels import find_shown_messages  # noqa: PLC0415 - it loads the whole renderer
+
+    shown = find_shown_messages(project)
     backlogs = []
     for locale in languages.targets:
         translations = languages.translations(locale)
