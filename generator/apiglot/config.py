@@ -533,7 +533,7 @@ def is_locale_code(text: str) -> bool:
 
 def language_of(locale: str) -> str:
     """The language of a locale: `pt` of `pt-BR`."""
-    return re.split("[-_]", locale)[0]
+    return locale.partition("-")[0].partition("_")[0]
 
 
 def _validate_paths(paths: Paths) -> Iterator[tuple[str, str]]:

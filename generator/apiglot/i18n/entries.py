@@ -136,7 +136,7 @@ class Entry(Record, frozen=True, kw_only=True, gc=False):
     @property
     def has_status(self) -> bool:
         """Whether Apiglot has written status lines. It never writes a doubt alone, so such a line is a person's."""
-        return any(self.has_note(prefix) for prefix in STATUS_NOTES if prefix != DOUBTFUL)
+        return bool(self.notes) and any(self.has_note(prefix) for prefix in STATUS_NOTES if prefix != DOUBTFUL)
 
     def has_note(self, prefix: str) -> bool:
         """Return whether a line of the translator's comment starts with the prefix."""
