@@ -72,15 +72,20 @@ def _submit_locales(
     """Start workers that end with `stack`, and give them the locales."""
     # One more than there are CPUs, so that three locales keep two CPUs busy until the end.
     processes = stack.enter_context(Processes(min(len(locales), (os.cpu_count() or 1) + 1), __name__))
-    return processes, {
-        processes.submit(_run_worker, site.indexes and site.indexes(locale), **_describe_locale(site, locale, staged))
-        for locale in locales
-    }
+    futures = set()
+    for locale in locales:
+        indexes = None
+        if site.indexes:
+            # The pool would keep an argument in memory until the locale is built.
+            indexes = staged.parent / f"indexes-{locale}"
+            indexes.write_bytes(site.indexes(locale))
+        futures.add(processes.submit(_run_worker, indexes, **_describe_locale(site, locale, staged)))
+    return processes, futures
 
 
-def _run_worker(indexes: bytes | None, project: Path, **arguments: Any) -> BuiltLocale:
+def _run_worker(indexes: Path | None, project: Path, **arguments: Any) -> BuiltLocale:
     os.chdir(project)
-    return build_locale(project, report=report_step, load_indexes=(lambda: indexes) if indexes else None, **arguments)
+    return build_locale(project, report=report_step, load_indexes=indexes.read_bytes if indexes else None, **arguments)
 
 
 def _await_locales(

@@ -17,7 +17,6 @@ from mkdocs.structure.pages import Page
 
 from apiglot.compat.theme import ReleasedPageLinks
 from apiglot.fragments import theme_strings
-from apiglot.fragments.originals import number_marks
 from apiglot.fragments.theme_strings import Translator
 from apiglot.i18n.locale_matching import language_tag
 from apiglot.i18n.punctuation import find_punctuation
@@ -111,7 +110,7 @@ class Extras:
     def add_article(self, page: Page, index: PageIndex | None) -> None:
         """Keep a page's content for the print view."""
         if group := self.find_print_group(page):
-            html = number_marks(page.content or "", None)
+            html = page.content or ""
             titled = html if "<h1" in html else f"<h1>{page.title}</h1>{html}"
             self._articles[page.url] = Article(
                 url=page.url, html=titled, former_urls=self._list_former_urls(page, index), group=group

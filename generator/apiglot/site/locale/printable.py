@@ -15,6 +15,7 @@ from functools import lru_cache
 from markupsafe import escape
 from msgspec.structs import replace
 
+from apiglot.fragments.originals import number_marks
 from apiglot.indexes.urls import OPERATIONS, REFERENCE, relative_url
 from apiglot.record import Record
 
@@ -143,14 +144,14 @@ def _build_view(url: str, subject: Article, articles: dict[str, Article]) -> Pri
     return PrintView(
         url=url,
         back=subject.url,
-        title=_find_title(subject.html),
+        title=number_marks(_find_title(subject.html), None),
         contents=tuple(heading for heading, _ in printed),
         html="".join(html for _, html in printed),
     )
 
 
 def _print_article(number: str, article: Article, view_url: str, prefixes: dict[str, str]) -> tuple[Heading, str]:
-    prefix, html = prefixes[article.url], _PERMALINK.sub("", article.html)
+    prefix, html = prefixes[article.url], _PERMALINK.sub("", number_marks(article.html, None))
     anchors = _ID.findall(html) if article.former_urls else []
     aliases = "".join(
         f'<span id="{_anchor_prefix(url)}{anchor and "--"}{anchor}"></span>'
