@@ -5,6 +5,8 @@ from __future__ import annotations
 import posixpath
 from functools import lru_cache
 
+from apiglot.document.relative_paths import relate_path
+
 REFERENCE = "reference/"
 OPERATIONS = f"{REFERENCE}operations/"
 
@@ -12,7 +14,7 @@ OPERATIONS = f"{REFERENCE}operations/"
 @lru_cache(maxsize=4096)
 def relative_url(target: str, base: str) -> str:
     """Return the link from one directory URL to a target. A directory keeps its final slash."""
-    return posixpath.relpath(target or ".", base or ".") + ("/" if target.endswith("/") or not target else "")
+    return relate_path(target, base) + ("/" if target.endswith("/") or not target else "")
 
 
 def is_rename(source: str, target: str) -> bool:

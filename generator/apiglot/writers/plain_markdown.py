@@ -13,6 +13,7 @@ from collections.abc import Callable
 from functools import cache, lru_cache, partial
 from itertools import takewhile
 
+from apiglot.document.relative_paths import relate_path
 from apiglot.document.sitemap import folder_uri
 from apiglot.text.punctuation import ENGLISH_PUNCTUATION, Punctuation
 from apiglot.writers.markdown import APART, remove_original_slots, unescape_snippet_line
@@ -182,7 +183,7 @@ def _find_url(target: str, src_uri: str) -> str:
     if not path.endswith(".md") or ":" in path:
         return target
     url = folder_uri(posixpath.normpath(posixpath.join(posixpath.dirname(src_uri), path)))
-    return f"{posixpath.relpath(f'/{url}', f'/{folder_uri(src_uri)}')}/{hash_}{anchor}"
+    return f"{relate_path(f'/{url}', f'/{folder_uri(src_uri)}')}/{hash_}{anchor}"
 
 
 @lru_cache(maxsize=1024)
