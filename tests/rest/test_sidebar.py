@@ -71,3 +71,28 @@ def test_the_shared_frame_is_the_one_that_the_theme_renders(apiglot, project):
 
     assert len(cached) > MAX_LISTED
     assert build_pages() == cached
+
+
+@pytest.mark.parametrize(
+    ("path", "content", "setting"),
+    [
+        ("theme/base.html", "{% block scripts %}{{ page.title }}.js{% endblock %}", ("# custom_dir", "custom_dir")),
+        (
+            "hook.py",
+            "def on_page_context(context, page, config, nav):\n    config.extra_javascript = [f'{page.title}.js']\n",
+            ("site_name:", "hooks: [hook.py]\nsite_name:"),
+        ),
+    ],
+)
+def test_a_project_can_give_each_page_its_own_scripts(apiglot, project, path, content, setting):
+    (project / "api.json").write_text(json.dumps(describe_things(2)))
+    apiglot("--project", project, "import", project / "api.json")
+    (project / path).parent.mkdir(exist_ok=True)
+    (project / path).write_text(content)
+    settings = project / "mkdocs.yml"
+    settings.write_text(settings.read_text("utf-8").replace(*setting), "utf-8")
+
+    assert apiglot("--project", project, "build", "--locale", "en").exit_code == 0
+
+    for name in ("Thing0", "Thing1"):
+        assert f"{name}.js" in (project / f"site/en/reference/definitions/{name.lower()}/index.html").read_text()

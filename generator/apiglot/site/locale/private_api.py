@@ -30,13 +30,18 @@ from mkdocs.utils.templates import TemplateContext
 from apiglot.bundled import bundled_path
 from apiglot.indexes.urls import OPERATIONS, REFERENCE
 from apiglot.mkdocs_helpers import get_relative_url
+from apiglot.site.locale.inputs import loads_other_code
 from apiglot.site.locale.navigation import find_unlisting_section, is_linked_subpage
 
 _THEME_WORKER = re.compile(r"assets/javascripts/workers/search\.\w+\.min\.js")
 _SHARED_PARTIALS = ("palette", "search", "logo", "top", "copyright", "javascripts/base", "javascripts/palette")
+_SECTION_PARTIALS = ("nav", "path")
+_SHARED_BLOCKS = frozenset({"styles", "fonts", "config", "scripts"})
 _NAV_ITEM = "partials/nav-item.html"
 _CACHED_NAV_ITEM = """{% import "uncached/partials/nav-item.html" as item with context %}
 {% set render = cache_nav_item(item.render, page) %}"""
+
+_Render = Callable[[Context], Iterator[str]]
 
 
 def read_page(page: Page, config: MkDocsConfig, files: Files) -> None:
@@ -179,18 +184,22 @@ def cache_frame(env: jinja2.Environment, config: MkDocsConfig) -> None:
     is_overridden = custom != bundled_path("templates", "theme").resolve() and (custom / "partials").exists()
     if config.theme.name != "material" or config.nav or is_overridden:
         return
-    for name in _SHARED_PARTIALS:
-        _cache_output(env.get_template(f"partials/{name}.html"), lambda _: True)
-    for name in ("nav", "path"):
-        _cache_output(env.get_template(f"partials/{name}.html"), find_unlisting_section)
+    for name in (*_SHARED_PARTIALS, *_SECTION_PARTIALS):
+        partial = env.get_template(f"partials/{name}.html")
+        find_group = find_unlisting_section if name in _SECTION_PARTIALS else lambda _: True
+        partial.root_render_func = _cache_output(partial.root_render_func, find_group)
+    # A hook or plugin may give each page other styles and scripts.
+    if not (custom / "base.html").exists() and not loads_other_code(config):
+        blocks = env.get_template("base.html").blocks
+        for name in blocks.keys() & _SHARED_BLOCKS:
+            blocks[name] = _cache_output(blocks[name], lambda _: True)
     words = env.get_template("partials/language.html")
     module = SimpleNamespace(t=cache(words.make_module({"config": config}).t))  # type: ignore[attr-defined]
     words.make_module = lambda *_, **__: module  # type: ignore[method-assign, assignment]
 
 
-def _cache_output(template: jinja2.Template, find_group: Callable[[Page], object]) -> None:
+def _cache_output(render: _Render, find_group: Callable[[Page], object]) -> _Render:
     """Reuse a template's output for pages of the same depth and group. A page without a group is always rendered."""
-    render = template.root_render_func
     rendered: dict[tuple[int, int], str] = {}
 
     def render_once(context: Context) -> Iterator[str]:
@@ -206,7 +215,7 @@ def _cache_output(template: jinja2.Template, find_group: Callable[[Page], object
             rendered[key] = "".join(render(context)).replace('href="./"', own_link)
         yield rendered[key].replace(own_link, 'href="./"')
 
-    template.root_render_func = render_once
+    return render_once
 
 
 def mark_current_subpage(html: str, page: Page) -> str:
