@@ -172,3 +172,17 @@ def test_an_override_of_the_template_shows_in_the_next_build(tmp_path: Path):
     build_site(site)
 
     assert "2 languages" in (site.site_dir / "en/coverage/index.html").read_text(encoding="utf-8")
+
+
+@pytest.mark.slow
+def test_search_finds_the_page_but_not_the_names_in_its_tables(tmp_path):
+    site = new_project(tmp_path, {"reference/storage/node-v1.md": "# Node"}, ("en", "uk"))
+    write_files(tmp_path, {progress_path("en"): encode_progress(progress("en")).decode()})
+
+    build_site(site)
+
+    indexed = "".join(path.read_text("utf-8") for path in (site.site_dir / "en/search").iterdir())
+    assert "Translation status" in indexed
+    assert "counts as reviewed" in indexed
+    assert "CSIDriver" not in indexed
+    assert "한국어" not in indexed

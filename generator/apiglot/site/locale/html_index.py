@@ -5,6 +5,7 @@ from __future__ import annotations
 from dataclasses import dataclass, field
 from typing import Any
 
+import lxml.etree
 import lxml.html
 from msgspec.structs import replace
 
@@ -26,12 +27,19 @@ class _Section:
     paragraphs: list[str] = field(default_factory=lambda: [""])
 
 
-def index_html(html: str, title: str) -> SearchPage:
-    """Return a page's search entries: one per heading, with the anchored terms below it as its fields."""
+def index_html(html: str, title: str, *, without: tuple[str, ...] = ()) -> SearchPage:
+    """Return a page's search entries: one per heading, with the anchored terms below it as its fields.
+
+    Args:
+        html: The page's content.
+        title: Its name, unless the content has a heading for it.
+        without: The tags of the elements to leave out.
+    """
     sections = [_Section("h1")]
     root = lxml.html.document_fromstring(
         f"<body>{html}".encode(errors="replace"), lxml.html.HTMLParser(encoding="utf-8")
     )
+    lxml.etree.strip_elements(root, *without, with_tail=False)
     _collect(root, sections)
     entries: list[SearchEntry] = []
     for section in sections[1:]:

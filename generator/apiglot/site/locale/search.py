@@ -15,12 +15,15 @@ from msgspec.structs import replace
 from apiglot.i18n.glossary import Glossary
 from apiglot.indexes.records import PageIndex, SearchEntry, SearchPage
 from apiglot.indexes.search_files import WORKER, build_search_files
+from apiglot.site.coverage import COVERAGE_PAGE
 from apiglot.site.files import write_file
 from apiglot.site.locale.html_index import index_html
 from apiglot.site.locale.private_api import disable_theme_indexing, replace_search_worker
 
 _UNINDEXED_SECTIONS = ("Operations", "more-types", "example")
 """Sections of a generated page for which the page itself is the search result."""
+_STATISTICS = ("table", "details")
+"""These elements of the translation status page name every kind and catalog, so any such query would find them."""
 _log = get_plugin_logger("apiglot")
 
 
@@ -47,9 +50,10 @@ class SiteSearch:
         if not self.enabled or excluded or "noindex" in str(page.meta.get("robots", "")):
             return
         if index is None:
-            found = replace(
-                index_html(page.content or "", unescape(str(page.title or ""))), older="canonical" in page.meta
-            )
+            is_status_page = page.file.src_uri == COVERAGE_PAGE and page.file.generated_by
+            title = unescape(str(page.title or ""))
+            found = index_html(page.content or "", title, without=_STATISTICS if is_status_page else ())
+            found = replace(found, older="canonical" in page.meta)
         else:
             added = tuple(_index_added_sections(page, index)) if added is None else added
             self.added_sections[page.file.src_uri] = added
