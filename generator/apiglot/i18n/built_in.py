@@ -14,7 +14,7 @@ import msgspec
 
 from apiglot.bundled import bundled_path
 from apiglot.config import language_of
-from apiglot.i18n.catalogs import Layout, read_catalogs
+from apiglot.i18n.catalogs import Catalogs, Layout, read_catalogs
 from apiglot.i18n.entries import MessageKey
 from apiglot.i18n.locale_matching import find_closest_locale, have_same_script
 from apiglot.i18n.messages import Message
@@ -80,6 +80,12 @@ def open_passages(language: str) -> PassageFolder:
 
 
 @cache
+def read_sample_catalogs(locales: tuple[str, ...]) -> Catalogs:
+    """Return the catalogs of the sample project, which is installed with Apiglot."""
+    return read_catalogs(bundled_path(), Layout(locales=locales))
+
+
+@cache
 def _read_own_wordings(locale: str) -> dict[str, str]:
     """Return the translations of the English that Apiglot itself wrote, by msgid, or by `host|msgid` for a link."""
     wordings = {}
@@ -99,6 +105,6 @@ def _read_sample_wordings(language: str) -> dict[str, str]:
     titles = msgspec.yaml.decode((built_in_folder(language) / TITLES_FILE).read_bytes(), type=dict[str, str])
     # An imported CRD gets its parameters and list types in the wording of the sample model. The archive has the
     # wordings that earlier releases imported.
-    sample = read_catalogs(bundled_path(), Layout(locales=(language,))).catalogs
+    sample = read_sample_catalogs((language,)).catalogs
     entries = (entry for catalog in sample if catalog.domain != UI for entry in catalog.by_key.values())
     return {entry.msgid: entry.msgstr for entry in entries if entry.translated} | titles

@@ -23,6 +23,7 @@ from apiglot.commands.translating.reviewing import (
 from apiglot.commands.translating.selectors import TERM_PREFIX, Selectors
 from apiglot.errors import ApiglotError, CatalogError, ConfigError
 from apiglot.file_plan import Plan, plan_files, read_tree
+from apiglot.i18n.built_in import read_sample_catalogs
 from apiglot.i18n.built_in_review import annotate_inherited
 from apiglot.i18n.catalogs import Catalogs, Layout, read_catalogs
 from apiglot.i18n.checks.finding import Context
@@ -314,7 +315,8 @@ def _change_locales(
 
 def _add_proposals(result: Merged, folder: str, locales: Sequence[str]) -> Merged:
     root = Path(folder) if folder else bundled_path()
-    other = read_catalogs(root, Layout(locales=tuple(locales))).readable()
+    found = read_catalogs(root, Layout(locales=tuple(locales))) if folder else read_sample_catalogs(tuple(locales))
+    other = found.readable()
     if not other.pots:
         raise ConfigError("contains no locales/*.pot; pass the directory of an Apiglot project", where=str(root))
     catalogs = with_proposals(result.pots, result.catalogs, other.pots, other.catalogs)
