@@ -1,12 +1,14 @@
 """The sidebar of a REST API, and the size of its pages."""
 
 import json
+import re
 
 import lxml.html
 import pytest
 from apiglot.site.locale.navigation import MAX_LISTED
 
 from tests.rest.pages import OK, describe_api, text_of
+from tests.site.projects import write_files
 
 pytestmark = pytest.mark.slow
 
@@ -78,6 +80,11 @@ def test_the_shared_frame_is_the_one_that_the_theme_renders(apiglot, project):
     [
         ("theme/base.html", "{% block scripts %}{{ page.title }}.js{% endblock %}", ("# custom_dir", "custom_dir")),
         (
+            "theme/main.html",
+            "{% extends 'base.html' %}{% set x = page and config.update(extra_javascript=[page.title ~ '.js']) %}",
+            ("# custom_dir", "custom_dir"),
+        ),
+        (
             "hook.py",
             "def on_page_context(context, page, config, nav):\n    config.extra_javascript = [f'{page.title}.js']\n",
             ("site_name:", "hooks: [hook.py]\nsite_name:"),
@@ -96,3 +103,28 @@ def test_a_project_can_give_each_page_its_own_scripts(apiglot, project, path, co
 
     for name in ("Thing0", "Thing1"):
         assert f"{name}.js" in (project / f"site/en/reference/definitions/{name.lower()}/index.html").read_text()
+
+
+@pytest.mark.parametrize(
+    ("name", "setting"),
+    [
+        ("beside.js", ("extra_javascript:", "extra_javascript:\n  - {}")),
+        ("beside.svg", ("  font:", "  logo: {}\n  font:")),
+    ],
+)
+def test_a_file_among_the_reference_pages_is_linked_from_other_folders(apiglot, project, name, setting):
+    (project / "api.json").write_text(json.dumps(describe_things(2)))
+    apiglot("--project", project, "import", project / "api.json")
+    path = f"reference/definitions/{name}"
+    write_files(project / "docs/en", {path: ""})
+    settings = project / "mkdocs.yml"
+    settings.write_text(settings.read_text("utf-8").replace(setting[0], setting[1].format(path)), "utf-8")
+
+    assert apiglot("--project", project, "build", "--locale", "en").exit_code == 0
+
+    site = (project / "site/en").resolve()
+    targets = set()
+    for page in site.glob("reference/**/index.html"):
+        for link in re.findall(rf'src="([^"]*{name})"', page.read_text("utf-8")):
+            targets.add((page.parent / link).resolve())
+    assert {site / path} == targets

@@ -9,6 +9,7 @@ see templates/theme/assets/search/worker.js, which tests/browser/test_search.py 
 from __future__ import annotations
 
 import os
+import posixpath
 import re
 from collections.abc import Callable, Iterable, Iterator, Sequence
 from functools import cache
@@ -181,21 +182,29 @@ def cache_frame(env: jinja2.Environment, config: MkDocsConfig) -> None:
     overrides none of the theme's partials, since an override may print anything about the page.
     """
     custom = Path(config.theme.custom_dir or bundled_path("templates", "theme")).resolve()
-    is_overridden = custom != bundled_path("templates", "theme").resolve() and (custom / "partials").exists()
-    if config.theme.name != "material" or config.nav or is_overridden:
+    is_custom = custom != bundled_path("templates", "theme").resolve()
+    is_overridden = is_custom and (custom / "partials").exists()
+    if config.theme.name != "material" or config.nav or is_overridden or _has_assets_among_pages(config):
         return
     for name in (*_SHARED_PARTIALS, *_SECTION_PARTIALS):
         partial = env.get_template(f"partials/{name}.html")
         find_group = find_unlisting_section if name in _SECTION_PARTIALS else lambda _: True
         partial.root_render_func = _cache_output(partial.root_render_func, find_group)
-    # A hook or plugin may give each page other styles and scripts.
-    if not (custom / "base.html").exists() and not loads_other_code(config):
+    # A template, hook or plugin may give each page other styles and scripts.
+    has_own_templates = is_custom and any(custom.glob("*.html"))
+    if not has_own_templates and not loads_other_code(config):
         blocks = env.get_template("base.html").blocks
         for name in blocks.keys() & _SHARED_BLOCKS:
             blocks[name] = _cache_output(blocks[name], lambda _: True)
     words = env.get_template("partials/language.html")
     module = SimpleNamespace(t=cache(words.make_module({"config": config}).t))  # type: ignore[attr-defined]
     words.make_module = lambda *_, **__: module  # type: ignore[method-assign, assignment]
+
+
+def _has_assets_among_pages(config: MkDocsConfig) -> bool:
+    """Return whether the logo or a script is inside the reference, where a link depends on more than the depth."""
+    assets = (config.theme.get("logo"), *config.extra_javascript)
+    return any(posixpath.normpath(str(asset)).startswith(REFERENCE) for asset in assets)
 
 
 def _cache_output(render: _Render, find_group: Callable[[Page], object]) -> _Render:
