@@ -8,7 +8,7 @@ import posixpath
 def relate_path(target: str, folder: str) -> str:
     """Return the path from a folder to a target, which are both absolute or both relative to the same place.
 
-    `posixpath.relpath` gives the same result, but asks for the working directory twice and takes three times as long.
+    Unlike `posixpath.relpath`, this never reads the working directory. A relative folder must not start with `..`.
     """
     target_parts, folder_parts = _split_path(target), _split_path(folder)
     shared = 0

@@ -45,6 +45,7 @@ from apiglot.document.nodes import (
     WholeText,
 )
 from apiglot.document.phrases import SEPARATOR
+from apiglot.document.relative_paths import relate_path
 from apiglot.document.sitemap import folder_uri
 from apiglot.document.texts import draft_sources, first_sentence, original_id, source_of, title_draft_sources
 from apiglot.document.type_words import spell_type
@@ -64,7 +65,7 @@ _FIRST_MARKER = 0xE000
 _STYLED_BADGES = frozenset({"since", "deprecated", "draft"})
 """Badges with a CSS class of their own."""
 _RELATIVE_LINK = re.compile(r"\]\((?!#|https?:)")
-_relative_path = lru_cache(maxsize=65_536)(posixpath.relpath)
+_relative_path = lru_cache(maxsize=65_536)(relate_path)
 
 RenderCache = dict[ParameterGroup | Phrase | Badge, str]
 """Markup that is the same on every page of one locale and format."""
