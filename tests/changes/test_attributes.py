@@ -102,7 +102,7 @@ SAMPLES: dict[type[Record], dict[str, Any]] = {
     Parameter: {**FACTS, "style": "label", "explode": False, "required": True},
     Operation: {
         "summary": "S",
-        "servers": ("/",),
+        "servers": ("/api",),
         "security": ((Credential(scheme="key"),),),
         "id": "other",
         "action": "get",

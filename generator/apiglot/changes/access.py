@@ -5,9 +5,12 @@ from __future__ import annotations
 from collections.abc import Iterator
 from itertools import islice, product
 
+from msgspec.structs import replace
+
 from apiglot.changes.change import Change
 from apiglot.changes.location import Location
 from apiglot.changes.models import ModelPair
+from apiglot.changes.operation_urls import DEFAULT_SERVER, join_url, list_servers, strip_origin
 from apiglot.model.api import Credential, Operation, Source
 
 _MAX_EXPANSIONS = 1_000
@@ -18,19 +21,12 @@ def compare_access(base: Operation, revision: Operation, location: Location, mod
     """Yield the changes to servers and security. Renaming a scheme or a server variable is not a change."""
     if not (base.servers or revision.servers or base.security or revision.security):
         return
+    yield from _compare_servers(base, revision, location.extend(" servers"), models)
+
     sides = (
         (base, models.base.sources.get(base.source, _NO_SOURCE)),
         (revision, models.revision.sources.get(revision.source, _NO_SOURCE)),
     )
-    old_urls, new_urls = (set(_iter_urls(*side)) for side in sides)
-    for url in sorted(old_urls - new_urls):
-        # A relative or missing server URL depends on where the document is hosted.
-        is_known = new_urls and len({"://" in each for each in (url, *new_urls)}) == 1
-        yield location.extend(" servers").compare_optional(
-            "server", url, None, adjustment="" if is_known else "undecided"
-        )
-    yield from location.extend(" servers").compare_sets("server", (), new_urls - old_urls)
-
     old, new = (_list_requirements(*side) for side in sides)
     tighter = not all(any(needed <= held for needed in new) for held in old)
     looser = not all(any(needed <= held for needed in old) for held in new)
@@ -42,15 +38,26 @@ def compare_access(base: Operation, revision: Operation, location: Location, mod
         yield location.extend(" security").create_change(f"security-{verb}", *operands)
 
 
-def _iter_urls(operation: Operation, source: Source) -> Iterator[str]:
-    """Yield the server URLs, with each listed value of their variables."""
-    for template in operation.servers:
-        variables = next((each.variables for each in source.servers if each.url == template), ())
-        for values in islice(product(*(sorted(each.enum) or [each.default] for each in variables)), _MAX_EXPANSIONS):
-            url = template
-            for variable, value in zip(variables, values, strict=True):
-                url = url.replace(f"{{{variable.name}}}", value)
-            yield url.rstrip("/") or "/"
+def _compare_servers(base: Operation, revision: Operation, location: Location, models: ModelPair) -> Iterator[Change]:
+    """Yield the servers on which only one side has the operation's URL. A prefix may move between server and path."""
+    old, new = list_servers(base, models.base), list_servers(revision, models.revision)
+    # The name of a callback is no part of its URL.
+    base = replace(base, path=revision.path) if base.webhook else base
+    old_urls = {join_url(server, base): server for server in old or [DEFAULT_SERVER]}
+    new_urls = {join_url(server, revision): server for server in new or [DEFAULT_SERVER]}
+
+    only_names_host = not old and (base.webhook or old_urls.keys() <= set(map(strip_origin, new_urls)))
+    for url in () if only_names_host else sorted(old_urls.keys() - new_urls.keys()):
+        # A relative server URL depends on where the document is hosted.
+        is_known = len(set(map(_describe_origin, (url, *new_urls)))) == 1 and bool(new or not base.webhook)
+        yield location.compare_optional("server", old_urls[url], None, adjustment="" if is_known else "undecided")
+    for url in sorted(new_urls.keys() - old_urls.keys()) if new else ():
+        yield location.compare_optional("server", None, new_urls[url])
+
+
+def _describe_origin(url: str) -> tuple[bool, bool]:
+    """Return whether a URL has a scheme, and whether it has a host."""
+    return "://" in url, strip_origin(url) != url
 
 
 def _list_requirements(operation: Operation, source: Source) -> set[frozenset[str]]:

@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 import math
-import re
 from collections import defaultdict
 from collections.abc import Iterator
 from typing import NamedTuple
@@ -23,6 +22,7 @@ from apiglot.changes.media_types import (
 )
 from apiglot.changes.models import Index, ModelPair, Part, get_facts
 from apiglot.changes.nodes import Node
+from apiglot.changes.operation_urls import PLACEHOLDER, match_operations
 from apiglot.changes.rules import classify
 from apiglot.changes.schemas import FIELD, SchemaComparer
 from apiglot.changes.tables import Comparison, compare_records, flag_row, value_row
@@ -30,7 +30,6 @@ from apiglot.changes.unread_parts import drop_unread_parts
 from apiglot.model.api import Body, Facts, Field, Operation, Parameter, Response
 from apiglot.model.types import Array, IntOrString, Map, Object, OneOf, Scalar
 
-_PLACEHOLDER = re.compile(r"\{([^{}]*)\}")
 _ENCODING_KEYWORDS = {"style", "explode", "collectionFormat"}
 _Input = Parameter | Body | Field
 _ParameterKey = tuple[str, str | int]
@@ -46,7 +45,7 @@ class _Occurrence(NamedTuple):
 
 def compare_operations(models: ModelPair) -> Iterator[Change]:
     """Yield the changes to all operations. The same change to many operations is reported once."""
-    new_requests = _match_operations(models)
+    new_requests = match_operations(models.base, models.revision)
     yield from _report_unmatched("operation-removed", models.base, matched=set(new_requests))
     yield from _report_unmatched("operation-added", models.revision, matched=set(new_requests.values()))
 
@@ -66,25 +65,6 @@ def _report_unmatched(rule: str, index: Index, matched: set[str]) -> Iterator[Ch
         _, location = index.operations[request]
         location = replace(location, path=request, label=request, used_by=1)
         yield replace(location.create_change(rule), operations=(request,))
-
-
-def _match_operations(models: ModelPair) -> dict[str, str]:
-    """Map old requests to new ones.
-
-    The names of path parameters are never sent, so `GET /pets/{id}` matches `GET /pets/{petId}`.
-    """
-    unchanged = models.base.operations.keys() & models.revision.operations.keys()
-    matches = {request: request for request in unchanged}
-
-    old = _index_by_template(models.base.operations.keys() - unchanged)
-    new = _index_by_template(models.revision.operations.keys() - unchanged)
-    for template in old.keys() & new.keys():
-        matches[old[template]] = new[template]
-    return matches
-
-
-def _index_by_template(requests: set[str]) -> dict[str, str]:
-    return {_PLACEHOLDER.sub("{}", request): request for request in sorted(requests)}
 
 
 def _merge_changes(occurrences: list[_Occurrence]) -> Change:
@@ -208,7 +188,7 @@ def _join_texts(operation: Operation) -> Operation:
 
 def _index_parameters(operation: Operation, index: Index) -> dict[_ParameterKey, Parameter]:
     """Key parameters as the server identifies them: path parameters by position, headers regardless of case."""
-    placeholders = _PLACEHOLDER.findall(operation.path)
+    placeholders = PLACEHOLDER.findall(operation.path)
     parameters: dict[_ParameterKey, Parameter] = {}
     for key in operation.parameters:
         parameter = index.parameters[key]

@@ -603,7 +603,8 @@ rules:
   - id: operation-removed
     levels: [error, warning, info]
     sentence: '{label} was removed'
-    trigger: Requests with this method and path fail. Renaming a path parameter does not count.
+    trigger: Requests with this method and URL fail. Renaming a path parameter, or moving a prefix between the path and the
+      server, does not count.
     fix: Deprecate the operation and keep serving it until clients have moved.
   - id: operation-added
     levels: [info]

@@ -1,0 +1,125 @@
+"""Identify operations by the URLs that clients call, however a document divides them into servers and paths."""
+
+from __future__ import annotations
+
+import re
+from collections import defaultdict
+from collections.abc import Callable, Iterable, Iterator
+from functools import lru_cache
+from itertools import islice, product
+
+from apiglot.changes.models import Index
+from apiglot.model.api import Operation, Server
+
+PLACEHOLDER = re.compile(r"\{([^{}]*)\}")
+DEFAULT_SERVER = "/"
+"""The server of a document that names none, in both Swagger and OpenAPI."""
+_ORIGIN = re.compile(r"\A(?:[^/]*:)?//[^/]*")
+_MAX_EXPANSIONS = 1_000
+
+_Identify = Callable[[Operation, Index], Iterable[str]]
+
+
+def match_operations(base: Index, revision: Index) -> dict[str, str]:
+    """Map the requests of the base to those of the same operations in the revision.
+
+    `GET /api/pets/{id}` matches `GET /pets/{petId}` on the server `/api`. An operation whose URL is gone still
+    matches one with its method and path, so that the report names the server that changed.
+    """
+    matches = {}
+    for request in base.operations.keys() & revision.operations.keys():
+        old, new = (_list_urls(index.operations[request][0], index) for index in (base, revision))
+        if not old.isdisjoint(new):
+            matches[request] = request
+
+    for identify in (_list_urls, _list_url_paths, _list_own_path, _list_path_template):
+        matches |= _match_remaining(base, revision, matches, identify)
+    return matches | _match_callbacks(base, revision, matches)
+
+
+def _match_remaining(base: Index, revision: Index, matches: dict[str, str], identify: _Identify) -> dict[str, str]:
+    """Pair the unmatched operations that have the same method and share one of the keys that `identify` gives."""
+    candidates: defaultdict[tuple[str, str], list[str]] = defaultdict(list)
+    free = revision.operations.keys() - matches.values()
+    for request in sorted(free):
+        operation, _ = revision.operations[request]
+        for key in identify(operation, revision):
+            candidates[operation.method, key].append(request)
+
+    found = {}
+    for request in sorted(base.operations.keys() - matches.keys()):
+        operation, _ = base.operations[request]
+        partners: set[str] = set()
+        for key in identify(operation, base):
+            partners.update(free.intersection(candidates[operation.method, key]))
+        if partners:
+            found[request] = min(partners)
+            free.remove(found[request])
+    return found
+
+
+def _match_callbacks(base: Index, revision: Index, matches: dict[str, str]) -> dict[str, str]:
+    """Pair the callbacks whose operation has another path now. Their names end with it: `onPaid (POST /orders)`."""
+    found = {}
+    free = revision.operations.keys() - matches.values()
+    for request in base.operations.keys() - matches.keys():
+        name, _, caller = request.removesuffix(")").partition(" (")
+        if caller in matches and (renamed := f"{name} ({matches[caller]})") in free:
+            found[request] = renamed
+    return found
+
+
+def _list_urls(operation: Operation, index: Index) -> set[str]:
+    return {join_url(server, operation) for server in list_servers(operation, index) or [DEFAULT_SERVER]}
+
+
+def _list_url_paths(operation: Operation, index: Index) -> set[str]:
+    return set(map(strip_origin, _list_urls(operation, index)))
+
+
+def _list_own_path(operation: Operation, _index: Index) -> list[str]:
+    return [operation.path]
+
+
+def _list_path_template(operation: Operation, _index: Index) -> list[str]:
+    return [PLACEHOLDER.sub("{}", operation.path)]
+
+
+def join_url(server: str, operation: Operation) -> str:
+    """Return the URL of an operation on a server, without the names of path parameters, which are never sent."""
+    path = PLACEHOLDER.sub("{}", operation.path)
+    return f"{server} {path}" if operation.webhook else server.rstrip("/") + path
+
+
+def strip_origin(url: str) -> str:
+    """Return a URL without its scheme and host."""
+    return _ORIGIN.sub("", url)
+
+
+def list_servers(operation: Operation, index: Index) -> set[str]:
+    """Return the base URLs that an operation states, with each listed value of their variables."""
+    source = index.sources.get(operation.source)
+    urls: set[str] = set()
+    for position, template in enumerate(operation.servers):
+        servers = [server for server in (source.servers if source else ()) if server.url == template]
+        if position == 0 and operation.server_defaults:
+            servers = [server for server in servers if _list_defaults(server) == operation.server_defaults] or servers
+        urls |= _expand_variables(servers[0] if servers else Server(url=template))
+    return urls
+
+
+def _list_defaults(server: Server) -> tuple[tuple[str, str], ...]:
+    return tuple((variable.name, variable.default) for variable in server.variables)
+
+
+@lru_cache(maxsize=64)
+def _expand_variables(server: Server) -> frozenset[str]:
+    return frozenset(islice(_iter_expansions(server), _MAX_EXPANSIONS))
+
+
+def _iter_expansions(server: Server) -> Iterator[str]:
+    for values in product(*(sorted(variable.enum) or [variable.default] for variable in server.variables)):
+        url = server.url
+        for variable, value in zip(server.variables, values, strict=True):
+            url = url.replace(f"{{{variable.name}}}", value)
+        yield url.rstrip("/") or DEFAULT_SERVER
