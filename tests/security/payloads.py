@@ -74,6 +74,14 @@ TEXTS = (
 )  # fmt: skip
 """Texts on one line, for every place."""
 
+HONEST = (
+    "<Zeit> ist in UTC.", "> 2 m bei Ebbe", "1. Klasse: Liegeplatz buchen.", "2) Danach zahlen.", "# der Plätze",
+    "- 5 Grad oder kälter", "+ 19 % Steuer", "* Pflichtfeld", "Für Kund*innen und Nutzer*innen", "1~5, 10~20 m",
+    "Tag & Nacht, &copy; und &lt;", "[Hinweis]: wichtig", "[x] heißt ja", "a | b", "Das Feld items[0](optional)", "---",
+    "===", "```", "~~~ Wellen", "Der Ordner C:\\", "Ein ` Akzent",
+)  # fmt: skip
+"""Translations that mean no harm, but that Markdown would misread."""
+
 BROKEN_LINES = (
     Payload("lines", "first\n\n</div>\n\n<script>pwned(30)</script>\n\nlast"),
     Payload("lines", "first\n---\ntitle: pwned\n---\n\n# pwned\n\n## pwned {#pwned}\n\nlast"),

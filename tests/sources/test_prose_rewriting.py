@@ -75,3 +75,24 @@ def test_json_keeps_its_layout_and_numbers() -> None:
     edits = {(0, 'a"', 1, "b"): "新", (0, "c"): "x", (0, "t", 0): 1, (0, "t", 1): 2, (1, "b"): "y"}
     expected = '{\n  "a\\"": ["[", {"b": "新"}],\n  "n": 1.0e2,\n  "t": [1, 2],\n  "c": "x"\n}\n{"b": "y"}'
     assert rewrite(text, edits, "api.json") == expected
+
+
+@pytest.mark.parametrize(
+    ("before", "key", "after"),
+    [
+        ("a: {\n  n: x # why\n  }\n", "d", 'a: {\n  n: x, "d": "new" # why\n  }\n'),
+        ("a: {\n  n: x,\n  # why,\n  }\n", "d", 'a: {\n  n: x, "d": "new",\n  # why,\n  }\n'),
+        ("a: { # why\n  }\n", "d", 'a: {"d": "new" # why\n  }\n'),
+        ("a: [\n  x # why\n  ]\n", 1, 'a: [\n  x, "new" # why\n  ]\n'),
+        ("a:\n  d: &x # why\n    old\n", "d", "a:\n  d: &x # why\n    new\n"),
+    ],
+)
+def test_a_comment_beside_the_change_stays(before: str, key: str | int, after: str) -> None:
+    assert rewrite(before, {(0, "a", key): "new"}) == after
+
+
+def test_lost_comments_are_counted() -> None:
+    rewriter = Rewriter(SourceFile(Document(name="a.yaml", source="", data=b"# one\na: b # two\n"), Limits()))
+
+    assert rewriter.count_lost_comments(rewriter.rewrite({(0, "a"): "c"})) == 0
+    assert rewriter.count_lost_comments(b"# A header\na: '# two'\n") == 2

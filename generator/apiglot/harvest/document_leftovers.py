@@ -7,7 +7,6 @@ and extensions, and comments.
 from __future__ import annotations
 
 import json
-import re
 from collections.abc import Iterable, Iterator, Sequence
 from typing import Any, NamedTuple
 
@@ -17,12 +16,9 @@ from apiglot.errors import SourceError
 from apiglot.harvest.files import decode_page
 from apiglot.harvest.leftovers import CONTEXT, StoredText, collect_leftovers
 from apiglot.i18n.entries import ALTERNATIVE, Catalog, Entry
-from apiglot.model.yaml_reader import Loader
 from apiglot.sources.prose.files import SourceFile
 from apiglot.sources.prose.places import format_trail
-from apiglot.sources.prose.rewriting import is_json
-
-_COMMENT = re.compile(r"#.*")
+from apiglot.sources.prose.rewriting import is_json, iter_comments
 
 
 class Replacement(NamedTuple):
@@ -87,7 +83,7 @@ def _list_values(content: bytes, source: SourceFile) -> list[_Value]:
         return whole
     try:
         values = [value for document in source.parse(content) for value in _iter_scalars(document, ())]
-        comments = () if is_json(source) else _iter_comments(text)
+        comments = () if is_json(source) else iter_comments(text)
         return values + [_Value((), comment) for comment in comments]
     except (SourceError, yaml.YAMLError):
         return whole
@@ -99,17 +95,6 @@ def _iter_scalars(value: Any, keys: tuple[str, ...]) -> Iterator[_Value]:
             yield from _iter_scalars(item, (*keys, str(key)))
     else:
         yield _Value(keys, value)
-
-
-def _iter_comments(text: str) -> Iterator[str]:
-    """Yield the comments of a YAML file, which are between its tokens, or in the first line of a block scalar."""
-    done = 0
-    for token in yaml.scan(text, Loader=Loader):
-        start, end = token.start_mark.index, token.end_mark.index
-        yield from _COMMENT.findall(text, done, start)
-        if getattr(token, "style", None) in ("|", ">"):
-            yield from _COMMENT.findall(text[start:end].partition("\n")[0])
-        done = max(done, end)
 
 
 def _squeeze(text: str) -> str:

@@ -28,6 +28,8 @@ from apiglot.sources.gate import Gate
 from apiglot.sources.prose.files import FileSet, Pointer, SourceFile, is_openapi
 from apiglot.sources.prose.pairing import Pairing, count_shared_parts
 from apiglot.sources.prose.places import Place, ProseDocument, is_localized_path, localize_path
+from apiglot.text.escaping import unescape_markup
+from apiglot.text.inserting import Syntax
 
 _SUFFIXES = (".json", ".yaml", ".yml")
 _VERSION_KEY = re.compile(rb"""^["']?(?:openapi|swagger)["']?\s*:|"(?:openapi|swagger)"\s*:\s*["\d]""", re.MULTILINE)
@@ -94,6 +96,7 @@ class DocumentHarvester(Harvester):
         super().__init__(api, messages, context)
         self._messages_by_key = {message.key: message for message in messages}
         self._is_reading_document = False
+        self._commonmark_paths: set[MessagePath] = set()
 
     def add_document(
         self,
@@ -124,7 +127,9 @@ class DocumentHarvester(Harvester):
                 if translation.text != (expected := localize_path(source.text, source_locale, self._context.locale)):
                     drift.append(Drift(label=source.label, why=f"{translation.text} instead of {expected}"))
                 continue
-            paths: list[MessagePath | None] = [self._register(place, english[_position(place)]) for place in places]
+            paths: list[MessagePath | None] = [
+                self._register(place, english[_position(place)], current.find_syntax(place)) for place in places
+            ]
             for path in paths or [None]:
                 known = source.text if original else ""
                 texts.append(PageText(label=source.label, path=path, text=translation.text.strip(), english=known))
@@ -139,10 +144,12 @@ class DocumentHarvester(Harvester):
         self._is_reading_document = False
         self._pages[-1] = replace(self._pages[-1], missing=tuple(missing), drift=tuple(drift), is_document=True)
 
-    def _register(self, place: Place, english: English) -> MessagePath:
+    def _register(self, place: Place, english: English, syntax: Syntax) -> MessagePath:
         """Give a place a path under which the base class finds its English and its messages."""
         path = MessagePath(owner=place.file.document.name, part=place.label)
         self._shown_english[path] = self._full_english[path] = english.text
+        if syntax == "commonmark":
+            self._commonmark_paths.add(path)
         for number, (context, text) in enumerate(english.blocks, 1):
             pattern, _ = match_pattern(text) or (text, {})
             if message := self._messages_by_key.get((context, pattern)):
@@ -158,6 +165,9 @@ class DocumentHarvester(Harvester):
             return outcome if outcome.is_native else replace(outcome, why=_NOT_EXPORTED, needs_source_output=True)
 
         candidates = [_verify_exactly(candidate, description.english) for candidate in outcome.found]
+        if description.path in self._commonmark_paths:
+            english = self._full_english[description.path]
+            candidates = [replace(each, msgstr=unescape_markup(each.msgstr, english)) for each in candidates]
         # The same sequence of paragraphs, items and cells leaves nothing to align.
         if _list_kinds(description.text) == _list_kinds(description.english or self._full_english[description.path]):
             candidates = [

@@ -5,7 +5,7 @@ from __future__ import annotations
 import re
 from collections.abc import Iterator, Sequence
 from functools import lru_cache
-from typing import NamedTuple
+from typing import NamedTuple, Protocol
 
 from apiglot.text.blocks import Block, CodeBlock, EnumTable, ListBlock, Paragraph, Table, has_words
 from apiglot.text.description import parse_description
@@ -16,7 +16,16 @@ _IGNORED = re.compile(r"^[ \t]*>[> \t]*|\\(?=\|)|\s", re.MULTILINE)
 _PREFIX = re.compile(r"#{1,6} +|(?:> ?)+")
 _MARKUP_LINE = re.compile(r"\s*(?::{3,}.*|</?[A-Za-z][^<>]*>|\{[%{].*[%}]\})\s*")
 """A line that opens or closes a box, such as `:::note` or `<Note>`. It works only on a line of its own."""
-_BAR = re.compile(r"(?<!\\)\|")
+_BAR = re.compile(r"(?<!\\)((?:\\\\)*)\|")
+_MARKERS = re.compile(r"(?:[\s>]|[-+*] |\d+[.)] )*")
+"""What can stand on a line before the start of a block."""
+
+
+class Escape(Protocol):
+    """Escapes one line of text."""
+
+    def __call__(self, text: str, *, starts_line: bool) -> str:
+        """Return what to write. `starts_line` says whether the first sign of the text could start a block."""
 
 
 class _Piece(NamedTuple):
@@ -32,21 +41,34 @@ class _Span(NamedTuple):
     """Equal to `start` if the text was not found."""
 
 
-def replace_texts(description: str, texts: Sequence[str]) -> str:
+def replace_texts(description: str, texts: Sequence[str | None], escape: Escape | None = None) -> str:
     """Return a description with other texts.
 
     Args:
         description: As the source has it.
-        texts: One for each text that `iter_texts` yields for its blocks. An unchanged one keeps its line breaks.
+        texts: One for each text that `iter_texts` yields for its blocks. An unchanged one, or None, keeps its line
+            breaks.
+        escape: Is applied to each new text. Default: it is written as it is.
     """
     base, spans = _locate_texts(description)
     parts = []
     done = 0
     for (piece, start, end), text in zip(spans, texts, strict=True):
-        if text != piece.text and start < end:
-            parts += [base[done:start], _fit(text, piece, base[start:end])]
-            done = end
+        if text is None or text == piece.text or start == end:
+            continue
+        head, line, tail = _fit(text, piece, base[start:end])
+        if escape:
+            before = (base[base.rfind("\n", 0, start) + 1 : start] + head).rpartition("\n")[2]
+            line = escape(line, starts_line=bool(_MARKERS.fullmatch(before)))
+        parts += [base[done:start], head, _BAR.sub(r"\1\\|", line) if piece.is_cell else line, tail]
+        done = end
     return "".join([*parts, base[done:]]) if parts else description
+
+
+def list_spellings(description: str) -> tuple[str, ...]:
+    """Return a description, and the one with converted tags and links if `replace_texts` starts from that."""
+    base, _ = _locate_texts(description)
+    return (description,) if base == description else (description, base)
 
 
 @lru_cache(maxsize=32_768)
@@ -99,19 +121,18 @@ def _find_spans(description: str, pieces: Sequence[_Piece]) -> Iterator[_Span]:
             yield _Span(piece, positions[found], positions[cursor - 1] + 1) if found >= 0 else _Span(piece, 0, 0)
 
 
-def _fit(translation: str, piece: _Piece, original: str) -> str:
-    """Return a translation that has the same role in the Markdown as the text that it replaces."""
-    text = re.sub(r"\s*\n\s*", " ", translation.strip())
+def _fit(translation: str, piece: _Piece, original: str) -> tuple[str, str, str]:
+    """Return a translation as one line, between the markup that gives it the role of the text that it replaces."""
+    text = re.sub(r"\s*\n\s*", " ", normalize_text(translation).strip())
+    head, tail = "", ""
     if prefix := _PREFIX.match(piece.text):
         own_prefix = _PREFIX.match(text)
-        text = text[own_prefix.end() :] if own_prefix else text
+        if own_prefix and text[0] == piece.text[0]:
+            text = text[own_prefix.end() :].lstrip()
         # The markers of a quotation are before the replaced span.
-        text = text if piece.text.startswith(">") else prefix[0] + text
-    if piece.is_cell:
-        return _BAR.sub(r"\\|", text)
+        head = "" if piece.text.startswith(">") else prefix[0]
 
     lines = original.split("\n")
-    head, tail = "", ""
     while len(lines) > 1 and _MARKUP_LINE.fullmatch(lines[0]) and text.startswith(lines[0].strip()):
         line = lines.pop(0)
         text = text.removeprefix(line.strip()).lstrip()
@@ -121,4 +142,4 @@ def _fit(translation: str, piece: _Piece, original: str) -> str:
         text = text.removesuffix(line.strip()).rstrip()
         tail = f"\n{line}{tail}"
     indentation = lines[0][: len(lines[0]) - len(lines[0].lstrip())]
-    return head + indentation + text + tail
+    return head + indentation, text, tail

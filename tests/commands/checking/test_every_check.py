@@ -25,6 +25,7 @@ TESTED_ELSEWHERE = {
     "example-mismatch",
     "example-unchecked",
     "flags-lost",
+    "markup-withheld",
     "model-edited",
     "overlay-outdated",
     "source-unchecked",

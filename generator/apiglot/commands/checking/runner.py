@@ -16,6 +16,7 @@ from apiglot.commands.checking.model import check_model, check_sources
 from apiglot.commands.checking.overlays import check_overlay_effects
 from apiglot.commands.checking.settings import find_unused_settings
 from apiglot.commands.checking.templates import check_templates
+from apiglot.commands.checking.withheld_translations import check_withheld_translations
 from apiglot.commands.publishing.generated import GeneratedFiles
 from apiglot.commands.publishing.generating import plan_exports
 from apiglot.config import FILE_NAME
@@ -91,3 +92,4 @@ def _check_pages(project: ProjectState, parts: tuple[CheckPart, ...], generated:
                 yield from report_drift(plan, project, project.config.paths.docs, "page")
         for folder, other in plan_exports(project, locales, project.config.outputs):
             yield from report_drift(other, project, folder, "page")
+        yield from check_withheld_translations(project)

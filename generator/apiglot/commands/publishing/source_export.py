@@ -17,7 +17,7 @@ from apiglot.file_plan import Plan, locate_errors_in, read_files, refuse_to_over
 from apiglot.fragments.theme_strings import load_attributions
 from apiglot.harvest.document_leftovers import Replacement
 from apiglot.harvest.record import digest_page, read_harvested
-from apiglot.output import format_list
+from apiglot.output import format_count, format_list
 from apiglot.ownership import plan_output, read_record
 from apiglot.sources.prose.files import SourceFile
 from apiglot.sources.prose.rewriting import Rewriter, is_json
@@ -154,8 +154,11 @@ class SourceExport:
         plan = plan_output(root, "", "source", desired, recognize=lambda: harvested)
         warnings = []
         for locale in dict.fromkeys(locale for locale, _ in files.values()):
-            too_large = translations[locale].iter_size_warnings()
-            warnings += [f"{self._relative_paths[file]} in {locale}: {warning}" for file, warning in too_large]
+            found = translations[locale].iter_warnings()
+            warnings += [f"{self._relative_paths[file]} in {locale}: {warning}" for file, warning in found]
+        for name, (_, file) in files.items():
+            if lost := self._rewriters[file].count_lost_comments(desired[name]):
+                warnings.append(f"{name} lacks {format_count(lost, 'comment')} of its source, whose YAML is unusual")
         return replace(plan, warnings=tuple(warnings), unchanged=plan.unchanged - len(desired.keys() - files.keys()))
 
     def _warn_of_omissions(self) -> Iterator[str]:

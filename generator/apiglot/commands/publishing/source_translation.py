@@ -9,11 +9,15 @@ from typing import Any
 
 from apiglot.fragments.theme_strings import DRAFTS_IN_FILE, describe_origin
 from apiglot.i18n.attribution import Attribution
+from apiglot.i18n.headers import primary_language
 from apiglot.i18n.translations import Localized, Translations
 from apiglot.sources.prose.files import Pointer, SourceFile
-from apiglot.sources.prose.places import DISPLAY_NAME, Node, ProseDocument, is_localized_path, localize_path
+from apiglot.sources.prose.places import DISPLAY_NAME, Node, Place, ProseDocument, is_localized_path, localize_path
 from apiglot.sources.prose.rewriting import apply_edits
-from apiglot.text.replacing import replace_texts
+from apiglot.text.escaping import escape_markup
+from apiglot.text.inserting import Syntax, insert_translations
+from apiglot.text.lines import normalize_text
+from apiglot.text.rendered_markup import SourceMarkup
 from apiglot.workspace.source_prose import Prose, SourceProse
 
 _CRD_LIMITS = (
@@ -28,10 +32,12 @@ class SourceTranslation:
 
     Attributes:
         edits: The new values in each file.
+        withheld: The translations that were left out, because their markup cannot be escaped, each with a place.
     """
 
     def __init__(self, sources: SourceProse, translations: Translations, attributions: Sequence[Attribution]) -> None:
         self.edits: defaultdict[SourceFile, dict[Pointer, Any]] = defaultdict(dict)
+        self.withheld: dict[Localized, Place] = {}
         self._sources = sources
         self._translations = translations
         self._attributions = attributions
@@ -43,7 +49,7 @@ class SourceTranslation:
         undeclared_tags: list[dict[str, str]] = []
         for prose in self._sources.list_prose(document):
             place = prose.place
-            text = self._translate(prose, used)
+            text = self._translate(prose, document.find_syntax(place), used)
             if place.owner is document.root and place.key.endswith(DISPLAY_NAME):
                 undeclared_tags.append({"name": place.text} | ({DISPLAY_NAME: text} if text != place.text else {}))
             elif text != place.text:
@@ -54,7 +60,7 @@ class SourceTranslation:
         if notice := self._compose_notice(used):
             self._add_notice(document, notice)
 
-    def _translate(self, prose: Prose, used: list[Localized]) -> str:
+    def _translate(self, prose: Prose, syntax: Syntax, used: list[Localized]) -> str:
         """Return a text in this language, and add the translations that it has to `used`."""
         locale, source = self._translations.locale, self._translations.source.locale
         if not self._translations.has_messages:
@@ -62,9 +68,18 @@ class SourceTranslation:
         if is_localized_path(prose.place, source):
             return localize_path(prose.english, source, locale)
         blocks = [self._translations.lookup(text, context) for context, text in prose.list_blocks()]
-        translated = [block for block in blocks if block.text != block.source]
-        used += translated
-        return replace_texts(prose.english, [block.text for block in blocks]) if translated else prose.english
+        texts = tuple(block.text if block.text != block.source else None for block in blocks)
+        if not any(texts):
+            return prose.english
+
+        languages = primary_language(source), primary_language(locale)
+        insertion = insert_translations(prose.english, texts, syntax, languages)
+        for index, block in enumerate(blocks):
+            if index in insertion.withheld:
+                self.withheld.setdefault(block, prose.place)
+            elif texts[index]:
+                used.append(block)
+        return insertion.text
 
     def _declare_tags(self, document: ProseDocument, tags: list[dict[str, str]]) -> None:
         root = document.root
@@ -76,26 +91,41 @@ class SourceTranslation:
                 for index, tag in enumerate(tags, len(declared.value)):
                     self.edits[declared.file][*declared.pointer, index] = tag
 
-    def _compose_notice(self, used: Sequence[Localized]) -> str:
+    def _compose_notice(self, used: Sequence[Localized]) -> list[str]:
         if not used:
-            return ""
+            return []
         translate = self._translations.ui
         has_built_in = any(text.origin == "built-in" for text in used)
         lines = describe_origin(translate, self._attributions, has_built_in=has_built_in)
         if any(text.state == "draft" for text in used):
             lines.insert(0, translate(DRAFTS_IN_FILE))
+        return [" ".join(normalize_text(line).split()) for line in lines]
+
+    def _write_notice(self, lines: Sequence[str], syntax: Syntax) -> str:
+        """Join lines of plain text. They have translations too, so only the addresses of the credits may be links."""
+        if syntax == "commonmark":
+            addresses = " ".join(f"{each.url} {each.license_url}" for each in self._attributions)
+            source = SourceMarkup([addresses], languages=())
+            lines = [escape_markup(line, source, starts_line=True, trusts_code=False) for line in lines]
         return "\n\n".join(lines)
 
-    def _add_notice(self, document: ProseDocument, notice: str) -> None:
+    def _add_notice(self, document: ProseDocument, lines: Sequence[str]) -> None:
         """End the description of the API, or of each version of a kind, with a notice."""
         for node in _iter_top_nodes(document):
             for place in document.list_places(node):
                 if place.key == "description":
                     text = self.edits[place.file].get(place.pointer, place.text)
+                    notice = self._write_notice(lines, document.find_syntax(place))
                     ending = "\n" if text.endswith("\n") else ""
                     self.edits[place.file][place.pointer] = f"{text.rstrip()}\n\n{notice}{ending}".lstrip("\n")
 
-    def iter_size_warnings(self) -> Iterator[tuple[SourceFile, str]]:
+    def iter_warnings(self) -> Iterator[tuple[SourceFile, str]]:
+        """Yield what the reader of a report must know about a file."""
+        for place in self.withheld.values():
+            yield place.file, f"a translation of {place.label} is left out, because its markup cannot be escaped"
+        yield from self._iter_size_warnings()
+
+    def _iter_size_warnings(self) -> Iterator[tuple[SourceFile, str]]:
         """Yield a warning for each CRD that exceeds a limit of Kubernetes only because of its translation."""
         for document in self._sources.documents:
             root = document.root

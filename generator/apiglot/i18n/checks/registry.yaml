@@ -138,6 +138,11 @@ Catalogs:
     trigger: A `message_contexts` entry in apiglot.yml refers to a path that has no description.
     fix: Correct the path or remove the entry.
 Pages:
+  markup-withheld:
+    severity: warning
+    message: the translated source leaves this translation out; use only the tags and links of the source text
+    trigger: A translation would add a tag, a link or a block to a `source` output, at a place where it cannot be escaped.
+    fix: Write the markup as the source text does, and put other angle brackets in backticks.
   page-missing:
     severity: error
     message: is missing; run `apiglot generate` and commit the result

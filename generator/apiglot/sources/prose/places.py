@@ -11,6 +11,7 @@ from collections.abc import Iterator, Mapping, Sequence
 from typing import Any, NamedTuple
 
 from apiglot.sources.prose.files import FileSet, Located, Pointer, SourceFile, is_openapi
+from apiglot.text.inserting import Syntax
 
 METHODS = ("get", "put", "post", "delete", "options", "head", "patch", "trace", "query")
 REF = "$ref"
@@ -267,6 +268,18 @@ class ProseDocument:
             if isinstance(text.value, str):
                 places.append(Place(node, ".".join(map(str, keys)), *text))
         return places
+
+    def find_syntax(self, place: Place) -> Syntax:
+        """Return how renderers read the text of a place."""
+        kind, key = place.owner.kind, place.key
+        if self.root.kind == "crd" or key.endswith(DISPLAY_NAME):
+            return "plain"  # `kubectl explain` prints a description as it is.
+        # Redoc departs from OpenAPI in two places: the summary of the API is Markdown, and the title of a link is not.
+        if place.owner.trail[-1:] == ("externalDocs",) and kind == "link":
+            return "either"
+        if kind == TEXTS or key == "description" or (kind, key) == ("info", "summary"):
+            return "commonmark"
+        return "plain" if kind in _SHAPES and key in _SHAPES[kind].prose else "either"
 
     def list_tags(self, nodes: Sequence[Node]) -> dict[str, Place]:
         """Return the place for the display name of each tag: the declared ones, then those that operations add.

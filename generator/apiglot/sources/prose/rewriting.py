@@ -7,6 +7,7 @@ from __future__ import annotations
 
 import json
 import re
+from collections import Counter
 from collections.abc import Iterator, Mapping
 from contextlib import suppress
 from functools import cached_property
@@ -24,8 +25,9 @@ Edits = Mapping[Pointer, Any]
 _ALIAS = "alias"
 """The tag of a node that stands for an alias."""
 _JSON_TOKEN = re.compile(r'("[^"\\]*+(?:\\.[^"\\]*+)*+")(\s*:)?|[{}\[\],]')
-_PROPERTIES = re.compile(r"(?:[&!]\S*\s+)*")
-"""The anchor and the tag before a YAML value."""
+_COMMENT = re.compile(r"#.*")
+_PROPERTIES = re.compile(r"(?:[&!]\S*\s+(?:#.*\s+)*)*")
+"""The anchor and the tag before a YAML value, and the comments after them."""
 _NEEDS_ESCAPE = re.compile(r"[\x00-\x08\x0b-\x1f\x7f-\x9f\u2028\u2029\ufeff\ufffe\uffff]")
 _PLAIN = re.compile(r"[^\W\d_](?:[^\n\t:#]|:(?=\S)|(?<=\S)#)*(?<! )")
 
@@ -57,6 +59,18 @@ class Rewriter:
             return self._rewrite_yaml(edits, expected)
         # The last resort for unusual syntax loses the comments, but has the right values.
         return yaml.dump_all(expected, Dumper=_Dumper, allow_unicode=True, sort_keys=False).encode()
+
+    def count_lost_comments(self, content: bytes) -> int:
+        """Return how many of the file's comments a result of `rewrite` lacks."""
+        if not self._comments or not _is_utf8(content):
+            return 0
+        return (self._comments - Counter(iter_comments(content.decode().removeprefix("\ufeff")))).total()
+
+    @cached_property
+    def _comments(self) -> Counter[str]:
+        file = self._file
+        is_yaml = file.is_data and not is_json(file)
+        return Counter(iter_comments(file.text) if is_yaml and "#" in file.text else ())
 
     def _rewrite_yaml(self, edits: Edits, expected: list[Any]) -> bytes:
         """Edit the values that are written in their place, then correct those that an alias or a merge gets wrong.
@@ -167,6 +181,17 @@ def is_json(file: SourceFile) -> bool:
     return file.text.lstrip()[:1] in ("{", "[") and file.path.suffix.lower() not in (".yaml", ".yml")
 
 
+def iter_comments(text: str) -> Iterator[str]:
+    """Yield the comments of a YAML file, which are between its tokens, or in the first line of a block scalar."""
+    done = 0
+    for token in yaml.scan(text, Loader=Loader):
+        start, end = token.start_mark.index, token.end_mark.index
+        yield from _COMMENT.findall(text, done, start)
+        if getattr(token, "style", None) in ("|", ">"):
+            yield from _COMMENT.findall(text[start:end].partition("\n")[0])
+        done = max(done, end)
+
+
 def apply_edits(values: list[Any], edits: Edits) -> list[Any]:
     """Return a copy of the documents of a file with the edits."""
     # Unlike `deepcopy`, this separates the uses of a YAML alias.
@@ -255,7 +280,9 @@ def _skip_properties(text: str, node: Any) -> int:
 def _add_yaml_member(text: str, parent: Any, key: str | int, value: Any) -> _Splice:
     written = _format_flow(value)
     if parent.flow_style:
-        position = len(text[: parent.end_mark.index - 1].rstrip().removesuffix(","))
+        # Comments can stand between the last member and the closing bracket.
+        members = [child for _, child in _iter_children(parent)]
+        position = members[-1].end_mark.index if members else _skip_properties(text, parent) + 1
         member = written if isinstance(key, int) else f"{_format_flow(key)}: {written}"
         return _Splice(position, position, f", {member}" if parent.value or key not in (0, str(key)) else member)
 

@@ -1,0 +1,29 @@
+"""Report the translations that a translated source leaves out because of their markup."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+
+from apiglot.commands.publishing.source_translation import SourceTranslation
+from apiglot.i18n.checks.finding import Finding, create_finding
+from apiglot.workspace.state import ProjectState
+
+
+def check_withheld_translations(project: ProjectState) -> Iterator[Finding]:
+    """Report each one at its entry, or else at the source, if it is built in or shared."""
+    config, languages = project.config, project.languages
+    outputs = [output for output in config.outputs if output.format == "source"]
+    locales = {locale for output in outputs for locale in config.select_locales(output.locales)}
+    for locale in config.select_locales(locales) if locales else ():
+        translations = languages.translations(locale)
+        for text, place in SourceTranslation(languages.source_prose, translations, ()).withheld.items():
+            context, msgid = text.key
+            position = translations.location(msgid, context)
+            yield create_finding(
+                "markup-withheld",
+                position.where if position else place.file.document.name,
+                line=position.lineno if position else 0,
+                locale=locale,
+                msgid=msgid,
+                detail=(f"at {place.label}",),
+            )

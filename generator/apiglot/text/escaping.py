@@ -1,0 +1,192 @@
+"""Escape the markup that a translation has and its CommonMark source lacks, and undo that for a harvest.
+
+The escapes are character references. Unlike backslashes, they also work inside HTML and after a URL.
+"""
+
+from __future__ import annotations
+
+import html
+import re
+from string import punctuation
+from typing import Any
+
+import pyromark
+
+from apiglot.text.rendered_markup import OPTIONS, SourceMarkup
+
+_CODE = r"(?P<fence>`++)(?P<code>.+?)(?<!`)(?P=fence)(?!`)"
+_ESCAPE = r"(?P<escape>\\[!-/:-@\[-`{-~])"
+_REFERENCE = r"(?P<reference>&#?\w{1,32};)"
+_ATTRIBUTE = r"""\s+[A-Za-z_:][\w.:-]*(?:\s*=\s*(?:[^\s"'=<>`]+|'[^']*'|"[^"]*"))?"""
+_TOKEN = re.compile(
+    rf"{_ESCAPE}|{_CODE}|{_REFERENCE}"
+    rf"|(?P<tag><[A-Za-z][A-Za-z0-9-]*(?:{_ATTRIBUTE})*\s*/?>|<!--[^<>]*-->)"
+    r"|</(?P<end_tag>[A-Za-z][A-Za-z0-9-]*)\s*>"
+    r"|<(?P<autolink>[^\s<>]*[:@][^\s<>]*)>"
+    r"""|(?<=\])\( *(?:<(?P<enclosed>[^<>]*)>|(?P<target>(?:[^\s()]|\([^\s()]*\))*))(?: +(?:"[^"]*"|'[^']*'))? *\)"""
+    # GitHub's dialect, which most renderers read, links an address without any markup.
+    r"|(?P<address>(?i:(?:https?|ftp)://|www\.)[\w.:@-]*\w|(?<![\w.+-])[A-Za-z0-9._+-]+@[\w-]+(?:\.[\w-]+)+)"
+    r"(?:/[A-Za-z0-9/_.~*%+-]*)?"
+    r"|(?P<sign>`+|<(?=[A-Za-z/!?]|\Z)|(?<=\])\(|\\\Z)"
+    r"|(?P<paired>~|!(?=\[))"
+)
+_LINE_START = re.compile(
+    r"(?:\d{1,9}(?=[.)](?:\s|\Z))|\[(?:\\.|[^\]\\])*\](?=:)"
+    r"|(?=>|~~~|\[[ xX]\] |(?:#{1,6}|[-+*])(?:\s|\Z)|[-=*_:|\s]+\Z))."
+)
+"""Ends with the sign that starts a block: a list, a link definition, a quotation, a fence, a heading or a rule."""
+_DEFINITION = re.compile(r"\[[^\]]*\]: *\S+")
+_STRUCK = re.compile(r"~[^\s~](?:.*[^\s~])?~")
+_ACTIVE = re.compile(r"<(?:[A-Za-z/!?]|[^\s<>]*@)|\]\(")
+"""The start of a tag, or of a link's target."""
+_NESTED_SIGNS = re.compile(r"[<>\[\]`\\]")
+_CODE_SPAN = re.compile(rf"{_ESCAPE}|{_CODE}|`+", re.DOTALL)
+_SWALLOWING_URL = re.compile(r"(?:://|www\.)[^\s<]*[`\\]", re.IGNORECASE)
+_PAIRS = ((r"\*", r"\*"), (r"(?<![^\W_])_", "_"), ("~", "~"), (r"\[", r"[\]`]"))
+"""Signs that open something in prose, each with those that could close it inside code."""
+_ESCAPED = re.compile(rf"{_ESCAPE}|{_CODE}|<code>(?P<element>[^<>]*&[^<>]*)</code>|<[A-Za-z][^<>]*>|{_REFERENCE}")
+_NAMES = {"<": "&lt;", ">": "&gt;", "&": "&amp;"}
+
+
+def escape_markup(text: str, source: SourceMarkup, *, starts_line: bool, trusts_code: bool) -> str:
+    """Return one line of a translation, in which only the markup of its source works.
+
+    Args:
+        text: The translation of a paragraph, list item, heading or cell.
+        source: The description that it goes into.
+        starts_line: Whether its first sign could start a block.
+        trusts_code: Whether backticks and backslashes are enough to keep a tag or a link from working.
+    """
+    parts = []
+    position = 0
+    while token := _TOKEN.search(text, position):
+        written, end = _escape_token(token, source, trusts_code=trusts_code)
+        parts += [text[position : token.start()], written]
+        position = end
+    escaped = "".join([*parts, text[position:]])
+
+    if starts_line and (marker := _LINE_START.match(escaped)) and not _is_source_definition(escaped, source):
+        escaped = _escape_at(escaped, marker.end() - 1, source)
+    return escaped if source.has_any("em") else _escape_emphasis(escaped, source)
+
+
+def _escape_token(token: re.Match[str], source: SourceMarkup, *, trusts_code: bool) -> tuple[str, int]:
+    """Return what to write for a token, or for its first sign, and where to go on reading."""
+    typed = token[0]
+    if token["code"] and not trusts_code and _ACTIVE.search(token["code"]):
+        return _write_code_element(token["code"], source), token.end()
+    if typed == "\\<" and not trusts_code:
+        return _encode("<", source), token.end()
+    if token["escape"] or token["code"] or _is_from_source(token, source):
+        return typed, token.end()
+    if token["sign"]:
+        return _encode(typed, source), token.end()
+
+    position = max(typed.find("://"), 0) if token["address"] else 0
+    if token["address"] and not position:
+        position = typed.index("." if typed.lower().startswith("www.") else "@")
+    return _escape_at(typed[: position + 1], position, source), token.start() + position + 1
+
+
+def _is_from_source(token: re.Match[str], source: SourceMarkup) -> bool:
+    typed = token[0]
+    if token["reference"]:
+        return typed in source.text or html.unescape(typed) == typed
+    if token["address"]:
+        return bool(re.search(rf"(?<![\w.-]){re.escape(token['address'])}(?!\.?[\w-])", source.text))
+    if token["paired"]:
+        return source.has_any("img") if typed == "!" else source.has_any("del") or not _STRUCK.search(token.string)
+    if token["end_tag"]:
+        name = token["end_tag"].lower()
+        return source.has_any(name) and f"<{name}" in source.text.lower()
+    return not token["sign"] and _is_source_tag_or_link(token, source)
+
+
+def _is_source_tag_or_link(token: re.Match[str], source: SourceMarkup) -> bool:
+    typed = token[0]
+    # A renderer that does not see the tag or the link would read what is inside it.
+    if _NESTED_SIGNS.search(typed[1:-1]) and typed not in source.text:
+        return False
+    if token["tag"]:
+        return source.has_tag(typed)
+    target = html.unescape(token["autolink"] or token["enclosed"] or token["target"] or "")
+    return source.has_target(target) or source.has_target(f"mailto:{target}")
+
+
+def _is_source_definition(text: str, source: SourceMarkup) -> bool:
+    definition = _DEFINITION.match(text)
+    return definition is not None and definition[0] in _DEFINITION.findall(source.text)
+
+
+def _escape_emphasis(text: str, source: SourceMarkup) -> str:
+    """Escape the signs that would pair up as emphasis, as those of `Kund*innen und Nutzer*innen` do."""
+    while "*" in text or "_" in text:
+        events: Any = pyromark.events_with_range(text)
+        marks = set()
+        for event, span in events:
+            if event == {"Start": "Emphasis"}:
+                marks |= {span["start"], span["end"] - 1}
+        if not marks:
+            break
+        data = bytearray(text.encode())
+        for position in sorted(marks, reverse=True):
+            data[position : position + 1] = _encode(chr(data[position]), source).encode()
+        text = data.decode()
+    return text
+
+
+def _write_code_element(code: str, source: SourceMarkup) -> str:
+    content = code[1:-1] if code[0] == code[-1] == " " else code
+    escaped = "".join(_encode(sign, source) if sign in punctuation else sign for sign in content)
+    return f"<code>{escaped}</code>"
+
+
+def _escape_at(text: str, position: int, source: SourceMarkup) -> str:
+    return text[:position] + _encode(text[position], source) + text[position + 1 :]
+
+
+def _encode(signs: str, source: SourceMarkup) -> str:
+    """Return references that the source does not have, so that a harvest can tell them from the translator's."""
+    references = []
+    for sign in signs:
+        spellings = _NAMES.get(sign, f"&#{ord(sign)};"), f"&#{ord(sign)};", f"&#x{ord(sign):x};"
+        references.append(next((each for each in spellings if each not in source.text), spellings[0]))
+    return "".join(references)
+
+
+def has_certain_code(description: str) -> bool:
+    """Return whether all renderers agree on the code spans and backslashes that keep tags and links from working.
+
+    Redoc's parser departs from CommonMark: a URL swallows a backtick, and emphasis or a link can end inside code.
+    """
+    events: Any = pyromark.events(description, options=OPTIONS)
+    for event in events:
+        match event:
+            case {"Html": _} | {"InlineHtml": _} | {"Start": {"CodeBlock": "Indented"}}:
+                return False
+    for paragraph in filter(_ACTIVE.search, description.split("\n\n")):
+        code = " ".join(span["code"] or "" for span in _CODE_SPAN.finditer(paragraph))
+        prose = _CODE_SPAN.sub(" ", paragraph)
+        can_be_cut = any(re.search(opening, prose) and re.search(closing, code) for opening, closing in _PAIRS)
+        if can_be_cut or _SWALLOWING_URL.search(paragraph):
+            return False
+    return True
+
+
+def unescape_markup(text: str, source: str) -> str:
+    """Return the translation that a text of a translated document stands for. `source` is the original description."""
+
+    def resolve(token: re.Match[str]) -> str:
+        if token["element"] and "<code>" not in source:
+            return _write_code_span(html.unescape(token["element"]))
+        if token["element"]:
+            return f"<code>{unescape_markup(token['element'], source)}</code>"
+        return html.unescape(token[0]) if token["reference"] and token[0] not in source else token[0]
+
+    return _ESCAPED.sub(resolve, text)
+
+
+def _write_code_span(code: str) -> str:
+    fence = "`" * (max(map(len, re.findall("`+", code)), default=0) + 1)
+    padding = " " if "`" in (code[0], code[-1]) else ""
+    return f"{fence}{padding}{code}{padding}{fence}"

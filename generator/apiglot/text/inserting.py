@@ -1,0 +1,73 @@
+"""Put translations into a description of an API document as text: they bring no markup of their own."""
+
+from __future__ import annotations
+
+import re
+from functools import lru_cache, partial
+from typing import Literal, NamedTuple
+
+from apiglot.text.escaping import escape_markup, has_certain_code
+from apiglot.text.rendered_markup import SourceMarkup
+from apiglot.text.replacing import list_spellings, replace_texts
+
+Syntax = Literal["plain", "commonmark", "either"]
+"""How renderers read a value. With `either`, some would show an escape, and others would obey markup."""
+
+_TAG_OR_LINK = re.compile(r"<|\][(:]")
+
+
+class Insertion(NamedTuple):
+    """A translated description."""
+
+    text: str
+    withheld: tuple[int, ...] = ()
+    """The indexes of the translations that were left out, because their markup cannot be escaped."""
+
+
+@lru_cache(maxsize=32_768)
+def insert_translations(
+    description: str, texts: tuple[str | None, ...], syntax: Syntax, languages: tuple[str, str]
+) -> Insertion:
+    """Return a description with its texts translated.
+
+    Args:
+        description: As the source has it.
+        texts: One for each text that `iter_texts` yields for its blocks; None if it has no translation.
+        syntax: That of the place which has the description.
+        languages: The codes of the source language and of the translation, without regions.
+    """
+    if syntax == "plain":
+        return Insertion(replace_texts(description, texts))
+    source = SourceMarkup(list_spellings(description), languages)
+    insert = _insert_escaped if syntax == "commonmark" else _insert_as_typed
+    if (whole := insert(source, texts)) is not None:
+        return Insertion(whole)
+
+    accepted: list[str | None] = [None] * len(texts)
+    result, withheld = description, []
+    for index, text in enumerate(texts):
+        accepted[index] = text
+        if (longer := insert(source, tuple(accepted))) is not None:
+            result = longer
+        else:
+            accepted[index] = None
+            withheld.append(index)
+    return Insertion(result, tuple(withheld))
+
+
+def _insert_escaped(source: SourceMarkup, texts: tuple[str | None, ...]) -> str | None:
+    """Return the description, or None if a parser still finds markup that the source lacks."""
+    cautious, trusting = (
+        replace_texts(source.text, texts, partial(escape_markup, source=source, trusts_code=trusts_code))
+        for trusts_code in (False, True)
+    )
+    if trusting != cautious and has_certain_code(trusting) and source.covers(trusting):
+        return trusting
+    return cautious if source.covers(cautious) else None
+
+
+def _insert_as_typed(source: SourceMarkup, texts: tuple[str | None, ...]) -> str | None:
+    """Return the description without escapes, or None if a tag or a link would need one."""
+    typed, escaped = replace_texts(source.text, texts), _insert_escaped(source, texts)
+    is_harmless = escaped is not None and _TAG_OR_LINK.findall(escaped) == _TAG_OR_LINK.findall(typed)
+    return typed if is_harmless else None

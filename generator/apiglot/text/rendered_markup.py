@@ -1,0 +1,123 @@
+"""Find the markup of a CommonMark description by rendering it, and tell whether another text has more."""
+
+from __future__ import annotations
+
+import re
+from collections import Counter
+from collections.abc import Sequence
+from functools import lru_cache
+from html.parser import HTMLParser
+from typing import NamedTuple
+from urllib.parse import unquote
+
+import pyromark
+
+OPTIONS = pyromark.Options.ENABLE_TABLES | pyromark.Options.ENABLE_STRIKETHROUGH
+_HARMLESS = frozenset({"p", "code", "strong"})
+"""The elements that a translation may add. They show their text, and nobody types them by accident."""
+_BLOCKS = frozenset({"blockquote", "h1", "h2", "h3", "h4", "h5", "h6", "hr", "li", "pre", "table", "tr"})
+_WORDED_ATTRIBUTES = frozenset({"alt", "title"})
+_PROGRAMS = ("script", "style")
+_WEB_ADDRESS = re.compile(r"https?://|[^:]*(?:[/#?]|\Z)", re.IGNORECASE)
+_NAMED_URL = re.compile(r"""https?://[^\s<>`"\]]*[^\s<>`"\]).,:;!?*']""")
+
+
+class Element(NamedTuple):
+    """A start tag. A comment, and the content of a script or style, is a name without attributes."""
+
+    name: str
+    attributes: tuple[tuple[str, str], ...] = ()
+
+
+class _Reader(HTMLParser):
+    def __init__(self, html: str) -> None:
+        super().__init__()
+        self.elements: list[Element] = []
+        self._program = ""
+        self.feed(html + "".join(f"</{name}>" for name in _PROGRAMS))
+        self.close()
+
+    def handle_starttag(self, tag: str, attrs: list[tuple[str, str | None]]) -> None:
+        self.elements.append(Element(tag, tuple((name, value or "") for name, value in attrs)))
+        self._program = tag if tag in _PROGRAMS else ""
+
+    def handle_endtag(self, _tag: str) -> None:
+        self._program = ""
+
+    def handle_data(self, data: str) -> None:
+        if self._program:
+            self.elements.append(Element(f"{self._program}: {' '.join(data.split())}"))
+
+    def handle_comment(self, _data: str) -> None:
+        self.elements.append(Element("comment"))
+
+
+@lru_cache(maxsize=4096)
+def _render_elements(text: str) -> tuple[Element, ...]:
+    return tuple(_Reader(pyromark.html(text, options=OPTIONS)).elements)
+
+
+class SourceMarkup:
+    """The markup of a source text, which is all that its translation may have.
+
+    A link may lead to the same page in the other language, or to another of its headings.
+
+    Attributes:
+        text: The source text.
+    """
+
+    def __init__(self, versions: Sequence[str], languages: Sequence[str]) -> None:
+        """Read a description.
+
+        Args:
+            versions: The description, then other spellings of it.
+            languages: The codes of the source language and of the translation, without regions.
+        """
+        self.text = versions[0]
+        self._languages = languages
+        self._counts: Counter[str] = Counter()
+        elements = [Element("a", (("href", url),)) for url in _NAMED_URL.findall(self.text)]
+        for version in versions:
+            rendered = _render_elements(version)
+            self._counts |= Counter(element.name for element in rendered)
+            elements += rendered
+        self._identities = set(map(self._identify, elements))
+
+    def has_any(self, name: str) -> bool:
+        """Return whether the source has an element of some name."""
+        return name in self._counts
+
+    def has_tag(self, tag: str) -> bool:
+        """Return whether the source has a start tag, or a comment."""
+        elements = _Reader(tag).elements
+        return len(elements) == 1 and self._identify(elements[0]) in self._identities
+
+    def has_target(self, url: str) -> bool:
+        """Return whether the source has a link or an image with some address."""
+        candidates = Element("a", (("href", url),)), Element("img", (("src", url),))
+        return any(self._identify(element) in self._identities for element in candidates)
+
+    def covers(self, translation: str) -> bool:
+        """Return whether a whole translated description renders without markup of its own."""
+        elements = _render_elements(translation)
+        blocks = Counter(element.name for element in elements if element.name in _BLOCKS)
+        added = {self._identify(element) for element in elements} - self._identities
+        return blocks <= self._counts and all(name in _HARMLESS and not attributes for name, attributes in added)
+
+    def _identify(self, element: Element) -> Element:
+        """Return an element without the parts that differ between languages."""
+        attributes = []
+        for name, value in element.attributes:
+            if name not in _WORDED_ATTRIBUTES:
+                attributes.append((name, self._remove_language(value) if name in ("href", "src") else value))
+        return Element(element.name, tuple(sorted(attributes)))
+
+    def _remove_language(self, url: str) -> str:
+        if not _WEB_ADDRESS.match(url):
+            return url
+        steps = url.partition("#")[0].split("/")
+        return "/".join(unquote(step) for step in steps if not self._is_language(step))
+
+    def _is_language(self, step: str) -> bool:
+        language, _, region = step.lower().replace("_", "-").partition("-")
+        return language in self._languages and (not region or region.isalpha())

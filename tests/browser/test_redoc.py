@@ -1,0 +1,101 @@
+"""Redoc, which does not sanitize by default, runs nothing from a translated document and shows its texts as written."""
+
+from __future__ import annotations
+
+import json
+import shutil
+from collections.abc import Iterator
+from contextlib import contextmanager
+from pathlib import Path
+from random import Random
+
+import pytest
+from apiglot.text.blocks import iter_texts
+from apiglot.text.description import parse_description
+from apiglot.text.inserting import insert_translations
+from playwright.sync_api import Browser, Page
+
+from tests.browser.chromium import serving
+from tests.security.hostile import LOCALE
+from tests.security.payloads import HONEST, TEXTS
+from tests.security.reading import squeezed
+from tests.security.source_markup import MISREAD_CODE, SURROUNDINGS, make_translation
+from tests.security.translated_api import (
+    MARKDOWN_PLACES,
+    PLAIN_PLACES,
+    TRANSLATED,
+    describe_fields,
+    start_project,
+    translate,
+)
+from tests.small_sources import write
+
+REDOC = Path(__file__).parents[2] / "build/redoc/node_modules/redoc/bundles/redoc.standalone.js"
+PAGE = """<!doctype html><meta charset="utf-8"><div id="api"></div><script src="redoc.standalone.js"></script>
+<script>
+  const ran = [], pwned = (number) => ran.push(number);
+  Redoc.init("api.json", {}, document.getElementById("api"), (error) => { window.loaded = String(error ?? "yes"); });
+</script>"""
+FIND_ACTIVE = """() => [...document.querySelectorAll("#api *")]
+  .filter((each) => each.matches("td img, script, iframe, style, math, link, [onerror], [onclick], [onload]")
+    || /^javascript:|^data:|evil/i.test(each.getAttribute("href") ?? ""))
+  .map((each) => each.outerHTML)"""
+IMAGE = "<img src=x onerror=pwned(1)>"
+
+
+@contextmanager
+def open_redoc(browser: Browser, folder: Path, document: str) -> Iterator[Page]:
+    if not REDOC.is_file():
+        pytest.skip("no Redoc; `npm install --prefix build/redoc redoc@2` brings it")
+    write(folder, {"index.html": PAGE, "404.html": "", "api.json": document})
+    shutil.copy(REDOC, folder)
+    with serving(folder) as address, browser.new_context() as context:
+        # Redoc asks another host for its logo.
+        context.route(lambda url: not url.startswith((address, "blob:")), lambda route: route.abort())
+        page = context.new_page()
+        page.goto(address)
+        assert page.wait_for_function("window.loaded").json_value() == "yes"
+        page.wait_for_function("[...document.images].every((image) => image.complete)")
+        yield page
+
+
+def test_redoc_runs_what_is_not_escaped(browser: Browser, tmp_path: Path):
+    """This shows that the other tests can fail, and that each case of `MISREAD_CODE` is a real one."""
+    with open_redoc(browser, tmp_path, json.dumps(describe_fields([IMAGE, *MISREAD_CODE]))) as page:
+        page.wait_for_function("(count) => ran.length >= count", arg=1 + len(MISREAD_CODE))
+
+        assert len(page.evaluate(FIND_ACTIVE)) == 1 + len(MISREAD_CODE)
+
+
+def test_translations_run_nothing_and_read_as_written(browser: Browser, tmp_path: Path):
+    texts = [*HONEST, *(payload.text for payload in TEXTS if payload.kind in ("html", "attribute", "link"))]
+    fields = {f"Field number {number}.": text for number, text in enumerate(texts)}
+    places = {name: f"1. <Zeit> {name} {IMAGE}" for name in (*MARKDOWN_PLACES, *PLAIN_PLACES)}
+    places["Link title"] = "1. Klasse & > 2 m"
+    project = start_project(tmp_path / "project", describe_fields(list(fields)))
+    translate(project, fields | places)
+    TRANSLATED.produce(project)
+    (document,) = TRANSLATED.list_files(project, LOCALE)
+
+    with open_redoc(browser, tmp_path / "site", document.read_text(encoding="utf-8")) as page:
+        page.get_by_text("Authorizations:").click()
+        page.get_by_role("button", name="/berths").click()
+        descriptions = list(map(squeezed, page.locator("td p").all_text_contents()))
+        shown = page.locator("#api").text_content()
+
+        assert page.evaluate(FIND_ACTIVE) == page.evaluate("ran") == []
+        assert [text for text in texts if squeezed(text) not in descriptions] == []
+        assert [name for name, text in places.items() if text not in shown] == ["Schema title"]  # Redoc omits it.
+
+
+def test_no_markup_gets_past_redocs_own_parser(browser: Browser, tmp_path: Path):
+    chance = Random(74)
+    cases = [(description, (text,)) for description in SURROUNDINGS[2:4] for text in MISREAD_CODE]
+    for description in SURROUNDINGS * 40:
+        texts = tuple(make_translation(chance) for _ in iter_texts(parse_description(description).blocks))
+        cases.append((description, texts))
+    translated = [insert_translations(*case, "commonmark", ("en", "de")).text for case in cases]
+
+    with open_redoc(browser, tmp_path, json.dumps(describe_fields(translated))) as page:
+        assert page.locator("td").filter(has_text="Wort").count() > len(cases) / 2
+        assert page.evaluate(FIND_ACTIVE) == page.evaluate("ran") == []

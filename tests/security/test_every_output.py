@@ -1,0 +1,134 @@
+"""A translation is text in every output."""
+
+from __future__ import annotations
+
+import json
+import shutil
+from pathlib import Path
+
+import lxml.html
+import polib
+import pytest
+import yaml
+from markdown_it import MarkdownIt
+
+from tests.outputs import OUTPUTS, Output
+from tests.security.hostile import LOCALE, done, run
+from tests.security.payloads import HONEST, TEXTS
+from tests.security.reading import PageReader, squeezed
+from tests.security.translated_api import TRANSLATED, describe_fields, start_project, translate
+from tests.small_sources import write
+from tests.sources.build import crd_data
+from tests.writers.fixture import to_html
+
+pytestmark = pytest.mark.slow
+
+ACTING = [payload.text for payload in TEXTS if payload.kind in ("html", "attribute", "link")]
+TRANSLATIONS = {f"Field number {number}.": f"{text} слово" for number, text in enumerate((*ACTING, *HONEST))}
+COMMONMARK = MarkdownIt("commonmark").enable(["table", "strikethrough"])
+COMMONMARK.validateLink = lambda _: True
+
+
+def list_values(value, key):
+    """Return the strings under some key, at any depth."""
+    members = value.items() if isinstance(value, dict) else enumerate(value) if isinstance(value, list) else ()
+    found = []
+    for name, member in members:
+        found += [member] if name == key and isinstance(member, str) else list_values(member, key)
+    return found
+
+
+def render(output: Output, file: Path) -> list[str]:
+    """Return the HTML that the consumer of an output makes of one of its files."""
+    if output.syntax == "html":
+        return [file.read_text(encoding="utf-8")] if file.suffix == ".html" else []
+    text = file.read_text(encoding="utf-8")
+    if output.syntax == "commonmark":
+        return [COMMONMARK.render(text.split("---\n", 2)[2] if text.startswith("---\n") else text)]
+    if output.syntax == "python-markdown":
+        return [lxml.html.tostring(to_html(text, "site"), encoding="unicode")]
+    key = "description" if output.syntax == "source" else "markdownDescription"
+    return [COMMONMARK.render(value) for value in list_values(json.loads(text), key)]
+
+
+@pytest.fixture
+def project(once, tmp_path):
+    def start(folder):
+        translate(start_project(folder / "project", describe_fields(list(TRANSLATIONS))), TRANSLATIONS)
+
+    return shutil.copytree(once("translated-api", start)[0] / "project", tmp_path / "project")
+
+
+@pytest.fixture
+def kubernetes_project(tmp_path):
+    """Schemas are written only for kinds."""
+    fields = {f"f{number}": {"type": "string", "description": text} for number, text in enumerate(TRANSLATIONS)}
+    project = start_project(tmp_path / "kinds", crd_data({"type": "object", "properties": fields}))
+    translate(project, TRANSLATIONS)
+    return project
+
+
+@pytest.mark.parametrize("output", OUTPUTS, ids=str)
+def test_no_translation_acts_and_each_reads_as_written(request, output):
+    project = request.getfixturevalue("kubernetes_project" if output.writer == "schemas" else "project")
+    output.produce(project)
+
+    files = output.list_files(project, LOCALE)
+    pages = [PageReader(html) for file in files for html in render(output, file)]
+    shown = squeezed("".join(text for page in pages for text in page.text))
+
+    assert files
+    assert [fault for page in pages for fault in page.faults if "pwned" in fault or "element" in fault] == []
+    assert [code for page in pages for _, code in page.scripts if "pwned" in code] == []
+    if output.has_descriptions:
+        # Pages shorten addresses, and a schema's hover text lets a number start a list.
+        expected = ACTING[:3] if output.writer == "schemas" else (*ACTING[:3], *HONEST)
+        assert [text for text in expected if squeezed(f"{text} слово") not in shown] == []
+    else:
+        assert [file for file in files if b"pwned" in file.read_bytes()] == []
+
+
+def test_a_crd_has_its_translations_as_they_are(kubernetes_project):
+    TRANSLATED.produce(kubernetes_project)
+
+    (file,) = TRANSLATED.list_files(kubernetes_project, LOCALE)
+    assert list(map(squeezed, list_values(json.loads(file.read_bytes()), "description"))) == [
+        squeezed(text) for text in TRANSLATIONS.values()
+    ]
+
+
+def test_an_exported_document_is_harvested_as_the_same_translations(project, tmp_path):
+    TRANSLATED.produce(project)
+    copy = shutil.copy(*TRANSLATED.list_files(project, LOCALE), tmp_path / "uk.json")
+    other = start_project(tmp_path / "other", describe_fields(list(TRANSLATIONS)))
+
+    done("--project", other, "harvest", "--locale", LOCALE, copy, "--source-pages", other / "api.json")
+
+    entries = [entry for path in other.glob("locales/uk/*/*.po") for entry in polib.pofile(str(path))]
+    harvested = {entry.msgid: squeezed(entry.msgstr) for entry in entries if entry.msgid in TRANSLATIONS}
+    assert harvested == {english: squeezed(text) for english, text in TRANSLATIONS.items()}
+
+
+def test_a_withheld_translation_is_reported_at_its_entry(project):
+    translate(project, {"Link title": "<img src=x onerror=pwned(1)> посилання"})
+
+    generated = done("--project", project, "generate")
+    report = json.loads(run("--project", project, "check", "--format", "json").stdout)
+
+    (finding,) = [each for each in report["findings"] if each["check"] == "markup-withheld"]
+    lines = (project / finding["file"]).read_text(encoding="utf-8").split("\n")
+    assert lines[finding["line"] - 1] == 'msgid "Link title"'
+    assert "a translation of POST /berths externalDocs.description is left out" in generated.stderr
+    assert '"Link title"' in (project / "out/api.uk.yaml").read_text(encoding="utf-8")
+
+
+def test_the_notice_is_text_too(project):
+    credit = {"credit": "<img src=x onerror=pwned(1)>", "url": "https://example.org/team_a"}
+    write(project, {"locales/uk/attribution.yaml": yaml.safe_dump([credit])})
+    TRANSLATED.produce(project)
+
+    description = json.loads((project / "out/api.uk.yaml").read_bytes())["info"]["description"]
+    page = PageReader(COMMONMARK.render(description))
+    assert page.faults == []
+    assert credit["credit"] in "".join(page.text)
+    assert credit["url"] in description

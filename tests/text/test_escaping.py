@@ -1,0 +1,141 @@
+"""A translation in a CommonMark description is text. markdown-it is the judge, since Apiglot uses another parser."""
+
+from __future__ import annotations
+
+import random
+
+import lxml.html
+import pytest
+from apiglot.text.blocks import iter_texts
+from apiglot.text.description import parse_description
+from apiglot.text.escaping import unescape_markup
+from apiglot.text.inserting import insert_translations
+from markdown_it import MarkdownIt
+
+from tests.security.payloads import HONEST, TEXTS
+from tests.security.reading import squeezed
+from tests.security.source_markup import SURROUNDINGS, make_translation
+
+PARSER = MarkdownIt("commonmark").enable(["table", "strikethrough"])
+PARSER.validateLink = lambda _: True
+
+
+def insert(description, *texts, syntax="commonmark"):
+    return insert_translations(description, texts, syntax, ("en", "de"))
+
+
+def render(text):
+    return lxml.html.fromstring(f"<div>{PARSER.render(text)}</div>")
+
+
+def list_elements(text):
+    return {(each.tag, *sorted(each.items())) for each in render(text).iter()} - {("p",), ("code",), ("strong",)}
+
+
+@pytest.mark.parametrize("text", HONEST)
+@pytest.mark.parametrize("description", ["Text.", "- Text.", "<div>\n\nText.\n\n</div>", "<p>Text.</p>"])
+def test_honest_text_reads_as_written_and_comes_back(description, text):
+    blocks = list(iter_texts(parse_description(description).blocks))
+    written = insert(description, *(text if block == "Text." else None for block in blocks)).text
+
+    assert render(written).text_content().strip() == text
+    assert list_elements(written) == list_elements(description)
+    assert unescape_markup(written, description) == description.replace("Text.", text)
+
+
+@pytest.mark.parametrize("text", [payload.text for payload in TEXTS], ids=lambda text: text[:20])
+def test_a_payload_is_escaped_and_comes_back(text):
+    insertion = insert("Text.", text)
+
+    assert insertion.withheld == ()
+    assert list_elements(insertion.text) == list_elements("Text.")
+    assert squeezed(unescape_markup(insertion.text, "Text.")) == squeezed(text)
+
+
+@pytest.mark.parametrize(
+    ("description", "text"),
+    [
+        ("See [it](https://x.org/a_(b)).", 'Siehe [es](https://x.org/a_(b) "Titel").'),
+        ("See [it](/en/guide#start).", "Siehe [es](/de/guide#anfang)."),
+        ("See <https://x.org> or a@x.org.", "Siehe a@x.org oder <https://x.org>."),
+        ("See https://x.org/a.", "Siehe https://x.org/a oder [hier](https://x.org/a)."),
+        ('An <img src="a.png" alt="Lamp"> <b>lamp</b>.', 'Eine <b>Lampe</b> <img src="a.png" alt="Lampe">.'),
+        ("![Lamp](a.png) &mdash; *bright* ~~dark~~", "~~dunkel~~ *hell* &mdash; ![Lampe](a.png)"),
+        ("Use `<time>` or `[a](b)`.", "Nimm `<Zeit>` oder `[a](b)`."),
+        ("Use \\<time\\>.", "Nimm \\<Zeit\\>."),
+        ("Note the id.", "**Beachte** die `id`, 2 < 3 & 4 > 1, a_b_c, [1], C:\\Temp und ~5."),
+        ("## First step", "## 1. Schritt"),
+    ],
+)
+def test_the_markup_of_the_source_and_harmless_signs_stay(description, text):
+    assert insert(description, text).text == text
+    assert unescape_markup(text, description) == text
+
+
+@pytest.mark.parametrize(
+    "text",
+    [
+        "[es](https://x.org.evil.example/en/a)",
+        "[es](https://x.org/en/b)",
+        "[es](https://x.org%23@evil.example/en/a)",
+        "[es](//de/https://x.org/en/a)",
+        '<a href="https://x.org/en/a" onclick="pwned()">es</a>',
+    ],
+)
+def test_a_link_to_another_place_is_text(text):
+    assert render(insert("See [it](https://x.org/en/a).", text).text).text_content().strip() == text
+
+
+def test_a_link_does_not_become_an_image():
+    assert render(insert("[It](a.png)", "Sieh![es](a.png)").text).xpath("//a/@href | //img") == ["a.png"]
+
+
+@pytest.mark.parametrize("text", ["Nimm <script>.", "\\`<script>`", "``<script>`", "` `<script>`"])
+def test_the_code_of_the_source_does_not_become_a_tag(text):
+    assert list_elements(insert("Use `<script>`.", text).text) == list_elements("Text.")
+
+
+def test_code_that_a_renderer_could_misread_is_written_as_an_element():
+    description, text = "**Use** `*` or `<time>`.", "**Nimm** `*` oder `<Zeit>`."
+    written = insert(description, text).text
+
+    assert "<Zeit" not in written
+    assert render(written).xpath("//code/text()") == ["*", "<Zeit>"]
+    assert unescape_markup(written, description) == text
+
+
+def test_the_references_of_the_source_are_not_taken_for_escapes():
+    description, text = "1 &lt; 2", "1 &lt; 2 <Zeit>"
+
+    assert unescape_markup(insert(description, text).text, description) == text
+
+
+def test_a_cell_stays_one_cell():
+    written = insert("| a | b |\n|---|---|\n| c | d |", None, None, "1. x|y\\\\|z\r<i>", None).text
+
+    assert [cell.text for cell in render(written).iter("td")] == ["1. x|y\\|z <i>", "d"]
+
+
+def test_only_the_text_that_cannot_be_escaped_is_withheld():
+    description = "First.\n\n<style>\n\nb { color: red }\n\n</style>"
+
+    insertion = insert(description, "Erstens.", None, "b { background: url(//evil.example) }", None)
+
+    assert insertion == (description.replace("First", "Erstens"), (2,))
+
+
+def test_plain_text_has_no_escapes_and_no_control_characters():
+    assert insert("Text.", "1. <Zeit> & \x1b[2Jmehr", syntax="plain").text == "1. <Zeit> & [2Jmehr"
+
+
+@pytest.mark.parametrize(("text", "withheld"), [("1. Klasse > 2", ()), ("<Zeit>", (0,)), ("[a](javascript:x)", (0,))])
+def test_where_renderers_disagree_a_text_is_written_as_it_is_or_withheld(text, withheld):
+    assert insert("Text.", text, syntax="either") == ("Text." if withheld else text, withheld)
+
+
+def test_random_markup_adds_no_element():
+    chance = random.Random(74)
+    for description in SURROUNDINGS * 40:
+        texts = [make_translation(chance) for _ in iter_texts(parse_description(description).blocks)]
+
+        assert list_elements(insert(description, *texts).text) <= list_elements(description), texts
