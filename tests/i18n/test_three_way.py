@@ -36,8 +36,17 @@ def test_a_persons_change_wins(base, ours, theirs, expected):
     assert merge(base, ours, theirs) == ((expected,) if expected else ())
 
 
+@pytest.mark.parametrize("sides", [(EDITED, REVIEWED), (REVIEWED, EDITED)])
+@pytest.mark.parametrize("base", [None, EMPTY, DRAFT])
+def test_a_reviewed_text_wins_and_quotes_an_unreviewed_one(base, sides):
+    (entry,) = merge(base, *sides)
+
+    assert (entry.msgstr, entry.fuzzy) == (REVIEWED.msgstr, False)
+    assert entry.has_note("Also translated as: Eine Leuchte.")
+
+
 def test_the_texts_of_two_people_are_both_kept():
-    (entry,) = merge(EMPTY, EDITED, REVIEWED)
+    (entry,) = merge(EMPTY, EDITED.as_reviewed(), REVIEWED)
 
     assert entry.msgstr == EDITED.msgstr
     assert entry.has_note("Also translated as: Eine Lampe.")

@@ -15,8 +15,9 @@ from apiglot.i18n.supplied import has_own_text
 def merge_versions(base: Catalog, ours: Catalog, theirs: Catalog) -> Catalog:
     """Return their catalog with our changes. Nobody's text is lost.
 
-    If both sides changed an entry, a person's work wins over a model's. Between two people, ours wins and quotes
-    theirs. An entry that one side removed stays if a person on the other has worked on it, for `update` to archive.
+    If both sides changed an entry, a reviewed text wins over an unreviewed one, then a person's work over a model's,
+    then ours. The winner quotes a person's text. An entry that one side removed stays if a person on the other has
+    worked on it, for `update` to archive.
     """
     ours, theirs = _clear_rival_copies(ours, theirs), _clear_rival_copies(theirs, ours)
     additions = _find_additions(base, ours, theirs)
@@ -85,9 +86,10 @@ def _merge_entry(base: Entry | None, ours: Entry, theirs: Entry) -> Entry:
     return winner.with_remarks(*remarks).with_alternatives(*alternatives)
 
 
-def _rank(base: Entry | None, entry: Entry) -> tuple[bool, bool, bool]:
+def _rank(base: Entry | None, entry: Entry) -> tuple[bool, ...]:
     """Order the versions of an entry. An unrevised outdated text is there only because the English changed."""
-    return _is_persons_change(base, entry) and not needs_draft(entry), has_own_text(entry), entry.has_text
+    is_persons_work = _is_persons_change(base, entry) and not needs_draft(entry)
+    return entry.translated, is_persons_work, has_own_text(entry), entry.has_text
 
 
 def _is_persons_change(base: Entry | None, entry: Entry) -> bool:
