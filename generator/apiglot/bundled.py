@@ -7,6 +7,8 @@ from pathlib import Path
 
 PACKAGE_DIR = Path(__file__).parent
 """The folder of all of Apiglot's code. Caches are keyed on its files."""
+SAMPLE_MARKER = "generator/sample-project"
+"""The file that only Apiglot's own project has, relative to it."""
 
 
 @cache
@@ -14,3 +16,8 @@ def bundled_path(*parts: str) -> Path:
     """Return the path of a built-in file: under bundled/ in a wheel, or under the root of a checkout."""
     inside = PACKAGE_DIR / "bundled"
     return (inside if inside.is_dir() else PACKAGE_DIR.parents[1]).joinpath(*parts)
+
+
+def is_sample_project(root: Path) -> bool:
+    """Return whether a folder has Apiglot's own project, whichever installation is running."""
+    return (root / SAMPLE_MARKER).is_file()

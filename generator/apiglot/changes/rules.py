@@ -90,6 +90,11 @@ _BY_ID = {rule.id: rule for rule in RULES}
 RULE_IDS = frozenset(_BY_ID)
 
 
+def read_rules(file: Path) -> tuple[ChangeRule, ...]:
+    """Return the rules in the `rules.yaml` of a checkout, which may differ from the installed ones."""
+    return tuple(chain.from_iterable(msgspec.yaml.decode(file.read_bytes(), type=_Registry).rules.values()))
+
+
 def get_rule(rule_id: str) -> ChangeRule:
     """Return a rule. Raises KeyError if the id is unknown."""
     return _BY_ID[rule_id]

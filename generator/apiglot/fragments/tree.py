@@ -109,7 +109,7 @@ def _is_overridden(env: jinja2.Environment) -> bool:
         env.loader.get_source(env, TREE_SCRIPT)
         return True
     template = Path(env.get_template(_TEMPLATE).filename or "")
-    return template.resolve() != bundled_path("templates", "theme", _TEMPLATE).resolve()
+    return template.read_bytes() != bundled_path("templates", "theme", _TEMPLATE).read_bytes()
 
 
 def list_tree_files(types: TreeTypes) -> dict[str, bytes]:

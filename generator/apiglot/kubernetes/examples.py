@@ -76,8 +76,12 @@ def source_examples(resource: Resource) -> Iterator[tuple[Origin, str]]:
 @cache
 def built_in_examples() -> Mapping[tuple[str, str], str]:
     """Return the manifests of examples.yaml by apiVersion and kind, as text with their comments."""
+    return _read_examples(Path(__file__).with_suffix(".yaml"))
+
+
+def _read_examples(file: Path) -> Mapping[tuple[str, str], str]:
     examples = {}
-    for document in Path(__file__).with_suffix(".yaml").read_text(encoding="utf-8").split("\n---\n")[1:]:
+    for document in file.read_text(encoding="utf-8").split("\n---\n")[1:]:
         match = re.fullmatch(r"apiVersion: (\S+/|)(\w+)(?:  # also ([\w ]+))?\n(kind: (\w+).*)", document, re.DOTALL)
         assert match, document
         group, first, others, body, kind = match.groups("")
@@ -86,10 +90,11 @@ def built_in_examples() -> Mapping[tuple[str, str], str]:
     return examples
 
 
-def list_built_in_comments() -> dict[str, str]:
-    """Return each comment of the built-in examples, with the first kind that has it."""
+def list_built_in_comments(file: Path | None = None) -> dict[str, str]:
+    """Return each comment of the built-in examples, or of a checkout's `file`, with the first kind that has it."""
     comments: dict[str, str] = {}
-    for (_, kind), text in built_in_examples().items():
+    examples = _read_examples(file) if file else built_in_examples()
+    for (_, kind), text in examples.items():
         for comment in list_comments(text):
             comments.setdefault(comment, kind)
     return comments

@@ -47,6 +47,8 @@ from apiglot.workspace.decoding import decode_utf8
 from apiglot.workspace.source_change import refuse_reordered_locales
 
 if TYPE_CHECKING:
+    from pathlib import Path
+
     from apiglot.i18n.checks.finding import Context
     from apiglot.workspace.source_prose import SourceProse
     from apiglot.workspace.state import ProjectState
@@ -425,7 +427,8 @@ class Languages:
         if self._project.is_sample:
             root = self._project.root
             modules = [(name, (root / name).read_text(encoding="utf-8")) for name in _MODULES]
-            return (*extract_ui_messages(templates, modules), *_extract_rule_sentences(), *_extract_example_comments())
+            labels = extract_ui_messages(templates, modules)
+            return (*labels, *_extract_rule_sentences(root), *_extract_example_comments(root))
         return extract_ui_messages(templates)
 
 
@@ -441,12 +444,13 @@ def shipped_catalogs(locales: tuple[str, ...], domain: str = UI) -> Catalogs:
     return read_catalogs(bundled_path(), Layout(locales=locales), domain)
 
 
-def _extract_rule_sentences() -> Iterator[Message]:
+def _extract_rule_sentences(root: Path) -> Iterator[Message]:
     """Yield the sentences of the diff rules, which appear on the "What changed" page."""
-    from apiglot.changes.rules import RULES  # noqa: PLC0415 - only the sample project needs them
+    from apiglot.changes.rules import read_rules  # noqa: PLC0415 - only the sample project needs them
 
     file = "generator/apiglot/changes/rules.yaml"
-    sentences = (text for rule in RULES for text in (rule.sentence, *(each.sentence for each in rule.variants)))
+    rules = read_rules(root / file)
+    sentences = (text for rule in rules for text in (rule.sentence, *(each.sentence for each in rule.variants)))
     for sentence in dict.fromkeys(filter(None, sentences)):
         yield Message(
             msgid=sentence,
@@ -458,9 +462,9 @@ def _extract_rule_sentences() -> Iterator[Message]:
         )
 
 
-def _extract_example_comments() -> Iterator[Message]:
+def _extract_example_comments(root: Path) -> Iterator[Message]:
     file = "generator/apiglot/kubernetes/examples.yaml"
-    for comment, kind in list_built_in_comments().items():
+    for comment, kind in list_built_in_comments(root / file).items():
         yield Message(
             msgid=comment,
             msgctxt=COMMENT_CONTEXT,

@@ -7,7 +7,7 @@ from functools import cached_property
 from pathlib import Path
 from typing import TYPE_CHECKING
 
-from apiglot.bundled import bundled_path
+from apiglot.bundled import bundled_path, is_sample_project
 from apiglot.config import ConfigFile, load_config
 from apiglot.errors import ConfigError
 from apiglot.file_plan import read_tree
@@ -174,7 +174,7 @@ class ProjectState:
     @property
     def is_sample(self) -> bool:
         """Whether this is Apiglot's own sample project, the source of the built-in templates and catalogs."""
-        return bundled_path("templates").resolve() == (self.root / "templates").resolve()
+        return is_sample_project(self.root)
 
     ships = is_sample
     """The name in 0.1.0."""

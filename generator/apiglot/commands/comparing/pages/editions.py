@@ -13,7 +13,7 @@ from typing import NamedTuple
 
 from msgspec.structs import replace
 
-from apiglot.bundled import bundled_path
+from apiglot.bundled import bundled_path, is_sample_project
 from apiglot.changes.pages import CAUSES, Cause, sort_causes
 from apiglot.commands.comparing.pages.snapshots import Snapshot
 from apiglot.document.usage import Usage, map_usage
@@ -112,7 +112,7 @@ def plan_steps(base: Snapshot, revision: Snapshot) -> list[Step]:
         ApiglotError: An input of either side is invalid.
     """
     pending = [cause for cause in _ORDER if base.read_input(cause) != revision.read_input(cause)]
-    is_sample = bundled_path().resolve() in {base.root.resolve(), revision.root.resolve()}
+    is_sample = is_sample_project(base.root) or is_sample_project(revision.root)
     steps = [Step((), Edition(dict.fromkeys(CAUSES, base), is_sample=is_sample))]
     while pending:
         step = next(_iter_valid_steps(steps[-1].edition, pending, revision), None)
