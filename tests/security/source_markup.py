@@ -21,6 +21,7 @@ SURROUNDINGS = (
 MISREAD_CODE = (
     "https://example.org/a`<img src=x onerror=pwned(10)>`",
     "https://example.org/a\\<img src=x onerror=pwned(11)>",
+    "~`<img src=x onerror=pwned(14)>`",
     "~~a `b~~ <img src=x onerror=pwned(12)>`",
     "*a ``b* <img src=x onerror=pwned(13)>``",
 )

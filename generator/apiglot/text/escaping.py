@@ -41,7 +41,7 @@ _ACTIVE = re.compile(r"<(?:[A-Za-z/!?]|[^\s<>]*@)|\]\(")
 """The start of a tag, or of a link's target."""
 _NESTED_SIGNS = re.compile(r"[<>\[\]`\\]")
 _CODE_SPAN = re.compile(rf"{_ESCAPE}|{_CODE}|`+", re.DOTALL)
-_SWALLOWING_URL = re.compile(r"(?:://|www\.)[^\s<]*[`\\]", re.IGNORECASE)
+_SWALLOWED = re.compile(r"(?:://|www\.)[^\s<]*[`\\]|~`", re.IGNORECASE)
 _PAIRS = ((r"\*", r"\*"), (r"(?<![^\W_])_", "_"), ("~", "~"), (r"\[", r"[\]`]"))
 """Signs that open something in prose, each with those that could close it inside code."""
 _ESCAPED = re.compile(rf"{_ESCAPE}|{_CODE}|<code>(?P<element>[^<>]*&[^<>]*)</code>|<[A-Za-z][^<>]*>|{_REFERENCE}")
@@ -157,7 +157,8 @@ def _encode(signs: str, source: SourceMarkup) -> str:
 def has_certain_code(description: str) -> bool:
     """Return whether all renderers agree on the code spans and backslashes that keep tags and links from working.
 
-    Redoc's parser departs from CommonMark: a URL swallows a backtick, and emphasis or a link can end inside code.
+    Redoc's parser departs from CommonMark: a URL or a tilde swallows a backtick, and emphasis or a link can end inside
+    code.
     """
     events: Any = pyromark.events(description, options=OPTIONS)
     for event in events:
@@ -168,7 +169,7 @@ def has_certain_code(description: str) -> bool:
         code = " ".join(span["code"] or "" for span in _CODE_SPAN.finditer(paragraph))
         prose = _CODE_SPAN.sub(" ", paragraph)
         can_be_cut = any(re.search(opening, prose) and re.search(closing, code) for opening, closing in _PAIRS)
-        if can_be_cut or _SWALLOWING_URL.search(paragraph):
+        if can_be_cut or _SWALLOWED.search(paragraph):
             return False
     return True
 
