@@ -15,7 +15,7 @@ from pathlib import Path
 
 from mkdocs.config.defaults import MkDocsConfig
 
-from apiglot.bundled import bundled_path
+from apiglot.bundled import is_built_in_theme
 from apiglot.config import FILE_NAME, load_config
 from apiglot.file_plan import relative_path
 from apiglot.mkdocs_helpers import get_build_date, markdown_extensions
@@ -136,9 +136,8 @@ def _add_project_files(files: InputFiles, project: Path, locale: str) -> None:
 def _has_standard_theme(config: MkDocsConfig, theme_files: list[str]) -> bool:
     if config.theme.name != "material" or config.extra_templates:
         return False
-    if Path(config.theme.custom_dir or "").resolve() == bundled_path("templates", "theme").resolve():
-        return True
-    return not any(path.endswith((".html", ".xml")) for path in theme_files)
+    has_templates = any(path.endswith((".html", ".xml")) for path in theme_files)
+    return not has_templates or is_built_in_theme(config.theme.custom_dir)
 
 
 def _find_snippets(pages: list[str], config: MkDocsConfig) -> set[Path] | None:

@@ -28,7 +28,7 @@ from mkdocs.structure.pages import Page
 from mkdocs.theme import Theme
 from mkdocs.utils.templates import TemplateContext
 
-from apiglot.bundled import bundled_path
+from apiglot.bundled import bundled_path, is_built_in_theme
 from apiglot.indexes.urls import OPERATIONS, REFERENCE
 from apiglot.mkdocs_helpers import get_relative_url
 from apiglot.site.locale.inputs import loads_other_code
@@ -182,7 +182,7 @@ def cache_frame(env: jinja2.Environment, config: MkDocsConfig) -> None:
     overrides none of the theme's partials, since an override may print anything about the page.
     """
     custom = Path(config.theme.custom_dir or bundled_path("templates", "theme")).resolve()
-    is_custom = custom != bundled_path("templates", "theme").resolve()
+    is_custom = not is_built_in_theme(custom)
     is_overridden = is_custom and (custom / "partials").exists()
     if config.theme.name != "material" or config.nav or is_overridden or _has_assets_among_pages(config):
         return
