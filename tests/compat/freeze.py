@@ -4,7 +4,8 @@ Usage: python -m tests.compat.freeze NAME VENV CHECKOUT
 
 VENV has the release installed, and CHECKOUT is its source tree. The results, releases/NAME and
 released_templates/NAME, are never edited. From 0.4.0 on, releases/NAME also has a REST project in `rest`, a project
-with waiting translations in `waiting`, and a site that uses only the plugin in `plugin`.
+with waiting translations in `waiting`, and a site that uses only the plugin in `plugin`. From 0.5.0 on, it has
+translated documents in `documents`, a Japanese source in `japanese`, and acknowledged REST changes in `gate`.
 """
 
 import json
@@ -35,6 +36,17 @@ outputs:
 - {format: hugo, folder: "exports/hugo/{locale}"}
 """
 SETTINGS_WAITING = 'outputs: [{format: markdown, folder: "exports/{locale}"}]\n'
+SETTINGS_DOCUMENTS = 'outputs: [{format: source, folder: "translated/{locale}"}]\n'
+SETTINGS_JAPANESE = 'outputs: [{format: source, folder: "tea.{locale}.yaml"}]\n'
+UNTRANSLATED = "Nobody has translated this."
+FROM_JAPANESE = {
+    "茶屋": "Teahouse",
+    "お茶を注文できます。": "You can order tea.",
+    "お茶の一覧を取得する": "List the teas",
+    "在庫のあるお茶です。": "The teas in stock.",
+    "店で売るお茶です。": "A tea that the shop sells.",
+    "茶葉の産地です。": "Where the leaves grew.",
+}
 FIRST_TRANSLATIONS = {
     "A kiln fires pottery.": "Піч випалює кераміку.",
     "The settings of the kiln.": "Налаштування печі.",
@@ -106,7 +118,9 @@ def translate_everything(project):
 def make_project(project, run):
     run("init . --locales en,de --title Lamps")
     shutil.copytree(HERE / "inputs", project, dirs_exist_ok=True)
-    write(project / "apiglot.yml", (project / "apiglot.yml").read_text() + SETTINGS)
+    # The compact layout leaves out the built-in texts that are reviewed later. The further projects keep it.
+    settings = (project / "apiglot.yml").read_text().replace("layout: compact", "layout: full")
+    write(project / "apiglot.yml", settings + SETTINGS)
     run("import crd.yaml api.json")
     shutil.copytree(project / "model", project.parent / "1.0")
     crd = (project / "crd.yaml").read_text()
@@ -178,9 +192,9 @@ def add_features_of_0_3(project, run):
     run("build --strict")
 
 
-def edit_entry(project, msgid, msgstr, *, fuzzy=False):
-    """Type a Ukrainian translation as in a PO editor, which drops the previous English on approval."""
-    for path in project.glob("locales/uk/*/*.po"):
+def edit_entry(project, msgid, msgstr, *, fuzzy=False, locale="uk"):
+    """Type a translation as in a PO editor, which drops the previous English on approval."""
+    for path in project.glob(f"locales/{locale}/*/*.po"):
         catalog = polib.pofile(str(path), wrapwidth=0)
         if path.stem != "archive" and (entry := catalog.find(msgid)):
             entry.msgstr, entry.fuzzy = msgstr, fuzzy
@@ -262,6 +276,45 @@ def make_plugin_site(site, venv):
     subprocess.run([venv / "bin/python", "-m", "mkdocs", "build", "--strict"], cwd=site, check=True)
 
 
+def make_documents_project(project, run):
+    """Translate a YAML document, a JSON document and a CRD into a folder per language."""
+    shutil.copytree(HERE / "inputs-0.5/documents", project, dirs_exist_ok=True)
+    run("init . api/mill.yaml api/bakery.json api/crds --locales en,de --title Bread")
+    write(project / "apiglot.yml", (project / "apiglot.yml").read_text() + SETTINGS_DOCUMENTS)
+    run("import --update")
+    translate_everything(project)
+    edit_entry(project, UNTRANSLATED, "", locale="de")
+    run("import --update")
+    run("check")
+    run("build --strict")
+
+
+def make_japanese_project(project, run):
+    """Translate a Japanese document into English, for a site and for a file beside the source."""
+    shutil.copytree(HERE / "inputs-0.5/japanese", project, dirs_exist_ok=True)
+    run("init . tea.yaml --locales ja,en --title Teas")
+    write(project / "apiglot.yml", (project / "apiglot.yml").read_text(encoding="utf-8") + SETTINGS_JAPANESE)
+    run("import --update")
+    for msgid, msgstr in FROM_JAPANESE.items():
+        edit_entry(project, msgid, msgstr, locale="en")
+    run("import --update")
+    run("check")
+    run("build --strict")
+
+
+def acknowledge_shared_changes(folder, run):
+    """Paste the entries that the report offers for changes that two operations share."""
+    shutil.copytree(HERE / "inputs-0.5/gate", folder, dirs_exist_ok=True)
+    report = json.loads(run("diff before.yaml after.yaml --api-only --fail-on none --format json"))
+    entries = [
+        f'  - fingerprint: "{change["fingerprint"]}"\n    reason: "Intended: {change["rule"]} {change["path"]}"\n'
+        for change in report["changes"]
+        if change["level"] == "error"
+    ]
+    write(folder / "ack.yml", "acknowledgements:\n" + "".join(entries))
+    run("diff before.yaml after.yaml --api-only --ack ack.yml")
+
+
 def list_urls(site):
     """Return the anchors of each file of a site."""
     return {
@@ -293,6 +346,22 @@ def freeze_projects_of_0_4(scratch, venv, target):
     return {name: list_urls(scratch / name / "site") for name in ("rest", "plugin")}
 
 
+def freeze_projects_of_0_5(scratch, venv, target):
+    """Store the further projects, and return the URLs of those that have a site."""
+    makers = {
+        "documents": make_documents_project,
+        "japanese": make_japanese_project,
+        "gate": acknowledge_shared_changes,
+    }
+    for name, make in makers.items():
+        make(scratch / name, start_project(scratch / name, venv))
+        # Git ignores the generated pages of a project that was created with its sources.
+        for folder in list((scratch / name).glob("docs/*/*/")):
+            shutil.rmtree(folder)
+        shutil.copytree(scratch / name, target / name, ignore=NOT_STORED)
+    return {name: list_urls(scratch / name / "site") for name in ("documents", "japanese")}
+
+
 def freeze(name, venv, checkout, project):
     run = start_project(project, venv)
     make_project(project, run)
@@ -315,6 +384,8 @@ def freeze(name, venv, checkout, project):
     target = HERE / "releases" / name
     if version >= (0, 4):
         record["other_urls"] = freeze_projects_of_0_4(project.parent, venv, target)
+    if version >= (0, 5):
+        record["other_urls"] |= freeze_projects_of_0_5(project.parent, venv, target)
     shutil.copytree(project, target / "project", ignore=NOT_STORED)
     templates = checkout / "templates"
     for path in templates.rglob("*.j2"):

@@ -62,6 +62,8 @@ OPERATION = {
     "source": "other",
     "tag": "other",
     "other_tags": ["zqtag"],
+    "api_type": "kubernetes",
+    "unread_parameters": ["zqunread"],
     "code_samples": [{"language": "python", "label": "zqlabel", "code": "zqcode()"}],
 }
 RESOURCE = {

@@ -19,11 +19,19 @@ from tests.writers.test_translation_states import with_drafts
 
 RELEASED = Path(__file__).parent / "released_templates"
 RELEASES = sorted(path.name for path in RELEASED.iterdir())
-FILES = [
-    (release, path.relative_to(RELEASED / release).as_posix())
-    for release in RELEASES
-    for path in sorted((RELEASED / release).rglob("*.j2"))
-]
+
+
+def list_distinct_templates():
+    """Return each version of a template once, with the first release that has it."""
+    first_releases = {}
+    for release in RELEASES:
+        for path in sorted((RELEASED / release).rglob("*.j2")):
+            name = path.relative_to(RELEASED / release).as_posix()
+            first_releases.setdefault((name, path.read_bytes()), release)
+    return [(release, name) for (name, _), release in first_releases.items()]
+
+
+FILES = list_distinct_templates()
 
 
 def assert_complete(folder, form):
@@ -52,7 +60,7 @@ def test_a_released_template_works_alone(tmp_path, release, name):
     shutil.copy(RELEASED / release / name, tmp_path / name)
 
     form = name.split("/")[1].partition(".")[0] if name.startswith("formats/") else "site"
-    for each in ("markdown", "hugo") if form in {"shared", "credits", "standard_field"} else (form,):
+    for each in (form,) if form in {"site", "markdown", "hugo"} else ("markdown", "hugo"):
         assert_complete(tmp_path, each)
 
 

@@ -1,4 +1,4 @@
-"""After an upgrade from 0.4.0, reviewed text is still reviewed, and waiting text still waits."""
+"""After an upgrade from 0.4.0 or later, reviewed text is still reviewed, and waiting text still waits."""
 
 import json
 import shutil
@@ -13,7 +13,6 @@ from tests.compat.test_releases import follow_redirect, run
 
 pytestmark = pytest.mark.slow
 
-FROZEN = HERE / "releases/9e212059"
 STEPS = ("update", "import", "update", "generate", "check")
 """The steps of the upgrading guide."""
 WAITING = {
@@ -26,11 +25,16 @@ WAITING = {
 }
 
 
+@pytest.fixture(scope="module", params=sorted(path.parent.name for path in HERE.glob("releases/*/waiting")))
+def frozen(request):
+    return HERE / "releases" / request.param
+
+
 @pytest.fixture(scope="module")
-def upgraded(tmp_path_factory):
+def upgraded(frozen, tmp_path_factory):
     folder = tmp_path_factory.mktemp("upgraded")
     for name in ("rest", "waiting"):
-        shutil.copytree(FROZEN / name, folder / name)
+        shutil.copytree(frozen / name, folder / name)
         for command in STEPS:
             run(folder / name, command)
     return folder
@@ -49,8 +53,8 @@ def read_text(folder, pattern):
     return "".join(path.read_text(encoding="utf-8") for path in folder.rglob(pattern))
 
 
-def assert_urls_are_kept(name, site):
-    urls = json.loads((FROZEN / "interface.json").read_bytes())["other_urls"][name]
+def assert_urls_are_kept(frozen, name, site):
+    urls = json.loads((frozen / "interface.json").read_bytes())["other_urls"][name]
     assert any(urls.values())
     for url, anchors in urls.items():
         assert (site / url).is_file(), url
@@ -59,22 +63,22 @@ def assert_urls_are_kept(name, site):
 
 
 @pytest.mark.parametrize(("name", "pages"), [("rest", "docs/de"), ("waiting", "exports/uk")])
-def test_reviewed_text_stays_reviewed_and_published(upgraded, name, pages):
-    before = list_reviewed(FROZEN / name)
-    shown = [text for _, text in before if text.endswith(".") and text in read_text(FROZEN / name / pages, "*.md")]
+def test_reviewed_text_stays_reviewed_and_published(frozen, upgraded, name, pages):
+    before = list_reviewed(frozen / name)
+    shown = [text for _, text in before if text.endswith(".") and text in read_text(frozen / name / pages, "*.md")]
     current_pages = read_text(upgraded / name / pages, "*.md")
 
     assert shown
     # This label was false outside Kubernetes' own API, where another has replaced it.
     assert [text for text in shown if text not in current_pages and "usually disabled by default" not in text] == []
     # Labels may be reworded or removed by a release, but the API's texts may not.
-    labels = {entry.msgid for entry in polib.pofile(str(FROZEN / name / "locales/ui.pot"))}
+    labels = {entry.msgid for entry in polib.pofile(str(frozen / name / "locales/ui.pot"))}
     assert {msgid for msgid, _ in before - list_reviewed(upgraded / name)} <= labels
 
 
 @pytest.mark.parametrize("text", WAITING.values(), ids=WAITING.keys())
-def test_waiting_text_still_waits(upgraded, text):
-    (before,) = [entry for entry in read_entries(FROZEN / "waiting") if entry.msgstr == text]
+def test_waiting_text_still_waits(frozen, upgraded, text):
+    (before,) = [entry for entry in read_entries(frozen / "waiting") if entry.msgstr == text]
     (after,) = [entry for entry in read_entries(upgraded / "waiting") if entry.msgstr == text]
 
     assert (after.msgid, after.fuzzy) == (before.msgid, True)
@@ -99,25 +103,25 @@ def test_archived_text_returns_as_reviewed_with_its_field(upgraded, tmp_path):
     assert WAITING["revised"] not in read_text(project / "exports", "*.md")
 
 
-def test_the_harvest_record_is_kept(upgraded):
-    (record,) = (FROZEN / "waiting").rglob("harvested.txt")
+def test_the_harvest_record_is_kept(frozen, upgraded):
+    (record,) = (frozen / "waiting").rglob("harvested.txt")
     pages = [line for line in record.read_text(encoding="utf-8").splitlines() if "kiln-v1" in line]
-    current = (upgraded / record.relative_to(FROZEN)).read_text(encoding="utf-8")
+    current = (upgraded / record.relative_to(frozen)).read_text(encoding="utf-8")
 
     assert pages
     assert all(line in current for line in pages)
 
 
-def test_the_rest_site_keeps_its_urls(upgraded):
+def test_the_rest_site_keeps_its_urls(frozen, upgraded):
     run(upgraded / "rest", "build --strict")
 
-    assert_urls_are_kept("rest", upgraded / "rest/site")
+    assert_urls_are_kept(frozen, "rest", upgraded / "rest/site")
 
 
-def test_a_site_with_only_the_plugin_keeps_its_urls(tmp_path):
-    site = shutil.copytree(FROZEN / "plugin", tmp_path / "plugin")
+def test_a_site_with_only_the_plugin_keeps_its_urls(frozen, tmp_path):
+    site = shutil.copytree(frozen / "plugin", tmp_path / "plugin")
 
     subprocess.run([sys.executable, "-m", "mkdocs", "build", "--strict"], cwd=site, check=True)
 
-    assert_urls_are_kept("plugin", site / "site")
+    assert_urls_are_kept(frozen, "plugin", site / "site")
     assert "The power." in (site / "site/index.html").read_text(encoding="utf-8")

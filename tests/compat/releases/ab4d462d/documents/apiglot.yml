@@ -1,0 +1,12 @@
+# yaml-language-server: $schema=model/.schema/apiglot.json
+# Project settings. Run `apiglot --help` to list the commands.
+title: Bread
+sources:  # after one changes, run `apiglot import --update`
+  mill: api/mill.yaml
+  bakery: api/bakery.json
+  crds: api/crds
+locales: [en, de]
+layout: compact  # embedded Kubernetes types are links; `full` describes every field
+schemas: true  # publish JSON Schemas for editors, in each language
+commit_pages: false  # every build generates the pages, and git ignores them
+outputs: [{format: source, folder: "translated/{locale}"}]

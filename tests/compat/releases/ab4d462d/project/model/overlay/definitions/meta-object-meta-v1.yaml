@@ -1,0 +1,1 @@
+texts: {ObjectMeta.name: Our own words.}
