@@ -26,7 +26,7 @@ def _parse_pattern(pattern: str) -> Any:
 
 def measure_pattern(pattern: str) -> tuple[float, float]:
     """Return limits on the length of the strings that match an RE2 pattern."""
-    if re.search(r"\[:|\(\?[^:]|\{,", pattern):  # Python reads these differently.
+    if re.search(r"\[:|\(\?[^:]|\{,|\\z", pattern):  # Python reads these differently, or not in every version.
         return 0, math.inf
     try:
         tree = _parse_pattern(pattern)

@@ -35,8 +35,29 @@ from apiglot.cli.group import Commands
 from apiglot.output import escape_unencodable_output
 
 
+def _print_version(ctx: click.Context, _option: click.Parameter, is_requested: bool) -> None:  # noqa: FBT001
+    """Print the version. A missing library goes to stderr, because scripts read the version from stdout."""
+    if not is_requested or ctx.resilient_parsing:
+        return
+    from importlib.metadata import version
+
+    from apiglot.schema.cel_support import explain_library_fault, find_library_fault
+
+    click.echo(f"apiglot {version('apiglot')}")
+    if find_library_fault():
+        click.echo(f"CEL rules and patterns cannot be checked: {explain_library_fault()}", err=True)
+    ctx.exit()
+
+
 @click.group(cls=Commands, context_settings={"help_option_names": ["-h", "--help"], "max_content_width": 100})
-@click.version_option(package_name="apiglot", message="apiglot %(version)s")
+@click.option(
+    "--version",
+    is_flag=True,
+    is_eager=True,
+    expose_value=False,
+    callback=_print_version,
+    help="Show the version and exit.",
+)
 @click.option(
     "--project",
     type=click.Path(path_type=Path, file_okay=False),

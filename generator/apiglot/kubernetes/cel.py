@@ -6,13 +6,13 @@ import json
 from collections.abc import Mapping
 from dataclasses import dataclass
 from functools import cache, lru_cache
-from importlib.util import find_spec
 from typing import TYPE_CHECKING, Any
+
+from apiglot.schema.cel_support import find_library_fault, request_library
 
 if TYPE_CHECKING:
     from cel_expr_python.cel import Env, Expression  # type: ignore[import-untyped]
 
-NOT_INSTALLED = "cel-expr-python is not installed"
 _MAX_LENGTH = 100_000
 _SERVER_ERRORS = (
     "Key not found in map",
@@ -43,12 +43,6 @@ class Call:
     arguments: tuple[Any, ...] = ()
 
 
-@cache
-def is_installed() -> bool:
-    """Return whether the library is there. It has no wheel for some platforms, where Apiglot installs without it."""
-    return find_spec("cel_expr_python") is not None
-
-
 def evaluate(expression: str, variables: Mapping[str, Any]) -> Any:
     """Return the value of an expression over the variables `self` and `oldSelf`.
 
@@ -56,8 +50,8 @@ def evaluate(expression: str, variables: Mapping[str, Any]) -> Any:
         EvaluationError: The expression fails for these values.
         UnsupportedError: It uses unknown syntax or functions, exceeds the iteration budget, or the library is missing.
     """
-    if not is_installed():
-        raise UnsupportedError(NOT_INSTALLED)
+    if not request_library():
+        raise UnsupportedError(find_library_fault())
     data = {}
     for name, value in variables.items():
         if _needs_literal(value):

@@ -11,12 +11,12 @@ from typing import Any
 
 from msgspec import UNSET
 
-from apiglot.kubernetes import cel
 from apiglot.kubernetes.problem import Problem
 from apiglot.kubernetes.raw_schemas import check_raw_schema
 from apiglot.kubernetes.schema import QUANTITY, Schema
 from apiglot.model.api import Facts, RequiredSet
 from apiglot.model.types import Array, IntOrString, Json, Map, Object, Scalar
+from apiglot.schema.cel_support import find_library_fault
 from apiglot.schema.formats import matches_format, parse_quantity
 from apiglot.schema.patterns import matches
 
@@ -123,7 +123,7 @@ def _check_bounds(facts: Facts, value: Any) -> Iterator[Problem]:
 def _check_pattern(pattern: str, text: str) -> Iterator[Problem]:
     result = matches(pattern, text)
     if result is None:
-        reason = "it is not valid RE2" if cel.is_installed() else cel.NOT_INSTALLED
+        reason = find_library_fault() or "it is not valid RE2"
         message = f"the pattern {pattern} was not checked: {reason}"
         yield Problem(keyword="pattern", rule=pattern, message=message, unchecked=True)
     elif not result:

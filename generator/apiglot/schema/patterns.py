@@ -12,6 +12,8 @@ from re import _constants as code  # type: ignore[attr-defined] # Python has no 
 from re import _parser  # type: ignore[attr-defined]
 from typing import Any
 
+from apiglot.schema.cel_support import request_library
+
 _CHARACTERS = string.ascii_letters + string.digits + string.punctuation + " "
 _CATEGORIES = {
     code.CATEGORY_DIGIT: string.digits,
@@ -24,19 +26,23 @@ _CATEGORIES = {
 _MAX_SAMPLE_LENGTH = 1_000
 
 
-@lru_cache(maxsize=4096)
 def matches(pattern: str, text: str) -> bool | None:
     """Return whether a pattern matches anywhere in a string, or None if RE2 rejects the pattern or is not installed.
 
     RE2 runs in linear time, so a hostile pattern cannot stall a build.
     """
+    return _match(pattern, text) if request_library() else None
+
+
+@lru_cache(maxsize=4096)
+def _match(pattern: str, text: str) -> bool | None:
     # The CEL library cuts a Python string off at the first NUL, but not a literal.
     has_nul = "\0" in text or "\0" in pattern
     operands = [json.dumps(each, ensure_ascii=False) for each in (text, pattern)] if has_nul else ["text", "pattern"]
     try:
         result = _compile_match(*operands).eval(data={"text": text, "pattern": pattern})
         return None if result.type().name() == "ERROR" else bool(result.plain_value())
-    except (ImportError, RuntimeError, TypeError, ValueError):
+    except (RuntimeError, TypeError, ValueError):
         return None
 
 

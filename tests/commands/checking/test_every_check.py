@@ -22,6 +22,7 @@ SINGLE = {example.check for example in EXAMPLES}
 """Checks of one message: the tests beside EXAMPLES show that each is found there."""
 TESTED_ELSEWHERE = {
     "adopted-path-unknown",
+    "cel-missing",
     "example-mismatch",
     "example-unchecked",
     "flags-lost",

@@ -6,6 +6,7 @@ from collections.abc import Iterator
 from difflib import get_close_matches
 
 from apiglot.commands.checking.rest_examples import check_rest_examples
+from apiglot.config import FILE_NAME
 from apiglot.errors import SourceError
 from apiglot.i18n.checks.finding import Finding, create_finding
 from apiglot.kubernetes.examples import source_examples
@@ -16,25 +17,37 @@ from apiglot.model.api import Api, Page, Resource
 from apiglot.model.overlay import Overlay, index_types
 from apiglot.model.paths import Stems
 from apiglot.model.yaml_reader import escape_pointer, index_lines
+from apiglot.schema.cel_support import explain_library_fault, watch_demand
 from apiglot.workspace.samples import read_samples
 from apiglot.workspace.state import ProjectState
 
 _MAX_MESSAGE_LENGTH = 200
 
 
-def check_examples(project: ProjectState) -> Iterator[Finding]:
+def check_examples(project: ProjectState) -> list[Finding]:
     """Report the examples of overlays, sample files and sources that are invalid, unchecked or unused."""
     api = project.whole
     validator = Validator({definition.name: definition for definition in api.definitions()})
     pages = dict(Stems(project.api).pages(api))
-    for overlay in project.overlays:
-        if (overlay.file.example or overlay.file.examples) and overlay.page in pages:
-            yield from _check_overlay(overlay, pages[overlay.page], validator)
-    yield from _check_sample_files(project, validator)
-    for stem, page in pages.items():
-        if isinstance(page, Resource) and not page.example:
-            yield from _check_imported(page, f"{project.config.paths.model}/{stem}.yaml", validator)
-    yield from check_rest_examples(project)
+    findings: list[Finding] = []
+    with watch_demand() as own:
+        for overlay in project.overlays:
+            if (overlay.file.example or overlay.file.examples) and overlay.page in pages:
+                findings += _check_overlay(overlay, pages[overlay.page], validator)
+        findings += _check_sample_files(project, validator)
+    with watch_demand() as imported:
+        for stem, page in pages.items():
+            if isinstance(page, Resource) and not page.example:
+                findings += _check_imported(page, f"{project.config.paths.model}/{stem}.yaml", validator)
+        findings += check_rest_examples(project)
+
+    if own.is_unmet or imported.is_unmet:
+        # It has the severity that a wrong example would have.
+        advice = f"examples were not checked against CEL rules and patterns: {explain_library_fault()}"
+        findings.append(
+            create_finding("cel-missing", FILE_NAME, advice, severity="error" if own.is_unmet else "warning")
+        )
+    return findings
 
 
 def _check_overlay(overlay: Overlay, page: Page, validator: Validator) -> Iterator[Finding]:

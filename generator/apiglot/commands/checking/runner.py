@@ -24,6 +24,7 @@ from apiglot.errors import ApiglotError
 from apiglot.i18n.checks.finding import Finding, create_finding
 from apiglot.i18n.checks.registry import CHECKS
 from apiglot.i18n.checks.suppression import apply_ignores
+from apiglot.schema.cel_support import explain_library_fault, find_library_fault
 from apiglot.workspace.state import ProjectState
 
 CheckPart = Literal["model", "pages", "catalogs", "links"]
@@ -53,12 +54,20 @@ def run_checks(
     with suppress(ApiglotError):
         generated.load_model()
     found = (*_check_inputs(project, parts, generated), *_check_pages(project, parts, generated))
+    found += tuple(_explain_stale_pages(found))
     ignores = project.config.checks.ignore
     paths = {message.msgid: tuple(map(str, message.paths)) for message in project.languages.messages} if ignores else {}
     # An ignore is unused only where everything was looked at.
     return apply_ignores(
         found, ignores, paths, CHECKS if set(parts) == set(PARTS) else {finding.check for finding in found}
     )
+
+
+def _explain_stale_pages(findings: tuple[Finding, ...]) -> Iterator[Finding]:
+    """Name the missing CEL library, without which generated examples and inferred defaults differ."""
+    if any(finding.check == "page-stale" for finding in findings) and find_library_fault():
+        advice = f"pages may differ only because {explain_library_fault()}"
+        yield create_finding("cel-missing", FILE_NAME, advice, severity="warning")
 
 
 def _check_inputs(project: ProjectState, parts: tuple[CheckPart, ...], generated: GeneratedFiles) -> Iterator[Finding]:

@@ -29,12 +29,14 @@ from apiglot.commands.comparing.api.gate import (
     report_other_edits,
 )
 from apiglot.commands.comparing.api.last_release import judge_by_release
+from apiglot.commands.comparing.api.untried import report_untried_changes
 from apiglot.commands.comparing.request import DiffRequest
 from apiglot.commands.comparing.sides.arguments import load_request
 from apiglot.commands.comparing.sides.loading import Side
 from apiglot.commands.importing.language_hint import suggest_source_locale
 from apiglot.config import FILE_NAME, Diff, Stability, require_choice
 from apiglot.errors import ConfigError
+from apiglot.schema.cel_support import watch_demand
 from apiglot.workspace.state import ProjectState
 
 
@@ -81,7 +83,8 @@ def run_comparison(
     if not request.api_only:
         report = add_translations(report, before, after, project)
         report, page_notices = _add_page_diff(Comparison(report, before, after, project), acks)
-    notices = list_notices(before, after, policy, [*page_notices, *report_other_edits(report, request.fail_on)])
+    others = [*report.notices, *page_notices, *report_other_edits(report, request.fail_on)]
+    notices = list_notices(before, after, policy, others)
     if request.api_only:
         notices = keep_api_notices(notices)
         report = replace(report, unused=tuple(ack for ack in report.unused if not _may_accept_page(ack, policy)))
@@ -95,7 +98,8 @@ def _compare_apis(
     """Return the report on the API, in which it matters who made a change and whether users have its subject."""
     policy = find_policy(revision, project)
     policy = replace(policy, stability=request.stability or policy.stability)
-    changes = find_side_changes(base, revision, project)
+    with watch_demand() as demand:
+        changes = find_side_changes(base, revision, project)
     changes = mark_embedded_changes(changes, base.imported or base.api, revision.imported or revision.api)
     unknown_release = ""
     if policy.unreleased != "error" or request.released:
@@ -103,6 +107,7 @@ def _compare_apis(
     report = build_report(changes, base, revision, policy, acks)
     return replace(
         report,
+        notices=tuple(report_untried_changes(report, policy, request.fail_on)) if demand.is_unmet else (),
         spent=read_former_acknowledgements(request.ack, base) if report.unused else (),
         ack_file=str(request.ack or ""),
         ack_count=len(acks),

@@ -68,6 +68,11 @@ Model:
     trigger: Apiglot cannot evaluate a CEL rule, pattern or format that applies to an example. The example is
       still shown.
     fix: Test the example with `kubectl apply --dry-run=server`.
+  cel-missing:
+    severity: error
+    trigger: Examples were not checked against their CEL rules and patterns, because this machine lacks the CEL library.
+      It is a warning if only imported examples or stale files are affected.
+    fix: Run the check on a [platform that has the library](installation.md#platforms).
   example-mismatch:
     severity: warning
     trigger: An example in a REST document does not match its schema. Commands do not send it, and pages label it.

@@ -1,0 +1,117 @@
+"""Nothing passes without the CEL library that fails with it. The library is hidden, as on Python 3.15."""
+
+from __future__ import annotations
+
+import json
+import os
+import subprocess
+import sys
+
+import pytest
+
+from tests.commands.comparing.ovens import format_crd, format_rest, run_gate, save_oven, start_branch
+from tests.commands.comparing.pages.lamps import write
+
+pytestmark = pytest.mark.slow
+
+CAUSE = "cel-expr-python is not installed"
+PATTERN = "glaze: {type: string, pattern: '^[a-z]+$'}", "glaze: {type: string, pattern: '^[a-m]+$'}"
+RULE = tuple(f"heat: {{type: integer, x-kubernetes-validations: [rule: self <= {limit}]}}" for limit in (300, 200))
+
+
+@pytest.fixture
+def run_without_cel(tmp_path_factory):
+    folder = tmp_path_factory.mktemp("hide")
+    write(folder, "sitecustomize.py", 'import sys\nsys.modules["cel_expr_python"] = None\n')
+
+    def run(*words):
+        command = [sys.executable, "-m", "apiglot", *words]
+        environment = os.environ | {"PYTHONPATH": str(folder)}
+        return subprocess.run(command, env=environment, capture_output=True, text=True, check=False)
+
+    return run
+
+
+def change_field(top, before, after, version="v1"):
+    save_oven(top, before, version=version)
+    start_branch(top)
+    save_oven(top, after, version=version)
+
+
+@pytest.mark.parametrize("fields", [PATTERN, RULE], ids=["pattern", "rule"])
+def test_a_tighter_constraint_is_not_checked(empty, run_without_cel, fields):
+    change_field(empty, *fields)
+
+    result = run_without_cel("diff", "main...", "crds", "--api-only")
+
+    assert "Failed: 1 API error" == run_gate()["verdict"]["text"]
+    assert (1, "Failed: 1 input not checked") == (result.returncode, result.stdout.splitlines()[0])
+    assert CAUSE in result.stdout
+
+
+def test_a_tighter_pattern_of_a_request_is_not_checked(empty, run_without_cel):
+    def write_api(pattern):
+        parameter = {"name": "kind", "in": "query", "schema": {"type": "string", "pattern": pattern}}
+        write(empty, "api.json", format_rest("loaves", parameters=[parameter]))
+
+    write_api("^[a-z]+$")
+    start_branch(empty)
+    write_api("^[a-m]+$")
+
+    result = run_without_cel("diff", "main...", "api.json", "--api-only")
+
+    assert "Failed: 1 API error" == run_gate("api.json")["verdict"]["text"]
+    assert (1, "Failed: 1 input not checked") == (result.returncode, result.stdout.splitlines()[0])
+
+
+def test_an_acknowledgement_from_another_machine_passes(empty, run_without_cel):
+    change_field(empty, *RULE)
+    entries = [{"fingerprint": change["fingerprint"], "reason": "Intended."} for change in run_gate()["changes"]]
+    write(empty, "ack.yml", json.dumps({"acknowledgements": entries}))
+
+    assert 0 == run_without_cel("diff", "main...", "crds", "--api-only", "--ack", "ack.yml").returncode
+
+
+def test_a_change_that_cannot_fail_passes_with_a_caveat(empty, run_without_cel):
+    change_field(empty, *RULE, version="v1alpha1")
+
+    result = run_without_cel("diff", "main...", "crds", "--api-only")
+
+    assert 0 == result.returncode
+    assert "not everything was checked" in result.stdout
+    assert CAUSE in result.stdout
+
+
+def test_a_change_that_needs_no_library_passes(empty, run_without_cel):
+    save_oven(empty, PATTERN[0])
+    start_branch(empty)
+    save_oven(empty, PATTERN[0], "door")
+
+    result = run_without_cel("diff", "main...", "crds", "--api-only")
+
+    assert (0, "Passed: no API errors") == (result.returncode, result.stdout.splitlines()[0])
+
+
+def test_check_fails_for_an_example_that_it_cannot_check(empty, run_without_cel):
+    write(empty, "crds/oven.yaml", format_crd(RULE[1]))
+    manifest = "apiVersion: bakery.example.org/v1\nkind: Oven\nmetadata: {name: a}\nspec: {heat: 900}\n"
+    assert 0 == run_without_cel("init", "api", "crds", "--locales", "en").returncode
+    write(empty, "api/oven.yaml", manifest)
+    write(empty, "api/apiglot.yml", (empty / "api/apiglot.yml").read_text() + "examples: [oven.yaml]\n")
+
+    result = run_without_cel("check", "--project", "api", "--only", "model", "--format", "json")
+
+    errors = [finding for finding in json.loads(result.stdout)["findings"] if finding["severity"] == "error"]
+    assert (1, ["cel-missing"]) == (result.returncode, [finding["check"] for finding in errors])
+    assert CAUSE in json.dumps(errors)
+
+
+def test_the_version_names_the_cause_and_keeps_its_output(run_without_cel):
+    complete = subprocess.run(
+        [sys.executable, "-m", "apiglot", "--version"], capture_output=True, text=True, check=True
+    )
+
+    result = run_without_cel("--version")
+
+    assert (complete.stdout, "") == (result.stdout, complete.stderr)
+    assert CAUSE in result.stderr
