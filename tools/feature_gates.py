@@ -24,6 +24,7 @@ from apiglot.kubernetes.stages.tables import (
     UNDATED,
     KnownType,
     Lifetime,
+    Marker,
     Tables,
     digest_opening,
     format_release,
@@ -42,7 +43,7 @@ HEADERS = {
     FIELDS: ("type", "field", "target", "first", "last", "first_at_path", "openings"),
     FIELD_GATES: ("type", "field", "gates", "from", "applies_to", "source"),
     FEATURE_GATES: ("gate", "release", "stage", "default", "source"),
-    MARKERS: ("type", "field", "marker", "value"),
+    MARKERS: ("type", "field", "marker", "value", "since"),
 }
 _STAGES = {"Alpha": "alpha", "Beta": "beta", "GA": "stable", "Deprecated": "deprecated"}
 _GO_STRUCT = re.compile(r"^type (\w+) struct \{\n(.*?)^\}", re.MULTILINE | re.DOTALL)
@@ -100,8 +101,8 @@ def list_field_rows(types: Mapping[str, KnownType], newest: int) -> Iterator[Row
             yield ("", field, target, *format_lifetime(lifetime), " ".join(known.openings.get(field, ())))
 
 
-def list_markers(schemas: Schemas) -> Iterator[tuple[str, ...]]:
-    """Yield the rows of markers.tsv for the schemas of a document."""
+def list_markers(schemas: Schemas) -> Iterator[Marker]:
+    """Yield the markers in the schemas of a document."""
     for name, schema in schemas.items():
         if not name.startswith(KUBERNETES_PREFIXES) or stability(name.split(".")[-2]):
             continue
@@ -109,19 +110,19 @@ def list_markers(schemas: Schemas) -> Iterator[tuple[str, ...]]:
         # A generator also makes the types atomic that inline LocalObjectReference, whose name has this default.
         has_reference = "name" not in required and fields.get("name", {}).get("default") == ""
         if has_reference or schema.get("x-kubernetes-map-type") == "atomic":
-            yield name, "", "map-type", "atomic"
+            yield Marker(name, "", "map-type", "atomic")
         for field, value in fields.items():
             if field in required:
-                yield name, field, "required", ""
+                yield Marker(name, field, "required", "")
             # The document gives Go's zero value to structs and required fields, but a generator does not.
             default = value.get("default", {})
             if default or (default != {} and field not in required):
-                yield name, field, "default", json.dumps(default)
+                yield Marker(name, field, "default", json.dumps(default))
             if (list_type := value.get("x-kubernetes-list-type", "atomic")) != "atomic":
                 keys = ", ".join(sorted(value.get("x-kubernetes-list-map-keys", ())))
-                yield name, field, "list-type", f"{list_type} ({keys})" if keys else list_type
+                yield Marker(name, field, "list-type", f"{list_type} ({keys})" if keys else list_type)
             if value.get("x-kubernetes-map-type") == "atomic":
-                yield name, field, "map-type", "atomic"
+                yield Marker(name, field, "map-type", "atomic")
 
 
 def read_gate_tags(folder: Path) -> dict[tuple[str, str], str]:
@@ -172,14 +173,22 @@ class Refresh:
             FIELDS: list(list_field_rows(types, self._release)),
             FIELD_GATES: field_gates,
             FEATURE_GATES: [row for gate in sorted(needed | self._old.gates.keys()) for row in self._list_states(gate)],
-            MARKERS: [*sorted(self._collect_markers())],
+            MARKERS: list(self._list_marker_rows()),
         }
 
-    def _collect_markers(self) -> set[tuple[str, ...]]:
-        markers = self._old.markers | set(list_markers(self._schemas))
+    def _list_marker_rows(self) -> Iterator[Row]:
+        found = set(list_markers(self._schemas))
         for path in (self._checkout / V3_DOCUMENTS).glob("*.json"):
-            markers.update(list_markers(json.loads(path.read_bytes()).get("components", {}).get("schemas", {})))
-        return markers
+            found.update(list_markers(json.loads(path.read_bytes()).get("components", {}).get("schemas", {})))
+
+        markers = {marker: self._date_new_marker(marker) for marker in found} | self._old.markers
+        for marker, since in sorted(markers.items()):
+            yield (*marker, "" if since == UNDATED else format_release(since))
+
+    def _date_new_marker(self, marker: Marker) -> int:
+        """A marker that arrives together with its field changes nothing, so it needs no release."""
+        known = self._old.types.get(marker.type)
+        return self._release if known and marker.field in ("", *known.fields) else UNDATED
 
     def _note_replaced_types(self, types: Mapping[str, KnownType]) -> None:
         for name, old in self._old.types.items():

@@ -14,6 +14,7 @@ from tests.commands.comparing.pages.lamps import write
 
 pytestmark = pytest.mark.slow
 CONTAINER = "io.k8s.api.core.v1.Container"
+POD = "io.k8s.api.core.v1.PodSpec"
 
 
 def copy_type(name, release=33):
@@ -121,31 +122,78 @@ def as_list(schema, key):
     ("path", "patch", "owner"),
     [
         ("securityContext", {"required": ["runAsUser"]}, ""),
-        ("livenessProbe.grpc", {"required": ["port"]}, CONTAINER),
+        ("livenessProbe.grpc", {"required": ["port"]}, ""),
         ("ports.protocol", {"default": "UDP"}, ""),
-        ("ports.protocol", {"default": "TCP"}, CONTAINER),
+        ("ports.protocol", {"default": "TCP"}, ""),
         ("securityContext", {"x-kubernetes-map-type": "atomic"}, ""),
         ("envFrom.secretRef", {"x-kubernetes-map-type": "atomic"}, CONTAINER),
     ],
 )
-def test_marker_is_the_authors_unless_kubernetes_has_it(empty, container, path, patch, owner):
+def test_marker_is_the_authors_unless_an_update_explains_it(empty, container, path, patch, owner):
     reach(container, path).update(patch)
     save_oven(empty, *format_fields(container, "heat"))
 
     assert {("warning" if owner else "error", owner)} == {each[1:] for each in list_breaks(run_gate(), "embedded")}
 
 
-@pytest.mark.parametrize(("key", "owner"), [("name", CONTAINER), ("value", "")])
-def test_list_key_is_the_authors_unless_kubernetes_has_it(empty, key, owner):
-    container = copy_type(CONTAINER)
-    variable = reach(container, "env") | {"required": ["name", "value"]}
-    container["properties"]["env"] = {"type": "array", "items": variable}
-    save_oven(empty, *format_fields(container))
+@pytest.mark.parametrize(
+    ("releases", "key", "owner"),
+    [((29, 30), "name", CONTAINER), ((29, 30), "value", ""), ((29, 29), "name", ""), ((30, 33), "name", "")],
+)
+def test_list_key_is_kubernetes_only_in_the_update_that_added_it(empty, releases, key, owner):
+    before, after = (copy_type(CONTAINER, release) for release in releases)
+    variable = reach(before, "env") | {"required": ["name", "value"]}
+    before["properties"]["env"] = {"type": "array", "items": variable}
+    save_oven(empty, *format_fields(before))
     start_branch(empty)
-    container["properties"]["env"] = as_list(variable, key)
-    save_oven(empty, *format_fields(container))
+    after["properties"]["env"] = as_list(variable, key)
+    save_oven(empty, *format_fields(after))
 
     assert {owner} == {embedded for _, _, embedded in list_breaks(run_gate(), "embedded")}
+
+
+def test_lost_patch_fails_also_beside_an_update(empty):
+    save_oven(empty, f"pod: {json.dumps(copy_type(POD, 30))}")
+    start_branch(empty)
+    pod = copy_type(POD, 31) | {"required": ["containers"]}
+    reach(pod, "hostAliases")["required"] = ["ip"]
+    save_oven(empty, f"pod: {json.dumps(pod)}")
+
+    breaks = list_breaks(run_gate(), "embedded")
+
+    assert ("Oven.spec.pod.containers", "error", "") in breaks
+    assert ("Oven.spec.pod.hostAliases.ip", "warning", POD) in breaks
+
+
+@pytest.mark.parametrize(
+    ("kept", "patched", "marker"),
+    [
+        ("envFrom.secretRef.name", "livenessProbe.grpc.service", {"default": ""}),
+        ("envFrom.configMapRef", "envFrom.secretRef", {"x-kubernetes-map-type": "atomic"}),
+    ],
+)
+def test_marker_that_the_generator_wrote_elsewhere_was_patched_out(empty, kept, patched, marker):
+    container = copy_type(CONTAINER)
+    reach(container, kept).update(marker)
+    save_oven(empty, *format_fields(container))
+    start_branch(empty)
+    reach(container, patched).update(marker)
+    save_oven(empty, *format_fields(container))
+
+    assert {("error", "")} == {each[1:] for each in list_breaks(run_gate(), "embedded")}
+
+
+@pytest.mark.parametrize(
+    ("path", "patch"), [("securityContext", {"x-kubernetes-map-type": "atomic"}), ("image", {"maxLength": 5})]
+)
+def test_lost_addition_is_the_authors(empty, path, patch):
+    container = copy_type(CONTAINER)
+    reach(container, path).update(patch)
+    save_oven(empty, *format_fields(container))
+    start_branch(empty)
+    save_oven(empty, *format_fields(copy_type(CONTAINER)))
+
+    assert {""} == {change["embedded"] for change in run_gate()["changes"]}
 
 
 def test_removed_default_is_the_authors(empty):
@@ -165,12 +213,11 @@ def test_default_beside_the_embedded_type_is_the_authors(empty, container):
 
 
 def test_field_that_kubernetes_removed_is_grouped(empty):
-    pod = "io.k8s.api.core.v1.PodSpec"
-    save_oven(empty, f"pod: {json.dumps(copy_type(pod, 30))}")
+    save_oven(empty, f"pod: {json.dumps(copy_type(POD, 30))}")
     start_branch(empty)
-    save_oven(empty, f"pod: {json.dumps(copy_type(pod, 31))}")
+    save_oven(empty, f"pod: {json.dumps(copy_type(POD, 31))}")
 
-    assert [("Oven.spec.pod.resourceClaims.source", "warning", pod)] == list_breaks(run_gate(), "embedded")
+    assert [("Oven.spec.pod.resourceClaims.source", "warning", POD)] == list_breaks(run_gate(), "embedded")
 
 
 @pytest.mark.parametrize(("description", "owner"), [("", "io.k8s.api.core.v1.Volume"), ("Our own pool.", "")])

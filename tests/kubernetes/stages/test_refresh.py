@@ -52,7 +52,7 @@ def checkout(tmp_path):
     pod |= {"destination": {"type": "string"}, "speed": {"type": "string"}}
     del pod["hostname"]
     fields_of(document, f"{CORE}Volume")["portal"] = {"type": "string"}
-    document["definitions"][f"{CORE}PodSpec"]["required"] = ["destination"]
+    document["definitions"][f"{CORE}PodSpec"]["required"] = ["destination", "subdomain"]
     v3 = {"components": {"schemas": {f"{CORE}PodSpec": {"properties": {"speed": {"default": "slow"}}}}}}
     gates = {
         "Teleport": [spec(NEXT, "Alpha"), spec(f"1.{NEWEST + 2}", "Beta")],
@@ -89,8 +89,9 @@ def test_next_release_is_added(checkout, tables):
     assert [(33, "alpha", False), (NEWEST + 1, "stable", True)] == states["ContainerStopSignals"]
     assert load_tables().gates["VolumeScheduling"] == after.gates["VolumeScheduling"]
     assert "Unrelated" not in states
-    added = {row[1:] for row in after.markers - load_tables().markers}
-    assert {("destination", "required", ""), ("speed", "default", '"slow"')} == added
+    added = {marker.field: since for marker, since in after.markers.items() - load_tables().markers.items()}
+    assert {"destination": 0, "speed": 0, "subdomain": NEWEST + 1} == added
+    assert (f"{CORE}PodSpec", "speed", "default", '"slow"') in after.markers
     assert f"review: {CORE}PodSpec.speed is new and names no gate" in result.output
 
 

@@ -1,7 +1,7 @@
 """Tell Kubernetes' own changes to the types that a CRD embeds from the changes of the CRD's author.
 
 A generator copies types such as PodSpec into a CRD, so a dependency bump changes them. An author can patch the copy
-too. A change therefore counts as Kubernetes' only if Kubernetes has the field, and has it as the result does.
+too. A change therefore counts as Kubernetes' only if the tables show that an update brought it.
 """
 
 from __future__ import annotations
@@ -12,8 +12,9 @@ from collections.abc import Sequence
 from msgspec.structs import replace
 
 from apiglot.changes.change import Change, fingerprint_changes
-from apiglot.changes.verdicts.copies import Copy, find_copies
-from apiglot.kubernetes.stages.tables import KnownType, load_tables
+from apiglot.changes.rules import TEXT_RULES
+from apiglot.changes.verdicts.marker_history import Embedding, came_with_update
+from apiglot.kubernetes.stages.tables import KnownType, Marker, load_tables
 from apiglot.model.api import Api
 
 _MARKERS = {
@@ -27,18 +28,19 @@ _MARKERS = {
 """What a generator takes from Kubernetes' Go types, by rule. New limits, enums and CEL rules come from patches."""
 _IN_ANY_COPY = frozenset({"default-added", "map-type-changed"})
 """Those that count also in a type that the author may have written or trimmed."""
+_ROUTINE = frozenset({"field-added", *TEXT_RULES})
+"""The compatible changes that every update brings."""
 
 
 def mark_embedded_changes(changes: Sequence[Change], base: Api, revision: Api) -> list[Change]:
     """Return the changes. Those that Kubernetes made name the embedded type, and share a fingerprint for each type."""
     if not any(change.gvk and change.type for change in changes):
         return list(changes)
-    old, new = find_copies(base), find_copies(revision)
+    old, new = Embedding(base), Embedding(revision)
     groups: defaultdict[str, list[Change]] = defaultdict(list)
     owners = []
     for change in changes:
-        owner = _find_owner(change, old.get(change.type), new.get(change.type))
-        owner = owner or _find_atomic_type(change, new.get(f"{change.type}.{change.field}"))
+        owner = _find_owner(change, old, new) or _find_atomic_type(change, old, new)
         groups[owner].append(change)
         owners.append(owner)
 
@@ -49,8 +51,9 @@ def mark_embedded_changes(changes: Sequence[Change], base: Api, revision: Api) -
     return marked
 
 
-def _find_owner(change: Change, old: Copy | None, new: Copy | None) -> str:
+def _find_owner(change: Change, base: Embedding, revision: Embedding) -> str:
     """Return the embedded type that a change belongs to, or "" if the CRD's author answers for it."""
+    old, new = base.copies.get(change.type), revision.copies.get(change.type)
     if change.cause or old is None or new is None:
         return ""
     if not change.field:
@@ -64,29 +67,39 @@ def _find_owner(change: Change, old: Copy | None, new: Copy | None) -> str:
 
     if not is_kubernetes:
         return ""
-    if new.is_certain and change.effect == "compatible":
+    is_routine = change.rule in _ROUTINE or change.adjustment == "equivalent"
+    if new.is_certain and change.effect == "compatible" and is_routine:
         return new.outermost
-    is_from_go = change.rule in (_MARKERS if new.is_certain else _IN_ANY_COPY)
-    return new.outermost if is_from_go and _has_marker(new.original, change) else ""
+    if change.rule not in (_MARKERS if new.is_certain else _IN_ANY_COPY):
+        return ""
+    markers = _list_gained_markers(new.original, change)
+    return new.outermost if any(came_with_update(marker, base, revision) for marker in markers) else ""
 
 
-def _has_marker(original: KnownType, change: Change) -> bool:
-    """Return whether Kubernetes' type states what a copy states after a change."""
-    markers, marker = load_tables().markers, _MARKERS[change.rule]
-    if marker == "map-type":
+def _list_gained_markers(original: KnownType, change: Change) -> list[Marker]:
+    """Return the markers of Kubernetes that would each explain a change."""
+    kind = _MARKERS[change.rule]
+    if kind == "map-type":
         places = [(original.name, change.field), (original.targets.get(change.field, ""), "")]
-        is_atomic = any((*place, marker, "atomic") in markers for place in places)
-        return is_atomic == (change.revision == "atomic")
+        return [Marker(*place, kind, "atomic") for place in places if _becomes_atomic(change)]
     value = f"map ({change.revision})" if change.rule == "map-keys-changed" else change.revision
-    return (original.name, change.field, marker, "" if marker == "required" else value) in markers
+    return [Marker(original.name, change.field, kind, "" if kind == "required" else value)]
 
 
-def _find_atomic_type(change: Change, target: Copy | None) -> str:
+def _becomes_atomic(change: Change) -> bool:
+    """A stated `granular` was the author's choice."""
+    return (change.rule, change.base, change.revision) == ("map-type-changed", "", "atomic")
+
+
+def _find_atomic_type(change: Change, base: Embedding, revision: Embedding) -> str:
     """Kubernetes makes its selectors and references atomic, and a generator states that at the field that has one."""
-    if target is None or (change.rule, change.revision) != ("map-type-changed", "atomic"):
+    target = revision.copies.get(f"{change.type}.{change.field}")
+    if target is None or not _becomes_atomic(change):
         return ""
-    # The markers decide inside a copy, but they do not describe the type that this one replaced.
-    has_predecessor = target.original.lifetime.first_at_path < target.original.lifetime.first
-    if target.is_nested and not has_predecessor:
-        return ""
-    return target.outermost if target.original.name.endswith(("Reference", "Selector")) else ""
+    original = target.original
+    if came_with_update(Marker(original.name, "", "map-type", "atomic"), base, revision):
+        return target.outermost
+    # The markers do not describe the type that this one replaced.
+    has_predecessor = original.lifetime.first_at_path < original.lifetime.first
+    was_atomic = has_predecessor and original.name.endswith("Reference")
+    return target.outermost if was_atomic and "map-type" in base.unwritten_markers else ""

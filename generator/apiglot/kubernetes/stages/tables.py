@@ -47,6 +47,17 @@ class KnownType(NamedTuple):
         return {name for name, lifetime in self.fields.items() if lifetime.includes(release)}
 
 
+class Marker(NamedTuple):
+    """A fact that a CRD generator copies from a Go type."""
+
+    type: str
+    field: str
+    """Empty if it holds wherever the type is used."""
+    kind: str
+    """`required`, `default`, `list-type` or `map-type`."""
+    value: str = ""
+
+
 class GateState(NamedTuple):
     """The state of a feature gate, from one release until its next state."""
 
@@ -130,9 +141,9 @@ class Tables:
         return conditions
 
     @cached_property
-    def markers(self) -> set[tuple[str, ...]]:
-        """Each (type, field, marker, value) that a release has had. An empty field means the whole type."""
-        return set(map(tuple, read_rows(self._folder / MARKERS)))
+    def markers(self) -> dict[Marker, int]:
+        """Each marker that a release has had, with the release that added it to an existing field, or `UNDATED`."""
+        return {Marker(*marker): read_release(since) for *marker, since in read_rows(self._folder / MARKERS)}
 
 
 @cache
