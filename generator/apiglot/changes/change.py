@@ -21,6 +21,9 @@ Direction = Literal["", "request", "response", "both"]
 
 Outcome = Literal["refused", "pruned", "changed", "unserved"]
 
+Owner = tuple[GroupVersionKind | None, str]
+"""The `gvk` and the `page` of an operation."""
+
 
 class Counterexample(Record, frozen=True, kw_only=True):
     """A manifest that worked with the base and does not work the same way with the revision."""
@@ -93,18 +96,35 @@ class Change(Record, frozen=True, kw_only=True):
     """For a CEL rule, the old expression alone. `base` can also have its message."""
     revision_expression: str = ""
     """For a CEL rule, the new expression alone."""
+    owners: tuple[Owner, ...] = ()
+    """The kind and the page of each of `operations`, if there are several."""
+    contents: str = ""
+    """For a replaced type, the fingerprint of the differences inside it that may break clients."""
 
     @property
     def fingerprint(self) -> str:
         """A short hash that identifies the change. Acknowledgement files store it, so its inputs must not change."""
-        parts = (self.rule, str(self.gvk or ""), self.path, self.base, self.revision)
+        operations = self.operations if len(self.operations) > 1 else ()  # `path` names a single one.
+        return self._hash(*operations, *filter(None, [self.contents]))
+
+    @property
+    def former_fingerprint(self) -> str:
+        """The fingerprint up to Apiglot 0.5, which named neither several operations nor the `contents`."""
+        return self._hash()
+
+    def _hash(self, *more: str) -> str:
+        parts = (self.rule, str(self.gvk or ""), self.path, self.base, self.revision, *more)
         return hashlib.sha256("\0".join(parts).encode("utf-8", "surrogatepass")).hexdigest()[:12]
 
 
 def fingerprint_changes(changes: Iterable[Change]) -> str:
     """Return a short hash that identifies a set of changes. Acknowledgement files store it."""
-    members = sorted({change.fingerprint for change in changes})
-    return hashlib.sha256(" ".join(["group", *members]).encode()).hexdigest()[:12]
+    return join_fingerprints(change.fingerprint for change in changes)
+
+
+def join_fingerprints(fingerprints: Iterable[str]) -> str:
+    """Return the fingerprint of a set of changes, given theirs."""
+    return hashlib.sha256(" ".join(["group", *sorted(set(fingerprints))]).encode()).hexdigest()[:12]
 
 
 def is_at_or_below(path: str, ancestor: str) -> bool:

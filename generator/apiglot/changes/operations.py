@@ -25,6 +25,7 @@ from apiglot.changes.nodes import Node
 from apiglot.changes.operation_urls import PLACEHOLDER, match_operations
 from apiglot.changes.rules import classify
 from apiglot.changes.schemas import FIELD, SchemaComparer
+from apiglot.changes.shared_changes import assign_operations
 from apiglot.changes.tables import Comparison, compare_records, flag_row, value_row
 from apiglot.changes.unread_parts import drop_unread_parts
 from apiglot.model.api import Body, Facts, Field, Operation, Parameter, Response
@@ -55,7 +56,7 @@ def compare_operations(models: ModelPair) -> Iterator[Change]:
         base, _ = models.base.operations[old_request]
         revision, location = models.revision.operations[new_request]
         for change in _compare_operation(base, revision, location, models, encodings):
-            key = (change.rule, change.path, change.base, change.revision, change.variant)
+            key = (change.rule, change.path, change.base, change.revision, change.variant, change.contents)
             groups[key].append(_Occurrence(new_request, change))
     yield from map(_merge_changes, groups.values())
 
@@ -69,29 +70,11 @@ def _report_unmatched(rule: str, index: Index, matched: set[str]) -> Iterator[Ch
 
 def _merge_changes(occurrences: list[_Occurrence]) -> Change:
     """Merge the same change to several operations. It gets the most severe of their verdicts."""
-    changes = [occurrence.change for occurrence in occurrences]
-    requests = sorted({occurrence.request for occurrence in occurrences})
-    worst = min(changes, key=severity_order)
+    worst = min((change for _, change in occurrences), key=severity_order)
     if worst.type:  # It is a change to a type, which the operations only led to.
         return worst
-
-    path = worst.path.strip()
-    if len(requests) == 1:
-        path = f"{requests[0]} {path}".strip()
-    elif not path:
-        path = "operation"
-
-    gvks = {change.gvk for change in changes}
-    pages = {change.page for change in changes}
-    return replace(
-        worst,
-        path=path,
-        label=path,
-        gvk=gvks.pop() if len(gvks) == 1 else None,
-        page=pages.pop() if len(pages) == 1 else "",
-        used_by=len(requests),
-        operations=tuple(requests),
-    )
+    owners = {request: (change.gvk, change.page) for request, change in occurrences}
+    return assign_operations(worst, worst.path.strip(), owners)
 
 
 def _compare_operation(

@@ -7,7 +7,7 @@ from typing import Any
 
 from msgspec.structs import replace
 
-from apiglot.changes.change import Change, severity_order
+from apiglot.changes.change import Change, fingerprint_changes, severity_order
 from apiglot.changes.constraints import FACTS
 from apiglot.changes.discriminators import compare_discriminators, map_values
 from apiglot.changes.location import Location
@@ -293,14 +293,20 @@ def _describe_relation(location: Location, *, keeps_old_values: bool, adds_no_va
     return [location.create_change("type-changed", old.type, new.type, variant=variant)]
 
 
+def _is_own_type(difference: Change, location: Location) -> bool:
+    return difference.rule == "type-changed" and difference.path.rstrip("[]") == location.path
+
+
 def _summarize(location: Location, base: str, revision: str, differences: list[Change]) -> Change:
     """Return one change for a replaced type, with the verdict of the most severe difference inside it."""
     if not differences:
         return location.create_change("type-changed", base, revision, variant="same-shape")
     worst = min(differences, key=severity_order)
     change = location.create_change("type-changed", base, revision)
-    is_own_type = worst.rule == "type-changed" and worst.path.rstrip("[]") == location.path
-    if is_own_type:
+    if inside := [each for each in differences if each.effect != "compatible" and not _is_own_type(each, location)]:
+        # Without the kind, the fingerprint is the same in every operation that shares the change.
+        change = replace(change, contents=fingerprint_changes(replace(each, gvk=None) for each in inside))
+    if _is_own_type(worst, location):
         return classify(replace(change, variant=worst.variant), worst.adjustment)
 
     variant = "compatible" if worst.effect == "compatible" else ""

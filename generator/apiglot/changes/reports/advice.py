@@ -11,6 +11,7 @@ from collections.abc import Iterator, Sequence
 
 from apiglot.changes.change import Change
 from apiglot.changes.reports.content import Caller, Report, format_location, list_failing_levels
+from apiglot.changes.shared_changes import split_by_operation
 from apiglot.changes.verdicts.acknowledgements import fingerprint_subtree, format_entry
 from apiglot.output import format_count, sanitize_value
 
@@ -31,6 +32,7 @@ _NAME_RELEASE: dict[Caller, str] = {
     "action": "Check out with `fetch-depth: 0`, or add `released: TAG` under `with` in the workflow.",
     "generated-workflow": "Tag your releases, or add `--released TAG` to the workflow's `diff` command.",
 }
+_MAX_OPERATION_ENTRIES = 10
 _MIN_SUBTREE_CHANGES = 5
 _MIN_SUBTREE_DEPTH = 3
 """`Oven.spec.gateway`. A shorter path says too little about what is accepted."""
@@ -78,7 +80,7 @@ def format_acknowledgements(report: Report) -> list[str]:
             fingerprint = fingerprint_subtree(subtree, report.all_changes)
             lines += format_entry(fingerprint, f"{format_count(len(members), 'change')} in {subtree}", subtree)
         else:
-            subjects |= {change.fingerprint: f"{change.rule} {format_location(change)}" for change in members}
+            subjects |= dict(_name_changes(members))
     for problem in report.pages.open_problems if report.pages else ():
         if problem.level in failing:
             subjects[problem.fingerprint] = f"{problem.rule} {problem.path}"
@@ -86,6 +88,13 @@ def format_acknowledgements(report: Report) -> list[str]:
     for fingerprint, subject in subjects.items():
         lines += format_entry(fingerprint, subject)
     return ["acknowledgements:", *lines] if lines and not _has_entries(report) else lines
+
+
+def _name_changes(changes: Sequence[Change]) -> Iterator[tuple[str, str]]:
+    """Yield the fingerprint and the name of each change. Each of a few operations gets an entry of its own."""
+    for change in changes:
+        for part in split_by_operation(change) if len(change.operations) <= _MAX_OPERATION_ENTRIES else [change]:
+            yield part.fingerprint, f"{part.rule} {format_location(part)}"
 
 
 def _has_entries(report: Report) -> bool:

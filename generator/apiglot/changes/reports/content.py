@@ -5,7 +5,7 @@ from __future__ import annotations
 import re
 import string
 from collections import Counter, defaultdict
-from collections.abc import Callable, Iterable, Iterator
+from collections.abc import Callable, Iterable, Iterator, Sequence
 from typing import Literal, NamedTuple
 
 from msgspec.structs import replace
@@ -15,6 +15,7 @@ from apiglot.changes.notices import Notice
 from apiglot.changes.pages import PageDiff
 from apiglot.changes.reports.page_summary import format_page_summary
 from apiglot.changes.rules import ADJUSTMENTS, TEXT_RULES, get_rule
+from apiglot.changes.shared_changes import get_part
 from apiglot.changes.verdicts.acknowledgements import Ack, Acknowledged
 from apiglot.changes.wording import format_name, format_placeholders
 from apiglot.model.types import version_priority
@@ -25,7 +26,9 @@ FailOn = Literal["error", "warning", "info", "none"]
 Caller = Literal["command", "action", "generated-workflow"]
 """What started the run. `action` includes the reusable workflow, which has the same inputs."""
 Locator = Callable[[Change], tuple[str, int] | None]
-"""File and line (from 1) of a change, relative to the project; None when it has none."""
+"""File and line (from 1) of a change, relative to the project; None when it has none.
+
+The line is 0 if only the file is known."""
 _ENUM_GROWTH = "enum-value-added"
 
 MessageState = Literal["fuzzy", "new", "gone", "kept"]
@@ -163,6 +166,12 @@ def locate_nothing(_change: Change) -> None:
     return
 
 
+def format_place(place: tuple[str, int]) -> str:
+    """Format a result of a `Locator` as `api.yaml:12`, or as the file alone."""
+    file, line = place
+    return f"{file}:{line}" if line else file
+
+
 def count_levels(changes: Iterable[Change]) -> dict[Level, int]:
     """Count the entries of each level, most severe first. Hidden changes are counted individually."""
     changes = tuple(changes)
@@ -185,6 +194,9 @@ def list_failing_levels(fail_on: FailOn) -> tuple[Level, ...]:
 
 def format_location(change: Change) -> str:
     """Return a change's full path, as people would write it."""
+    if len(change.operations) > 1:
+        operations = format_list(change.operations, _MAX_LISTED_LOCATIONS)
+        return f"{part} in {operations}" if (part := get_part(change)) else operations
     return change.path if change.gvk else format_name(change.path, change.field)
 
 
@@ -326,24 +338,35 @@ def _entry_order(entry: ReportEntry) -> tuple[int, bool, str, str]:
     return (LEVELS.index(entry.change.level), bool(entry.members), entry.change.label, entry.change.rule)
 
 
-def describe_entry(entry: ReportEntry) -> Iterator[SentencePart]:
-    """Return the sentence of an entry, with its effect, its reason and its other locations."""
-    return _describe_embedded_type(entry) if entry.members else _describe_change(entry)
+def describe_entry(entry: ReportEntry, max_operations: int | None = None) -> Iterator[SentencePart]:
+    """Return the sentence of an entry, with its effect, its reason and its other locations.
+
+    It names all operations whose clients may break, or `max_operations` of them.
+    """
+    return _describe_embedded_type(entry) if entry.members else _describe_change(entry, max_operations)
 
 
-def _describe_change(entry: ReportEntry) -> Iterator[SentencePart]:
+def _describe_change(entry: ReportEntry, max_operations: int | None) -> Iterator[SentencePart]:
     change = entry.change
+    sentence = get_rule(change.rule).text(change.variant)
     values = format_placeholders(change)
+    unnamed, lead = change.operations, "; in "
+    if "{label}" in sentence and len(unnamed) == 1:
+        unnamed = ()
+    elif "{label}" in sentence and unnamed and not get_part(change):
+        values["label"], unnamed, lead = unnamed[0], unnamed[1:], "; the same in "
     if change.rule == _ENUM_GROWTH:
         added = dict.fromkeys(each.revision for each in (change, *entry.also))
         values["revision"] = format_list(added, _MAX_LISTED_VALUES)
     yield SentencePart(_EFFECT_LABELS[change.effect])
-    for text, name, _, _ in string.Formatter().parse(get_rule(change.rule).text(change.variant)):
+    for text, name, _, _ in string.Formatter().parse(sentence):
         if text:
             yield SentencePart(text)
         if name is not None:
             yield SentencePart(values[name], code=True) if values[name] else SentencePart("nothing")
     yield from _describe_circumstances(change)
+    is_harmless = change.effect == "compatible" and change.level != "error"
+    yield from _list_names(lead, unnamed, _MAX_LISTED_LOCATIONS if is_harmless else max_operations)
     yield from _describe_other_locations(entry)
 
 
@@ -360,8 +383,8 @@ def _describe_circumstances(change: Change) -> Iterator[SentencePart]:
     if change.unreleased:
         yield SentencePart("; not in ")
         yield SentencePart(change.unreleased, code=True)
-    if change.used_by > 1:
-        yield SentencePart(f"; used by {change.used_by} {'operations' if change.operations else 'kinds'}")
+    if change.used_by > 1 and not change.operations:
+        yield SentencePart(f"; used by {change.used_by} kinds")
 
 
 _MAX_LISTED_LOCATIONS = 3
@@ -385,15 +408,20 @@ def _describe_other_locations(entry: ReportEntry) -> Iterator[SentencePart]:
     if entry.change.rule == _ENUM_GROWTH:
         places = {_locate(change): change for change in others}
         others = [change for place, change in places.items() if place != _locate(entry.change)]
-    if not others:
-        return
-    yield SentencePart("; the same in ")
-    for number, change in enumerate(others[:_MAX_LISTED_LOCATIONS]):
-        yield SentencePart(", " if number else "")
-        is_near = change.page == entry.change.page
-        yield SentencePart(format_placeholders(change)["label"] if is_near else format_location(change), code=True)
-    if len(others) > _MAX_LISTED_LOCATIONS:
-        yield SentencePart(f" and {len(others) - _MAX_LISTED_LOCATIONS} more")
+    names = []
+    for change in others:
+        is_near = change.page == entry.change.page and len(change.operations) <= 1
+        names.append(format_placeholders(change)["label"] if is_near else format_location(change))
+    yield from _list_names("; the same in ", names, _MAX_LISTED_LOCATIONS)
+
+
+def _list_names(lead: str, names: Sequence[str], limit: int | None) -> Iterator[SentencePart]:
+    listed = names[:limit]
+    for number, name in enumerate(listed):
+        yield SentencePart(", " if number else lead)
+        yield SentencePart(name, code=True)
+    if rest := len(names) - len(listed):
+        yield SentencePart(f" and {rest} more")
 
 
 _SENTENCE = re.compile(r"(?<=[.!?])\s+|\n+")

@@ -29,6 +29,7 @@ from apiglot.changes.reports.content import (
     describe_entry,
     extract_changed_sentences,
     format_heading,
+    format_place,
     format_summary,
     group_entries,
     group_not_compared,
@@ -75,6 +76,7 @@ _COMMANDS: dict[Level, AnnotationLevel] = {"error": "error", "warning": "warning
 _OPEN_UP_TO = 5
 """Up to this many items, a part starts expanded. Errors and breaking changes always do."""
 _LISTED_MEMBERS = 10
+_LISTED_OPERATIONS = 20
 _NAMED_MESSAGES = 10
 _RESERVE = 400
 """Characters kept free for the line that says what was left out."""
@@ -238,7 +240,10 @@ def _list_entries(changes: Sequence[Change], where: Locator) -> list[_Item]:
 
 
 def _render_sentence(entry: ReportEntry) -> str:
-    return "".join(code_span(truncate_middle(part.text)) if part.code else part.text for part in describe_entry(entry))
+    return "".join(
+        code_span(truncate_middle(part.text)) if part.code else part.text
+        for part in describe_entry(entry, _LISTED_OPERATIONS)
+    )
 
 
 def _render_members(entry: ReportEntry) -> Iterator[str]:
@@ -252,7 +257,7 @@ def _render_members(entry: ReportEntry) -> Iterator[str]:
 def _render_entry(entry: ReportEntry, heading: str, where: Locator) -> _Item:
     change = entry.change
     place = where(change)
-    at = f", {code_span(f'{place[0]}:{place[1]}')}" if place else ""
+    at = f", {code_span(format_place(place))}" if place else ""
     rule, fingerprint = identify_entry(entry)
     line = f"- {_render_sentence(entry)} (`{rule}` `{fingerprint}`{at})"
     if entry.members:
@@ -371,7 +376,8 @@ def _rank_annotation(entry: ReportEntry) -> tuple[bool, int]:
 def _render_annotation(command: AnnotationLevel, entry: ReportEntry, where: Locator) -> str:
     file, line = where(entry.change) or ("", 0)
     sentence = "".join(
-        truncate_middle(sanitize_value(part.text)) if part.code else part.text for part in describe_entry(entry)
+        truncate_middle(sanitize_value(part.text)) if part.code else part.text
+        for part in describe_entry(entry, _LISTED_OPERATIONS)
     )
     text = f"{sanitize_value(format_heading(entry.change))}: {sentence}"
     return format_annotation(command, text, file=sanitize_value(file), line=line, title=identify_entry(entry)[0])

@@ -16,6 +16,7 @@ from apiglot.changes.reports.content import (
     ReportEntry,
     describe_entry,
     extract_changed_sentences,
+    format_place,
     format_summary,
     group_not_compared,
     group_sections,
@@ -126,7 +127,7 @@ def _render_sentence(entry: ReportEntry) -> Iterator[Styled]:
 
 def _format_position(change: Change, where: Locator) -> str:
     place = where(change)
-    return f" {sanitize_value(place[0])}:{place[1]}" if place else ""
+    return f" {sanitize_value(format_place(place))}" if place else ""
 
 
 def _render_acknowledgements(report: Report) -> Iterator[Line]:

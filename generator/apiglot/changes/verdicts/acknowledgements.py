@@ -4,11 +4,12 @@ from __future__ import annotations
 
 import json
 import re
-from collections.abc import Iterable, Sequence
+from collections.abc import Collection, Iterable, Iterator, Sequence
 
-from apiglot.changes.change import Change, fingerprint_changes, is_at_or_below
+from apiglot.changes.change import Change, fingerprint_changes, is_at_or_below, join_fingerprints
 from apiglot.changes.pages import PAGE_RULES
 from apiglot.changes.rules import RULE_IDS, TEXT_RULES
+from apiglot.changes.shared_changes import select_operations, split_by_operation
 from apiglot.errors import ConfigError
 from apiglot.model.suggestions import suggest_name
 from apiglot.model.yaml_records import locate_error, parse_record
@@ -33,13 +34,16 @@ class Ack(Record, frozen=True, kw_only=True):
         """The fingerprint, or else the subtree, or else the rule and path."""
         return self.fingerprint or self.subtree or f"{self.rule} {self.path}"
 
-    def covers(self, change: Change) -> bool:
-        """Return whether this entry accepts a change. One for a subtree depends on the other changes too."""
-        return self.subject in _list_subjects(change)
-
 
 def _list_subjects(change: Change) -> set[str]:
-    return {change.fingerprint, change.group or change.fingerprint, f"{change.rule} {change.path}"}
+    """Return the names that fit no other change. The path of a change to several operations names none of them."""
+    subjects = {change.fingerprint, change.group or change.fingerprint}
+    return subjects if change.owners else subjects | {f"{change.rule} {change.path}"}
+
+
+def _list_broad_subjects(change: Change) -> set[str]:
+    """Return the names that also fit the same change in other operations, or other changes inside a type."""
+    return {change.former_fingerprint, f"{change.rule} {change.path}"}
 
 
 def list_subtree(subtree: str, changes: Iterable[Change]) -> list[Change]:
@@ -69,6 +73,8 @@ class Acknowledged(Record, frozen=True, kw_only=True):
 
     change: Change
     reason: str
+    broad_entry: str = ""
+    """The subject of its entry, if that fits other changes too."""
 
 
 class AckResult(Record, frozen=True, kw_only=True):
@@ -80,36 +86,84 @@ class AckResult(Record, frozen=True, kw_only=True):
     """Entries that match no change, in file order."""
 
 
-def apply_acknowledgements(changes: Iterable[Change], acks: tuple[Ack, ...]) -> AckResult:
-    """Separate the acknowledged changes from the rest, and collect the entries that match nothing."""
+def apply_acknowledgements(changes: Iterable[Change], acks: tuple[Ack, ...], spent: Collection[Ack] = ()) -> AckResult:
+    """Separate the acknowledged changes from the rest, and collect the entries that match nothing.
+
+    Args:
+        changes: A change to several operations is divided if only some of them are acknowledged.
+        acks: The entries of the revision.
+        spent: Those of the base. A broad entry among them was written for an earlier change, and accepts nothing.
+    """
+    changes = tuple(changes)
+    if not acks:
+        return AckResult(remaining=changes)
+    matcher = _Matcher(changes, acks, spent)
     remaining: list[Change] = []
     acknowledged: list[Acknowledged] = []
-    used: set[Ack] = set()
-    positions = {ack.subject: position for position, ack in enumerate(acks) if not ack.subtree}
-    changes = tuple(changes)
-    subtrees = _match_subtrees(changes, acks)
     for change in changes:
-        subjects = positions.keys() & _list_subjects(change)
-        covering = [acks[position] for position in sorted(positions[each] for each in subjects)]
-        covering += subtrees.get(change.fingerprint, ())
-        if covering:
-            used.update(covering)
-            acknowledged.append(Acknowledged(change=change, reason=covering[0].reason))
-        else:
-            remaining.append(change)
-    unused = tuple(ack for ack in acks if ack not in used)
+        for outcome in matcher.judge(change):
+            if isinstance(outcome, Acknowledged):
+                acknowledged.append(outcome)
+            else:
+                remaining.append(outcome)
+    unused = tuple(ack for ack in acks if ack not in matcher.used)
     return AckResult(remaining=tuple(remaining), acknowledged=tuple(acknowledged), unused=unused)
 
 
-def _match_subtrees(changes: Sequence[Change], acks: Iterable[Ack]) -> dict[str, list[Ack]]:
-    """Return the entries for subtrees that accept each change, by its fingerprint."""
-    covering: dict[str, list[Ack]] = {}
-    for ack in acks:
-        members = list_subtree(ack.subtree, changes) if ack.subtree else []
-        if members and ack.fingerprint == fingerprint_changes(members):
-            for change in members:
+class _Matcher:
+    """Finds the entries for each change, and remembers which were used."""
+
+    def __init__(self, changes: Sequence[Change], acks: Sequence[Ack], spent: Collection[Ack]) -> None:
+        self.used: set[Ack] = set()
+        self._acks = acks
+        self._positions = {ack.subject: position for position, ack in enumerate(acks) if not ack.subtree}
+        self._spent = {ack.subject for ack in spent}
+        self._subtrees = self._match_subtrees(changes)
+
+    def judge(self, change: Change) -> Iterator[Acknowledged | Change]:
+        """Yield the accepted parts of a change, then what remains of it."""
+        whole = self._accept(change)
+        open_requests: list[str] = []
+        for part in split_by_operation(change) if change.owners else ():
+            accepted = self._accept(part)
+            if not accepted:
+                open_requests += part.operations
+            elif not whole:
+                yield accepted
+
+        if whole:
+            yield whole
+        elif open_requests or not change.owners:
+            rest = select_operations(change, open_requests)
+            yield self._accept(rest) or self._accept_broadly(rest, change) or rest
+
+    def _accept(self, change: Change) -> Acknowledged | None:
+        covering = self._find_entries(_list_subjects(change)) + self._subtrees.get(change.fingerprint, [])
+        self.used.update(covering)
+        return Acknowledged(change=change, reason=covering[0].reason) if covering else None
+
+    def _accept_broadly(self, rest: Change, whole: Change) -> Acknowledged | None:
+        covering = self._find_entries(_list_broad_subjects(whole) - self._spent)
+        if not covering:
+            return None
+        self.used.update(covering)
+        return Acknowledged(change=rest, reason=covering[0].reason, broad_entry=covering[0].subject)
+
+    def _find_entries(self, subjects: set[str]) -> list[Ack]:
+        positions = sorted(self._positions[subject] for subject in subjects if subject in self._positions)
+        return [self._acks[position] for position in positions]
+
+    def _match_subtrees(self, changes: Sequence[Change]) -> dict[str, list[Ack]]:
+        """Return the entries for subtrees that accept each change, by its fingerprint."""
+        covering: dict[str, list[Ack]] = {}
+        for ack in self._acks:
+            members = list_subtree(ack.subtree, changes) if ack.subtree else []
+            fingerprints = {fingerprint_changes(members)}
+            if ack.subject not in self._spent:
+                fingerprints.add(join_fingerprints(change.former_fingerprint for change in members))
+            for change in members if ack.fingerprint in fingerprints else ():
                 covering.setdefault(change.fingerprint, []).append(ack)
-    return covering
+        return covering
 
 
 def format_entry(fingerprint: str, subject: str, subtree: str = "") -> tuple[str, ...]:

@@ -25,6 +25,7 @@ from apiglot.commands.comparing.api.gate import (
     keep_api_notices,
     lacks_stable_version,
     list_notices,
+    report_broad_entries,
     report_missing_pages,
     report_other_edits,
 )
@@ -83,7 +84,12 @@ def run_comparison(
     if not request.api_only:
         report = add_translations(report, before, after, project)
         report, page_notices = _add_page_diff(Comparison(report, before, after, project), acks)
-    others = [*report.notices, *page_notices, *report_other_edits(report, request.fail_on)]
+    others = [
+        *report.notices,
+        *page_notices,
+        *report_broad_entries(report),
+        *report_other_edits(report, request.fail_on),
+    ]
     notices = list_notices(before, after, policy, others)
     if request.api_only:
         notices = keep_api_notices(notices)
@@ -104,11 +110,10 @@ def _compare_apis(
     unknown_release = ""
     if policy.unreleased != "error" or request.released:
         changes, unknown_release = judge_by_release(changes, (base, revision), project, request)
-    report = build_report(changes, base, revision, policy, acks)
+    report = build_report(changes, (base, revision), policy, acks, read_former_acknowledgements(request.ack, base))
     return replace(
         report,
         notices=tuple(report_untried_changes(report, policy, request.fail_on)) if demand.is_unmet else (),
-        spent=read_former_acknowledgements(request.ack, base) if report.unused else (),
         ack_file=str(request.ack or ""),
         ack_count=len(acks),
         caller=request.caller,

@@ -55,7 +55,7 @@ def compare_sides(
     """
     policy = find_policy(revision, project)
     policy = replace(policy, stability=stability or policy.stability)
-    report = build_report(find_side_changes(base, revision, project), base, revision, policy, acks)
+    report = build_report(find_side_changes(base, revision, project), (base, revision), policy, acks)
     return add_translations(report, base, revision, project)
 
 
@@ -66,19 +66,23 @@ def find_side_changes(base: Side, revision: Side, project: ProjectState | None) 
     return _add_overlay_changes(found, base, revision) if base.imported or revision.imported else found
 
 
-def build_report(changes: list[Change], base: Side, revision: Side, policy: Diff, acks: tuple[Ack, ...]) -> Report:
-    """Apply a policy and acknowledgements to the changes between two sides.
+def build_report(
+    changes: list[Change], sides: tuple[Side, Side], policy: Diff, acks: tuple[Ack, ...], spent: tuple[Ack, ...] = ()
+) -> Report:
+    """Apply a policy and acknowledgements to the changes between two sides. `spent` are the base's entries.
 
     Raises:
         ConfigError: The policy names an unknown rule.
     """
-    result = apply_acknowledgements(sorted(apply_policy(changes, policy), key=change_order), acks)
+    base, revision = sides
+    result = apply_acknowledgements(sorted(apply_policy(changes, policy), key=change_order), acks, spent)
     return Report(
         base=base.name,
         revision=revision.name,
         changes=result.remaining,
         acknowledged=result.acknowledged,
         unused=result.unused,
+        spent=spent,
         not_compared=_list_not_compared(base.api, revision.api, revision.unread),
     )
 

@@ -41,6 +41,17 @@ def report_missing_pages(base: Side, revision: Side, policy: Diff) -> list[Notic
     return [Notice(reason="not-checked", what=name, explanation=explanation, rules=rules)]
 
 
+def report_broad_entries(report: Report) -> Iterator[Notice]:
+    """Yield a notice for each change that is accepted by an entry that fits other changes too."""
+    for accepted in report.acknowledged:
+        if accepted.broad_entry:
+            explanation = (
+                "this entry also fits other changes, and stops counting once the base's commit has it; "
+                f"to accept only this change, use the fingerprint `{accepted.change.fingerprint}`"
+            )
+            yield Notice(reason="broad-acknowledgement", what=accepted.broad_entry, explanation=explanation)
+
+
 def report_other_edits(report: Report, fail_on: FailOn) -> Iterator[Notice]:
     """Yield a notice for each entry for a subtree whose fingerprint is not that of the failing changes in it."""
     failing = list_failing_levels(fail_on)

@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterator
 from functools import cache
 
-from apiglot.changes.change import Change
+from apiglot.changes.change import Change, is_at_or_below
 from apiglot.changes.reports.content import Locator, locate_nothing
 from apiglot.changes.rules import TEXT_RULES
 from apiglot.commands.comparing.api.source_lines import SourceLines
@@ -14,12 +14,14 @@ from apiglot.model.api import Page, Resource
 from apiglot.model.overlay import FOLDER as OVERLAYS
 from apiglot.model.paths import Stems
 from apiglot.model.yaml_reader import escape_pointer, index_lines
+from apiglot.sources import Document
 from apiglot.workspace.state import ProjectState, path_in_repository
 
 
 def create_locator(project: ProjectState | None, revision: Side, base: Side, *, from_top: bool = False) -> Locator:
     """Return a function that locates a change in the revision's files, or else in the base's.
 
+    A line of the base means something else in a file that the revision has too, so such a place has the line 0.
     The files are those of the model in a project, and otherwise the sources. With `from_top`, their paths start at
     the top of the repository, as annotations need.
     """
@@ -28,29 +30,37 @@ def create_locator(project: ProjectState | None, revision: Side, base: Side, *, 
     if project is None or not revision.texts:
         return locate_nothing
     folder = f"{path_in_repository(project.root) if from_top else ''}{project.config.paths.model}"
-    models = (ModelLines(revision), ModelLines(base))
+    new_lines, old_lines = ModelLines(revision), ModelLines(base)
 
     def locate(change: Change) -> tuple[str, int] | None:
-        place = next(filter(None, (model.locate(change) for model in models)), None)
+        place = new_lines.locate(change)
+        if not place and (former := old_lines.locate(change, is_base=True)):
+            place = (former[0], 0) if former[0] in revision.texts else former
         return (f"{folder}/{place[0]}", place[1]) if place else None
 
     return locate
 
 
-def _create_source_locator(*sides: Side, from_top: bool) -> Locator:
-    sources = [(side, SourceLines(side.documents)) for side in sides]
+def _create_source_locator(revision: Side, base: Side, *, from_top: bool) -> Locator:
+    new_lines, old_lines = SourceLines(revision.documents), SourceLines(base.documents)
+    kept_files = {_name_file(revision, document, from_top=from_top) for document in revision.documents}
 
     def locate(change: Change) -> tuple[str, int] | None:
-        for side, lines in sources:
-            if place := lines.locate(change):
-                document, line = place
-                tree = side.inputs.tree if side.inputs else None
-                if from_top and tree and document.path and tree.contains(document.path):
-                    return tree.describe(document.path), line
-                return document.name, line
+        if place := new_lines.locate(change):
+            return _name_file(revision, place[0], from_top=from_top), place[1]
+        if place := old_lines.locate(change, is_base=True):
+            file = _name_file(base, place[0], from_top=from_top)
+            return file, 0 if file in kept_files else place[1]
         return None
 
     return locate
+
+
+def _name_file(side: Side, document: Document, *, from_top: bool) -> str:
+    tree = side.inputs.tree if side.inputs else None
+    if from_top and tree and document.path and tree.contains(document.path):
+        return tree.describe(document.path)
+    return document.name
 
 
 class ModelLines:
@@ -60,10 +70,13 @@ class ModelLines:
         self._side = side
         pages = Stems(side.api).pages(side.api)
         self._pages = {page.definitions[0].name: (f"{stem}.yaml", page) for stem, page in pages}
+        self._operations = {operation.request: operation for operation in side.api.operations()}
         self._lines = cache(lambda path: index_lines(side.texts[path]))
 
-    def locate(self, change: Change) -> tuple[str, int] | None:
+    def locate(self, change: Change, *, is_base: bool = False) -> tuple[str, int] | None:
         """Return the file and line of a change, or None if this model does not contain it."""
+        if change.rule == "operation-removed" and not is_base and change.path in self._operations:
+            return None  # The same path on another server is another operation.
         for path, pointer in self._pointers(change):
             if path in self._side.texts:
                 return path, self._lines(path).get(pointer, 1)
@@ -81,15 +94,24 @@ class ModelLines:
             if change.rule in TEXT_RULES and change.adjustment != "under-overlay":
                 yield from self._find_overlay_entry(f"{OVERLAYS}{path}", change)
             yield from ((path, pointer) for pointer in _iter_page_pointers(page, change))
-        elif change.path.startswith(("query ", "path ", "header ")):
-            name = change.path.split(" ", 1)[1].split()[0]
-            for index, parameter in enumerate(self._side.api.parameters):
-                if name in (parameter.key, parameter.name):
-                    yield "parameters.yaml", f"/parameters/{index}"
-        else:
-            for index, operation in enumerate(self._side.api.discovery):
-                if operation.request in change.path:
-                    yield "discovery.yaml", f"/operations/{index}"
+        elif change.operations:
+            yield from self._find_operation(change)
+
+    def _find_operation(self, change: Change) -> Iterator[tuple[str, str]]:
+        """Yield the place of a parameter that several operations share, then that of the first operation."""
+        api = self._side.api
+        operation = self._operations.get(change.operations[0])
+        if operation is None:
+            return
+        for index, parameter in enumerate(api.parameters):
+            is_changed = is_at_or_below(change.path, f"{parameter.location} {parameter.name}")
+            if is_changed and parameter.key in operation.parameters:
+                yield "parameters.yaml", f"/parameters/{index}"
+        if operation in api.discovery:
+            yield "discovery.yaml", f"/operations/{api.discovery.index(operation)}"
+        for path, page in self._pages.values():
+            if isinstance(page, Resource) and operation in page.operations:
+                yield path, f"/operations/{page.operations.index(operation)}"
 
 
 def _iter_page_pointers(page: Page, change: Change) -> Iterator[str]:

@@ -58,8 +58,10 @@ class SourceLines:
         self._documents = documents
         self._fields: dict[yaml.Node, dict[str, _Key]] = {}
 
-    def locate(self, change: Change) -> tuple[Document, int] | None:
+    def locate(self, change: Change, *, is_base: bool = False) -> tuple[Document, int] | None:
         """Return the place of a change. For something that these documents lack, return that of its nearest owner."""
+        if change.rule == "operation-removed" and not is_base and change.path in self._operations:
+            return None  # The same path on another server is another operation.
         key = self._find_in_crd(change) or self._find_schema(change) or self._find_operation(change)
         return (key.document, key.line) if key else None
 

@@ -1,0 +1,52 @@
+"""A report has one change for all operations that changed alike. For a verdict, each operation counts by itself."""
+
+from __future__ import annotations
+
+from collections.abc import Collection, Mapping
+
+from msgspec.structs import replace
+
+from apiglot.changes.change import Change, Owner
+
+WHOLE_OPERATION = "operation"
+"""The path of a change to several operations that is not about one of their parts."""
+
+
+def assign_operations(change: Change, part: str, owners: Mapping[str, Owner]) -> Change:
+    """Return a change as it is reported for some operations. `part` is its path inside each: `query limit`."""
+    requests = tuple(sorted(owners))
+    is_shared = len(requests) > 1
+    path = (part or WHOLE_OPERATION) if is_shared else f"{requests[0]} {part}".strip()
+    gvks = {gvk for gvk, _ in owners.values()}
+    pages = {page for _, page in owners.values()}
+    return replace(
+        change,
+        path=path,
+        label=path,
+        gvk=gvks.pop() if len(gvks) == 1 else None,
+        page=pages.pop() if len(pages) == 1 else "",
+        used_by=len(requests),
+        operations=requests,
+        owners=tuple(owners[request] for request in requests) if is_shared else (),
+    )
+
+
+def split_by_operation(change: Change) -> list[Change]:
+    """Return the change that each of several operations would have alone, or else just the change."""
+    owners = zip(change.operations, change.owners, strict=False)
+    return [assign_operations(change, get_part(change), {request: owner}) for request, owner in owners] or [change]
+
+
+def select_operations(change: Change, requests: Collection[str]) -> Change:
+    """Return a change for some of its operations only."""
+    if not change.owners:
+        return change
+    owners = dict(zip(change.operations, change.owners, strict=True))
+    return assign_operations(change, get_part(change), {request: owners[request] for request in requests})
+
+
+def get_part(change: Change) -> str:
+    """Return the path of a change inside its operations."""
+    if len(change.operations) == 1:
+        return change.path.removeprefix(change.operations[0]).strip()
+    return "" if change.path == WHOLE_OPERATION else change.path
