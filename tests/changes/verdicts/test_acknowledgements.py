@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import pytest
 from apiglot.changes.change import Change
+from apiglot.changes.shared_changes import assign_operations
 from apiglot.changes.verdicts.acknowledgements import (
     Ack,
     apply_acknowledgements,
@@ -35,6 +36,20 @@ def test_a_rule_and_a_path_acknowledge_every_such_change():
             [REMOVED, other], (Ack(rule="field-removed", path="a.B.c", reason="Known."),)
         ).remaining
     )
+
+
+def test_an_entry_tells_whether_it_covers_a_change():
+    owners = dict.fromkeys(["GET /a", "GET /b"], (None, ""))
+    shared = assign_operations(Change(rule="response-removed", level="error", base="200"), "", owners)
+    entries = {
+        Ack(fingerprint=REMOVED.fingerprint, reason="Known."): REMOVED,
+        Ack(rule="field-added", path="a.B.d", reason="Known."): ADDED,
+        Ack(fingerprint=shared.fingerprint, reason="Known."): shared,
+        Ack(fingerprint="c6358a4d28f6", reason="Offered by 0.5.0."): shared,
+    }
+
+    for entry, covered in entries.items():
+        assert [covered] == [change for change in (REMOVED, ADDED, shared) if entry.covers(change)]
 
 
 def test_an_entry_that_means_no_change_is_reported():

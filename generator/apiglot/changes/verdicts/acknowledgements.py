@@ -34,6 +34,10 @@ class Ack(Record, frozen=True, kw_only=True):
         """The fingerprint, or else the subtree, or else the rule and path."""
         return self.fingerprint or self.subtree or f"{self.rule} {self.path}"
 
+    def covers(self, change: Change) -> bool:
+        """Return whether this entry, newly added, accepts all of a change. One for a subtree depends on others too."""
+        return self.subject in _list_subjects(change) | _list_broad_subjects(change)
+
 
 def _list_subjects(change: Change) -> set[str]:
     """Return the names that fit no other change. The path of a change to several operations names none of them."""
