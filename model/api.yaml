@@ -1,5 +1,5 @@
 # yaml-language-server: $schema=.schema/api.json
-format: 5
+format: 6
 title: Kubernetes
 sources:
 - name: kubernetes

@@ -2,7 +2,8 @@
 checks:
   ignore: [{id: length-unusual, path: "com.example.light.v1.Lamp.spec/watts*", reason: The Korean text is complete.}]
 commit_pages: false
-diff: {stability: stable, levels: {default-changed: warning}, unreleased: warning, embedded: error}
+diff: {stability: stable, levels: {default-changed: warning}, unreleased: warning, embedded: error,
+  deprecated: info, unstable_tags: [experimental]}
 edit_uri: https://github.com/example/lamps/edit/main/{path}
 examples: [../config/samples]
 featured_kinds: [Lamp]

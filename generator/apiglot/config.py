@@ -148,6 +148,10 @@ class Diff(Record, frozen=True, kw_only=True):
     """The highest level of a change to a field or version that the last release lacks. `error` lowers nothing."""
     embedded: Literal["error", "warning", "info", "note"] = "warning"
     """The highest level of Kubernetes' own changes to a type that a CRD embeds. `error` lowers nothing."""
+    deprecated: Literal["error", "warning", "info", "note"] = "error"
+    """The highest level of removing something that is deprecated, unless its `x-sunset` date lies ahead."""
+    unstable_tags: tuple[str, ...] = ()
+    """Operations with one of these tags, and the types that only they use, get the levels of an alpha version."""
 
 
 class Paths(Record, frozen=True, kw_only=True):

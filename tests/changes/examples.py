@@ -130,6 +130,7 @@ GIVEN: dict[str, Example] = {
     "category-added": of_kinds({}, {"categories": ("all",)}),
     "selectable-field-added": of_kinds({}, {"selectable_fields": (".spec.size",)}),
     "deprecation-added": of_kinds({}, {"deprecated": True}),
+    "sunset-changed": (of_field(sunset="2031-05-06"), of_field(sunset="2030-05-06")),
     "deprecation-warning-changed": of_kinds({"deprecation_warning": "a"}, {"deprecation_warning": "b"}),
     "definition-added": (api(V1), api(V1, common=(common(SHARED),))),
     "gvk-added": (api(V1, common=(common(SHARED),)), api(V1, common=(common(REGISTERED),))),

@@ -61,6 +61,17 @@ def test_texts_that_nothing_tells_apart_have_a_hash_that_stays():
     assert found == keys(dict(reversed(other.items())))
 
 
+@pytest.mark.parametrize("sunset", [{}, {"x-sunset": "2030-01-01"}])
+def test_a_hash_is_that_of_earlier_releases(sunset: dict[str, str]):
+    """Overlays and users' pages name parameters by key, so a new attribute of the model must not change one."""
+    listed = query("a", "List.") | {"type": "array", "items": {"type": "string", **sunset}, **sunset}
+    parameters = [query("a", "Usual."), query("a", "Usual."), query("a", "Text.") | sunset, listed]
+
+    found = keys({f"/{number}": {"get": [parameter]} for number, parameter in enumerate(parameters)})
+
+    assert {"Usual.": "a", "Text.": "a.fa5bdc", "List.": "a.c6510a"} == found
+
+
 def test_the_name_of_an_object_has_a_key_of_its_kind():
     name = {"in": "path", "name": "name", "type": "string", "required": True, "description": "name of the Widget"}
 

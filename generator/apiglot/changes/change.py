@@ -91,7 +91,17 @@ class Change(Record, frozen=True, kw_only=True):
     group: str = ""
     """The fingerprint of all changes that have the same `embedded`."""
     lowered_from: Level | None = None
-    """The level that it would have without `unreleased` and `embedded`, if that is higher."""
+    """The level that it would have without the limits `unreleased`, `embedded` and `deprecated`, if that is higher."""
+    deprecated: bool = False
+    """For a removal, whether the base marks its subject as deprecated."""
+    deprecated_since: str = ""
+    """The first release that had the deprecation, if that is known."""
+    sunset: str = ""
+    """For a removal, the `x-sunset` date of its subject in the base."""
+    is_due: bool = False
+    """The subject was deprecated, and no sunset date lies ahead."""
+    unstable: bool = False
+    """It affects only operations whose tags the policy calls unstable."""
     base_expression: str = ""
     """For a CEL rule, the old expression alone. `base` can also have its message."""
     revision_expression: str = ""

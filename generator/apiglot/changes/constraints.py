@@ -303,6 +303,7 @@ FACTS: tuple[Comparison, ...] = (
     (("enum",), _compare_enums),
     (("read_only",), _compare_read_only),
     flag_row("deprecated", "deprecation-added", "deprecation-removed"),
+    value_row("sunset", "sunset-changed"),
     flag_row("nullable", "nullable-added", "nullable-removed"),
     _bound_row("minimum", "minimum", is_upper=False),
     _bound_row("maximum", "maximum", is_upper=True),

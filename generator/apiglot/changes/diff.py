@@ -15,6 +15,7 @@ from apiglot.changes.models import ModelPair
 from apiglot.changes.operations import compare_operations
 from apiglot.changes.resources import compare_resources
 from apiglot.changes.schemas import compare_definitions
+from apiglot.changes.unread_parts import may_lack_sunset_dates
 from apiglot.changes.verdicts.causes import hide_implied_changes
 from apiglot.model.api import Api
 from apiglot.model.idioms import resolve_idioms
@@ -40,7 +41,10 @@ def find_changes(base: Api, revision: Api, *, examples: Iterable[Any] = (), sear
         compare_operations,
         _compare_introductions,
     )
-    found = hide_implied_changes((change for step in steps for change in step(models)), models)
+    differences = (change for step in steps for change in step(models))
+    if may_lack_sunset_dates(base):
+        differences = (change for change in differences if change.rule != "sunset-changed" or change.base)
+    found = hide_implied_changes(differences, models)
     yield from sorted(attach_counterexamples(found, models, examples) if search else found, key=change_order)
 
 

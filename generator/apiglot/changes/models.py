@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import re
 from collections import defaultdict
-from collections.abc import Callable, Iterator, Mapping
+from collections.abc import Callable, Iterable, Iterator, Mapping
 from functools import cached_property
 from typing import Any, NamedTuple
 
@@ -138,6 +138,23 @@ class Index:
         for name in in_requests:
             directions[name] = "both" if name in in_responses else "request"
         return directions
+
+    def find_used_types(self, requests: Iterable[str]) -> set[str]:
+        """Return the definitions that some operations send or receive, with the subtypes of those."""
+        parts: list[Part] = []
+        for request in requests:
+            operation, _ = self.operations[request]
+            parts += (*self._iter_request_parts(operation), *_iter_response_parts(operation))
+
+        used: set[str] = set()
+        while found := self._find_reachable(parts, skip=lambda _: False) - used:
+            used |= found
+            selectable = {name for name in found if self.get_node(name).facts.discriminator}
+            parts = []
+            for name, definition in self.definitions.items():
+                if not selectable.isdisjoint((*definition.bases, *iter_references(definition.type))):
+                    parts.append(Body(type=Ref(name)))
+        return used
 
     def _iter_request_parts(self, operation: Operation) -> Iterator[Part]:
         if operation.body:

@@ -51,21 +51,28 @@ def compare_operations(models: ModelPair) -> Iterator[Change]:
     yield from _report_unmatched("operation-added", models.revision, matched=set(new_requests.values()))
 
     encodings = EncodingComparer(models)
-    groups: defaultdict[tuple[str, ...], list[_Occurrence]] = defaultdict(list)
+    groups: defaultdict[tuple[object, ...], list[_Occurrence]] = defaultdict(list)
     for old_request, new_request in sorted(new_requests.items()):
         base, _ = models.base.operations[old_request]
         revision, location = models.revision.operations[new_request]
         for change in _compare_operation(base, revision, location, models, encodings):
-            key = (change.rule, change.path, change.base, change.revision, change.variant, change.contents)
-            groups[key].append(_Occurrence(new_request, change))
+            groups[_identify_difference(change)].append(_Occurrence(new_request, change))
     yield from map(_merge_changes, groups.values())
+
+
+def _identify_difference(change: Change) -> tuple[object, ...]:
+    """Return what the changes to several operations must have in common to be reported as one."""
+    operands = (change.base, change.revision, change.contents)
+    return change.rule, change.variant, change.path, *operands, change.deprecated, change.sunset
 
 
 def _report_unmatched(rule: str, index: Index, matched: set[str]) -> Iterator[Change]:
     for request in sorted(index.operations.keys() - matched):
-        _, location = index.operations[request]
+        operation, location = index.operations[request]
         location = replace(location, path=request, label=request, used_by=1)
-        yield replace(location.create_change(rule), operations=(request,))
+        change = replace(location.create_change(rule), operations=(request,))
+        is_removed = rule == "operation-removed"
+        yield replace(change, deprecated=operation.deprecated, sunset=operation.sunset) if is_removed else change
 
 
 def _merge_changes(occurrences: list[_Occurrence]) -> Change:
@@ -136,7 +143,7 @@ def _compare_parameters(
         if key in old and key in new:
             yield from _compare_schemas(old[key], new[key], parameter_location, models)
         else:
-            yield _compare_presence("parameter", old.get(key), new.get(key), parameter_location)
+            yield _compare_presence("parameter", old.get(key), new.get(key), parameter_location, models)
 
 
 def _strip_to_format_1(operation: Operation) -> Operation:
@@ -184,17 +191,23 @@ def _index_parameters(operation: Operation, index: Index) -> dict[_ParameterKey,
     return parameters
 
 
-def _compare_presence(subject: str, base: _Input | None, revision: _Input | None, location: Location) -> Change:
+def _compare_presence(
+    subject: str, base: _Input | None, revision: _Input | None, location: Location, models: ModelPair
+) -> Change:
     """Report a parameter, body or header that only one side has."""
     variant = "required" if revision and revision.required else ""
-    return location.compare_optional(subject, base and base.type, revision and revision.type, variant=variant)
+    change = location.compare_optional(subject, base and base.type, revision and revision.type, variant=variant)
+    if not isinstance(base, Facts):
+        return change
+    resolved = Node(base.type, base, models.base.definitions)
+    return replace(change, deprecated=base.deprecated, sunset=resolved.facts.sunset)
 
 
 def _compare_bodies(
     base: Body | None, revision: Body | None, location: Location, models: ModelPair
 ) -> Iterator[Change]:
     if not (base and revision):
-        yield _compare_presence("body", base, revision, location)
+        yield _compare_presence("body", base, revision, location, models)
         return
     if base.required != revision.required:
         yield location.create_change("body-became-required" if revision.required else "body-became-optional")
@@ -225,7 +238,7 @@ def _compare_headers(base: Response, revision: Response, location: Location, mod
         if name in old and name in new:
             yield from _compare_schemas(old[name], new[name], location.extend(name), models)
         else:
-            yield _compare_presence("field", old.get(name), new.get(name), location.extend(name))
+            yield _compare_presence("field", old.get(name), new.get(name), location.extend(name), models)
 
 
 def _compare_schemas(base: Part, revision: Part, location: Location, models: ModelPair) -> Iterator[Change]:
@@ -317,6 +330,7 @@ OPERATION: tuple[Comparison, ...] = (
     value_row("kind", "operation-kind-changed"),
     (("description",), compare_descriptions),
     flag_row("deprecated", "deprecation-added", "deprecation-removed"),
+    value_row("sunset", "sunset-changed"),
     media_type_row("consumes"),
     media_type_row("produces"),
     (("servers", "server_defaults", "security"), None),

@@ -45,15 +45,16 @@ def _find_unmatched_kinds(side: Side, models: ModelPair) -> Iterator[Change]:
         named = ", ".join(each.version for each in versions)
         operands = ("", named) if verb == "removed" else (named, "")
         if gvk.group in groups:
-            yield hide_as_implied(location.create_change(f"kind-{verb}"), groups[gvk.group])
+            change = hide_as_implied(location.create_change(f"kind-{verb}"), groups[gvk.group])
         elif not versions:
-            yield location.create_change(f"kind-{verb}")
+            change = location.create_change(f"kind-{verb}")
         elif any(gvk.version in other.resources[each].unserved_versions for each in versions):
-            yield location.create_change(_SERVED[verb], *operands)
+            change = location.create_change(_SERVED[verb], *operands)
         else:
             graduated = {"removed": "graduated_to", "added": "graduated_from"}[verb]
             change = location.create_change(f"version-{verb}", *operands)
-            yield replace(change, **{graduated: _find_graduation(gvk, versions, verb, models)})
+            change = replace(change, **{graduated: _find_graduation(gvk, versions, verb, models)})
+        yield replace(change, deprecated=verb == "removed" and index.resources[gvk].deprecated)
 
 
 def _find_unmatched_unserved(side: Side) -> Iterator[Change]:

@@ -229,6 +229,11 @@ rules:
     levels: [info]
     sentence: '{label} is no longer deprecated'
     trigger: A deprecation was withdrawn.
+  - id: sunset-changed
+    levels: [info]
+    sentence: The sunset date of {label} changed from {base} to {revision}
+    trigger: The `x-sunset` date of an operation, parameter or field changed.
+    fix: If the date is now earlier, tell your clients.
   - id: definition-removed
     levels: [info]
     sentence: The type {type} was removed

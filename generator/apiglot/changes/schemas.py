@@ -16,9 +16,10 @@ from apiglot.changes.nodes import INTEGER_LIMITS, Node
 from apiglot.changes.raw_rules import doubt_unproven_breaks
 from apiglot.changes.rules import TEXT_RULES, classify, format_change
 from apiglot.changes.tables import Comparison, compare_records, flag_row, normalize_type
-from apiglot.model.api import Definition, Facts
+from apiglot.model.api import Definition, Facts, Field
 from apiglot.model.types import AnyType, Array, IntOrString, Map, Object, OneOf, Ref, Scalar, Type
 from apiglot.schema.formats import matches_format
+from apiglot.text.inference import infer_status
 
 FIELD: tuple[Comparison, ...] = (
     flag_row("required", "field-became-required", "field-became-optional"),
@@ -84,7 +85,9 @@ class SchemaComparer:
             if base and revision:
                 yield from self.compare_values(base, revision, location, FIELD)
             elif base:
-                yield location.compare_optional("field", base.type, None)
+                change = location.compare_optional("field", base.type, None)
+                sunset = location.context.old.facts.sunset
+                yield replace(change, deprecated=_is_deprecated(base, location), sunset=sunset)
             elif revision:
                 variant = "required" if revision.required else ""
                 yield location.compare_optional("field", None, revision.type, variant=variant)
@@ -226,6 +229,12 @@ def _locate_field(owner: Location, name: str) -> Location:
     if owner.stages.is_behind_gate(owner_name, name, before.facts.description):
         return replace(location, stage=owner.stage + 1)
     return location
+
+
+def _is_deprecated(field: Field, location: Location) -> bool:
+    """Return whether a field is deprecated. Kubernetes has no flag for that, so there the description counts."""
+    is_kubernetes = location.gvk or location.used_by
+    return field.deprecated or bool(is_kubernetes and infer_status(field.description).deprecated)
 
 
 def _get_written_type(record: Facts | None, node: Node) -> Type:

@@ -2,7 +2,8 @@
 
 from __future__ import annotations
 
-from collections.abc import Collection, Mapping
+from collections import defaultdict
+from collections.abc import Collection, Iterable, Mapping
 
 from msgspec.structs import replace
 
@@ -43,6 +44,22 @@ def select_operations(change: Change, requests: Collection[str]) -> Change:
         return change
     owners = dict(zip(change.operations, change.owners, strict=True))
     return assign_operations(change, get_part(change), {request: owners[request] for request in requests})
+
+
+def join_split_changes(changes: Iterable[Change]) -> dict[Change, Change]:
+    """Map the changes that differ only in a deprecation, a tag or `contents` to the one that Apiglot 0.5 reported."""
+    groups: defaultdict[tuple[str, ...], list[Change]] = defaultdict(list)
+    for change in changes:
+        if change.operations and change.rule not in ("operation-added", "operation-removed"):
+            groups[change.rule, change.variant, get_part(change), change.base, change.revision].append(change)
+
+    joined: dict[Change, Change] = {}
+    for group in groups.values():
+        if len(group) > 1:
+            parts = [part for change in group for part in split_by_operation(change)]
+            owners = {part.operations[0]: (part.gvk, part.page) for part in parts}
+            joined |= dict.fromkeys(group, assign_operations(group[0], get_part(group[0]), owners))
+    return joined
 
 
 def get_part(change: Change) -> str:

@@ -1,4 +1,4 @@
-"""Keep the parts of OpenAPI 3.2 that an earlier release left out of its model from counting as changes."""
+"""Keep the parts of OpenAPI documents that an earlier release left out of its model from counting as changes."""
 
 from __future__ import annotations
 
@@ -7,9 +7,16 @@ from typing import TypeVar
 from msgspec.structs import replace
 
 from apiglot.changes.models import ModelPair
-from apiglot.model.api import Body, Operation, Response
+from apiglot.model.api import Api, Body, Operation, Response
 
 _Payload = TypeVar("_Payload", Body, Response)
+
+
+def may_lack_sunset_dates(api: Api) -> bool:
+    """Return whether an import may have skipped sunset dates. Those before model format 6 skipped them all."""
+    if api.sources and any(operation.is_rest and not operation.source for operation in api.discovery):
+        return True  # Format 1 has no list of omissions.
+    return any(omission.what == "x-sunset" for source in api.sources for omission in source.left_out)
 
 
 def drop_unread_parts(base: Operation, revision: Operation, models: ModelPair) -> Operation:

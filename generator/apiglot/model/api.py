@@ -135,6 +135,8 @@ class Facts(Record, frozen=True, kw_only=True):
     """The server sets the value and ignores one sent by a client."""
     deprecated: bool = False
     """The schema's own flag. A description can also state a deprecation."""
+    sunset: str = ""
+    """The date from which it may be removed (x-sunset). Only `apiglot diff` uses it."""
     minimum: Number | None = None
     exclusive_minimum: bool = False
     maximum: Number | None = None
@@ -359,6 +361,8 @@ class Operation(Record, frozen=True, kw_only=True):
     """The heading of a REST operation."""
     description: str = ""
     deprecated: bool = False
+    sunset: str = ""
+    """The date from which it may be removed (x-sunset). Only `apiglot diff` uses it."""
     servers: tuple[str, ...] = ()
     """The base URLs of a REST operation. The source's `servers` describe them."""
     server_defaults: tuple[tuple[str, str], ...] = ()

@@ -37,8 +37,8 @@ from apiglot.model.yaml_records import locate_error, parse_record
 from apiglot.model.yaml_writer import dump_record
 from apiglot.record import Record
 
-FORMAT = 5
-"""The version of the file format. Formats 2 to 5 add keys and files and rename nothing, so earlier models load
+FORMAT = 6
+"""The version of the file format. Formats 2 to 6 add keys and files and rename nothing, so earlier models load
 unchanged, and the next command that writes the model raises the number. `idioms` gives all formats the same meaning."""
 
 
@@ -46,7 +46,7 @@ class ApiFile(Record, frozen=True, kw_only=True):
     """api.yaml: information about the model as a whole."""
 
     format: int
-    """The version of the file format: 5."""
+    """The version of the file format: 6."""
     title: str = ""
     sources: tuple[Source, ...] = ()
     """The documents that the model was imported from."""

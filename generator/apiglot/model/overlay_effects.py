@@ -85,7 +85,7 @@ def _index_entries(record: Any, section: str) -> dict[str, Any]:
 
 def _explain_unused(key: str, record: Any) -> str:
     """Return why no page shows a key of a patched record, or "" if one does."""
-    if key in _NEVER_SHOWN.get(type(record), ()):
+    if key == "sunset" or key in _NEVER_SHOWN.get(type(record), ()):
         return "no page shows it"
     if isinstance(record, Operation):
         return _explain_unused_in_operation(key, record)

@@ -44,6 +44,11 @@ def _text(value: Any) -> str:
     return value
 
 
+def read_sunset(value: Any) -> str:
+    """Return `x-sunset` as it is written. It is a vendor extension, so no value stops an import."""
+    return "" if value is None else str(value)
+
+
 def read_description(value: Any) -> str:
     """Return a description with normalized line ends and no trailing spaces.
 
@@ -137,6 +142,7 @@ FACTS: dict[str, tuple[str, Callable[[Any], Any]]] = {
     "nullable": ("nullable", read_flag),
     "readOnly": ("read_only", read_flag),
     "deprecated": ("deprecated", read_flag),
+    "x-sunset": ("sunset", read_sunset),
     "minimum": ("minimum", _number),
     "exclusiveMinimum": ("exclusive_minimum", read_flag),
     "maximum": ("maximum", _number),

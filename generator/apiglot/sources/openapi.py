@@ -13,7 +13,7 @@ from apiglot.model.api import Body, Definition, MediaType, Operation, Parameter,
 from apiglot.sources.api_info import InfoReader
 from apiglot.sources.code_samples import CODE_SAMPLE_KEYS, read_code_samples
 from apiglot.sources.documents import ParsedDocument, named_schemas
-from apiglot.sources.keywords import join_paragraphs, read_kinds
+from apiglot.sources.keywords import join_paragraphs, read_kinds, read_sunset
 from apiglot.sources.options import ReadContext
 from apiglot.sources.payloads import PayloadReader, name_xml_root
 from apiglot.sources.position import Position
@@ -36,7 +36,7 @@ _OPERATION_KEYS = frozenset(
     {
         "operationId", "description", "summary", "externalDocs", "parameters", "requestBody", "responses", "consumes",
         "produces", "deprecated", "tags", "schemes", "security", "servers", "x-codegen-request-body-name",
-        "x-kubernetes-action", "x-kubernetes-group-version-kind", *CODE_SAMPLE_KEYS,
+        "x-kubernetes-action", "x-kubernetes-group-version-kind", "x-sunset", *CODE_SAMPLE_KEYS,
     },
 )  # fmt: skip
 
@@ -250,6 +250,7 @@ class OpenApiReader:
             summary=summary,
             description=join_paragraphs("" if text == summary else text, item.description, at.read_link(data)),
             deprecated=at.is_set(data, "deprecated"),
+            sunset=read_sunset(data.get("x-sunset")),
             servers=tuple(server.url for server in servers),
             server_defaults=self._info.list_own_defaults(servers[0]) if servers else (),
             security=self._info.read_security(data, at) if "security" in data else security,

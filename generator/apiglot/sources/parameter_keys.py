@@ -134,19 +134,19 @@ _SINCE_FORMAT_2 = frozenset({"badges", "examples", "style", "explode"})
 
 def _hashed_attributes(parameter: Parameter) -> dict[str, object]:
     attributes = msgspec.structs.asdict(parameter)
-    # What format 4 added must not change a hash.
-    del attributes["xml"]
-    attributes["items"] = _remove_xml(parameter.items)
+    # What formats 4 and 6 added must not change a hash.
+    del attributes["xml"], attributes["sunset"]
+    attributes["items"] = _remove_later_facts(parameter.items)
     attributes["examples"] = tuple(sorted(parameter.examples, key=lambda example: example.name))
     return {
         name: value for name, value in attributes.items() if value not in (None, "", ()) or name not in _SINCE_FORMAT_2
     }
 
 
-def _remove_xml(items: Facts | None) -> Facts | None:
+def _remove_later_facts(items: Facts | None) -> Facts | None:
     if items is None:
         return None
-    plain = msgspec.structs.replace(items, xml=None, items=_remove_xml(items.items))
+    plain = msgspec.structs.replace(items, xml=None, sunset="", items=_remove_later_facts(items.items))
     return None if plain == Facts() and plain != items else plain
 
 

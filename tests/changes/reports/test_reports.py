@@ -396,7 +396,7 @@ def test_the_keys_of_the_json_report_are_the_promised_ones():
         *("rule", "level", "type", "field", "path", "label", "base", "revision", "used_by", "gvk", "variant"),
         *("graduated_to", "graduated_from", "cause", "operations", "file", "line", "fingerprint"),
         *("effect", "direction", "adjustment", "detail", "stage", "counterexample"),
-        *("unreleased", "embedded", "group", "lowered_from"),
+        *("unreleased", "embedded", "group", "lowered_from", "deprecated", "deprecated_since", "sunset", "unstable"),
     }
 
     assert {

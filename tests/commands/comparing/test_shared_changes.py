@@ -128,6 +128,30 @@ def test_entry_for_a_replaced_type_covers_only_the_differences_it_had(empty):
     assert {"GET /crop"} == list_failing()
 
 
+def test_entry_of_0_5_covers_operations_that_are_now_reported_apart(empty):
+    save_api(empty, {"/fields": get(), "/harvests": get(tags=["beta"])})
+    write_api(empty, {"/fields": get("204"), "/harvests": get("204", tags=["beta"])})
+    write_entries(empty, ENTRY_OF_0_5)
+    write(empty, "gate.yml", "diff: {unstable_tags: [beta]}\n")
+
+    assert set() == list_failing("--settings", "gate.yml")
+
+
+@pytest.mark.parametrize(
+    ("entry", "revision"),
+    [
+        (ENTRY_OF_0_5, break_paths("fields")),
+        ({"rule": "operation-removed", "path": "operation"}, break_paths(names=NAMES[2:])),
+    ],
+)
+def test_entry_without_operations_accepts_nothing_that_0_5_refused(empty, entry, revision):
+    save_api(empty, break_paths())
+    write_api(empty, revision)
+    write_entries(empty, entry)
+
+    assert "GET /fields" in list_failing()
+
+
 def test_entry_of_0_5_passes_between_two_files(empty):
     write_api(empty, break_paths())
     (empty / "api.json").rename(empty / "old.json")

@@ -298,6 +298,7 @@ def _group_key(change: Change, number: int) -> tuple[str, ...]:
         change.variant,
         change.detail,
         change.unreleased,
+        *map(str, (change.deprecated, change.deprecated_since, change.sunset, change.unstable)),
         name,
         change.base,
         change.revision,
@@ -380,11 +381,23 @@ def _describe_circumstances(change: Change) -> Iterator[SentencePart]:
         if version:
             yield SentencePart(f"; graduated {word} ")
             yield SentencePart(version, code=True)
+    yield from _describe_announcement(change)
     if change.unreleased:
         yield SentencePart("; not in ")
         yield SentencePart(change.unreleased, code=True)
     if change.used_by > 1 and not change.operations:
         yield SentencePart(f"; used by {change.used_by} kinds")
+
+
+def _describe_announcement(change: Change) -> Iterator[SentencePart]:
+    if change.deprecated:
+        yield SentencePart("; deprecated")
+    if change.deprecated_since:
+        yield from (SentencePart(" since "), SentencePart(change.deprecated_since, code=True))
+    if change.sunset:
+        yield from (SentencePart("; its sunset date is "), SentencePart(change.sunset, code=True))
+    if change.unstable:
+        yield SentencePart("; unstable by tag")
 
 
 _MAX_LISTED_LOCATIONS = 3

@@ -8,7 +8,7 @@ from itertools import groupby
 
 from msgspec.structs import replace
 
-from apiglot.changes.change import LEVELS, Level
+from apiglot.changes.change import LEVELS, Change, Level
 from apiglot.changes.notices import Notice, NoticeReason
 from apiglot.changes.reports.content import Report, count_levels, group_entries, list_failing_levels, reaches_threshold
 from apiglot.output import format_count
@@ -19,6 +19,7 @@ _CAVEATS: dict[NoticeReason, str] = {
     "base-empty": "the base is empty",
     "policy-changed": "the policy changed",
 }
+_TOLERANCES = ("unreleased", "by Kubernetes", "deprecated", "unstable")
 _LISTED_NOTICES = 5
 """For each reason."""
 
@@ -55,10 +56,19 @@ def _count_tolerated_breaks(report: Report, counted: Sequence[Level]) -> str:
     if not breaks:
         return ""
     text = f"{format_count(len(breaks), 'breaking change')} below {counted[-1]} level"
-    unreleased = sum(bool(change.unreleased and not change.embedded) for change in breaks)
-    embedded = sum(bool(change.embedded) for change in breaks)
-    shares = [f"{count} {what}" for count, what in ((unreleased, "unreleased"), (embedded, "by Kubernetes")) if count]
+    reasons = Counter(map(_explain_tolerance, breaks))
+    shares = [f"{reasons[what]} {what}" for what in _TOLERANCES if reasons[what]]
     return f"{text} ({', '.join(shares)})" if shares else text
+
+
+def _explain_tolerance(change: Change) -> str:
+    if change.embedded:
+        return "by Kubernetes"
+    if change.unreleased:
+        return "unreleased"
+    if change.unstable:
+        return "unstable"
+    return "deprecated" if change.is_due and change.lowered_from else ""
 
 
 def _count_findings(report: Report, levels: Sequence[Level]) -> Iterator[str]:

@@ -9,7 +9,7 @@ from collections.abc import Collection, Iterable, Iterator, Sequence
 from apiglot.changes.change import Change, fingerprint_changes, is_at_or_below, join_fingerprints
 from apiglot.changes.pages import PAGE_RULES
 from apiglot.changes.rules import RULE_IDS, TEXT_RULES
-from apiglot.changes.shared_changes import select_operations, split_by_operation
+from apiglot.changes.shared_changes import join_split_changes, select_operations, split_by_operation
 from apiglot.errors import ConfigError
 from apiglot.model.suggestions import suggest_name
 from apiglot.model.yaml_records import locate_error, parse_record
@@ -122,6 +122,7 @@ class _Matcher:
         self._acks = acks
         self._positions = {ack.subject: position for position, ack in enumerate(acks) if not ack.subtree}
         self._spent = {ack.subject for ack in spent}
+        self._joined = join_split_changes(changes)
         self._subtrees = self._match_subtrees(changes)
 
     def judge(self, change: Change) -> Iterator[Acknowledged | Change]:
@@ -147,7 +148,8 @@ class _Matcher:
         return Acknowledged(change=change, reason=covering[0].reason) if covering else None
 
     def _accept_broadly(self, rest: Change, whole: Change) -> Acknowledged | None:
-        covering = self._find_entries(_list_broad_subjects(whole) - self._spent)
+        subjects = _list_broad_subjects(whole) | _list_broad_subjects(self._joined.get(whole, whole))
+        covering = self._find_entries(subjects - self._spent)
         if not covering:
             return None
         self.used.update(covering)

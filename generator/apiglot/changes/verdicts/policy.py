@@ -13,6 +13,8 @@ from apiglot.config import FILE_NAME, Diff
 from apiglot.errors import ConfigError
 from apiglot.model.suggestions import suggest_name
 
+_ALPHA = 2
+
 
 def apply_policy(changes: Iterable[Change], policy: Diff) -> list[Change]:
     """Return the changes with the levels that the policy gives them. Their effects stay the same.
@@ -34,19 +36,23 @@ def check_policy(policy: Diff, *, where: str) -> None:
 
 
 def _lower(change: Change, policy: Diff) -> Change:
-    """Limit the level of a change that released users do not meet, or that its author cannot avoid."""
+    """Limit the level of a change that is unreleased, announced, or made by Kubernetes."""
     level = change.level
     if change.unreleased:
         level = max(level, policy.unreleased, key=LEVELS.index)
     if change.embedded:
         level = max(level, policy.embedded, key=LEVELS.index)
+    if change.is_due:
+        level = max(level, policy.deprecated, key=LEVELS.index)
     return change if level == change.level else replace(change, level=level, lowered_from=change.level)
 
 
 def _apply(change: Change, policy: Diff) -> Change:
     if change.level == "hidden":
         return change
-    if policy.stability == "stable":
+    if change.unstable:
+        change = classify(replace(change, stage=_ALPHA), change.adjustment)
+    elif policy.stability == "stable":
         change = classify(replace(change, stage=0), change.adjustment)
     has_no_effect = change.adjustment in ("equivalent", "respelled", "implied") or change.variant == "same-shape"
     level = policy.levels.get(change.rule, change.level)

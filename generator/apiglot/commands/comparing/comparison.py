@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Callable
+from datetime import UTC, datetime
 from typing import NamedTuple, get_args
 
 from msgspec.structs import replace
@@ -11,6 +12,7 @@ from apiglot.changes.notices import Notice
 from apiglot.changes.pages import PAGE_RULES
 from apiglot.changes.reports.content import FailOn, Report
 from apiglot.changes.verdicts.acknowledgements import Ack
+from apiglot.changes.verdicts.lifecycle import date_deprecations, mark_due_removals, mark_unstable_changes
 from apiglot.changes.verdicts.ownership import mark_embedded_changes
 from apiglot.changes.verdicts.policy import check_policy
 from apiglot.commands.comparing.api.compare import (
@@ -106,7 +108,11 @@ def _compare_apis(
     policy = replace(policy, stability=request.stability or policy.stability)
     with watch_demand() as demand:
         changes = find_side_changes(base, revision, project)
-    changes = mark_embedded_changes(changes, base.imported or base.api, revision.imported or revision.api)
+    old, new = base.imported or base.api, revision.imported or revision.api
+    changes = mark_embedded_changes(changes, old, new)
+    changes = mark_unstable_changes(changes, old, new, policy.unstable_tags)
+    changes = mark_due_removals(changes, old, datetime.now(UTC))
+    changes = date_deprecations(changes, base.api.releases)
     unknown_release = ""
     if policy.unreleased != "error" or request.released:
         changes, unknown_release = judge_by_release(changes, (base, revision), project, request)

@@ -101,6 +101,7 @@ def _report_policy(old: Diff, new: Diff) -> Iterator[Notice]:
         "diff.stability": (old.stability, new.stability),
         "diff.unreleased": (old.unreleased, new.unreleased),
         "diff.embedded": (old.embedded, new.embedded),
+        "diff.deprecated": (old.deprecated, new.deprecated),
     }
     for rule in sorted(old.levels.keys() | new.levels.keys()):
         values[f"diff.levels.{rule}"] = (old.levels.get(rule, _DEFAULT), new.levels.get(rule, _DEFAULT))
@@ -108,3 +109,7 @@ def _report_policy(old: Diff, new: Diff) -> Iterator[Notice]:
         if before != after:
             explanation = f"changed from {before} to {after}; this run uses the new value"
             yield Notice(reason="policy-changed", what=setting, explanation=explanation)
+    if changed_tags := set(old.unstable_tags) ^ set(new.unstable_tags):
+        explanation = "gained or lost tags; this run uses the new ones"
+        detail = ", ".join(sorted(changed_tags))
+        yield Notice(reason="policy-changed", what="diff.unstable_tags", explanation=explanation, detail=detail)

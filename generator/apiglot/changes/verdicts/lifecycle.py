@@ -1,0 +1,82 @@
+"""Mark the changes that an API announced: removals after a deprecation, and changes to unstable operations.
+
+Only the base counts, so a pull request cannot announce its own change.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Collection, Iterator, Sequence
+from datetime import UTC, datetime
+
+from msgspec.structs import replace
+
+from apiglot.changes.change import Change
+from apiglot.changes.models import Index
+from apiglot.changes.operation_urls import match_operations
+from apiglot.changes.shared_changes import select_operations
+from apiglot.changes.unread_parts import may_lack_sunset_dates
+from apiglot.model.api import Api, Release, ReleaseChange
+from apiglot.model.idioms import resolve_idioms
+
+
+def mark_due_removals(changes: Sequence[Change], base: Api, now: datetime) -> list[Change]:
+    """Return the changes. A removal is due if its subject was deprecated, and has no sunset date or has reached it."""
+    if may_lack_sunset_dates(base):
+        return list(changes)
+    return [replace(change, is_due=True) if _is_due(change, now) else change for change in changes]
+
+
+def _is_due(change: Change, now: datetime) -> bool:
+    if not (change.deprecated and change.sunset):
+        return change.deprecated
+    try:
+        sunset = datetime.fromisoformat(change.sunset)
+    except ValueError:
+        return False
+    return sunset.replace(tzinfo=sunset.tzinfo or UTC) <= now
+
+
+def date_deprecations(changes: Sequence[Change], releases: Sequence[Release]) -> list[Change]:
+    """Return the changes. A removal names the recorded release that deprecated its subject, if there is one."""
+    since: dict[tuple[str, ...], str] = {}
+    for release in reversed(releases):
+        for recorded in release.changes:
+            if recorded.rule in ("deprecation-added", "deprecation-removed"):
+                since[_identify_subject(recorded)] = release.name if recorded.rule == "deprecation-added" else ""
+
+    dated = []
+    for change in changes:
+        # A record does not say which operations shared a change.
+        is_datable = change.deprecated and len(change.operations) <= 1
+        name = since.get(_identify_subject(change), "") if is_datable else ""
+        dated.append(replace(change, deprecated_since=name))
+    return dated
+
+
+def _identify_subject(change: Change | ReleaseChange) -> tuple[str, ...]:
+    return (change.type, change.field) if change.type else (change.label,)
+
+
+def mark_unstable_changes(changes: Sequence[Change], base: Api, revision: Api, tags: Collection[str]) -> list[Change]:
+    """Return the changes. Those that affect only operations with one of the tags are marked as unstable."""
+    if not (tags and changes):
+        return list(changes)
+    old, new = Index(resolve_idioms(base)), Index(revision)
+    unstable = {request for request, (operation, _) in old.operations.items() if set(operation.tags) & set(tags)}
+    renamed = {after for before, after in match_operations(old, new).items() if before in unstable}
+    types = old.find_used_types(unstable) - old.find_used_types(old.operations.keys() - unstable)
+
+    marked: list[Change] = []
+    for change in changes:
+        if change.operations:
+            marked += _split_off_unstable(change, unstable if change.rule == "operation-removed" else renamed)
+        else:
+            marked.append(replace(change, unstable=True) if change.type in types and not change.used_by else change)
+    return marked
+
+
+def _split_off_unstable(change: Change, unstable: set[str]) -> Iterator[Change]:
+    if stable := set(change.operations) - unstable:
+        yield select_operations(change, stable)
+    if others := unstable.intersection(change.operations):
+        yield replace(select_operations(change, others), unstable=True)
