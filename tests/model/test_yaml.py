@@ -169,6 +169,7 @@ def test_every_value_has_the_line_on_which_it_begins():
         ("fields: []", "model/a.yaml:1: the key 'name' is missing; add it"),
         ("name: a\nsince: 1.30", "model/a.yaml:2#/since: expected text, found a number; put it in quotes"),
         ("name: a\nlist_type: sett", "model/a.yaml:2#/list_type: 'sett' is not one of atomic, map, set"),
+        ("name: a\nlist_type: true", "model/a.yaml:2#/list_type: expected one of atomic, map, set; found true or"),
         ("name: a\nfields:\n- name: b\n  type: strin", "model/a.yaml:4#/fields/0/type: 'strin' is not a type; use"),
         ("name: a\ntype: [any]", "model/a.yaml:2#/type: ['any'] is not a type; use"),
     ],

@@ -115,6 +115,8 @@ def _explain_error(message: str, type_: type[Record], data: Any) -> tuple[str, s
         return pointer, f"{wrong[1]} is not one of {', '.join(_literals_at(type_, steps))}"
     if expected := _EXPECTED.match(message):
         wanted, found = (_describe_types(part) for part in expected.groups())
+        if wanted.startswith("text") and (words := _literals_at(type_, steps)):
+            return pointer, f"expected one of {', '.join(words)}; found {found}"
         quotes = "; put it in quotes" if wanted.startswith("text") and found in _QUOTABLE else ""
         return pointer, f"expected {wanted}, found {found}{quotes}"
     return pointer, message
