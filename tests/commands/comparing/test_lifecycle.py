@@ -2,14 +2,16 @@
 
 from __future__ import annotations
 
+import json
 from datetime import UTC, datetime, timedelta
 
 import pytest
+import yaml
 from apiglot import Project
 
 from tests.commands.comparing.bakery import diff, list_notices, read_report
 from tests.commands.comparing.farm import check_edit, get, list_errors, save_api, write_api
-from tests.commands.comparing.ovens import list_breaks, run_gate, save_oven, start_branch
+from tests.commands.comparing.ovens import format_crd, list_breaks, run_gate, save_oven, start_branch
 from tests.commands.comparing.pages.lamps import commit, configure, write
 
 pytestmark = pytest.mark.slow
@@ -105,6 +107,29 @@ def test_field_of_a_crd_is_deprecated_by_its_description(empty):
     breaks = list_breaks(run_gate("crds", "--settings", "gate.yml"))
 
     assert [("Oven.spec.door", "error"), ("Oven.spec.fuel", "warning")] == breaks
+
+
+@pytest.mark.parametrize(
+    ("kept", "failing"), [(["v2", "v3"], []), (["v3"], ["v2"]), (["v1", "v3"], ["v2"]), ([], ["v2", "v3"])]
+)
+def test_only_the_deprecated_version_of_a_kind_may_go(empty, kept, failing):
+    def write_versions(*names):
+        crd = yaml.safe_load(format_crd("heat"))
+        (usual,) = crd["spec"]["versions"]
+        versions = [usual | {"name": name, "storage": name == "v3", "deprecated": name == "v1"} for name in names]
+        crd["spec"]["versions"] = versions
+        write(empty, "crds/oven.yaml", json.dumps(crd) if names else format_crd("heat", kind="Stove"))
+
+    write(empty, "crds/mixer.yaml", format_crd("speed", kind="Mixer"))
+    write_versions("v1", "v2", "v3")
+    start_branch(empty)
+    write_versions(*kept)
+    write(empty, "gate.yml", "diff: {deprecated: info}\n")
+
+    changes = run_gate("crds", "--settings", "gate.yml")["changes"]
+
+    errors = [change["path"] for change in changes if change["level"] == "error"]
+    assert [f"bakery.example.org/{version} Oven" for version in failing] == errors
 
 
 @pytest.mark.parametrize(("marks", "rules"), [(None, ["operation-removed"]), (PAST, [])])
