@@ -19,7 +19,7 @@ inputs:
     description: "`stable` protects alpha and beta versions too. By default, the settings decide."
     default: ""
   released:
-    description: The tag or commit of the last release. By default, the version tag that is nearest to the base.
+    description: The tag or commit of the last release. By default, all tags are searched.
     default: ""
   package:
     description: A git URL or wheel to install. By default, the action installs its own copy of Apiglot.

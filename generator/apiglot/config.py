@@ -145,7 +145,7 @@ class Diff(Record, frozen=True, kw_only=True):
     """Overrides the level of diff rules, by rule id. The page diff's rules are `translation-lost`, `url-removed`
     and `page-edited`."""
     unreleased: Literal["error", "warning", "info", "note"] = "info"
-    """The highest level of a change to a field or version that the last release lacks. `error` lowers nothing."""
+    """The highest level of a change to a recent field or version that no release has. `error` lowers nothing."""
     embedded: Literal["error", "warning", "info", "note"] = "warning"
     """The highest level of Kubernetes' own changes to a type that a CRD embeds. `error` lowers nothing."""
     deprecated: Literal["error", "warning", "info", "note"] = "error"

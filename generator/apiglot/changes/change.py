@@ -85,7 +85,7 @@ class Change(Record, frozen=True, kw_only=True):
     """0 for stable, 1 for beta, 2 for alpha, plus 1 behind a feature gate."""
     counterexample: Counterexample | None = None
     unreleased: str = ""
-    """The name of the last release, if that lacks the field, version or operation."""
+    """The name of the last release, if no release has the field, version or operation."""
     embedded: str = ""
     """If Kubernetes made the change: the full name of its type that the CRD embeds."""
     group: str = ""

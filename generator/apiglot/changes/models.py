@@ -126,11 +126,11 @@ class Index:
             if not location.direction:
                 continue
             if operation.webhook:  # The server calls the client, so the roles are swapped.
-                received += self._iter_request_parts(operation)
-                sent += _iter_response_parts(operation)
+                received += self.iter_request_parts(operation)
+                sent += iter_response_parts(operation)
             else:
-                sent += self._iter_request_parts(operation)
-                received += _iter_response_parts(operation)
+                sent += self.iter_request_parts(operation)
+                received += iter_response_parts(operation)
 
         in_requests = self._find_reachable(sent, skip=lambda field: field.read_only)
         in_responses = self._find_reachable(received, skip=lambda field: WRITE_ONLY in field.other_rules)
@@ -144,7 +144,7 @@ class Index:
         parts: list[Part] = []
         for request in requests:
             operation, _ = self.operations[request]
-            parts += (*self._iter_request_parts(operation), *_iter_response_parts(operation))
+            parts += (*self.iter_request_parts(operation), *iter_response_parts(operation))
 
         used: set[str] = set()
         while found := self._find_reachable(parts, skip=lambda _: False) - used:
@@ -156,7 +156,8 @@ class Index:
                     parts.append(Body(type=Ref(name)))
         return used
 
-    def _iter_request_parts(self, operation: Operation) -> Iterator[Part]:
+    def iter_request_parts(self, operation: Operation) -> Iterator[Part]:
+        """Yield the body and the parameters of an operation."""
         if operation.body:
             yield operation.body
         for key in operation.parameters:
@@ -166,7 +167,7 @@ class Index:
         """Return the names of the definitions that the parts lead to, except through fields that `skip` selects."""
         pending: list[str] = []
         for part in parts:
-            pending += _iter_references(part.type, get_facts(part))
+            pending += iter_used_names(part.type, get_facts(part))
 
         reached: set[str] = set()
         while pending:
@@ -174,10 +175,10 @@ class Index:
             if definition is None or definition.name in reached:
                 continue
             reached.add(definition.name)
-            pending += _iter_references(definition.type, definition)
+            pending += iter_used_names(definition.type, definition)
             for field in definition.documented_fields:
                 if not skip(field):
-                    pending += _iter_references(field.type, field)
+                    pending += iter_used_names(field.type, field)
         return reached
 
 
@@ -197,7 +198,8 @@ def _index_operations(api: Api) -> dict[str, tuple[Operation, Location]]:
     return operations
 
 
-def _iter_response_parts(operation: Operation) -> Iterator[Part]:
+def iter_response_parts(operation: Operation) -> Iterator[Part]:
+    """Yield the responses of an operation, and their headers."""
     for response in operation.responses:
         yield response
         yield from response.headers
@@ -210,7 +212,7 @@ def get_facts(part: Part) -> Facts:
     return part.facts or Facts()
 
 
-def _iter_references(type_: Type | None, facts: Facts | None) -> Iterator[str]:
+def iter_used_names(type_: Type | None, facts: Facts | None) -> Iterator[str]:
     """Yield the definitions that a value refers to, also from inside raw JSON Schema and its discriminator."""
     if type_:
         yield from iter_references(type_)

@@ -1,42 +1,183 @@
-"""Find the changes to fields, versions and operations that the last release does not have."""
+"""Find the changes to fields, versions and operations that a release does not have."""
 
 from __future__ import annotations
 
-from collections.abc import Sequence
+import re
+from collections.abc import Collection, Iterable, Iterator, Sequence
+from functools import cached_property
+from typing import NamedTuple
 
 from apiglot.changes.change import Change, is_at_or_below
 from apiglot.changes.diff import find_changes
-from apiglot.model.api import Api
+from apiglot.changes.models import Index, get_facts, iter_response_parts, iter_used_names
+from apiglot.model.api import Api, Definition, Operation
+from apiglot.model.types import iter_references, parse_type
 
-_NEW_KINDS = ("kind-added", "version-added")
-_NEW_PLACES = ("field-added", "parameter-added", "response-added", "body-added")
-
-
-def find_unreleased_changes(changes: Sequence[Change], release: Api, base: Api, revision: Api) -> list[Change]:
-    """Return those of the changes from the base to the revision that cannot affect the users of a release.
-
-    Such a change is to something that was added after the release, and leaves nothing there that breaks the release.
-    A new field that becomes required is therefore not among them.
-    """
-    additions = _Additions(list(find_changes(release, base, search=False)))
-    candidates = [change for change in changes if change.effect != "compatible" and additions.include(change)]
-    if not candidates:
-        return []
-
-    harms = [each for each in find_changes(release, revision, search=False) if each.effect != "compatible"]
-    return [change for change in candidates if not any(_may_cause(change, harm) for harm in harms)]
+_RAW_REFERENCE = re.compile(r"#/[^\"]*/([^\"/]+)")
+_LITERAL_SEGMENT = re.compile(r"/[^/{}]+(?=/|\Z)")
 
 
-def _may_cause(change: Change, harm: Change) -> bool:
-    """Return whether a change may be the reason for a difference that breaks the release."""
-    if harm.rule == "version-mismatch-added" and _is_stored_for(change, harm):
-        return True
-    if harm.operations and change.operations and set(harm.operations).isdisjoint(change.operations):
-        return False
-    if is_at_or_below(change.path, harm.path):
-        return True
-    # A renamed type looks new, and the release's users meet its changes as a changed type.
-    return harm.rule == "type-changed" and not (change.gvk or change.operations)
+class Spelling(NamedTuple):
+    """How documents write something that is new. A document without any of the names does not have it."""
+
+    names: frozenset[str]
+    """An empty name stands for one that is not known, so any document may have it."""
+    kind: str = ""
+    """The kind that it is a part of. A CRD of another kind does not have it."""
+    is_top_level: bool = False
+    """Whether it is a whole group, kind or operation, which a release may have in any file."""
+
+
+class ReleaseComparison:
+    """What the base of a comparison has gained since a release."""
+
+    def __init__(self, release: Api, base: Api, revision: Api) -> None:
+        self._apis = release, revision
+        self._release, self._base, self._revision = Index(release), Index(base), Index(revision)
+        self._since_release = list(find_changes(release, base, search=False))
+        self._kinds = {change.gvk for change in self._select("kind-added")}
+        self._versions = {change.gvk for change in self._select("version-added")}
+        self._groups = {change.path for change in self._select("group-added")}
+        self._types = {change.type for change in self._select("definition-added")}
+        self._operations = {change.path for change in self._select("operation-added")}
+        self._values = self._select("enum-value-added")
+        places = self._select("field-added", "parameter-added", "response-added", "body-added")
+        self._places = sorted(places, key=lambda place: len(_name_place(place)))
+
+    def is_same_api(self) -> bool:
+        """Return whether the base still has at least half of the release's kinds, operations or else types."""
+        old, new = ({(gvk.group, gvk.kind) for gvk in index.resources} for index in (self._release, self._base))
+        if old:
+            total, lost = len(old), len(old - new)
+        elif self._release.operations:
+            total, lost = len(self._release.operations), len(self._select("operation-removed"))
+        else:
+            total, lost = len(self._release.definitions), len(self._select("definition-removed"))
+        return total > 0 and 2 * lost <= total
+
+    def find_unreleased(self, changes: Iterable[Change]) -> dict[Change, Spelling]:
+        """Return the changes that cannot affect the users of the release, each with the new thing that it is in.
+
+        Such a change is to something that was added after the release, and leaves nothing there that breaks the
+        release. A new field that becomes required is therefore not among them.
+        """
+        unreleased = {}
+        for change in changes:
+            spelling = None if change.effect == "compatible" else self._find_addition(change)
+            if spelling and not any(self._may_cause(change, harm) for harm in self._harms):
+                unreleased[change] = spelling
+        return unreleased
+
+    def _select(self, *rules: str) -> list[Change]:
+        return [change for change in self._since_release if change.rule in rules]
+
+    def _find_addition(self, change: Change) -> Spelling | None:
+        """Return the outermost new thing that a change is in."""
+        kind = change.gvk.kind if change.gvk else ""
+        if change.path in self._groups:
+            return Spelling(frozenset({change.path}), is_top_level=True)
+        if change.gvk in self._kinds:
+            return Spelling(frozenset({kind}), is_top_level=True)
+        if change.gvk and change.gvk in self._versions:
+            return Spelling(frozenset({change.gvk.version}), kind)
+
+        names = [self._name_addition(change, operation) for operation in change.operations or [""]]
+        if None not in names:
+            is_top_level = not self._operations.isdisjoint(change.operations)
+            return Spelling(frozenset(name or "" for name in names), kind, is_top_level)
+        if change.type in self._types:
+            return Spelling(self._name_ways_to_type(change), kind)
+        return None
+
+    def _name_addition(self, change: Change, operation: str) -> str | None:
+        """Return the name of the new operation, field or value that a change is in, for one of its operations."""
+        if operation in self._operations:
+            return _name_operation(operation)
+        path = _name_place(change)
+        for place in self._places:
+            if _is_in_operation(place, operation) and is_at_or_below(path, _name_place(place)):
+                return "" if place.rule == "body-added" else place.field or _name_place(place).split()[-1]
+        for value in self._values if change.rule == "enum-value-removed" else ():
+            if _is_in_operation(value, operation) and (path, change.base) == (_name_place(value), value.revision):
+                return change.base.strip('"')
+        return None
+
+    def _name_ways_to_type(self, change: Change) -> frozenset[str]:
+        """Return the name of a new type and of whatever leads to it, as another release may call it otherwise."""
+        names = {change.type.rpartition(".")[2]}
+        for new_name, types in self._entrances:
+            if change.type in _find_reachable(types, self._base):
+                names.add(change.field if new_name is None else new_name)
+        return frozenset(names)
+
+    @cached_property
+    def _entrances(self) -> list[tuple[str | None, set[str]]]:
+        """The new types that each field or operation refers to, with its name if it is new itself."""
+        entrances: list[tuple[str | None, Iterable[str]]] = []
+        new_fields = {(place.type, place.field) for place in self._places}
+        for name, definition in self._base.definitions.items():
+            if name not in self._types:
+                entrances.append((None, _iter_own_references(definition)))
+                for field in definition.documented_fields:
+                    new_name = field.name if (name, field.name) in new_fields else None
+                    entrances.append((new_name, iter_used_names(field.type, field)))
+        for request, (operation, _) in self._base.operations.items():
+            new_name = _name_operation(request) if request in self._operations else None
+            entrances.append((new_name, _iter_operation_references(operation, self._base)))
+        return [(name, types) for name, used in entrances if (types := self._types.intersection(used))]
+
+    @cached_property
+    def _harms(self) -> Sequence[Change]:
+        """The differences between the release and the revision that may break clients."""
+        return [change for change in find_changes(*self._apis, search=False) if change.effect != "compatible"]
+
+    def _may_cause(self, change: Change, harm: Change) -> bool:
+        """Return whether a change may be the reason for a difference that breaks the release."""
+        if harm.rule == "version-mismatch-added" and _is_stored_for(change, harm):
+            return True
+        if not change.operations:
+            return is_at_or_below(change.path, harm.path) or self._leads_to_type(harm, change)
+        if harm.rule == "operation-removed":
+            return self._has_moved(harm.path, change.operations)
+        shares_operation = not set(harm.operations).isdisjoint(change.operations)
+        return shares_operation and is_at_or_below(_name_place(change), _name_place(harm))
+
+    def _leads_to_type(self, harm: Change, change: Change) -> bool:
+        """Return whether the release's users meet a changed type under another name, or as a parent type."""
+        if harm.type != change.type and harm.type in self._revision.definitions:
+            is_same_field = harm.field == change.field or not (harm.field and change.field)
+            if is_same_field and change.type in self._revision.get_node(harm.type).names:
+                return True
+        if harm.rule == "type-changed" and harm.revision:
+            named = set(iter_references(parse_type(harm.revision)))
+        else:
+            named = set(_RAW_REFERENCE.findall(harm.revision))
+        return change.type in _find_reachable(named, self._revision)
+
+    def _has_moved(self, released: str, requests: Collection[str]) -> bool:
+        """Return whether an operation of the release is one of the base's at another URL."""
+        ids = {operation.id for request, (operation, _) in self._base.operations.items() if request in requests}
+        return self._release.operations[released][0].id in ids
+
+
+def _name_place(change: Change) -> str:
+    """Return the path of a change. Within an operation it is relative, so it is the same however many have it."""
+    if not change.operations:
+        return change.path
+    if change.rule.startswith("body-") and change.rule.endswith(("added", "removed", "required", "optional")):
+        return "body"
+    if change.rule in ("response-added", "response-removed"):
+        return f"response {change.base or change.revision}"
+    return change.path.removeprefix(change.operations[0]).strip() or "operation"
+
+
+def _is_in_operation(change: Change, operation: str) -> bool:
+    return operation in change.operations if operation else not change.operations
+
+
+def _name_operation(request: str) -> str:
+    """Return the last literal segment of the path: `/pets` for `GET /shop/pets/{id}`."""
+    return "".join(_LITERAL_SEGMENT.findall(request)[-1:])
 
 
 def _is_stored_for(change: Change, mismatch: Change) -> bool:
@@ -48,27 +189,24 @@ def _is_stored_for(change: Change, mismatch: Change) -> bool:
     return any(is_at_or_below(change.label, label) for label in labels)
 
 
-class _Additions:
-    """What the base has and the release lacks."""
+def _find_reachable(names: Iterable[str], index: Index) -> set[str]:
+    """Return some definitions, and those that they refer to directly or not."""
+    pending, reached = list(names), set()
+    while pending:
+        definition = index.definitions.get(pending.pop())
+        if definition and definition.name not in reached:
+            reached.add(definition.name)
+            pending += _iter_own_references(definition)
+            for field in definition.documented_fields:
+                pending += iter_used_names(field.type, field)
+    return reached
 
-    def __init__(self, since_release: Sequence[Change]) -> None:
-        self._kinds = {each.gvk for each in since_release if each.rule in _NEW_KINDS}
-        self._groups = {each.path for each in since_release if each.rule == "group-added"}
-        self._types = {each.type for each in since_release if each.rule == "definition-added"}
-        self._operations = {each.path for each in since_release if each.rule == "operation-added"}
-        self._places = [each for each in since_release if each.rule in _NEW_PLACES]
-        self._values = {(each.path, each.revision) for each in since_release if each.rule == "enum-value-added"}
 
-    def include(self, change: Change) -> bool:
-        """Return whether the subject of a change is new."""
-        if change.gvk in self._kinds or change.path in self._groups or change.type in self._types:
-            return True
-        if change.rule == "enum-value-removed" and (change.path, change.base) in self._values:
-            return True
-        older_operations = set(change.operations) - self._operations
-        if change.operations and not older_operations:
-            return True
-        for place in self._places:
-            if is_at_or_below(change.path, place.path) and older_operations.issubset(place.operations):
-                return True
-        return False
+def _iter_own_references(definition: Definition) -> Iterator[str]:
+    yield from definition.bases
+    yield from iter_used_names(definition.type, definition)
+
+
+def _iter_operation_references(operation: Operation, index: Index) -> Iterator[str]:
+    for part in (*index.iter_request_parts(operation), *iter_response_parts(operation)):
+        yield from iter_used_names(part.type, get_facts(part))

@@ -72,7 +72,7 @@ def _parse_outputs(_context: click.Context, _option: click.Parameter, values: tu
 @click.option(
     "--released",
     metavar="RELEASE",
-    help="The last release, as a git revision or a path. Default: the version tag that is nearest to BASE.",
+    help="The last release, as a git revision or a path. Default: search all tags.",
 )
 @click.option(
     "--render",

@@ -89,11 +89,11 @@ def test_release_branch_is_judged_by_its_own_releases(empty):
     assert STRICT == list_breaks(read_report("HEAD", "crds", "--api-only"), "unreleased")
 
 
-@pytest.mark.parametrize(("tag", "expected"), [("operator-v0.5.0", STRICT), ("v1.1.0-rc.1", LOWERED)])
-def test_any_series_of_tags_counts_but_no_pre_release(renamed, tag, expected):
+@pytest.mark.parametrize("tag", ["operator-v0.5.0", "v1.1.0-rc.1"])
+def test_any_series_of_tags_counts_and_so_does_a_pre_release(renamed, tag):
     git(renamed, "tag", tag, "main^{commit}")
 
-    assert expected == judge()
+    assert STRICT == judge()
 
 
 def test_release_that_has_the_revision_is_not_the_last_one(renamed):

@@ -10,10 +10,10 @@ from collections import defaultdict
 from collections.abc import Iterator, Sequence
 
 from apiglot.changes.change import Change
-from apiglot.changes.reports.content import Caller, Report, format_location, list_failing_levels
+from apiglot.changes.reports.content import Caller, ReleaseCheck, Report, format_location, list_failing_levels
 from apiglot.changes.shared_changes import split_by_operation
 from apiglot.changes.verdicts.acknowledgements import fingerprint_subtree, format_entry
-from apiglot.output import format_count, sanitize_value
+from apiglot.output import format_count, format_list, sanitize_value
 
 _NEW_FILE: dict[Caller, str] = {
     "command": "add this to a file that you pass with --ack",
@@ -27,11 +27,22 @@ _STABLE: dict[Caller, str] = {
     "action": "add `stability: stable` under `with` in the workflow",
     "generated-workflow": "set `diff: {stability: stable}` in apiglot.yml",
 }
-_NAME_RELEASE: dict[Caller, str] = {
-    "command": "Run `git fetch --tags` in a full clone, or name the release with `--released`.",
-    "action": "Check out with `fetch-depth: 0`, or add `released: TAG` under `with` in the workflow.",
-    "generated-workflow": "Tag your releases, or add `--released TAG` to the workflow's `diff` command.",
+_COMPLETE_CLONE: dict[Caller, str] = {
+    "command": "Use a full clone with all branches and tags, or name the release with `--released`.",
+    "action": "Check out with `fetch-depth: 0` and no filter, or add `released: TAG` under `with` in the workflow.",
+    "generated-workflow": "Tag your releases and check out all of them, or add `--released TAG` to the `diff` command.",
 }
+_NAME_RELEASE: dict[Caller, str] = {
+    "command": "name it with `--released`",
+    "action": "add `released: TAG` under `with` in the workflow",
+    "generated-workflow": "add `--released TAG` to the workflow's `diff` command",
+}
+_KEEP_LEVELS: dict[Caller, str] = {
+    "command": "set `diff: {unreleased: error}` in apiglot.yml, or in a file that you pass with `--settings`",
+    "action": "set `diff: {unreleased: error}` in apiglot.yml, or in the file that the input `settings` names",
+    "generated-workflow": "set `diff: {unreleased: error}` in apiglot.yml",
+}
+_NAMED_TAGS = 3
 _MAX_OPERATION_ENTRIES = 10
 _MIN_SUBTREE_CHANGES = 5
 _MIN_SUBTREE_DEPTH = 3
@@ -43,12 +54,43 @@ def list_advice(report: Report) -> list[str]:
     advice = []
     if report.lacks_stable_version:
         advice.append(advise_on_stability(report))
+    return [*advice, *_advise_on_release(report)]
+
+
+def _advise_on_release(report: Report) -> Iterator[str]:
+    """Yield why a change does not count as unreleased, and on what evidence another one does."""
     failing = list_failing_levels(report.fail_on)
-    if report.unknown_release and any(each.level in failing and each.effect != "compatible" for each in report.changes):
-        advice.append(
-            f"Every field counts as released, because {report.unknown_release}. {_NAME_RELEASE[report.caller]}"
+    fails = any(change.level in failing and change.effect != "compatible" for change in report.changes)
+    if report.unknown_release and fails:
+        naming = f"If one release has everything that users have, {_NAME_RELEASE[report.caller]}."
+        remedy = _COMPLETE_CLONE[report.caller] if report.is_clone_incomplete else naming
+        yield f"Every field counts as released, because {report.unknown_release}. {remedy}"
+    if not (release := report.release):
+        return
+
+    name = quote_tag(release.name)
+    for reason in _explain_kept_levels(release) if fails else ():
+        yield f"A field or operation that {name} lacks counts as released, because {reason}."
+    if any(change.unreleased and change.lowered_from for change in report.changes):
+        age = "" if release.age_days is None else f", which is {format_count(release.age_days, 'day')} old"
+        yield (
+            f"Changes to unreleased fields and operations have a lower level. The last release is {name}{age}. "
+            f"If users get the API before it is released, {_KEEP_LEVELS[report.caller]}."
         )
-    return advice
+
+
+def _explain_kept_levels(release: ReleaseCheck) -> Iterator[str]:
+    if tags := [quote_tag(tag) for tag in release.other_tags]:
+        yield f"it is in {format_list(tags, _NAMED_TAGS)}"
+    if tags := [quote_tag(tag) for tag in release.suspected_tags]:
+        yield f"a document outside the sources may have it in {format_list(tags, _NAMED_TAGS)}"
+    if release.exceeded_days:
+        yield f"it was added more than {release.exceeded_days} days ago"
+
+
+def quote_tag(name: str) -> str:
+    """Return a tag's name as a code span of the advice."""
+    return f"`{sanitize_value(name).replace('`', '')}`"
 
 
 def advise_on_stability(report: Report) -> str:

@@ -85,6 +85,20 @@ class NotCompared(Record, frozen=True, kw_only=True):
     side: Literal["base", "revision", "both"]
 
 
+class ReleaseCheck(Record, frozen=True, kw_only=True):
+    """The release that decided which changes are to something unreleased."""
+
+    name: str
+    age_days: int | None = None
+    """None if the release is a path."""
+    other_tags: tuple[str, ...] = ()
+    """The tags that have something which this release lacks, so that a change to it keeps its level."""
+    suspected_tags: tuple[str, ...] = ()
+    """The same for tags in which a document outside the sources may have it."""
+    exceeded_days: int = 0
+    """If a change keeps its level because its subject has been unreleased for too long, that limit."""
+
+
 class Report(Record, frozen=True, kw_only=True):
     """The result of `apiglot diff`."""
 
@@ -115,6 +129,9 @@ class Report(Record, frozen=True, kw_only=True):
     caller: Caller = "command"
     unknown_release: str = ""
     """Why changes were not checked against the last release. It is Apiglot's own text, and follows "because"."""
+    is_clone_incomplete: bool = False
+    """Whether a full clone may put an end to `unknown_release`."""
+    release: ReleaseCheck | None = None
     lacks_stable_version: bool = False
     """Whether the API has only versions whose breaking changes do not fail the run."""
 

@@ -31,7 +31,7 @@ from apiglot.commands.comparing.api.gate import (
     report_missing_pages,
     report_other_edits,
 )
-from apiglot.commands.comparing.api.last_release import judge_by_release
+from apiglot.commands.comparing.api.last_release import Judged, judge_by_release
 from apiglot.commands.comparing.api.untried import report_untried_changes
 from apiglot.commands.comparing.request import DiffRequest
 from apiglot.commands.comparing.sides.arguments import load_request
@@ -113,17 +113,21 @@ def _compare_apis(
     changes = mark_unstable_changes(changes, old, new, policy.unstable_tags)
     changes = mark_due_removals(changes, old, datetime.now(UTC))
     changes = date_deprecations(changes, base.api.releases)
-    unknown_release = ""
+    judged = Judged(changes)
     if policy.unreleased != "error" or request.released:
-        changes, unknown_release = judge_by_release(changes, (base, revision), project, request)
-    report = build_report(changes, (base, revision), policy, acks, read_former_acknowledgements(request.ack, base))
+        judged = judge_by_release(changes, (base, revision), project, request)
+    report = build_report(
+        judged.changes, (base, revision), policy, acks, read_former_acknowledgements(request.ack, base)
+    )
     return replace(
         report,
         notices=tuple(report_untried_changes(report, policy, request.fail_on)) if demand.is_unmet else (),
         ack_file=str(request.ack or ""),
         ack_count=len(acks),
         caller=request.caller,
-        unknown_release=unknown_release,
+        unknown_release=judged.unknown_release,
+        is_clone_incomplete=judged.is_clone_incomplete,
+        release=judged.release,
         lacks_stable_version=lacks_stable_version((base.api, revision.api), policy, request.fail_on),
     )
 

@@ -1,8 +1,9 @@
-"""Find the last release, and load its API. When in doubt there is none, so that the gate stays strict."""
+"""Prove that no release has the subject of a change. When in doubt it is released, so that the gate stays strict."""
 
 from __future__ import annotations
 
-from collections.abc import Sequence
+import time
+from collections.abc import Iterable, Mapping, Sequence
 from contextlib import suppress
 from pathlib import Path
 from typing import NamedTuple
@@ -10,22 +11,26 @@ from typing import NamedTuple
 from msgspec.structs import replace
 
 from apiglot.changes.change import Change
-from apiglot.changes.unreleased import find_unreleased_changes
+from apiglot.changes.reports.advice import quote_tag
+from apiglot.changes.reports.content import ReleaseCheck
+from apiglot.changes.unreleased import ReleaseComparison, Spelling
 from apiglot.commands.comparing.request import DiffRequest
 from apiglot.commands.comparing.sides.base_sources import import_base
 from apiglot.commands.comparing.sides.git import GitRevision
 from apiglot.commands.comparing.sides.loading import Inputs, Side, load_git_revision, load_side
-from apiglot.commands.comparing.sides.release_tags import find_release_tags
+from apiglot.commands.comparing.sides.release_tags import DAY_SECONDS, MAX_AGE_DAYS, find_last_release
 from apiglot.commands.comparing.sides.rendering import open_commit
 from apiglot.commands.comparing.sides.source_sides import Imported
+from apiglot.commands.comparing.sides.tag_search import Suspect, TagSearch
 from apiglot.commands.comparing.sides.tags import load_sources_at_tag
-from apiglot.commands.comparing.sides.trees import CommitTree
+from apiglot.commands.comparing.sides.trees import CommitTree, strip_glob
 from apiglot.commands.importing.tracking import list_tracked_sources
 from apiglot.errors import ApiglotError, ConfigError
 from apiglot.model.api import Api
 from apiglot.workspace.state import ProjectState
 
 _REMEDY = "Name a release that has the API, or leave out --released."
+_MAX_IMPORTED_TAGS = 25
 
 
 class _Release(NamedTuple):
@@ -34,88 +39,200 @@ class _Release(NamedTuple):
     commit: GitRevision | None = None
 
 
+class _Finding(NamedTuple):
+    """What one release shows."""
+
+    unreleased: Mapping[Change, Spelling]
+    is_same_api: bool
+
+
+class _NoProofError(Exception):
+    """The tags do not show what users have. The message follows "because"."""
+
+
+class _IncompleteCloneError(_NoProofError):
+    """A full clone may have the proof."""
+
+
 class Judged(NamedTuple):
     """Changes, of which the unreleased ones are marked."""
 
     changes: list[Change]
     unknown_release: str = ""
     """See `Report.unknown_release`."""
+    is_clone_incomplete: bool = False
+    release: ReleaseCheck | None = None
 
 
 def judge_by_release(
     changes: Sequence[Change], sides: tuple[Side, Side], project: ProjectState | None, request: DiffRequest
 ) -> Judged:
-    """Mark the changes to what the last release lacks. The release is read only if a change may break clients.
+    """Mark the changes to what no release has. Releases are read only if a change may break clients.
 
     Raises:
         ApiglotError: The release that the user named does not exist, or has no readable API.
     """
-    base, _ = sides
-    tree = base.inputs.tree if base.inputs and isinstance(base.inputs.tree, CommitTree) else None
+    tree = _get_commit_tree(sides[0])
     name = request.released or ""
     is_path = bool(name) and _is_path(name, tree)
     if all(change.effect == "compatible" for change in changes):
         return Judged(list(changes))
 
     if name:
-        release = _read_path(name, project) if is_path else _read_commit(name, base, project, request)
+        release = _read_path(name, project) if is_path else _read_commit(name, sides[0], project, request)
         if release is None:
             raise ConfigError(f"The API cannot be read at this release. {_REMEDY}", where=name)
-        return Judged(_mark(changes, _keep_unreleased(changes, release, sides), name))
+        age_days = max(_read_time(sides) - release.commit.read_date(), 0) // DAY_SECONDS if release.commit else None
+        check = ReleaseCheck(name=name, age_days=age_days)
+        return Judged(_mark(changes, _compare(changes, release, sides).unreleased, name), release=check)
     if tree is None:
         return Judged(list(changes))
-    return _judge_by_tags(changes, sides, tree, project, request)
+    try:
+        return _TagProof(tree, sides, project, request).judge(changes)
+    except _NoProofError as error:
+        return Judged(list(changes), str(error), isinstance(error, _IncompleteCloneError))
 
 
-def _judge_by_tags(
-    changes: Sequence[Change],
-    sides: tuple[Side, Side],
-    tree: CommitTree,
-    project: ProjectState | None,
-    request: DiffRequest,
-) -> Judged:
-    base, revision = sides
-    if tree.revision.is_shallow():
-        return Judged(list(changes), "this clone is shallow")
-    tags = find_release_tags(tree.revision, _find_commit(revision, tree))
-    if not tags:
-        return Judged(list(changes), "no release tag was found")
-    if not set(tags).isdisjoint(tree.revision.list_tags("*", f"--contains={tree.revision.commit}")):
-        return Judged(list(changes))  # A release has all that the base has.
+class _TagProof:
+    """Judges changes by the tags. The last release comes first, because it settles most runs that fail."""
 
-    unreleased = changes
-    for tag in tags:
+    def __init__(
+        self, tree: CommitTree, sides: tuple[Side, Side], project: ProjectState | None, request: DiffRequest
+    ) -> None:
+        self._tree, self._git = tree, tree.revision
+        self._sides, self._project, self._request = sides, project, request
+        self._now = _read_time(sides)
+
+    def judge(self, changes: Sequence[Change]) -> Judged:
+        """Mark the changes to what is recent, and in no tag. Raises _NoProofError if the tags cannot show that."""
+        if self._git.is_shallow():
+            raise _IncompleteCloneError("this clone is shallow")
+        last = find_last_release(self._git, self._list_sources(), self._now)
+        if last is None:
+            raise _IncompleteCloneError("no release tag was found")
+
+        description = f"the last release, {quote_tag(last.name)}"
+        unreleased, is_same_api = self._compare_commit(changes, f"refs/tags/{last.name}", description)
+        if not unreleased:
+            return Judged(list(changes))
+        if last.doubt:
+            raise _NoProofError(last.doubt)
+        if not is_same_api:
+            raise _NoProofError(f"{description}, describes another API")
+        if self._git.may_lack_tags():
+            raise _IncompleteCloneError("this clone does not fetch all branches and tags")
+        if self._git.is_partial():
+            raise _IncompleteCloneError("this is a partial clone, which lacks the files of old tags")
+
+        recent = self._keep_recent(unreleased, last.name)
+        holders = self._find_holders({change: unreleased[change] for change in recent}, last.name)
+        check = ReleaseCheck(
+            name=last.name,
+            age_days=last.age_days,
+            other_tags=tuple(sorted({each.tag for each in holders.values() if not each.is_elsewhere})),
+            suspected_tags=tuple(sorted({each.tag for each in holders.values() if each.is_elsewhere})),
+            exceeded_days=MAX_AGE_DAYS if len(recent) < len(unreleased) else 0,
+        )
+        return Judged(_mark(changes, set(recent) - holders.keys(), last.name), release=check)
+
+    def _keep_recent(self, changes: Iterable[Change], tag: str) -> list[Change]:
+        """Drop the changes to what the base's branch has had for long. A new tag on an old branch says little of it."""
+        limit = self._now - MAX_AGE_DAYS * DAY_SECONDS
+        if (self._git.find_fork_date(tag) or 0) >= limit or not (commit := self._git.find_state_at(limit)):
+            return list(changes)
+        return list(self._compare_commit(changes, commit, f"the commit of {MAX_AGE_DAYS} days ago").unreleased)
+
+    def _find_holders(self, unreleased: Mapping[Change, Spelling], last: str) -> dict[Change, Suspect]:
+        """Return a tag that has the subject of a change, or cannot be shown to lack it, for each such change."""
+        suspects = self._list_suspects(set(unreleased.values()), last)
+        holders: dict[Change, Suspect] = {}
+        changes_by_tag: dict[str, list[Change]] = {}
+        for change, spelling in unreleased.items():
+            for suspect in suspects[spelling]:
+                if suspect.is_elsewhere:
+                    holders.setdefault(change, suspect)
+                elif suspect.tag != last:
+                    changes_by_tag.setdefault(suspect.tag, []).append(change)
+        if len(changes_by_tag) > _MAX_IMPORTED_TAGS:
+            count = len(changes_by_tag)
+            raise _NoProofError(f"{count} tags would have to be imported, and the limit is {_MAX_IMPORTED_TAGS}")
+
+        for tag, suspected in changes_by_tag.items():
+            if undecided := [change for change in suspected if change not in holders]:
+                lacking = self._compare_commit(undecided, f"refs/tags/{tag}", f"the tag {quote_tag(tag)}").unreleased
+                holders |= {change: Suspect(tag) for change in undecided if change not in lacking}
+        return holders
+
+    def _list_suspects(self, spellings: set[Spelling], last: str) -> dict[Spelling, list[Suspect]]:
+        if not spellings:
+            return {}
+        try:
+            if self._request.render:  # The command may make a name that no file has.
+                tags = self._git.list_tagged_trees().values()
+                return {spelling: [Suspect(tag) for tag in tags] for spelling in spellings}
+            search = TagSearch(self._git, self._list_sources(), self._list_source_roots(), spellings)
+            return {spelling: search.list_suspects(spelling, last) for spelling in spellings}
+        except ConfigError:
+            raise _IncompleteCloneError("this clone lacks files of some tags") from None
+
+    def _compare_commit(self, changes: Iterable[Change], commit: str, description: str) -> _Finding:
         release = None
         with suppress(ApiglotError):
-            release = _read_commit(tag, base, project, request)
+            release = _read_commit(commit, self._sides[0], self._project, self._request)
         if release is None:
-            place = "the last release" if tag == tags[0] else "a recent release"
-            return Judged(list(changes), f"the API cannot be read at {place}, `{tag.replace('`', '')}`")
-        unreleased = _keep_unreleased(unreleased, release, sides)
-        if not unreleased:
-            break
-    return Judged(_mark(changes, unreleased, tags[0]))
+            raise _NoProofError(f"the API cannot be read at {description}")
+        return _compare(changes, release, self._sides)
+
+    def _list_sources(self) -> list[str]:
+        """Return the files and folders of the API from the top of the repository, and those that they link to."""
+        base = self._sides[0]
+        assert base.inputs
+        names = [strip_glob(source) for source in base.sources]
+        if self._project and not names:
+            tracked = list_tracked_sources(self._project).values()
+            names = [base.inputs.config.paths.model, *(strip_glob(path) for paths in tracked for path in paths)]
+        places = [base.inputs.root / name for name in names] + [each.path for each in base.documents if each.path]
+        sources = set()
+        for place in places:
+            path = self._tree.describe(self._tree.locate(place) if not self._tree.contains(place) else place)
+            sources |= {path, self._git.follow_links(path)}
+        return sorted(sources)
+
+    def _list_source_roots(self) -> list[str]:
+        inputs = self._sides[0].inputs
+        assert inputs
+        return [self._tree.describe(inputs.root / inputs.config.source_root)] if inputs.config.source_root else []
 
 
-def _mark(changes: Sequence[Change], unreleased: Sequence[Change], name: str) -> list[Change]:
+def _get_commit_tree(side: Side) -> CommitTree | None:
+    return side.inputs.tree if side.inputs and isinstance(side.inputs.tree, CommitTree) else None
+
+
+def _read_time(sides: tuple[Side, Side]) -> int:
+    """Return the Unix time of a comparison: that of its later commit, so that the verdict can be repeated, or now."""
+    base, revision = map(_get_commit_tree, sides)
+    return max(base.revision.read_date(), revision.revision.read_date()) if base and revision else int(time.time())
+
+
+def _mark(changes: Sequence[Change], unreleased: Iterable[Change], name: str) -> list[Change]:
     marked = set(unreleased)
     return [replace(change, unreleased=name) if change in marked else change for change in changes]
 
 
-def _keep_unreleased(changes: Sequence[Change], release: _Release, sides: tuple[Side, Side]) -> Sequence[Change]:
+def _compare(changes: Iterable[Change], release: _Release, sides: tuple[Side, Side]) -> _Finding:
     base, revision = (side.imported or side.api for side in sides)
-    for api in release.apis:
-        changes = find_unreleased_changes(changes, api, base, revision)
-    if not (changes and release.commit):
-        return changes
+    comparisons = [ReleaseComparison(api, base, revision) for api in release.apis]
+    unreleased = comparisons[0].find_unreleased(changes)
+    for comparison in comparisons[1:]:
+        unreleased = comparison.find_unreleased(unreleased)
 
     # A CRD that the release's sources lack may have been shipped from another file, such as a chart's template.
     known = {(page.group, page.kind) for api in release.apis for page in api.resources}
     for group, kind, plural in {(page.group, page.kind, page.plural) for page in base.resources}:
-        affected = {each for each in changes if _concerns(each, group, kind)}
-        if affected and (group, kind) not in known and release.commit.mentions(f"{plural}.{group}"):
-            changes = [change for change in changes if change not in affected]
-    return changes
+        affected = {change for change in unreleased if _concerns(change, group, kind)}
+        if affected and (group, kind) not in known and release.commit and release.commit.mentions(f"{plural}.{group}"):
+            unreleased = {change: spelling for change, spelling in unreleased.items() if change not in affected}
+    return _Finding(unreleased, any(comparison.is_same_api() for comparison in comparisons))
 
 
 def _concerns(change: Change, group: str, kind: str) -> bool:
@@ -137,11 +254,6 @@ def _is_path(name: str, tree: CommitTree | None) -> bool:
             return True
         raise
     return False
-
-
-def _find_commit(revision: Side, base: CommitTree) -> GitRevision:
-    tree = revision.inputs.tree if revision.inputs else None
-    return tree.revision if isinstance(tree, CommitTree) else GitRevision(base.working.top, "HEAD")
 
 
 def _read_path(name: str, project: ProjectState | None) -> _Release | None:

@@ -5,10 +5,13 @@ from __future__ import annotations
 import io
 import os
 import posixpath
+import re
 import subprocess
-from collections.abc import Callable, Iterator, Mapping, Sequence
+from collections import defaultdict
+from collections.abc import Callable, Collection, Iterator, Mapping, Sequence
 from contextlib import suppress
 from functools import cached_property
+from itertools import pairwise
 from pathlib import Path, PurePath
 from typing import NamedTuple
 
@@ -19,19 +22,16 @@ from apiglot.sources.gate import Gate, OutsideRootError
 _EXECUTABLE, _LINK, _SUBMODULE = "100755", "120000", "160000"
 _MAX_STEPS = 256
 """A path that takes more steps to follow has a loop of links."""
+_BLOBS_PER_READ = 64
+_TREE_DIFFERENCE = re.compile(
+    r"\w+ (?P<tree>\w+)\n|:\d+ (?P<mode>\d+) \w+ (?P<object>\w+) (?P<status>\w)\0(?P<path>[^\0]*)\0"
+)
+"""A header or an entry of `git diff-tree --stdin -z`."""
 
 
 class _Entry(NamedTuple):
     mode: str
     object_id: str
-
-
-class Fork(NamedTuple):
-    """The commit at which two lines of history part."""
-
-    depth: int
-    """The number of commits that they share."""
-    date: int
 
 
 class GitRevision:
@@ -62,7 +62,7 @@ class GitRevision:
 
     def list_files(self, *paths: str) -> list[str]:
         """Return the files at or below the given paths, without those in submodules."""
-        is_wanted = _match_paths(paths)
+        is_wanted = match_paths(paths)
         return [name for name, entry in self._entries.items() if entry.mode != _SUBMODULE and is_wanted(name)]
 
     def read_files(self, *paths: str, suffixes: tuple[str, ...] = (), folders: Sequence[str] = ()) -> dict[str, bytes]:
@@ -146,13 +146,19 @@ class GitRevision:
         """Return whether this is the commit of the working tree."""
         return self._commit == self._resolve("HEAD")
 
-    def find_fork(self, tag: str) -> Fork | None:
-        """Return the last commit that this revision shares with a tag, if they are related."""
+    def read_date(self) -> int:
+        """Return the Unix time of the commit."""
+        return int(self._read("rev-list", "--timestamp", "--max-count=1", self._commit).split()[0])
+
+    def find_fork_date(self, tag: str) -> int | None:
+        """Return the Unix time of the last commit that this revision shares with a tag, if they are related."""
         ancestor = self._run("merge-base", self._commit, f"refs/tags/{tag}").stdout.decode().strip()
-        if not ancestor:
-            return None
-        date, _ = self._read("rev-list", "--timestamp", "--max-count=1", ancestor).split()
-        return Fork(depth=int(self._read("rev-list", "--count", ancestor)), date=int(date))
+        return int(self._read("rev-list", "--timestamp", "--max-count=1", ancestor).split()[0]) if ancestor else None
+
+    def find_state_at(self, date: int) -> str:
+        """Return the commit that this revision's branch was on at a Unix time, or "" if it is younger."""
+        options = ("--first-parent", "--max-count=1", f"--min-age={date}")
+        return self._read("rev-list", *options, self._commit).decode().strip()
 
     def mentions(self, text: str) -> bool:
         """Return whether a text file of the commit contains a string. If git cannot tell, it may."""
@@ -162,14 +168,85 @@ class GitRevision:
         """Return whether the clone lacks a part of the history."""
         return self._run("rev-parse", "--is-shallow-repository").stdout.strip() == b"true"
 
+    def is_partial(self) -> bool:
+        """Return whether the clone was made with a filter, so that git downloads old files one at a time."""
+        return self._run("config", "--get-regexp", r"^(remote\..*\.promisor|extensions\.partialclone)$").returncode == 0
+
+    def may_lack_tags(self) -> bool:
+        """Return whether the clone is set to fetch only some branches of a remote, or no tags."""
+        settings = self._run("config", "--get-regexp", r"^remote\..*\.(fetch|tagopt)$").stdout.decode(errors="replace")
+        values: defaultdict[str, set[str]] = defaultdict(set)
+        for line in settings.splitlines():
+            key, _, value = line.partition(" ")
+            values[key.rpartition(".")[0]].add(value.lstrip("+").partition(":")[0])
+        return any(
+            remote.isdisjoint({"refs/*", "refs/tags/*", "--tags"})
+            and ("refs/heads/*" not in remote or "--no-tags" in remote)
+            for remote in values.values()
+        )
+
     def list_tags(self, pattern: str, *filters: str) -> list[str]:
         """Return the tags that match a glob and options of `git tag`, including those on other branches."""
         return self._read("tag", "--list", "--no-column", *filters, "--", pattern).decode(errors="replace").splitlines()
 
     def list_tag_dates(self) -> dict[str, int]:
-        """Return the Unix time of each tag. That of a lightweight tag is its commit's."""
-        lines = (line.partition(" ") for line in self.list_tags("*", "--format=%(refname:strip=2) %(creatordate:unix)"))
-        return {name: int(date or 0) for name, _, date in lines}
+        """Return the Unix time of each tag's commit. The date of the tag itself says nothing about its content."""
+        lines = self.list_tags("*", "--format=%(refname:strip=2) %(committerdate:unix)%(*committerdate:unix)")
+        return {name: int(date) for name, _, date in (line.partition(" ") for line in lines) if date}
+
+    def list_tagged_trees(self) -> dict[str, str]:
+        """Return one tag for each different tree, by the tree's id, from the highest version to the lowest."""
+        tags = self._read("tag", "--list", "--no-column", "--sort=-version:refname").splitlines()
+        requests = b"".join(b"refs/tags/%s^{tree}\n" % tag for tag in tags)
+        answers = self._read("cat-file", "--batch-check=%(objectname)", stdin=requests).splitlines()
+        trees: dict[str, str] = {}
+        for tag, answer in zip(map(os.fsdecode, tags), answers, strict=True):
+            if not answer.endswith(b" missing"):
+                trees.setdefault(answer.decode(), tag)
+            elif self._resolve(f"refs/tags/{tag}"):
+                raise ConfigError("Git cannot read this tag. Fetch it again.", where=tag)
+        return trees
+
+    def find_tree(self, tag: str) -> str:
+        """Return the id of a tag's tree."""
+        return self._read("rev-parse", "--verify", f"refs/tags/{tag}^{{tree}}").decode().strip()
+
+    def list_tagged_files(
+        self, tags: Mapping[str, str], suffixes: tuple[str, ...], names: Collection[str]
+    ) -> dict[str, dict[str, str]]:
+        """Return the object ids of some files, by path, for each tag that `list_tagged_trees` returned.
+
+        The files are those with one of the suffixes or names. The id of a submodule starts with "submodule".
+        """
+        empty_tree = self._read("hash-object", "-t", "tree", "--stdin").decode().strip()
+        # Neighbouring tags differ in few files, so their differences are far shorter than their listings.
+        requests = "".join(f"{old} {new}\n" for old, new in pairwise([empty_tree, *tags]))
+        options = ("--stdin", "-r", "-z", "--raw", "--no-renames", "--ignore-submodules=none")
+        differences = os.fsdecode(self._read("diff-tree", *options, stdin=requests.encode()))
+
+        files_by_tag: dict[str, dict[str, str]] = {}
+        files: dict[str, str] = {}
+        for tree, mode, object_id, status, path in _TREE_DIFFERENCE.findall(differences):
+            if tree:
+                files = files_by_tag[tags[tree]] = dict(files)
+            elif mode == _SUBMODULE:
+                files[path] = f"submodule {object_id}"
+            elif status != "D" and (path.lower().endswith(suffixes) or path in names):
+                files[path] = object_id
+            else:
+                files.pop(path, None)
+        return files_by_tag
+
+    def iter_blobs(self, object_ids: Sequence[str]) -> Iterator[tuple[str, bytes]]:
+        """Yield the id and the content of some files, of any commit. Raises ConfigError if the clone lacks one."""
+        for start in range(0, len(object_ids), _BLOBS_PER_READ):
+            batch = object_ids[start : start + _BLOBS_PER_READ]
+            stream = io.BytesIO(self._read("cat-file", "--batch", stdin="\n".join([*batch, ""]).encode()))
+            for object_id in batch:
+                size = stream.readline().split()[-1]
+                if not size.isdigit():
+                    raise ConfigError("Git cannot read this file. Fetch it again.", where=object_id)
+                yield object_id, stream.read(int(size) + 1)[:-1]
 
     def get_object_id(self, name: str) -> str:
         """Return the id of a file's content, or "" if there is no such file."""
@@ -224,7 +301,7 @@ class GitRevision:
     def _find_submodules(self, paths: Sequence[str]) -> Iterator[tuple[str, list[str]]]:
         """Yield each submodule that overlaps with the paths, and the paths as seen from inside it."""
         for folder in (name for name, entry in self._entries.items() if entry.mode == _SUBMODULE):
-            if _match_paths(paths)(folder):
+            if match_paths(paths)(folder):
                 yield folder, ["."]
             elif inner_paths := [posixpath.relpath(path, folder) for path in paths if path.startswith(f"{folder}/")]:
                 yield folder, inner_paths
@@ -298,7 +375,7 @@ def list_untracked_files(root: Path, names: Sequence[str], *, ignored_only: bool
     return [name for name in os.fsdecode(listing).split("\0") if name in names]
 
 
-def _match_paths(paths: Sequence[str]) -> Callable[[str], bool]:
+def match_paths(paths: Sequence[str]) -> Callable[[str], bool]:
     """Return a test for whether a name is one of the paths, or below one."""
     prefixes = tuple("" if path == "." else f"{path}/" for path in map(posixpath.normpath, paths))
     return lambda name: f"{name}/".startswith(prefixes)

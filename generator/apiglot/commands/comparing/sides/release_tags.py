@@ -1,62 +1,80 @@
-"""Choose the tags whose users a change may break. One tag too many only makes the gate stricter."""
+"""Choose the last release among the tags, and say what keeps it from showing what users have."""
 
 from __future__ import annotations
 
 import re
-from collections.abc import Iterable
+from collections.abc import Collection
+from pathlib import PurePosixPath
 from typing import NamedTuple
 
+from apiglot.changes.reports.advice import quote_tag
 from apiglot.commands.comparing.sides.git import GitRevision
 from apiglot.commands.comparing.sides.tags import VERSION_TAG
 
-_DOTTED_VERSION = re.compile(r"(?P<prefix>.*?)v?(?P<version>\d+(?:\.\d+)+)(?P<suffix>.*)")
-_PRE_RELEASE = re.compile(r"alpha|beta|rc|pre|dev|snapshot|nightly|^[-.]?[abm]\d", re.IGNORECASE)
+MAX_AGE_DAYS = 180
+"""Users are unlikely to have waited longer than this for a release. They may well run the main branch."""
+DAY_SECONDS = 24 * 60 * 60
+
+_DOTTED_VERSION = re.compile(r"(?P<prefix>.*?)[vV]?(?P<version>\d+(?:\.\d+)+)(?P<suffix>.*)")
+_PLAIN_PREFIXES = ("", "release", "releases", "version")
 
 
-class _Tag(NamedTuple):
-    version: tuple[int, ...]
-    series: str
-    """What precedes the version, such as `chart-`. Empty for `v1.2`."""
+class LastRelease(NamedTuple):
+    """The tag that changes are compared with first."""
+
     name: str
+    age_days: int
+    doubt: str
+    """Why it is no evidence of what users have, as a clause that follows "because". Empty if it is."""
 
 
-def find_release_tags(base: GitRevision, revision: GitRevision) -> list[str]:
-    """Return the last release, followed by the other tags that may have something that it lacks.
+class _VersionTag(NamedTuple):
+    version: tuple[int, ...]
+    is_final: bool
+    series: str
+    """What precedes the version, such as `chart`. Empty for `v1.2`."""
 
-    The last release shares the most history with the base, also if it was tagged on a release branch. The others
-    are the last release without a prefix, and the tags that were made on other branches since: they have backports.
+
+def find_last_release(base: GitRevision, sources: Collection[str], now: int) -> LastRelease | None:
+    """Return the highest recent version of the API, on any branch, or else the version tag that comes closest to it.
+
+    Args:
+        base: The base of the comparison.
+        sources: The paths of the API from the top of the repository. A tag's prefix may name one of their folders.
+        now: The Unix time of the revision.
     """
-    has_own_commits = revision.count_commits_missing_from(base.commit)
-    later = set(base.list_tags("*", f"--contains={revision.commit}")) if has_own_commits else set()
-    dates = base.list_tag_dates()
-    tags = {tag for name in dates.keys() - later if (tag := _parse_tag(name))}
-    merged = _select_merged(tags, base)
-    own = _select_merged(tags, revision) - merged
-    elsewhere = _keep_highest(tags - merged - own)
+    own_series = {*_PLAIN_PREFIXES}
+    for source in map(PurePosixPath, sources):
+        own_series.update(str(folder).lower() for folder in (source, *source.parents))
+    # A pull request must not be able to tag its own release.
+    later = set(base.list_tags("*", f"--contains={base.commit}", f"--no-merged={base.commit}"))
 
-    forks = {tag: fork for tag in (*_keep_highest(merged), *elsewhere) if (fork := base.find_fork(tag.name))}
-    ranked = sorted(forks, key=lambda tag: (forks[tag].depth, not tag.series, tag), reverse=True)
-    if not ranked:
-        return []
-    nearest = [ranked[0], *[tag for tag in ranked if not tag.series][:1]]
-    since = min(forks[tag].date for tag in nearest)
-    recent = [tag for tag in elsewhere if tag in forks and dates[tag.name] >= since]
-    return list(dict.fromkeys(tag.name for tag in (*nearest, *recent, *_keep_highest(own))))
+    ranked = []
+    for name, date in base.list_tag_dates().items():
+        if tag := _parse_tag(name):
+            age_days = max(now - date, 0) // DAY_SECONDS
+            is_own, is_earlier = tag.series in own_series, name not in later
+            rank = (is_own, is_earlier, -age_days if age_days > MAX_AGE_DAYS else 0, tag.version, tag.is_final, date)
+            doubt = _describe_doubt(name, age_days, is_own=is_own, is_earlier=is_earlier)
+            ranked.append((rank, LastRelease(name, age_days, doubt)))
+    releases = (release for _, release in sorted(ranked, reverse=True))
+    return next((release for release in releases if base.find_fork_date(release.name) is not None), None)
 
 
-def _parse_tag(name: str) -> _Tag | None:
-    """Return the parts of a release's tag, such as `v1.2`, `shop@1.2` or `v1.2.0+build.5`."""
-    parts = VERSION_TAG.fullmatch(name) or _DOTTED_VERSION.fullmatch(name)
-    if parts is None or _PRE_RELEASE.search(parts.groupdict().get("suffix", "")):
+def _describe_doubt(name: str, age_days: int, *, is_own: bool, is_earlier: bool) -> str:
+    if not is_own:
+        return f"tags like {quote_tag(name)} may be those of another component"
+    if not is_earlier:
+        return "no release tag is older than the base"
+    if age_days > MAX_AGE_DAYS:
+        return f"the last release, {quote_tag(name)}, is {age_days} days old, and the limit is {MAX_AGE_DAYS}"
+    return ""
+
+
+def _parse_tag(name: str) -> _VersionTag | None:
+    """Return the parts of a version tag, such as `v1.2`, `shop@1.2` or `v1.2.0-rc.1`."""
+    parts = _DOTTED_VERSION.fullmatch(name) or VERSION_TAG.fullmatch(name)
+    if parts is None:
         return None
-    return _Tag(tuple(map(int, parts["version"].split("."))), parts["prefix"], name)
-
-
-def _select_merged(tags: set[_Tag], commit: GitRevision) -> set[_Tag]:
-    names = set(commit.list_tags("*", f"--merged={commit.commit}"))
-    return {tag for tag in tags if tag.name in names}
-
-
-def _keep_highest(tags: Iterable[_Tag]) -> list[_Tag]:
-    """Return the last patch release of each minor version in each series."""
-    return list({(tag.series, tag.version[:2]): tag for tag in sorted(tags)}.values())
+    version = tuple(map(int, parts["version"].split(".")))
+    return _VersionTag(version, not parts.groupdict().get("suffix"), parts["prefix"].rstrip("-/_@").lower())
