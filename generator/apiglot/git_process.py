@@ -35,3 +35,30 @@ def read_git_output(folder: Path, *arguments: str) -> bytes:
     except FileNotFoundError:
         return b""
     return b"" if result.returncode else result.stdout
+
+
+def read_head(folder: Path) -> str:
+    """Return the current commit, or "" if there is none."""
+    return read_git_output(folder, "rev-parse", "--verify", "--quiet", "HEAD").decode().strip()
+
+
+def read_committed_file(file: Path, commit: str) -> bytes:
+    """Return the content that a file has in a commit, or nothing if it has none."""
+    return read_git_output(file.parent, "cat-file", "blob", f"{commit}:./{file.name}") if commit else b""
+
+
+def list_committed_files(folder: Path) -> set[Path]:
+    """Return the files below a folder that the current commit has."""
+    return _list_files(folder, "ls-tree", "-r", "-z", "--name-only", "HEAD")
+
+
+def list_changed_files(folder: Path, *commits: str) -> set[Path]:
+    """Return the tracked files below a folder that differ between two commits, or between one and the work tree."""
+    return _list_files(
+        folder, "--no-optional-locks", "diff", "-z", "--name-only", "--no-renames", "--relative", *commits
+    )
+
+
+def _list_files(folder: Path, *arguments: str) -> set[Path]:
+    names = read_git_output(folder, *arguments, "--").split(b"\0")
+    return {folder / os.fsdecode(name) for name in names if name}

@@ -21,6 +21,13 @@ from typing import Literal
 
 import msgspec
 
+from apiglot.git_process import (
+    list_changed_files,
+    list_committed_files,
+    read_committed_file,
+    read_git_output,
+    read_head,
+)
 from apiglot.record import Record
 from apiglot.signals import defer_signals
 
@@ -30,6 +37,9 @@ PROJECT_JOURNAL = f".undo{TEMPORARY_SUFFIX}"
 _FORMAT = 1
 _LOG = "log"
 _STAMP = "stamp"
+"""An empty file whose time is in the header of the log."""
+_HEAD = "head"
+"""A file with the commit that was checked out when the command began."""
 
 
 class _Step(Record, frozen=True, kw_only=True):
@@ -54,6 +64,9 @@ class Journal:
         self._steps: list[_Step] = []
         self._offsets: list[int] = []
         """Where each step starts in the log."""
+        self._head = ""
+        self.committed: set[Path] = set()
+        """The files that have come to a new commit since the command was killed, and still match it."""
 
     def __len__(self) -> int:
         return len(self._steps)
@@ -89,7 +102,7 @@ class Journal:
             copy.unlink(missing_ok=True)
 
     def undo(self, start: int = 0) -> list[str]:
-        """Restore the files as they were before step `start`, except those that someone else has changed since.
+        """Restore the files as they were before step `start`, except those that were changed or committed since.
 
         Returns:
             The copies that remain: the old versions of the PO files that someone else has changed.
@@ -110,9 +123,13 @@ class Journal:
             originals = {path: self._show_original(path, indexes[0]) for path, indexes in history.items()}
             needed = set()
             for path, indexes in reversed(history.items()):
-                if not self._restore(path, indexes) and (original := originals[path]):
+                if self._locate(path) in self.committed:
+                    is_safe = self._was_committed(path, indexes[0])
+                else:
+                    is_safe = self._restore(path, indexes)
+                if not is_safe and (original := originals[path]):
                     needed.add(original)
-            for copy in copies.union(filter(None, originals.values())) - needed:
+            for copy in copies.union(filter(None, originals.values())) - needed - self.committed:
                 _remove_copy(copy)
             self._remove_new_folders(start)
             self._forget(start)
@@ -145,6 +162,26 @@ class Journal:
                 self._steps.append(msgspec.json.decode(line, type=_Step))
                 self._offsets.append(offset)
             offset += len(line)
+        self._find_committed_files()
+
+    def _find_committed_files(self) -> None:
+        """Apiglot's output is deterministic, so a file can have the bytes that it wrote and yet come from git."""
+        with contextlib.suppress(FileNotFoundError):
+            self._head = (self._folder / _HEAD).read_text(encoding="ascii", errors="replace")
+        if not self._head.isalnum():
+            self._head = ""
+        up = read_git_output(self._root, "rev-parse", "--show-cdup").decode().strip()
+        top = Path(os.path.normpath(self._root / up))
+        changed = list_changed_files(top, self._head, "HEAD") if self._head else list_committed_files(top)
+        self.committed = changed - list_changed_files(top, "HEAD")
+
+    def _was_committed(self, path: str, index: int) -> bool:
+        """Return whether git has the version of a file that a step replaced."""
+        backup = self._locate_backup(index)
+        if not backup.is_file():
+            return True
+        committed = read_committed_file(self._locate(path), self._head)
+        return backup.read_bytes().splitlines() == committed.splitlines()
 
     def _format_header(self) -> bytes:
         # Git does not store the times of files.
@@ -162,6 +199,8 @@ class Journal:
             self.discard()
             self._folder.mkdir()
             (self._folder / _STAMP).touch()
+            if self._folder.name == PROJECT_JOURNAL:
+                (self._folder / _HEAD).write_text(read_head(self._root), encoding="ascii")
             (self._folder / _LOG).write_bytes(self._format_header())
         with (self._folder / _LOG).open("ab") as log:
             self._offsets.append(log.tell())
