@@ -76,7 +76,7 @@ class Output:
         """Return the files at the output's path, without hidden ones such as the record of ownership."""
         path = project / self.path.format(locale=locale)
         found = [path] if path.is_file() else sorted(path.rglob("*"))
-        return [file for file in found if file.is_file() and not file.name.startswith(".")]
+        return [file for file in found if file.is_file() and "/." not in file.as_posix().removeprefix(path.as_posix())]
 
 
 def _export(name: str, form: str, path: str, by: str = "kind") -> Output:

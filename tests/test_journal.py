@@ -15,6 +15,7 @@ from apiglot import Project, QueryError, RenderError
 from apiglot.journal import PROJECT_JOURNAL
 from apiglot.locking import write_project
 
+from tests.commands.conftest import git
 from tests.small_sources import snapshot, write
 
 pytestmark = [pytest.mark.slow, pytest.mark.skipif(sys.platform == "win32", reason="needs POSIX signals and limits")]
@@ -44,7 +45,8 @@ main(sys.argv[4:])
 PLANS = """
 import os, signal, sys
 from pathlib import Path
-from apiglot.file_plan import apply_plan, plan_files, read_tree
+from apiglot.file_writing import apply_plan
+from apiglot.file_plan import plan_files, read_tree
 from apiglot.locking import write_project
 
 step = int(sys.argv[1])
@@ -56,7 +58,8 @@ def kill(event, arguments):
             os.kill(os.getpid(), signal.SIGKILL)
 
 def apply(files):
-    apply_plan(plan_files(files, read_tree(Path("files")), lambda *_: True), Path(), "files")
+    old = read_tree(Path("files"))
+    apply_plan(plan_files(files, old, remove=old, taken_in=old), Path(), "files")
 
 def run():
     with write_project(Path()):
@@ -218,6 +221,34 @@ def test_after_a_kill_even_a_reading_command_restores_the_project(project):
     assert result.returncode == 0
     assert "an earlier command was killed, and its changes are now undone" in result.stderr
     assert read_files(project) == before
+
+
+@pytest.mark.parametrize("origin", ["a colleague", "the killed command"])
+def test_recovery_leaves_committed_files_alone(project, origin):
+    git(project, "init", "-qb", "main")
+    commit(project)
+    git(project, "checkout", "-qb", "colleague")
+    Project.load(project).import_and_update()
+    commit(project)
+    git(project, "checkout", "-q", "main")
+    kill_between_the_catalogs(project)
+    if origin == "a colleague":
+        git(project, "reset", "-q", "--hard")
+        git(project, "clean", "-fdq")
+        git(project, "merge", "-q", "colleague")
+    else:
+        commit(project)
+    assert (project / PROJECT_JOURNAL).is_dir()
+
+    assert run(project, "stats").returncode == 0
+
+    assert git(project, "status", "--short") == ""
+    assert TRANSLATIONS.items() <= read_translations(project).items()
+
+
+def commit(project):
+    git(project, "add", ".")
+    git(project, "commit", "-qm", "Change")
 
 
 @pytest.mark.parametrize("accident", ["edit", "edited copy", "lost journal"])

@@ -2,14 +2,19 @@
 
 import pytest
 from apiglot.errors import FileChangedError, OutputError
-from apiglot.file_plan import apply_plan, plan_files, plan_new_files, retry_if_changed
+from apiglot.file_plan import File, Plan, plan_files, plan_new_files, retry_if_changed
+from apiglot.file_writing import apply_plan
 from apiglot.ownership import plan_output, read_record
 
 from tests.small_sources import snapshot, write
 
 
-def plan(root, files, folder="", writer="export", recognize=tuple, **more):
+def plan(root, files, folder="", writer="schemas", recognize=tuple, **more):
     return plan_output(root, folder, writer, files, recognize=recognize, **more)
+
+
+def plan_all(desired, existing):
+    return plan_files(desired, existing, remove=existing, taken_in=existing)
 
 
 def publish(root, files, **more):
@@ -22,8 +27,8 @@ def test_only_recorded_files_are_removed(tmp_path):
 
     publish(tmp_path, {"a": "2"})
 
-    assert {path.name for path in tmp_path.iterdir()} == {".apiglot-export", "a", "mine"}
-    assert read_record(tmp_path, "export") == {"a"}
+    assert {path.name for path in tmp_path.iterdir()} == {".apiglot-schemas", "a", "mine"}
+    assert read_record(tmp_path, "schemas") == {"a"}
 
 
 def test_a_removed_path_is_free_for_the_user(tmp_path):
@@ -39,7 +44,7 @@ def test_a_file_can_change_the_case_of_its_name(tmp_path):
 
     publish(tmp_path, {"limit": "2"})
 
-    assert snapshot(tmp_path).keys() == {".apiglot-export", "limit"}
+    assert snapshot(tmp_path).keys() == {".apiglot-schemas", "limit"}
 
 
 def test_every_file_in_the_way_is_named(tmp_path):
@@ -64,7 +69,7 @@ def test_a_missing_record_is_no_change_and_is_written(tmp_path):
     apply_plan(found, tmp_path)
 
     assert not found
-    assert read_record(tmp_path, "export") == {"a"}
+    assert read_record(tmp_path, "schemas") == {"a"}
 
 
 def test_a_recorded_file_without_its_marker_belongs_to_the_user(tmp_path):
@@ -85,16 +90,16 @@ def test_a_writer_does_not_take_the_files_of_a_record_above_or_below(tmp_path, f
 
 def test_a_record_survives_a_merge_conflict_and_crlf_but_cannot_leave_its_folder(tmp_path):
     publish(tmp_path, {"a": "1"})
-    record = tmp_path / ".apiglot-export"
+    record = tmp_path / ".apiglot-schemas"
     lines = b"<<<<<<< HEAD\n./b\n=======\n./c\n>>>>>>> other\n./../outside\n.//etc/passwd\n"
     record.write_bytes((record.read_bytes() + lines).replace(b"\n", b"\r\n"))
 
-    assert read_record(tmp_path, "export") == {"a", "b", "c"}
+    assert read_record(tmp_path, "schemas") == {"a", "b", "c"}
 
 
 def test_a_record_in_a_newer_format_asks_for_an_upgrade(tmp_path):
     publish(tmp_path, {"a": "1"})
-    record = tmp_path / ".apiglot-export"
+    record = tmp_path / ".apiglot-schemas"
     record.write_text(record.read_text().replace("Format 1", "Format 2"))
 
     with pytest.raises(OutputError, match="upgrade Apiglot"):
@@ -105,7 +110,7 @@ def test_a_record_in_a_newer_format_asks_for_an_upgrade(tmp_path):
 def test_a_plan_changes_nothing_if_one_of_its_files_was_saved_meanwhile(tmp_path, saved):
     write(tmp_path, {"changed": "old", "removed": "old", "before": "old"})
     desired = {"a/new": "new", "added": "new", "before": "new", "changed": "new"}
-    found = plan_files(desired, snapshot(tmp_path), lambda *_: True)
+    found = plan_all(desired, snapshot(tmp_path))
     expected = snapshot(write(tmp_path, {saved: "saved"}))
 
     with pytest.raises(FileChangedError, match=f"^{saved}: changed while Apiglot was running"):
@@ -122,11 +127,11 @@ def test_a_file_that_appears_meanwhile_does_not_enter_the_record(tmp_path):
     with pytest.raises(FileChangedError):
         apply_plan(found, tmp_path)
 
-    assert read_record(tmp_path, "export") == {"a"}
+    assert read_record(tmp_path, "schemas") == {"a"}
 
 
 def test_a_plan_can_be_applied_twice(tmp_path):
-    found = plan_files({"a": "new"}, snapshot(write(tmp_path, {"a": "old", "b": "old"})), lambda *_: True)
+    found = plan_all({"a": "new"}, snapshot(write(tmp_path, {"a": "old", "b": "old"})))
 
     apply_plan(found, tmp_path)
     apply_plan(found, tmp_path)
@@ -139,3 +144,32 @@ def test_retries_end_with_the_error(tmp_path):
 
     with pytest.raises(FileChangedError):
         retry_if_changed(lambda: apply_plan(plan_new_files({"a": "new"}), tmp_path))
+
+
+@pytest.mark.parametrize(
+    "unproved",
+    [
+        Plan(changed=(File(path="mine.po", content=b"new"),)),
+        Plan(added=(File(path="mine.po", content=b"new"),)),
+        Plan(removed=("mine.po",)),
+        Plan(first=(File(path="mine.po", content=b"new"),)),
+        Plan(last=(File(path="mine.po", content=b""),)),
+        Plan(removed=("mine.po",), taken_in=("mine.po",)),
+    ],
+    ids=["changed", "added", "removed", "first", "last", "taken in without reading"],
+)
+def test_no_part_of_a_plan_touches_a_file_without_proof(tmp_path, unproved):
+    before = snapshot(write(tmp_path, {"mine.po": "mine"}))
+
+    with pytest.raises(OutputError, match=r"^mine\.po: already exists and was not generated by Apiglot"):
+        apply_plan(unproved, tmp_path)
+
+    assert snapshot(tmp_path) == before
+
+
+def test_lines_may_be_added_to_any_file(tmp_path):
+    write(tmp_path, {"mine": "one\nthree\n"})
+
+    apply_plan(plan_files({"mine": "one\ntwo\nthree\n"}, snapshot(tmp_path)), tmp_path)
+
+    assert snapshot(tmp_path) == {"mine": b"one\ntwo\nthree\n"}

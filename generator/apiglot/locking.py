@@ -10,7 +10,8 @@ from collections.abc import Iterator
 from pathlib import Path
 
 from apiglot.errors import OutputError
-from apiglot.file_plan import all_or_nothing, convert_os_error
+from apiglot.file_plan import convert_os_error
+from apiglot.file_writing import all_or_nothing
 from apiglot.journal import PROJECT_JOURNAL, Journal
 from apiglot.signals import defer_signals, unwind_on_termination
 
@@ -60,7 +61,8 @@ def _undo_killed_command(project: Path) -> tuple[str, ...]:
     journal = Journal(project)
     try:
         journal.load()
-        notices = ["warning: an earlier command was killed, and its changes are now undone"] if len(journal) else []
+        changes = "uncommitted changes" if journal.committed else "changes"
+        notices = [f"warning: an earlier command was killed, and its {changes} are now undone"] if len(journal) else []
         notices += [
             f"warning: {copy} is the old version of a file that was edited since; `apiglot update` merges the two"
             for copy in journal.undo()

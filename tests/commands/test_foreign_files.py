@@ -215,3 +215,14 @@ def test_scattered_files_survive_any_sequence_of_commands(run, project, tmp_path
         for each in ("import ../crds", command):
             run(each, cwd=project)
             assert_intact(tmp_path, foreign)
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("path", ["404.html", "en/reference/air/fan-v1/index.html"])
+def test_a_site_without_a_record_does_not_prove_every_file_in_its_folders(run, tmp_path, path):
+    run("build crds/lamp.yaml --site pub")
+    remove_records(tmp_path / "pub")
+    write(tmp_path / "pub", {path: "mine"})
+
+    assert f"{path}: already exists" in run("build crds --site pub", exit_code=3).stderr
+    assert_intact(tmp_path / "pub", {path: "mine"})

@@ -34,7 +34,7 @@ def test_project_without_a_site_writes_and_checks_only_its_exports(start, tmp_pa
 
     Project.load(tmp_path).generate()
 
-    assert all(path.startswith("docs/api/") for path in contents(tmp_path).keys() - before.keys())
+    assert all(path.startswith(("docs/api/", ".apiglot/cache/")) for path in contents(tmp_path).keys() - before.keys())
     assert set() == errors(tmp_path)
     assert "mkdocs.yml" not in before
     assert b"apiglot build" not in before[".github/workflows/apiglot.yml"]

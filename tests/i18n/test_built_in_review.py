@@ -8,6 +8,7 @@ from apiglot.harvest.results import Candidate
 from apiglot.harvest.storing import store_candidates
 from apiglot.i18n.built_in_review import copy_built_in
 from apiglot.i18n.entries import Catalog, Entry
+from apiglot.i18n.formats import FORMAT_HEADER
 from apiglot.i18n.po import format_po
 from apiglot.i18n.supplied import is_unedited_copy
 from apiglot.workspace.documents import build_document
@@ -154,7 +155,8 @@ def test_accepting_a_copy_does_not_hide_a_translation_that_was_shared_later(lamp
 def test_a_translation_from_another_branch_wins_over_a_copy(lamps, domain):
     run(lamps, "update", "--review", "Lamp")
     own = Entry(msgid=LIST, msgstr="Перелік {kind}.", flags=("fuzzy",))
-    po_file(lamps, "uk", domain).write_text(format_po(Catalog(domain=domain, entries=(own,))), encoding="utf-8")
+    catalog = Catalog(domain=domain, header=(FORMAT_HEADER,), entries=(own,))
+    po_file(lamps, "uk", domain).write_text(format_po(catalog), encoding="utf-8")
 
     run(lamps, "update")
 

@@ -14,6 +14,7 @@ from apiglot.i18n.translations import Translations
 from tests.i18n.builders import LAYOUT, format_catalogs, message, started, translated
 
 PO = "locales/uk/LC_MESSAGES/storage.po"
+SIGNATURE = "#: model/api.yaml\n"
 
 
 def written(project: Path, texts: dict[str, str]) -> Path:
@@ -44,7 +45,9 @@ def test_a_new_locale_is_one_more_name_in_the_layout(tmp_path: Path):
 
 
 def test_every_broken_catalog_is_named_once_all_are_read(tmp_path: Path):
-    written(tmp_path, {PO: 'msgid "A"\n', "locales/a.pot": "x\n", "locales/uk/glossary.csv": "en\n"})
+    written(
+        tmp_path, {PO: f'msgid "A"\n{SIGNATURE}', "locales/a.pot": f"x\n{SIGNATURE}", "locales/uk/glossary.csv": "en\n"}
+    )
     read = read_catalogs(tmp_path, LAYOUT)
 
     with pytest.raises(CatalogError) as caught:
@@ -59,7 +62,7 @@ def test_every_broken_catalog_is_named_once_all_are_read(tmp_path: Path):
 
 
 def test_one_broken_catalog_is_raised_as_it_is(tmp_path: Path):
-    written(tmp_path, {PO: 'msgid "A"\n'})
+    written(tmp_path, {PO: f'{SIGNATURE}msgid "A"\n'})
 
     with pytest.raises(CatalogError, match=r"cut off$"):
         read_catalogs(tmp_path, LAYOUT).readable()

@@ -70,7 +70,8 @@ def harvest(
     """Import translations from existing pages for review.
 
     PAGE is a kubernetes.io page or print view, a translated OpenAPI document or CRD, or a folder of them. Translations
-    are added to the catalogs as fuzzy, unless you use --accept. Existing translations are never changed.
+    are added to the catalogs as fuzzy, unless you use --accept. Existing translations are not changed, except that
+    --accept takes the corrections that someone made in a generated document.
 
     \b
     Example:

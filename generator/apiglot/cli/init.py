@@ -19,7 +19,7 @@ if TYPE_CHECKING:
 
 
 @click.command()
-@click.argument("folder", metavar="DIR", required=False, type=click.Path(path_type=Path, file_okay=False))
+@click.argument("folder", metavar="DIR", required=False, type=click.Path(path_type=Path))
 @click.argument("sources", metavar="[SOURCE]...", nargs=-1)
 @click.option(
     "--locales", default="en,uk,ko", show_default=True, help="Comma-separated locale codes, the source language first."
@@ -59,7 +59,14 @@ def init(
     if no_site and commit_pages is not None:
         flag = "--commit-pages" if commit_pages else "--no-commit-pages"
         warn_of_no_effect(flag, "with --no-site: it applies only to the pages of a site")
+    from apiglot.commands.starting import occupied_folders
+    from apiglot.commands.starting.scaffold import NewProject
     from apiglot.project import Project
+
+    if not (folder / "apiglot.yml").exists() and occupied_folders.is_source(folder, sources):
+        new = NewProject(locales=codes, title=_decode_title(title), site=not no_site)
+        command = occupied_folders.format_command(occupied_folders.suggest_folder(Path()), (str(folder), *sources), new)
+        raise click.UsageError(f"{folder} is a source, but the first argument is the project's folder; run `{command}`")
 
     def print_files(written: Sequence[str], steps: Sequence[str]) -> None:
         for line in (*(f"added {path}" for path in written), *steps):

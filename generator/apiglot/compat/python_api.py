@@ -10,7 +10,7 @@ ALIASES = {
     "ImportRequest": "apiglot.commands.importing.planning:ImportRequest",
     "NewProject": "apiglot.commands.starting.scaffold:NewProject",
     "answer": "apiglot.document.query:resolve_query",
-    "apply": "apiglot.file_plan:apply_plan",
+    "apply": "apiglot.file_writing:apply_plan",
     "build_site": "apiglot.site.assembly.build:build_site",
     "compared": "apiglot.commands.comparing.api.compare:compare_sides",
     "covered": "apiglot.commands.publishing.coverage:measure_coverage",

@@ -8,7 +8,7 @@ from __future__ import annotations
 import re
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from pathlib import Path
-from typing import NamedTuple
+from typing import NamedTuple, Protocol
 
 from msgspec.structs import replace
 
@@ -44,6 +44,19 @@ class English(NamedTuple):
     text: str
     blocks: Sequence[tuple[str, str]]
     """The msgctxt and the text of each block."""
+
+
+class Edits(Protocol):
+    """What a person has changed in a generated document."""
+
+    def read(self, place: Place) -> str:
+        """Return the text of a place of that document if it was edited, and otherwise ""."""
+
+    def knows_english(self, english: English) -> bool:
+        """Return whether the document may have been generated from a text of the current source."""
+
+    def is_new(self, candidate: Candidate) -> bool:
+        """Return whether a block of an edited text is the person's. The others are as Apiglot wrote them."""
 
 
 def load_documents(
@@ -96,6 +109,7 @@ class DocumentHarvester(Harvester):
         super().__init__(api, messages, context)
         self._messages_by_key = {message.key: message for message in messages}
         self._is_reading_document = False
+        self._edits: Edits | None = None
         self._commonmark_paths: set[MessagePath] = set()
 
     def add_document(
@@ -104,6 +118,7 @@ class DocumentHarvester(Harvester):
         original: ProseDocument | None,
         current: ProseDocument,
         english: Mapping[_Position, English],
+        edits: Edits | None = None,
     ) -> None:
         """Match the texts of a translated document to messages, and record its drift.
 
@@ -112,6 +127,7 @@ class DocumentHarvester(Harvester):
             original: The English that it was translated from, if that is known.
             current: The project's source.
             english: The texts of that source, by their position.
+            edits: For a document that Apiglot generated, the only texts to take.
         """
         source_locale = self._context.source.locale
         pairing = Pairing(original or current, twin)
@@ -127,19 +143,25 @@ class DocumentHarvester(Harvester):
                 if translation.text != (expected := localize_path(source.text, source_locale, self._context.locale)):
                     drift.append(Drift(label=source.label, why=f"{translation.text} instead of {expected}"))
                 continue
+            text = (edits.read(translation) if edits else translation.text).strip()
+            if edits and not text:
+                continue
             paths: list[MessagePath | None] = [
                 self._register(place, english[_position(place)], current.find_syntax(place)) for place in places
             ]
-            for path in paths or [None]:
-                known = source.text if original else ""
-                texts.append(PageText(label=source.label, path=path, text=translation.text.strip(), english=known))
+            known = source.text if original else ""
+            if edits and not original and edits.knows_english(english[_position(source)]):
+                known = english[_position(source)].text
+            texts += [PageText(label=source.label, path=path, text=text, english=known) for path in paths or [None]]
 
         matched = {_position(translation) for _, translation in pairing.places}
         orphans = [place for place in _list_texts(twin, source_locale) if _position(place) not in matched]
-        texts += [PageText(label=place.label, path=None, text=place.text) for place in orphans]
         missing = [place.label for place in _list_texts(current, source_locale) if _position(place) not in covered]
+        if edits:
+            orphans, missing = [place for place in orphans if edits.read(place)], []
+        texts += [PageText(label=place.label, path=None, text=place.text) for place in orphans]
 
-        self._is_reading_document = True
+        self._is_reading_document, self._edits = True, edits
         self.add_page(twin.root.file.document.name, texts)
         self._is_reading_document = False
         self._pages[-1] = replace(self._pages[-1], missing=tuple(missing), drift=tuple(drift), is_document=True)
@@ -173,6 +195,8 @@ class DocumentHarvester(Harvester):
             candidates = [
                 replace(each, doubt="", is_too_long=False) if each.is_too_long else each for each in candidates
             ]
+        if self._edits:
+            candidates = list(filter(self._edits.is_new, candidates))
         return replace(outcome, found=tuple(candidates))
 
     def _create_candidate(self, message: Message, match: Match) -> Candidate:

@@ -10,13 +10,13 @@ from charset_normalizer import from_bytes
 from msgspec.structs import replace
 
 from apiglot.errors import ConfigError
-from apiglot.file_plan import is_generated_page
 from apiglot.harvest.api_index import ApiIndex, PageText
 from apiglot.harvest.layouts import original_file_name, read_page
 from apiglot.harvest.matching import fingerprint
 from apiglot.harvest.record import digest_page, is_reference_page
 from apiglot.i18n.texts import Path as MessagePath
-from apiglot.ownership import read_record
+from apiglot.ownership import is_generated_page
+from apiglot.ownership.records import Records
 
 _SUFFIXES = frozenset({".md", ".markdown", ".html", ".htm", ".txt", ".yaml", ".yml"})
 _MAX_BYTES = 64 * 1024 * 1024
@@ -63,21 +63,16 @@ def load_pages(
         yield _identify(page._replace(texts=texts), file)
 
 
-def is_generated_source(file: Path) -> bool:
-    """Return whether a `source` output wrote a file, which is given by its resolved path."""
-    return any(file.relative_to(folder).as_posix() in (read_record(folder, "source") or ()) for folder in file.parents)
-
-
 def _identify(page: Page, file: Path) -> Page:
     # A `doc-ru-` file is only a part of a CRD, so no export takes its place.
     if file.suffix in (".yaml", ".yml") and page.texts and original_file_name(file.name) == file.name:
-        if is_generated_source(file.resolve()):
+        if any(listing.writer == "source" for listing in Records().find_listings(file.resolve())):
             return page._replace(generated_file=file.resolve())
         return page._replace(digest=digest_page(file.read_bytes()), is_reference=True)
     if file.suffix != ".md" or file.stat().st_size > _MAX_BYTES:
         return page
     content = file.read_bytes()
-    if is_generated_page(page.name, content):
+    if is_generated_page(content):
         return page._replace(generated_file=file.resolve())
     return page._replace(digest=digest_page(content), is_reference=is_reference_page(content))
 

@@ -54,7 +54,7 @@ def plan_record(root: Path, locales_folder: str, locale: str, pages: Mapping[str
         return Plan()
     entries = sorted((" ".join(name.split()), digest) for digest, name in {**pages, **recorded}.items())
     text = _HEADER + "".join(f"{digest} {name}\n" for name, digest in entries)
-    return plan_files({path: text.encode(errors="replace")}, existing, lambda *_: True)
+    return plan_files({path: text.encode(errors="replace")}, existing)
 
 
 def _record_path(locales_folder: str, locale: str) -> str:

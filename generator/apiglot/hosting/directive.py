@@ -9,9 +9,9 @@ import msgspec
 
 from apiglot.document.sitemap import ROOT
 from apiglot.errors import ConfigError
-from apiglot.file_plan import is_generated_page
 from apiglot.hosting.settings import convert_options
 from apiglot.model.yaml_reader import parse_yaml
+from apiglot.ownership import is_generated_page
 from apiglot.record import Record
 
 DIRECTIVE = re.compile(r"^ {0,3}::: *apiglot(?: +(?P<target>.*))?$(?P<options>(?:\n +(?!:::)\S.*)*)", re.MULTILINE)
@@ -60,4 +60,4 @@ def embeds_page(content: bytes) -> bool:
 def is_stub(content: bytes) -> bool:
     """Return whether a file is a stub to which nobody has added text."""
     body = content.partition(b"\n---")[2].strip()
-    return is_generated_page("", content) and embeds_page(body) and b"\n" not in body
+    return is_generated_page(content) and embeds_page(body) and b"\n" not in body

@@ -9,6 +9,7 @@ import msgspec
 import yaml
 
 from apiglot.errors import CatalogError
+from apiglot.model.comments import copy_comments
 
 _URL = re.compile(r"https?://[^\s<>\"]+")
 _CREATIVE_COMMONS = re.compile(r"cc-(by(?:-nc)?(?:-sa|-nd)?)-([34]\.0)")
@@ -62,7 +63,7 @@ def read_attributions(root: Path, locales_folder: str, locale: str) -> tuple[Att
 
 
 def add_attribution(content: bytes, attribution: Attribution) -> bytes:
-    """Return the content of a valid attribution file with one more entry, keeping its comments if possible."""
+    """Return the content of a valid attribution file with one more entry, keeping its comments."""
     entries = [*(yaml.safe_load(content) or ()), msgspec.to_builtins(attribution)]
     opening = content.rstrip() + b"\n" if content.strip() else _HEADER.encode()
     appended = opening + yaml.safe_dump(entries[-1:], allow_unicode=True, sort_keys=False).encode()
@@ -71,4 +72,5 @@ def add_attribution(content: bytes, attribution: Attribution) -> bytes:
             return appended
     except yaml.YAMLError:
         pass  # An indented or flow-style list cannot be continued at the margin.
-    return (_HEADER + yaml.safe_dump(entries, allow_unicode=True, sort_keys=False)).encode()
+    text = yaml.safe_dump(entries, allow_unicode=True, sort_keys=False)
+    return copy_comments(content.decode("utf-8-sig", errors="replace"), text).encode()

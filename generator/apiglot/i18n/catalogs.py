@@ -12,11 +12,11 @@ from apiglot.config import ENGLISH
 from apiglot.errors import CatalogError
 from apiglot.file_plan import is_leftover
 from apiglot.i18n.entries import Header
-from apiglot.i18n.formats import require_known_format
 from apiglot.i18n.glossary import Glossary, parse_glossary
 from apiglot.i18n.headers import make_header, merge_header
 from apiglot.i18n.messages import FLAG, Message
-from apiglot.i18n.po import Catalog, Entry, read_po
+from apiglot.i18n.own_catalogs import CatalogFile, FindKeys, select_own_files
+from apiglot.i18n.po import Catalog, Entry
 from apiglot.i18n.stored_entries import interpret_entries
 from apiglot.i18n.texts import ARCHIVE
 from apiglot.record import Record
@@ -43,6 +43,8 @@ class Catalogs(Record, frozen=True, kw_only=True):
     """The unreadable files. Nothing may be written while there is one."""
     contents: tuple[tuple[str, bytes], ...] = ()
     """The path and bytes of each POT and PO file, as they were parsed."""
+    foreign: tuple[str, ...] = ()
+    """The POT and PO files of another program. They are in none of the other attributes."""
 
     def of(self, locale: str) -> tuple[Catalog, ...]:
         """Return the PO files of one locale."""
@@ -68,26 +70,31 @@ class Catalogs(Record, frozen=True, kw_only=True):
         return self
 
 
-def read_catalogs(project: FilePath, layout: Layout, domain: str = "*") -> Catalogs:
-    """Read the glossaries, and the catalogs of one or all domains, for the locales of a layout."""
-    errors: list[CatalogError] = []
-    pots: list[Catalog] = []
-    catalogs: list[Catalog] = []
-    glossaries = []
-    contents: dict[str, bytes] = {}
-    for file in _list_files(project / layout.folder, f"{domain}.pot"):
-        pots += _read_catalog(file, layout.pot_path(file.stem), "", errors, contents)
+def read_catalogs(project: FilePath, layout: Layout, domain: str = "*", find_keys: FindKeys = lambda _: ()) -> Catalogs:
+    """Read the glossaries, and Apiglot's catalogs of one or all domains, for the locales of a layout.
+
+    `find_keys` helps to recognize a PO file that is not signed and has no POT file.
+    """
+    pots = _list_files(project / layout.folder, f"{domain}.pot")
+    files = [_open_catalog(file, layout.pot_path(file.stem), "") for file in pots]
     for locale in layout.locales:
-        for file in _list_files((project / layout.po_path(locale, ARCHIVE)).parent, f"{domain}.po"):
-            catalogs += _read_catalog(file, layout.po_path(locale, file.stem), locale, errors, contents)
+        translations = _list_files((project / layout.po_path(locale, ARCHIVE)).parent, f"{domain}.po")
+        files += [_open_catalog(file, layout.po_path(locale, file.stem), locale) for file in translations]
+    own = select_own_files(files, find_keys)
+    readable = [file.parsed for file in own if isinstance(file.parsed, Catalog)]
+
+    errors = [file.parsed for file in own if isinstance(file.parsed, CatalogError)]
+    glossaries = []
+    for locale in layout.locales:
         where = layout.glossary_path(locale)
         glossaries += [(locale, found) for found in _read_glossary(project / where, where, errors)]
     return Catalogs(
-        pots=tuple(pots),
-        catalogs=tuple(catalogs),
+        pots=tuple(catalog for catalog in readable if not catalog.locale),
+        catalogs=tuple(interpret_entries(catalog) for catalog in readable if catalog.locale),
         glossaries=tuple(glossaries),
         errors=tuple(errors),
-        contents=tuple(contents.items()),
+        contents=tuple((file.where, file.content) for file in own if isinstance(file.content, bytes)),
+        foreign=tuple(file.where for file in files if file not in own),
     )
 
 
@@ -99,18 +106,11 @@ def _list_files(folder: FilePath, pattern: str) -> list[FilePath]:
         return []
 
 
-def _read_catalog(
-    file: FilePath, where: str, locale: str, errors: list[CatalogError], contents: dict[str, bytes]
-) -> Iterator[Catalog]:
+def _open_catalog(file: FilePath, where: str, locale: str) -> CatalogFile:
     try:
-        contents[where] = file.read_bytes()
-        catalog = read_po(contents[where], where, file.stem, locale)
-        require_known_format(catalog)
-        yield interpret_entries(catalog) if locale else catalog
-    except CatalogError as error:
-        errors.append(error)
+        return CatalogFile(where, locale, file.read_bytes())
     except OSError as error:
-        errors.append(CatalogError(f"cannot be read: {error.strerror}; fix that and run again", where=where))
+        return CatalogFile(where, locale, error)
 
 
 def _read_glossary(file: FilePath, where: str, errors: list[CatalogError]) -> Iterator[Glossary]:

@@ -42,14 +42,6 @@ def expects_first_format(pots: Iterable[Catalog]) -> bool:
     return not numbered or any(_FIRST_FORMAT_HEADER in pot.header for pot in numbered)
 
 
-def select_own_pots(pots: Sequence[Catalog]) -> list[Catalog]:
-    """Return Apiglot's POT files. The folder may also have those of another program."""
-    numbered = [pot for pot in pots if read_format(pot)]
-    # Before the format was stated, Apiglot's templates differed from those of gettext's tools by having no date.
-    return numbered or [pot for pot in pots if "POT-Creation-Date" not in dict(pot.header)]
-
-
 def describe_upgrade(pots: Sequence[Catalog]) -> Header:
     """Return the header fields that the successors of some POT files need for `expects_first_format`."""
-    own = select_own_pots(pots)
-    return (_FIRST_FORMAT_HEADER,) if own and expects_first_format(own) else ()
+    return (_FIRST_FORMAT_HEADER,) if pots and expects_first_format(pots) else ()

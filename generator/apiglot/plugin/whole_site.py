@@ -30,7 +30,7 @@ from apiglot.site.locale.config import read_settings
 from apiglot.site.locale.plugin import NoSettings
 from apiglot.site.locale.private_api import remove_event_handlers
 from apiglot.site.records import CONFIG_FILE, MkDocsOptions, config_path
-from apiglot.site.state_folder import STATE_DIR, locate_state
+from apiglot.state_folder import STATE_DIR, locate_state
 from apiglot.workspace.documents import build_document
 
 _log = get_plugin_logger("apiglot")

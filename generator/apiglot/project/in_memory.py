@@ -16,8 +16,9 @@ from msgspec.structs import replace
 
 from apiglot.config import FILE_NAME, Output, require_choice
 from apiglot.errors import ConfigError, ModelError
-from apiglot.file_plan import File, Plan, apply_plan, plan_files, read_files, read_tree
+from apiglot.file_plan import File, Plan, plan_files, read_files, read_tree
 from apiglot.file_stamps import stamp_files
+from apiglot.file_writing import apply_plan
 from apiglot.model.adoption import IN_MODEL, STANDALONE
 from apiglot.model.encoding import decode_unicode
 from apiglot.project.on_disk import Project
@@ -134,7 +135,9 @@ class MemoryProject(Project):
             if (current := stamp_files(watched)) != imported:
                 files = MemoryProject(self._sources, self._settings, self.adoption_name).model_files
                 folder = self.config.paths.model
-                apply_plan(plan_files(files, read_tree(self.root / folder), lambda *_: True), self.root, folder)
+                # This project has written them all, to a temporary directory of its own.
+                existing = read_tree(self.root / folder)
+                apply_plan(plan_files(files, existing, remove=existing, taken_in=existing), self.root, folder)
                 imported = current
 
         return replace(describe_site(self), sources=watched), Regeneration(self, locales, import_changes)

@@ -14,8 +14,9 @@ from typing import TYPE_CHECKING, Any, Literal, Self, get_args
 from msgspec.structs import replace
 
 from apiglot.config import FILE_NAME, By, FormatName, LayoutName, Output, load_config, parse_config, require_choice
-from apiglot.errors import ConfigError, ModelError
-from apiglot.file_plan import Plan, apply_plan, merge_plans, retry_if_changed, summarize_steps
+from apiglot.errors import ApiglotError, ConfigError, ModelError
+from apiglot.file_plan import Plan, merge_plans, retry_if_changed, summarize_steps
+from apiglot.file_writing import apply_plan
 from apiglot.locking import lock_project, recover_project, write_project
 from apiglot.model.adoption import STANDALONE
 from apiglot.workspace.state import ProjectState
@@ -103,7 +104,7 @@ class Project(ProjectState):
             on_created: Called with the paths of the new files, and the steps that are left to do by hand.
             on_imported: Called with the results of importing `sources`, as `import_and_update` returns them.
         """
-        from apiglot.commands.starting import first_import, planning
+        from apiglot.commands.starting import first_import, occupied_folders, planning
         from apiglot.commands.starting.scaffold import NewProject
 
         folder, patterns = Path(path), tuple(map(str, sources))
@@ -120,8 +121,11 @@ class Project(ProjectState):
             sources=tuple(first_import.name_sources(folder, patterns).items()),
             layout=layout,
         )
+        occupied_folders.refuse_foreign_files(folder, patterns, new)
         imported = first_import.plan_first_import(folder, new, patterns) if sources else None
         if imported:
+            # The API gives its names to further catalogs.
+            occupied_folders.refuse_foreign_files(folder, patterns, new, imported.api)
             new = replace(new, title=title or imported.api.title)
         intakes: list[Intake] = []
 
@@ -321,10 +325,19 @@ class Project(ProjectState):
             imported = None
             if sources or options.get("cluster") or not if_present or can_import(self):
                 imported = self.import_sources(*sources, **options, dry_run=False)
-            update = self._update_after_import(migrates_model=imported is None)
+            try:
+                update = self._update_after_import(migrates_model=imported is None)
+                generated = self.generate()
+            except ApiglotError as error:
+                # The command that the error recommends may need the model that is about to be undone.
+                if imported and imported.plan and "`apiglot " in error.message:
+                    error.message = (
+                        f"{error.message.rstrip('.')}. The import was undone, so first run it without --update"
+                    )
+                raise
             if update and early_update:
                 update = replace(update, plan=summarize_steps(early_update.plan, update.plan))
-            return Intake(imported=imported, update=update, generated=self.generate(), backlogs=collect_backlogs(self))
+            return Intake(imported=imported, update=update, generated=generated, backlogs=collect_backlogs(self))
 
     def _update_after_import(self, *, migrates_model: bool) -> Update | None:
         if not self.languages.uses_catalogs:
@@ -755,7 +768,7 @@ class Project(ProjectState):
         from apiglot.commands.publishing.schema_files import plan_schemas
 
         plan = plan_schemas(self, self.config.select_locales(locales), Path(folder))
-        apply_plan(plan, Path(folder))
+        apply_plan(plan, self.root, str(Path(folder).absolute()))
         return plan
 
     def explain(self, query: str, *, locale: str = "", api_version: str = "", recursive: bool = False) -> Any:

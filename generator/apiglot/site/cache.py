@@ -19,10 +19,8 @@ from apiglot.errors import OutputError
 from apiglot.file_stamps import Stamp, stamp_file
 from apiglot.i18n.shared_catalogs import list_shared_files, list_shared_folders
 from apiglot.installation import identify_installation
-from apiglot.site.state_folder import STATE_DIR, locate_state
+from apiglot.state_folder import CACHE_DIR, IGNORE_FILE, create_cache_folder, locate_state, write_cache_file
 
-CACHE_DIR = f"{STATE_DIR}/cache"
-_IGNORE_FILE = f"{CACHE_DIR}/.gitignore"
 _CHECKSUM_BYTES = sha256().digest_size
 _T = TypeVar("_T")
 
@@ -110,16 +108,9 @@ def read_entry(project: Path, name: str, kind: type[_T]) -> _T | None:
 def write_entry(project: Path, name: str, entry: object) -> None:
     """Store an entry. A failure only means that its work is redone, and a partial write fails the checksum."""
     with contextlib.suppress(OSError, OutputError, UnicodeError):
-        path = locate_state(project, f"{CACHE_DIR}/{name}")
         content = msgspec.msgpack.encode(entry)
-        path.parent.mkdir(parents=True, exist_ok=True)
-        with contextlib.suppress(FileExistsError), locate_state(project, _IGNORE_FILE).open("xb") as file:
-            file.write(b"*\n")
-        checksum = _compute_checksum(project, name, content)
-        # A copy of the project may share the file through a hard link.
-        path.unlink(missing_ok=True)
-        with path.open("xb") as file:
-            file.writelines((checksum, content))
+        create_cache_folder(project)
+        write_cache_file(project, name, _compute_checksum(project, name, content), content)
 
 
 def _compute_checksum(project: Path, name: str, content: bytes | memoryview) -> bytes:
@@ -133,5 +124,5 @@ def _identify_folder(project: Path) -> str:
 
     The file system chooses the inode and the change time of the folder's .gitignore, which is written only once.
     """
-    status = locate_state(project, _IGNORE_FILE).stat()
+    status = locate_state(project, IGNORE_FILE).stat()
     return f"{status.st_ino} {status.st_ctime_ns}"

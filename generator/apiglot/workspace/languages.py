@@ -132,13 +132,21 @@ class Languages:
     def catalogs(self) -> Catalogs:
         """The content of the locales folder, migrated in memory if an earlier release wrote it."""
         project = self._project
-        stored = read_catalogs(project.root, self.layout)
+        stored = read_catalogs(project.root, self.layout, find_keys=self._find_keys)
         try:
             migrated = migrate_catalogs(stored, lambda: project.visible.api, project.config.splits)
             return replace(migrated, catalogs=tuple(map(self.settle_english_copies, migrated.catalogs)))
         except ModelError:
             # Whatever needs the model reports this error; the catalogs can be checked without it.
             return stored
+
+    def _find_keys(self, domain: str) -> list[MessageKey]:
+        if domain == UI:
+            return [key for pot in shipped_catalogs(self.targets).pots for key in pot.by_key]
+        try:
+            return [message.key for message in self.api_messages if message.domain == domain]
+        except ModelError:
+            return []
 
     def settle_english_copies(self, catalog: Catalog) -> Catalog:
         """Return one of the project's PO files with the rules for copies of the English that need the project."""

@@ -46,7 +46,8 @@ def plan_model(project: ProjectState, api: Api, extra: Mapping[str, str | bytes]
         else:
             desired[path] = copy_comments(old, format_file(content, path))
     managed = {path for stem, path in paths.items() if stem in before or not find_comments(project.model_texts[path])}
-    return plan_files(desired, project.model_files, lambda path, _: path in desired or path in managed)
+    # The YAML files were parsed into the model, and their comments are carried over.
+    return plan_files(desired, project.model_files, remove=managed, taken_in=project.model_texts)
 
 
 def match_files(before: Mapping[str, Record], after: Mapping[str, Record]) -> dict[str, str]:

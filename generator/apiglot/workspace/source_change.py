@@ -10,7 +10,6 @@ from msgspec.structs import replace
 from apiglot.config import FILE_NAME
 from apiglot.errors import ConfigError
 from apiglot.i18n.catalogs import read_catalogs
-from apiglot.i18n.formats import select_own_pots
 from apiglot.i18n.headers import primary_language, read_source_locale
 from apiglot.i18n.source_language import name_language
 from apiglot.i18n.texts import ARCHIVE, UI
@@ -21,14 +20,14 @@ if TYPE_CHECKING:
 
 def refuse_reordered_locales(root: Path, languages: Languages) -> None:
     """Raise a ConfigError if the first locale is not the recorded one, and would lose its translations."""
-    pots = select_own_pots(languages.catalogs.pots)
+    pots = languages.catalogs.pots
     if not pots:
         return
     locale, recorded = languages.layout.source, read_source_locale(pots[0])
     if primary_language(recorded) != primary_language(locale) and _translates_own_texts(root, languages):
         raise ConfigError(
             f"the first locale is {locale}, but the catalogs translate from {name_language(recorded)}; "
-            f"put {recorded} first again, or import sources in {name_language(locale)}",
+            f"put {recorded} first again, or run `apiglot import` with sources in {name_language(locale)}",
             where=FILE_NAME,
         )
 

@@ -80,7 +80,7 @@ class SourceProse:
         descriptions = []
         counts = Counter(document.root.file.document.source for document in self.documents)
         for document in self.documents:
-            prefix = (_name_document(document),) if counts[document.root.file.document.source] > 1 else ()
+            prefix = (name_document(document),) if counts[document.root.file.document.source] > 1 else ()
             for prose in self.list_prose(document):
                 if not prose.contexts and not is_localized_path(prose.place, self._project.config.source_locale):
                     place = TextPlace(domain=COMMON, file="model/api.yaml")
@@ -158,7 +158,7 @@ def iter_recorded_messages(pots: Iterable[Catalog]) -> Iterator[Message]:
                 )
 
 
-def _name_document(document: ProseDocument) -> str:
+def name_document(document: ProseDocument) -> str:
     """Tell a document from the others of its source. A file can have several CRDs."""
     metadata = document.root.value.get("metadata")
     name = metadata.get("name") if isinstance(metadata, dict) else None

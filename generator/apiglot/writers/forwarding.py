@@ -10,15 +10,15 @@ from jinja2 import Environment
 
 from apiglot.document.forwarding import ForwardingPage
 from apiglot.document.sitemap import INDEX
-from apiglot.file_plan import is_generated_page
 from apiglot.model.yaml_writer import format_scalar
+from apiglot.ownership import is_generated_page
 from apiglot.writers.markdown import safe_uri
 from apiglot.writers.templates import render_template
 
 
 def is_forwarding_page(content: bytes) -> bool:
     """Return whether a Markdown file is a generated forwarding page."""
-    return is_generated_page("", content) and b"\nforwards_anchors: true" in content
+    return is_generated_page(content) and b"\nforwards_anchors: true" in content
 
 
 def render_forwarding_page(page: ForwardingPage, jinja: Environment, relocate: Callable[[str], str] = str) -> str:

@@ -23,6 +23,7 @@ SINGLE = {example.check for example in EXAMPLES}
 TESTED_ELSEWHERE = {
     "adopted-path-unknown",
     "cel-missing",
+    "document-edited",
     "example-mismatch",
     "example-unchecked",
     "flags-lost",

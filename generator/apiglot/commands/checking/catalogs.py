@@ -10,7 +10,7 @@ from apiglot.commands.checking.drift import report_drift
 from apiglot.commands.checking.locale_folders import check_locale_folders
 from apiglot.commands.translating.updating import contexts, plan_update
 from apiglot.config import FILE_NAME
-from apiglot.file_plan import is_generated_page, read_tree
+from apiglot.file_plan import read_tree
 from apiglot.i18n.catalogs import message_flags
 from apiglot.i18n.checks.finding import Context, Finding, create_finding
 from apiglot.i18n.checks.locale import (
@@ -24,6 +24,7 @@ from apiglot.i18n.drafts import find_errors
 from apiglot.i18n.lost_flags import check_lost_flags
 from apiglot.i18n.messages import unused_splits
 from apiglot.i18n.shared_catalogs import read_shared_catalogs
+from apiglot.ownership import is_generated_page
 from apiglot.workspace.state import ProjectState
 from apiglot.writers.markdown import remove_original_slots
 from apiglot.writers.mkdocs import is_partial
@@ -91,7 +92,7 @@ def _check_user_pages(project: ProjectState, context: Context, pages: Mapping[st
         return
     docs, word = project.config.paths.docs, project.languages.translations(context.locale).ui
     for path, content in pages.items():
-        if not is_generated_page(path, content) and not is_partial(path.removeprefix(f"{docs}/")):
+        if not is_generated_page(content) and not is_partial(path.removeprefix(f"{docs}/")):
             english = (
                 project.root / docs / project.config.source_locale / path.removeprefix(f"{docs}/{context.locale}/")
             )

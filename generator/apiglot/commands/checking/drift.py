@@ -6,6 +6,7 @@ import difflib
 import re
 from collections.abc import Iterator
 
+from apiglot.commands.checking.locale_folders import find_foreign_catalogs
 from apiglot.file_plan import Plan, read_tree
 from apiglot.i18n.checks.finding import Finding, create_finding
 from apiglot.i18n.po_update import differ_only_in_hints
@@ -21,8 +22,10 @@ _STRAY_PAGE = (
 def report_drift(plan: Plan, project: ProjectState, folder: str, noun: str) -> Iterator[Finding]:
     """Report each file that a plan would add, change or remove, as `<noun>-missing`, `-stale` or `-orphaned`.
 
-    Pages that are missing from their ownership list are reported too.
+    Edited documents, and pages that are missing from their ownership list, are reported too.
     """
+    for path, remedy in plan.edited:
+        yield create_finding("document-edited", _relative_path(folder, path), remedy)
     for file in plan.added:
         yield create_finding(f"{noun}-missing", _relative_path(folder, file.path))
     for file in plan.changed:
@@ -45,7 +48,9 @@ def check_line_endings(project: ProjectState) -> Iterator[Finding]:
     paths = project.config.paths
     folders = (paths.model, paths.locales, *([paths.docs] if project.config.site else []))
     files = read_tree(project.root, *folders, suffixes=(".yaml", ".po", ".pot", ".md"))
-    if found := [path for path, content in files.items() if b"\r\n" in content]:
+    windows_files = {path: content for path, content in files.items() if b"\r\n" in content}
+    foreign = find_foreign_catalogs(project, windows_files) if windows_files else set()
+    if found := [path for path in windows_files if path not in foreign]:
         advice = "add `* text=auto eol=lf` to .gitattributes, then run `git add --renormalize .`"
         what = f"line endings are CRLF in {format_count(len(found), 'file')}; {advice}"
         yield create_finding("lines-windows", found[0], what)

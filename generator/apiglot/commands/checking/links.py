@@ -9,8 +9,9 @@ from functools import cache
 from itertools import count
 
 from apiglot.commands.publishing.generated import GeneratedFiles
-from apiglot.file_plan import is_generated_page, read_tree
+from apiglot.file_plan import read_tree
 from apiglot.i18n.checks.finding import Finding, create_finding
+from apiglot.ownership import is_generated_page
 from apiglot.workspace.state import ProjectState
 
 _LINK = re.compile(r"\](?<!\\\])\((?!<)([^()\s]+)\)")
@@ -91,7 +92,7 @@ def _report_broken_links(path: str, text: str, pages: _LocalePages, docs: str) -
     md = Markdown(extensions=_EXTENSIONS)
     numbers = count()
     numbered = _LINK.sub(lambda _: f"](link-{next(numbers)})", text)
-    lines, is_generated = numbered.split("\n"), is_generated_page(path, text.encode())
+    lines, is_generated = numbered.split("\n"), is_generated_page(text.encode())
     converted = cache(lambda source: md.reset().convert(source))
     for number, match in enumerate(_LINK.finditer(text)):
         if fault := pages.fault(path, match[1]):

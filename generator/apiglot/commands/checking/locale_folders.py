@@ -2,14 +2,18 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator
+from collections.abc import Iterator, Mapping
 
 from apiglot.config import FILE_NAME
 from apiglot.file_plan import read_tree
 from apiglot.i18n.checks.finding import Finding, create_finding
+from apiglot.i18n.entries import MessageKey
 from apiglot.i18n.headers import primary_language
+from apiglot.i18n.own_catalogs import CatalogFile, select_own_files
 from apiglot.i18n.shared_catalogs import list_shared_files
 from apiglot.workspace.state import ProjectState
+
+_ANY_LOCALE = "und"
 
 
 def check_locale_folders(project: ProjectState) -> Iterator[Finding]:
@@ -31,13 +35,34 @@ def check_locale_folders(project: ProjectState) -> Iterator[Finding]:
 
 
 def _list_own_files(project: ProjectState) -> Iterator[str]:
-    """Yield the PO files and glossaries in the locales folder, except those read as built-in or shared catalogs."""
-    folder = project.root / project.languages.layout.folder
+    """Yield Apiglot's PO files and glossaries in the locales folder, except the built-in and shared catalogs."""
+    name = project.languages.layout.folder
+    folder = project.root / name
     shared = {file.resolve() for file in list_shared_files(project.root, project.config.translations.shared)}
-    for path in read_tree(folder, suffixes=(".po", ".PO", "glossary.csv")):
+    files = read_tree(folder, suffixes=(".po", ".PO", "glossary.csv"))
+    foreign = find_foreign_catalogs(project, {f"{name}/{path}": files[path] for path in files})
+    for path in files:
         is_built_in = project.is_sample and path.startswith("built-in/")
-        if not is_built_in and (folder / path).resolve() not in shared:
+        is_foreign = f"{name}/{path}" in foreign
+        if not (is_built_in or is_foreign) and (folder / path).resolve() not in shared:
             yield path
+
+
+def find_foreign_catalogs(project: ProjectState, files: Mapping[str, bytes]) -> set[str]:
+    """Return the POT and PO files of other programs among some files, which may be where Apiglot reads none."""
+    catalogs = project.languages.catalogs
+    known = {*catalogs.foreign, *dict(catalogs.contents)}
+    unread = [
+        CatalogFile(path, "" if path.endswith(".pot") else _ANY_LOCALE, content)
+        for path, content in files.items()
+        if path.lower().endswith((".po", ".pot")) and path not in known
+    ]
+
+    def find_keys(domain: str) -> list[MessageKey]:
+        return [key for pot in catalogs.pots if pot.domain == domain for key in pot.by_key]
+
+    own = select_own_files(unread, find_keys)
+    return {*catalogs.foreign, *(file.where for file in unread if file not in own)}
 
 
 def _advise(folder: str, locales: tuple[str, ...]) -> str:

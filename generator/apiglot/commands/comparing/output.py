@@ -12,7 +12,8 @@ from apiglot.changes.reports.json import render_json
 from apiglot.changes.reports.markdown import render_github, render_markdown
 from apiglot.changes.reports.text import Line, render_text, strip_styles
 from apiglot.changes.reports.verdict import format_verdict
-from apiglot.file_plan import convert_os_error
+from apiglot.file_plan import convert_os_error, locate_errors_in, plan_files, read_files
+from apiglot.file_writing import apply_plan
 
 
 def render_report(
@@ -41,22 +42,29 @@ def write_report(report: Report, form: str, where: Locator, file: Path) -> None:
     """Write the report to a file, creating its folder.
 
     Raises:
-        OutputError: The file cannot be written.
+        OutputError: The file cannot be written, or exists and is not a report.
     """
     text = "\n".join(render_report(report, form, where)).rstrip("\n") + "\n"
-    try:
-        file.parent.mkdir(parents=True, exist_ok=True)
-        file.write_text(text, encoding="utf-8", errors="replace", newline="\n")
-    except OSError as error:
-        raise convert_os_error(error, file.parent) from None
+    content = text.encode(errors="replace")
+    # A link such as /dev/stdout can lead to the file to which the shell redirects the output.
+    if file.is_char_device() or file.is_fifo() or file.is_relative_to("/dev"):
+        _append(file, content)
+        return
+    file = file.resolve() if file.is_symlink() else file
+    with locate_errors_in(file.parent):
+        plan = plan_files({file.name: content}, read_files(file.parent, [file.name]))
+    apply_plan(plan, Path(), str(file.parent))
 
 
 def _append_summary(text: str) -> None:
     """Append to the file named by GITHUB_STEP_SUMMARY."""
-    path = os.environ.get("GITHUB_STEP_SUMMARY")
-    if path:
-        try:
-            with Path(path).open("a", encoding="utf-8") as file:
-                file.write(text + "\n")
-        except OSError as error:
-            raise convert_os_error(error, Path(path).parent) from None
+    if path := os.environ.get("GITHUB_STEP_SUMMARY"):
+        _append(Path(path), f"{text}\n".encode(errors="replace"))
+
+
+def _append(file: Path, content: bytes) -> None:
+    try:
+        with file.open("ab") as stream:
+            stream.write(content)
+    except OSError as error:
+        raise convert_os_error(error, file.parent) from None

@@ -10,11 +10,12 @@ import msgspec
 from apiglot.commands.importing.old_pages import Forward, Unmatched, match_old_page
 from apiglot.document.forwarding import build_forwarding_pages
 from apiglot.errors import ConfigError, ModelError
-from apiglot.file_plan import Plan, is_generated_page, plan_files, read_files
+from apiglot.file_plan import Plan, plan_files, read_files
 from apiglot.model.adoption import ANCHOR, FORMAT, Adoption, is_page_path, parse_adoption
 from apiglot.model.comments import copy_comments
 from apiglot.model.encoding import decode_unicode
 from apiglot.model.yaml_writer import dump_data
+from apiglot.ownership import is_generated_page
 from apiglot.record import Record
 from apiglot.workspace.docs_folders import find_docs_folder
 from apiglot.workspace.state import ProjectState
@@ -119,7 +120,7 @@ def _derive_path(page: Path, project: ProjectState) -> str:
 def _find_blocking_files(project: ProjectState, path: str) -> Iterator[Path]:
     for code in project.config.locale_codes if project.config.site else ():
         file = project.root / project.config.paths.docs / code / path
-        if file.is_file() and not is_generated_page(path, file.read_bytes()):
+        if file.is_file() and not is_generated_page(file.read_bytes()):
             yield file
 
 
@@ -134,4 +135,5 @@ def _plan_file(project: ProjectState, new: Adoption) -> Plan:
     if merged == old:
         return Plan(unchanged=1)
     text = dump_data(msgspec.to_builtins(merged))
-    return plan_files({name: copy_comments(old_text, text) if old_text else _HEADER + text}, existing, lambda *_: True)
+    desired = {name: copy_comments(old_text, text) if old_text else _HEADER + text}
+    return plan_files(desired, existing, taken_in=existing)

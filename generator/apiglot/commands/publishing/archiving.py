@@ -1,4 +1,4 @@
-"""Archive the text of hand-edited pages and documents before `--replace-harvested` replaces them."""
+"""Archive the text of hand-edited pages and documents before an export replaces them."""
 
 from __future__ import annotations
 
@@ -45,4 +45,5 @@ def plan_archiving(
     content = dict(catalogs.contents).get(archive.where)
     path = archive.where.removeprefix(f"{languages.layout.folder}/")
     desired = {path: update_po(content, add_to_archive(archive, filter(None, leftovers)))}
-    return plan_files(desired, {} if content is None else {path: content}, lambda *_: True)
+    existing = {} if content is None else {path: content}
+    return plan_files(desired, existing, taken_in=existing)

@@ -15,8 +15,9 @@ from apiglot.i18n.translations import Translations
 from apiglot.indexes.coverage import LinkFinder
 from apiglot.indexes.records import MessageLink
 from apiglot.ownership import plan_output
+from apiglot.ownership.signatures import is_signed
 from apiglot.site.coverage import FOLDER, Progress, encode_progress, progress_path
-from apiglot.site.state_folder import locate_state
+from apiglot.state_folder import locate_state
 from apiglot.workspace.state import ProjectState, path_in_repository
 
 _HOSTS = {
@@ -71,7 +72,7 @@ def plan_progress_files(project: ProjectState, files: dict[str, bytes]) -> Plan:
 
     def recognize() -> list[str]:
         existing = read_tree(project.root, FOLDER, suffixes=(".json",))
-        return [path for path, content in existing.items() if path in files or content.startswith(b'{"locale":')]
+        return [path for path, content in existing.items() if is_signed(path, content)]
 
     return plan_output(project.root, FOLDER, "progress", files, recognize=recognize)
 

@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import re
 from collections.abc import Callable, Collection, Container, Iterator, Mapping
 from functools import cache, partial
 from pathlib import Path
@@ -20,10 +19,11 @@ from apiglot.document.forwarding import refuse_shared_urls
 from apiglot.document.localize import Document, localize
 from apiglot.document.sitemap import ROOT
 from apiglot.errors import ConfigError
-from apiglot.file_plan import Plan, is_generated_page, locate_errors_in, merge_plans, read_tree, refuse_to_overwrite
+from apiglot.file_plan import Plan, locate_errors_in, merge_plans, read_tree, refuse_to_overwrite
 from apiglot.fragments.theme_strings import load_attributions
 from apiglot.harvest.record import digest_page, read_harvested
-from apiglot.ownership import plan_output
+from apiglot.ownership import is_generated_page, plan_output
+from apiglot.ownership.references import find_included_partials
 from apiglot.workspace.docs_folders import is_in_sphinx_site
 from apiglot.workspace.documents import build_document
 from apiglot.workspace.state import ProjectState
@@ -35,7 +35,6 @@ from apiglot.writers.templates import create_environment
 
 _OPERATIONS = "operations"
 _HUGO_SETTINGS = ("hugo.*", "config.toml", "config/_default")
-_SNIPPET = re.compile(r'--8<-- "([^":\n]+)')
 
 
 def create_writer(project: ProjectState, document: Document) -> MkDocsWriter:
@@ -82,7 +81,7 @@ def plan_exports(
         outputs = tuple(output for output in outputs if output.format != "source")
 
     plans = list(_plan_each_export(project, locales, outputs, replace_harvested=replace_harvested))
-    if replace_harvested:
+    if replace_harvested or documents:
         from apiglot.commands.publishing.archiving import plan_archiving  # noqa: PLC0415 - loads the harvester
 
         exports = {locale: [plan for each, _, plan in plans if each == locale] for locale in locales}
@@ -140,7 +139,7 @@ def _plan_export(
     unlisted = partial(find_unlisted, root, recognize)
     plan = partial(plan_output, root, "", "export", files, recognize=recognize, find_unlisted=unlisted)
     if not harvested:
-        return plan(has_marker=_has_marker)
+        return plan(has_marker=is_generated_page)
     in_the_way = find_hand_edited(root, files)
     replaceable = {path: content for path, content in in_the_way.items() if digest_page(content) in harvested}
     refuse_to_overwrite(
@@ -149,8 +148,8 @@ def _plan_export(
     )
     if not replace_harvested:
         refuse_to_overwrite(replaceable, "is hand-edited; to replace it, run `apiglot generate --replace-harvested`")
-        return plan(has_marker=_has_marker)
-    changes = plan(has_marker=lambda content: _has_marker(content) or content in replaceable.values())
+        return plan(has_marker=is_generated_page)
+    changes = plan(has_marker=is_generated_page, taken_in=replaceable)
     return merge_plans(changes, plan_removals(root, harvested, files))
 
 
@@ -194,7 +193,7 @@ def plan_docs(project: ProjectState, locales: tuple[str, ...], desired: Mapping[
         outside = {path: text for path, text in forwarding.items() if path not in inside}
         unlisted_inside = partial(find_unlisted_pages, project, docs, pages)
         unlisted_outside = partial(find_unlisted_forwarding_pages, docs, locale, (pages, partials))
-        plan_marked = partial(plan_output, docs, has_marker=_has_marker)
+        plan_marked = partial(plan_output, docs, has_marker=is_generated_page)
         with locate_errors_in(project.config.paths.docs):
             plans += (
                 plan_marked(pages, "pages", inside, recognize=find_pages, find_unlisted=unlisted_inside),
@@ -217,21 +216,16 @@ def _select(files: Mapping[str, str], folder: str) -> dict[str, str]:
     return {path: text for path, text in files.items() if path.startswith(f"{folder}/")}
 
 
-def _has_marker(content: bytes) -> bool:
-    return is_generated_page("", content)
-
-
 def _find_partials(docs: Path, locale: str, desired: Container[str]) -> set[str]:
     """Recognize partials, which cannot carry a marker, as the definitions that generated pages include."""
-    pages = read_tree(docs, f"{locale}/{ROOT}", suffixes=(".md",)).values()
-    included = {path for page in pages if _has_marker(page) for path in _SNIPPET.findall(page.decode(errors="replace"))}
+    included = find_included_partials(docs, locale)
     partials = read_tree(docs, f"{locale}/{PARTIALS}", suffixes=(".md",))
     return {path for path, text in partials.items() if path in included and (path in desired or text.startswith(b":"))}
 
 
 def _find_exported_pages(root: Path) -> list[str]:
     """Recognize an export by its layout: pages at the top and, if it has an index, in the folders of its groups."""
-    pages = {path for path, content in read_tree(root, suffixes=(".md",)).items() if _has_marker(content)}
+    pages = {path for path, content in read_tree(root, suffixes=(".md",)).items() if is_generated_page(content)}
     indexed = {path.rpartition("/")[0] for path in pages if path.rpartition("/")[2] in {"index.md", "_index.md"}}
     # A folder that has its own folders of groups and operations, is the top of another export.
     nested = (*indexed, *(path.rpartition("/")[0] for path in pages if f"/{_OPERATIONS}/" in path))

@@ -7,8 +7,9 @@ from collections.abc import Collection, Iterator, Mapping
 from pathlib import Path
 
 from apiglot.errors import OutputError
-from apiglot.file_plan import Plan, is_generated_page, plan_files, read_files, read_tree
+from apiglot.file_plan import Plan, plan_files, read_files, read_tree
 from apiglot.harvest.record import digest_page, is_reference_page
+from apiglot.ownership import is_generated_page
 
 _INDEX = "_index.md"
 
@@ -50,7 +51,7 @@ def plan_removals(folder: Path, harvested: Collection[str], exported: Collection
         is_emptied = all(path == index for path in remaining if path.startswith(f"{section}/"))
         if is_emptied and index in pages and not _has_body(pages[index]):
             removed[index] = pages[index]
-    return plan_files({}, removed, lambda *_: True)
+    return plan_files({}, removed, remove=removed, taken_in=removed)
 
 
 def list_replaced(plan: Plan) -> Iterator[tuple[str, str]]:
@@ -62,12 +63,12 @@ def list_replaced(plan: Plan) -> Iterator[tuple[str, str]]:
 def iter_replaced(plan: Plan) -> Iterator[tuple[str, bytes]]:
     """Yield the path and the content of each hand-edited page that the plan of an export touches."""
     for path, content in sorted(plan.read):
-        if content is not None and path.endswith(".md") and not is_generated_page(path, content):
+        if content is not None and path.endswith(".md") and not is_generated_page(content):
             yield path, content
 
 
 def _drop_generated(files: Mapping[str, bytes]) -> dict[str, bytes]:
-    return {path: content for path, content in files.items() if not is_generated_page(path, content)}
+    return {path: content for path, content in files.items() if not is_generated_page(content)}
 
 
 def _has_body(page: bytes) -> bool:

@@ -5,12 +5,15 @@ from __future__ import annotations
 from collections.abc import Callable, Mapping
 from pathlib import Path
 
+from msgspec.structs import replace
+
 from apiglot.commands.publishing.building import create_indexer
 from apiglot.commands.publishing.coverage import plan_progress
 from apiglot.commands.publishing.generating import create_writer, plan_docs
 from apiglot.commands.publishing.page_keys import PageKeys
 from apiglot.document.sitemap import folder_uri
-from apiglot.file_plan import Plan, apply_plan, plan_files, read_tree, retry_if_changed
+from apiglot.file_plan import Plan, plan_files, read_tree, retry_if_changed
+from apiglot.file_writing import apply_plan
 from apiglot.i18n.translations import Translations
 from apiglot.indexes.records import Indexes
 from apiglot.locking import write_project
@@ -102,7 +105,7 @@ class Regeneration:
                     for path, text in before.items():
                         if pages.files[path] != text and self._is_on_disk(path, text):
                             desired[path], existing[path] = pages.files[path], text.encode()
-            return self._write(plan_files(desired, existing, lambda *_: True))
+            return self._write(replace(plan_files(desired, existing), outputs=tuple(desired)))
 
     def get_indexes(self, locale: str) -> Indexes:
         """Return the indexes of a locale's pages as they were last generated."""
@@ -128,7 +131,7 @@ class Regeneration:
         return file.is_file() and file.read_bytes() == text.encode()
 
     def _write(self, plan: Plan) -> tuple[Path, ...]:
-        apply_plan(plan, self._docs)
+        apply_plan(plan, self._project.root, self._project.config.paths.docs)
         return tuple(
             self._docs / path for path in (*(file.path for file in (*plan.added, *plan.changed)), *plan.removed)
         )

@@ -6,7 +6,6 @@ selects the schema by kind. The `-strict.json` variants reject unknown fields.
 
 from __future__ import annotations
 
-import re
 from collections.abc import Iterable, Iterator, Mapping
 from functools import partial
 from pathlib import Path
@@ -15,21 +14,19 @@ import msgspec
 
 from apiglot.commands.publishing.briefs import add_built_in_types, collect_briefs
 from apiglot.document.localize import Document
-from apiglot.file_plan import Plan, is_inner_path, locate_errors_in, merge_plans, read_files
+from apiglot.file_plan import Plan, locate_errors_in, merge_plans
 from apiglot.fragments.theme_strings import describe_origin, load_attributions
 from apiglot.i18n.built_in import has_own_wordings
 from apiglot.model.api import Api
 from apiglot.model.paths import disambiguate, safe_segment
 from apiglot.model.types import GroupVersionKind
 from apiglot.ownership import plan_output
+from apiglot.ownership.references import find_schemas
 from apiglot.record import Record
 from apiglot.site.cache import digest, digest_values
 from apiglot.workspace.documents import build_document
 from apiglot.workspace.state import ProjectState
 from apiglot.writers.json_schema import JsonSchemaWriter, dispatch_schema
-
-_GENERATED_PREFIX = b'{"$schema":"http://json-schema.org/draft-07/schema#"'
-_REFERENCE = re.compile(r'"\$ref":"([^"#]+\.json)"')
 
 
 class Schemas(Record, frozen=True, kw_only=True):
@@ -50,7 +47,7 @@ def plan_schemas(project: ProjectState, locales: tuple[str, ...], folder: Path) 
     plans = []
     for locale in locales:
         desired = {f"{locale}/{path}": data for path, data in schema_files(project, locale)}
-        find_own = partial(_find_schemas, folder, locale)
+        find_own = partial(find_schemas, folder, locale)
         unlisted = partial(_find_unlisted_schemas, folder, locale)
         with locate_errors_in(folder):
             plans.append(plan_output(folder, locale, "schemas", desired, recognize=find_own, find_unlisted=unlisted))
@@ -58,17 +55,7 @@ def plan_schemas(project: ProjectState, locales: tuple[str, ...], folder: Path) 
 
 
 def _find_unlisted_schemas(folder: Path, locale: str, known: set[str]) -> dict[str, bool]:
-    return dict.fromkeys(_find_schemas(folder, locale) - known, True)
-
-
-def _find_schemas(folder: Path, locale: str) -> set[str]:
-    """Recognize the schemas of a locale: the two that select by kind, and the files that they refer to."""
-    found = set()
-    for path, content in read_files(folder, (f"{locale}/all.json", f"{locale}/all-strict.json")).items():
-        if content.startswith(_GENERATED_PREFIX) and b'"defaultSnippets"' in content:
-            references = filter(is_inner_path, _REFERENCE.findall(content.decode(errors="replace")))
-            found |= {path, *(f"{locale}/{each}" for each in references)}
-    return found
+    return dict.fromkeys(find_schemas(folder, locale) - known, True)
 
 
 def schema_files(project: ProjectState, locale: str) -> Iterator[tuple[str, bytes]]:

@@ -10,17 +10,17 @@ from pathlib import Path
 
 from msgspec.structs import replace
 
+from apiglot.commands.publishing.document_edits import DocumentFolder
 from apiglot.commands.publishing.source_translation import SourceTranslation
 from apiglot.config import FILE_NAME, Output
 from apiglot.errors import ConfigError
-from apiglot.file_plan import Plan, locate_errors_in, read_files, refuse_to_overwrite, relative_path
+from apiglot.file_plan import Plan, locate_errors_in, relative_path
 from apiglot.fragments.theme_strings import load_attributions
 from apiglot.harvest.document_leftovers import Replacement
-from apiglot.harvest.record import digest_page, read_harvested
 from apiglot.output import format_count, format_list
-from apiglot.ownership import plan_output, read_record
 from apiglot.sources.prose.files import SourceFile
-from apiglot.sources.prose.rewriting import Rewriter, is_json
+from apiglot.sources.prose.rewriting import Rewriter, is_json, mark_as_generated
+from apiglot.workspace.document_outputs import WrittenDocument, iter_written_documents
 from apiglot.workspace.languages import Languages
 from apiglot.workspace.state import ProjectState
 
@@ -31,7 +31,7 @@ class SourceExport:
     """Plans the `source` outputs of a project.
 
     Attributes:
-        replacements: The hand-kept files that the plans so far replace, by locale.
+        replacements: The harvested files that the plans so far replace, by locale.
     """
 
     def __init__(self, project: ProjectState, *, replace_harvested: bool = False) -> None:
@@ -63,19 +63,38 @@ class SourceExport:
             for locale in self._project.config.select_locales(output.locales):
                 if locale in locales:
                     folder, names = self._name_files(output, locale)
+                    folder = Path(folder).as_posix()
                     folders.setdefault(folder, {}).update({name: (locale, file) for file, name in names.items()})
                     if output.is_file:
                         shared_folders.add(folder)
+
+        orphans = self._find_orphans(outputs)
+        for document in orphans:
+            folders.setdefault(document.folder, {})
+            if document.output.is_file:
+                shared_folders.add(document.folder)
 
         needed = {locale for files in folders.values() for locale, _ in files.values()}
         translations = {locale: self._translate(locale) for locale in locales if locale in needed}
         warnings = list(self._warn_of_omissions())
         for folder, files in folders.items():
-            if files:
+            removed = {document.name: document.locale for document in orphans if document.folder == folder}
+            if files or removed:
                 with locate_errors_in(folder):
-                    plan = self._plan_folder(folder, files, translations, keep_others=folder in shared_folders)
+                    plan = self._plan_folder(folder, files, removed, translations, is_shared=folder in shared_folders)
                 yield folder, replace(plan, warnings=(*warnings, *plan.warnings))
                 warnings = []
+
+    def _find_orphans(self, outputs: Sequence[Output]) -> list[WrittenDocument]:
+        """Return the documents of the languages that the project has dropped from some of its outputs."""
+        config = self._project.config
+        if self._project.reads_sources_directly:
+            return []  # Its languages are those of one command.
+        written = list(iter_written_documents(self._project))
+        current = {
+            (each.folder, each.name) for each in written if each.locale in config.select_locales(each.output.locales)
+        }
+        return [each for each in written if each.output in outputs and (each.folder, each.name) not in current]
 
     def _translate(self, locale: str) -> SourceTranslation:
         attributions = load_attributions(locale, self._project.root)
@@ -125,41 +144,60 @@ class SourceExport:
         self,
         folder: str,
         files: Mapping[str, tuple[str, SourceFile]],
+        orphans: Mapping[str, str],
         translations: Mapping[str, SourceTranslation],
         *,
-        keep_others: bool,
+        is_shared: bool,
     ) -> Plan:
-        """Plan the given files, each with its locale. `keep_others` keeps those of the locales that are left out."""
-        root = self._project.root / folder
-        recorded = read_record(root, "source") or frozenset()
-        desired = read_files(root, recorded - files.keys()) if keep_others else {}
+        """Plan the given files and the removal of the orphans, each with its locale.
+
+        In a folder that languages share, other recorded files stay, since they may be those of another export.
+        """
+        documents = DocumentFolder(self._project, folder)
+        desired = {}
         for name, (locale, file) in files.items():
-            desired[name] = self._rewriters[file].rewrite(translations[locale].edits.get(file, {}))
+            desired[name] = self._render(file, locale, translations[locale])
+            documents.write(name, desired[name], locale, file)
 
-        harvested, unknown = [], []
-        for name, content in read_files(root, files.keys() - recorded).items():
-            locale, file = files[name]
-            if digest_page(content) in read_harvested(self._project.root, self._project.config.paths.locales, locale):
-                harvested.append(name)
-                path = posixpath.normpath(f"{folder}/{name}")
-                self.replacements.setdefault(locale, []).append(Replacement(path, content, desired[name], file))
-            elif digest_page(content) != digest_page(desired[name]):
-                unknown.append(name)
-        refuse_to_overwrite(
-            unknown, "was not generated, nor harvested as it is now; run `apiglot harvest` on it, or move or delete it"
-        )
-        if not self._replace_harvested:
-            refuse_to_overwrite(harvested, "is hand-edited; to replace it, run `apiglot generate --replace-harvested`")
+        root, source_paths = (self._project.root / folder).resolve(), {file.path for file in self._rewriters}
+        given_up = {name for name in documents.recorded if root / name in source_paths}
+        for name in sorted(documents.recorded - files.keys() - given_up):
+            if is_shared and name not in orphans:
+                documents.keep(name)
+            else:
+                documents.remove(name, orphans.get(name) or next(iter(files.values()))[0])
+        plan = documents.plan(given_up=given_up, replace_harvested=self._replace_harvested)
+        for locale, replacement in documents.replacements:
+            self.replacements.setdefault(locale, []).append(replacement)
 
-        plan = plan_output(root, "", "source", desired, recognize=lambda: harvested)
-        warnings = []
+        warnings = list(plan.warnings)
         for locale in dict.fromkeys(locale for locale, _ in files.values()):
             found = translations[locale].iter_warnings()
             warnings += [f"{self._relative_paths[file]} in {locale}: {warning}" for file, warning in found]
         for name, (_, file) in files.items():
             if lost := self._rewriters[file].count_lost_comments(desired[name]):
                 warnings.append(f"{name} lacks {format_count(lost, 'comment')} of its source, whose YAML is unusual")
-        return replace(plan, warnings=tuple(warnings), unchanged=plan.unchanged - len(desired.keys() - files.keys()))
+        return replace(plan, warnings=tuple(warnings))
+
+    def _render(self, file: SourceFile, locale: str, translation: SourceTranslation) -> bytes:
+        content = self._rewriters[file].rewrite(translation.edits.get(file, {}))
+        if file not in self._yaml_with_prose:
+            return content
+        if self._project.reads_sources_directly or locale not in self._languages.targets:
+            return mark_as_generated(content, "Do not edit this file: change its source.")
+        folder = posixpath.dirname(self._languages.layout.po_path(locale, ""))
+        return mark_as_generated(
+            content, f"Do not edit this file: translate in {folder}/, then run `apiglot generate`."
+        )
+
+    @cached_property
+    def _yaml_with_prose(self) -> set[SourceFile]:
+        """The files that can have a comment. Renderers would show it in a referenced example."""
+        files = set()
+        for document in self._sources.documents:
+            files.add(document.root.file)
+            files.update(prose.place.file for prose in self._sources.list_prose(document))
+        return {file for file in files if file.is_data and not is_json(file)}
 
     def _warn_of_omissions(self) -> Iterator[str]:
         if paths := self._sources.list_unplaced_corrections():

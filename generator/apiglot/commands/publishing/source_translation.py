@@ -7,7 +7,7 @@ from collections import defaultdict
 from collections.abc import Iterator, Sequence
 from typing import Any
 
-from apiglot.fragments.theme_strings import DRAFTS_IN_FILE, describe_origin
+from apiglot.fragments.theme_strings import DRAFTS_IN_FILE, describe_origin, load_attributions
 from apiglot.i18n.attribution import Attribution
 from apiglot.i18n.headers import primary_language
 from apiglot.i18n.translations import Localized, Translations
@@ -19,6 +19,7 @@ from apiglot.text.inserting import Syntax, insert_translations
 from apiglot.text.lines import normalize_text
 from apiglot.text.rendered_markup import SourceMarkup
 from apiglot.workspace.source_prose import Prose, SourceProse
+from apiglot.workspace.state import ProjectState
 
 _CRD_LIMITS = (
     (1_572_864, "etcd stores by default; translate less of it, or install the original CRD"),
@@ -142,6 +143,13 @@ class SourceTranslation:
                 limit, advice = exceeded[0]
                 name = (root.value.get("metadata") or {}).get("name", "the CRD")
                 yield root.file, f"{name} grows to {after:,} bytes, more than the {limit:,} that {advice}"
+
+
+def list_possible_notices(project: ProjectState, locale: str) -> list[str]:
+    """Return the paragraphs that can end the top description of a translated document."""
+    translate = project.languages.translations(locale).ui
+    lines = describe_origin(translate, load_attributions(locale, project.root), has_built_in=True)
+    return [" ".join(normalize_text(line).split()) for line in (translate(DRAFTS_IN_FILE), *lines)]
 
 
 def _iter_top_nodes(document: ProseDocument) -> Iterator[Node]:

@@ -49,7 +49,7 @@ def plan_glossary_seeds(project: ProjectState) -> Plan:
     text = seed_glossary(english) if english else EMPTY_GLOSSARY
     if text == EMPTY_GLOSSARY:
         return Plan()
-    return plan_files(dict.fromkeys(empty, text.encode()), empty, lambda *_: True)
+    return plan_files(dict.fromkeys(empty, text.encode()), empty)
 
 
 def seed_glossary(msgids: Sequence[str]) -> str:

@@ -24,11 +24,12 @@ from apiglot.commands.starting.scaffold import (
     render_switcher_entry,
 )
 from apiglot.errors import ConfigError, OutputError
-from apiglot.file_plan import Plan, apply_plan, merge_plans, plan_files, plan_new_files
+from apiglot.file_plan import Plan, merge_plans, plan_files, plan_new_files
+from apiglot.file_writing import apply_plan
 from apiglot.git_process import run_git
 from apiglot.locking import write_project
 from apiglot.model.suggestions import suggest_name
-from apiglot.site.state_folder import locate_state
+from apiglot.state_folder import locate_state
 from apiglot.workspace.state import ProjectState, path_in_repository
 
 _SETTINGS = "mkdocs.yml"
@@ -178,4 +179,4 @@ def _plan_language_switcher(project: ProjectState) -> Plan:
     if not existing or not missing:
         return Plan()
     end = existing[-1].end()
-    return plan_files({_SETTINGS: f"{text[:end]}{missing}{text[end:]}"}, {_SETTINGS: content}, lambda *_: True)
+    return plan_files({_SETTINGS: f"{text[:end]}{missing}{text[end:]}"}, {_SETTINGS: content})

@@ -4,7 +4,8 @@ from __future__ import annotations
 
 from functools import partial
 
-from apiglot.file_plan import apply_plan, plan_files, retry_if_changed
+from apiglot.file_plan import plan_files, retry_if_changed
+from apiglot.file_writing import apply_plan
 from apiglot.i18n.archive import add_to_archive
 from apiglot.i18n.entries import Catalog, Entry
 from apiglot.i18n.machine.batches import Task
@@ -67,7 +68,9 @@ class DraftStore:
 
     def _write(self, data: bytes | None, catalog: Catalog) -> None:
         existing = {} if data is None else {catalog.where: data}
-        apply_plan(plan_files({catalog.where: update_po(data, catalog)}, existing, lambda *_: True), self._project.root)
+        own = dict(self._project.languages.catalogs.contents)
+        plan = plan_files({catalog.where: update_po(data, catalog)}, existing, taken_in=own)
+        apply_plan(plan, self._project.root)
 
 
 def _translator_input(entry: Entry) -> tuple[object, ...]:

@@ -14,7 +14,8 @@ from apiglot.commands.translating.draft_store import LOCK_TIMEOUT, DraftStore
 from apiglot.commands.translating.updating import merge_project, plan_catalogs
 from apiglot.config import language_of
 from apiglot.errors import ConfigError
-from apiglot.file_plan import apply_plan, retry_if_changed
+from apiglot.file_plan import retry_if_changed
+from apiglot.file_writing import apply_plan
 from apiglot.i18n.checks.locale import learn_length_limits
 from apiglot.i18n.entries import Entry
 from apiglot.i18n.machine.answers import AnswerChecker, RejectedError

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import posixpath
-from collections.abc import Iterable, Iterator, Mapping
+from collections.abc import Iterable, Iterator, Mapping, Sequence
 from pathlib import Path
 
 from msgspec.structs import replace
@@ -16,12 +16,12 @@ from apiglot.harvest.api_index import ApiIndex
 from apiglot.harvest.documents import DocumentHarvester
 from apiglot.harvest.files import Page, load_pages
 from apiglot.harvest.record import plan_record, read_harvested
-from apiglot.harvest.results import Harvest, PageReport
+from apiglot.harvest.results import Candidate, Harvest, PageReport
 from apiglot.harvest.storing import is_stored, mark_kept, rank_candidates, store_candidates
 from apiglot.i18n.attribution import Attribution, add_attribution, attribution_path, find_license_url, read_attributions
 from apiglot.i18n.checks.finding import Context
 from apiglot.i18n.drafts import accept_drafts, selector_names
-from apiglot.i18n.entries import Catalog, Entry, MessageKey
+from apiglot.i18n.entries import ALTERNATIVE, Catalog, Entry, MessageKey
 from apiglot.i18n.texts import ARCHIVE
 from apiglot.workspace.state import ProjectState
 
@@ -71,7 +71,7 @@ def plan_harvest(  # noqa: PLR0913 - the last three are options of the command
     merged = merge_project(project)
     harvester = DocumentHarvester(api, languages.messages, languages.check_context(locale))
     pages, source_pages = tuple(pages), tuple(source_pages)
-    twins = Twins(project, pages, source_pages)
+    twins = Twins(project, locale, pages, source_pages)
     found = list(load_pages(pages, source_pages, ApiIndex(api), documents=twins.paths))
     loaded = [page for page in found if not _is_skipped(page, project, locale, accept=accept)]
     for page in loaded:
@@ -86,12 +86,15 @@ def plan_harvest(  # noqa: PLR0913 - the last three are options of the command
         for catalog in merged.catalogs
         if catalog.locale == locale and catalog.domain != ARCHIVE
     }
+    if accept:
+        edits = rank_candidates(page for page in reports if page.page in twins.edited_names)
+        filled = _apply_edits(filled, edits, languages.check_context(locale))
     entries = {entry.key: entry for catalog in filled.values() for entry in catalog.entries}
     reports = tuple(replace(page, texts=tuple(mark_kept(text, entries) for text in page.texts)) for page in reports)
     recorded = read_harvested(project.root, project.config.paths.locales, locale)
     earlier = {entry.key: entry for catalog in merged.catalogs if catalog.where in filled for entry in catalog.entries}
     kept = {key: entry for key, entry in earlier.items() if entry.msgstr == entries[key].msgstr}
-    unused_edits = tuple(_find_unused_edits(zip(loaded, reports, strict=True), recorded, kept))
+    unused_edits = tuple(_find_unused_edits(zip(loaded, reports, strict=True), recorded, twins.edited_names, kept))
     result = Harvest(locale=locale, pages=reports, skipped=len(found) - len(loaded), unused_edits=unused_edits)
     if accept:
         filled, result = _accept_pages(filled, result, languages.check_context(locale))
@@ -107,6 +110,29 @@ def plan_harvest(  # noqa: PLR0913 - the last three are options of the command
     return changes, result
 
 
+def _apply_edits(
+    catalogs: Mapping[str, Catalog], edits: Mapping[MessageKey, Sequence[Candidate]], context: Context
+) -> dict[str, Catalog]:
+    """Let the edits of a generated document replace the texts that they correct, if they can be accepted."""
+
+    def correct(entry: Entry) -> Entry:
+        candidates = edits.get(entry.key, ())
+        if entry.obsolete or not candidates or entry.msgstr == candidates[0].msgstr:
+            return entry
+        # The edit has just been quoted as an alternative.
+        quoted = ALTERNATIVE + " ".join(candidates[0].msgstr.split())
+        emptied = entry.without_notes(quoted).without_text()
+        return store_candidates(emptied, candidates).with_alternatives(*entry.forms)
+
+    def choose(old: Catalog, drafts: Catalog, accepted: Catalog) -> Catalog:
+        rows = zip(old.entries, drafts.entries, accepted.entries, strict=True)
+        return replace(old, entries=tuple(entry if result.fuzzy else draft for entry, draft, result in rows))
+
+    corrected = [catalog.mapped(correct) for catalog in catalogs.values()]
+    accepted, _ = accept_drafts(corrected, lambda _, entry: entry.key in edits, {context.locale: context})
+    return dict(zip(catalogs, map(choose, catalogs.values(), corrected, accepted), strict=True))
+
+
 def _is_skipped(page: Page, project: ProjectState, locale: str, *, accept: bool) -> bool:
     """Return whether a page could pass off model-written text as a team's. An export does not mark such text."""
     if page.generated_file is None:
@@ -116,11 +142,14 @@ def _is_skipped(page: Page, project: ProjectState, locale: str, *, accept: bool)
 
 
 def _find_unused_edits(
-    pages: Iterable[tuple[Page, PageReport]], recorded: Mapping[str, str], entries: Mapping[MessageKey, Entry]
+    pages: Iterable[tuple[Page, PageReport]],
+    recorded: Mapping[str, str],
+    edited: Iterable[str],
+    entries: Mapping[MessageKey, Entry],
 ) -> Iterator[str]:
     """Yield the descriptions that were edited on a page after an earlier harvest, and whose entries keep their text."""
     # A page has a shorter name if it is given by itself, instead of with its folder.
-    file_names = set(map(posixpath.basename, recorded.values()))
+    file_names = set(map(posixpath.basename, (*recorded.values(), *edited)))
     for page, report in pages:
         if page.digest and page.digest not in recorded and posixpath.basename(page.name) in file_names:
             yield from (f"{page.name}: {text.label}" for text in report.texts if not is_stored(text, entries))
@@ -157,4 +186,4 @@ def _is_replaceable(page: Page, report: PageReport) -> bool:
 def _plan_attribution(project: ProjectState, locale: str, attribution: Attribution) -> Plan:
     path = attribution_path(project.config.paths.locales, locale)
     existing = read_files(project.root, [path])
-    return plan_files({path: add_attribution(existing.get(path, b""), attribution)}, existing, lambda *_: True)
+    return plan_files({path: add_attribution(existing.get(path, b""), attribution)}, existing, taken_in=existing)

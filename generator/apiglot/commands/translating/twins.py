@@ -5,12 +5,13 @@ from __future__ import annotations
 from collections.abc import Mapping, Sequence
 from pathlib import Path
 
+from apiglot.commands.translating.edited_documents import EditedDocuments
 from apiglot.errors import ConfigError
 from apiglot.harvest.documents import DocumentHarvester, English, choose_counterpart, load_documents, require_original
-from apiglot.harvest.files import Page, is_generated_source
+from apiglot.harvest.files import Page
 from apiglot.harvest.record import digest_page
 from apiglot.sources.prose.places import ProseDocument
-from apiglot.workspace.source_prose import Prose
+from apiglot.workspace.source_prose import Prose, name_document
 from apiglot.workspace.state import ProjectState
 
 
@@ -20,25 +21,35 @@ class Twins:
     Attributes:
         paths: Every file of them, translated or English.
         generated: Those that Apiglot wrote. They are not read, since they may have unreviewed text without a mark.
+        edited_names: The names of the generated ones that were edited. Only their edits are read.
     """
 
-    def __init__(self, project: ProjectState, pages: Sequence[Path], source_pages: Sequence[Path]) -> None:
+    def __init__(self, project: ProjectState, locale: str, pages: Sequence[Path], source_pages: Sequence[Path]) -> None:
         """Read the documents.
 
         Raises:
             SourceError: One is malformed.
+            ConfigError: An edited one is that of another language.
         """
         self._project = project
         config = project.config
         source_root = (project.root / config.source_root).resolve() if config.source_root else None
         found = load_documents(pages, config.limits, config.texts.prose_keys, source_root)
+        self._edits = EditedDocuments(project, locale, pages)
+        self._edited = self._edits.load()
         # An English document is no original of translated pages.
         source_pages = source_pages if found else ()
         self._originals = load_documents(source_pages, config.limits, config.texts.prose_keys, source_root)
         self.paths = {file.path for document in (*found, *self._originals) for file in document.list_files()}
 
-        self._twins = [twin for twin in found if not is_generated_source(twin.root.file.path)]
-        self.generated = [Page(twin.root.file.document.name, [], "") for twin in found if twin not in self._twins]
+        self.paths |= self._edits.edited.keys()
+
+        self._twins = [twin for twin in found if twin.root.file.path not in self._edits.generated]
+        self.edited_names = {twin.root.file.document.name for twin in self._edited}
+        read = {twin.root.file.path for twin in (*self._twins, *self._edited)}
+        self.generated = [
+            Page(twin.root.file.document.name, [], "") for twin in found if twin.root.file.path not in read
+        ]
 
     def add_to(self, harvester: DocumentHarvester) -> list[Page]:
         """Give each translated document to a harvester, and return a page for each, in the same order.
@@ -47,15 +58,15 @@ class Twins:
             ConfigError: The English documents describe another API, or there is no English to go by.
         """
         pages = []
-        for twin in self._twins:
-            file = twin.root.file.document
-            original = require_original(twin, self._originals)
+        for twin in (*self._twins, *self._edited):
+            file, edits = twin.root.file.document, self._edits if twin in self._edited else None
+            original = None if twin.root.kind == "crd" else require_original(twin, self._originals)
             if current := self._find_current(twin, original):
                 document, prose = current
                 english = {
                     (each.place.file, each.place.pointer): English(each.english, each.list_blocks()) for each in prose
                 }
-                harvester.add_document(twin, original, document, english)
+                harvester.add_document(twin, original, document, english, edits)
                 pages.append(Page(file.name, [], "", digest=digest_page(file.data), is_reference=True))
             else:
                 harvester.add_page(file.name, [], "it has no operation or schema of this API")
@@ -74,12 +85,18 @@ class Twins:
                 raise ConfigError(message, where=twin.root.file.document.name) from None
             # Whatever the model still has of the original is found by its text.
             return original, [Prose(place, place.text) for place in original.collect_places()]
-        current = choose_counterpart(twin, sources.documents)
+        if twin.root.kind == "crd":
+            current = next((each for each in sources.documents if name_document(each) == name_document(twin)), None)
+        else:
+            current = choose_counterpart(twin, sources.documents)
         return (current, sources.list_prose(current)) if current else None
 
     def list_referenced_files(self, replaceable: Mapping[str, str]) -> dict[str, str]:
-        """Return the further files of the documents that an export may replace, as names by digest."""
-        names: dict[str, str] = {}
+        """Return the further files of the documents that an export may replace, as names by digest.
+
+        An edited file is always among them: what the catalogs could not take is archived when it is replaced.
+        """
+        names = {digest_page(content): self._edits.generated[file].path for file, content in self._edits.edited.items()}
         for twin in self._twins:
             if digest_page(twin.root.file.document.data) in replaceable:
                 names |= {digest_page(file.document.data): file.document.name for file in twin.list_files()}

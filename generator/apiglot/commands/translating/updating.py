@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Container, Iterable, Iterator, Sequence
+from collections.abc import Callable, Collection, Container, Iterable, Iterator, Sequence
 from functools import partial
 from pathlib import Path
 from typing import Literal
@@ -21,16 +21,16 @@ from apiglot.commands.translating.reviewing import (
     warn_of_several_languages,
 )
 from apiglot.commands.translating.selectors import TERM_PREFIX, Selectors
+from apiglot.config import FILE_NAME
 from apiglot.errors import ApiglotError, CatalogError, ConfigError
-from apiglot.file_plan import Plan, plan_files, read_tree
+from apiglot.file_plan import Plan, plan_files, read_tree, refuse_to_overwrite
 from apiglot.i18n.built_in import read_sample_catalogs
 from apiglot.i18n.built_in_review import annotate_inherited
-from apiglot.i18n.catalogs import Catalogs, Layout, read_catalogs
+from apiglot.i18n.catalogs import Layout, read_catalogs
 from apiglot.i18n.checks.finding import Context
 from apiglot.i18n.checks.formatting import apply_safe_fixes
 from apiglot.i18n.displacement import find_former_file
 from apiglot.i18n.drafts import Skipped, accept_drafts
-from apiglot.i18n.formats import select_own_pots
 from apiglot.i18n.glossary_export import export_tbx
 from apiglot.i18n.lost_flags import check_lost_flags
 from apiglot.i18n.merge import Merged, MergeReport, merge_catalogs
@@ -39,7 +39,7 @@ from apiglot.i18n.po_update import differ_only_in_hints, update_po
 from apiglot.i18n.proposals import with_proposals
 from apiglot.i18n.sentence_drafts import add_sentence_drafts, annotate_known_sentences
 from apiglot.i18n.supplied import is_supplied
-from apiglot.i18n.texts import ARCHIVE, UI
+from apiglot.i18n.texts import ARCHIVE
 from apiglot.i18n.unused_labels import mark_unused_labels, read_unused_labels
 from apiglot.record import Record
 from apiglot.workspace.source_change import refuse_reordered_locales
@@ -221,13 +221,14 @@ def plan_catalogs(
 
     Raises:
         CatalogError: A POT file has a translation, which writing it would delete.
+        OutputError: A catalog would replace one of another program.
     """
     languages = project.languages
     _refuse_translated_pots(languages.catalogs.pots)
     # The bytes that the merge saw, so that a later save is noticed and not overwritten.
     existing = dict(languages.catalogs.contents)
     desired = {pot.where: format_po(pot).encode() for pot in result.pots}
-    own = set(_find_own_catalogs(languages.catalogs, result))
+    _refuse_collisions(project, {catalog.where for catalog in (*result.pots, *result.catalogs)})
     has_same_messages = all(existing.get(path) == content for path, content in desired.items())
     new_files = (catalog for catalog in result.catalogs if catalog.where not in existing and catalog.domain != ARCHIVE)
     last_versions = find_last_versions(project.root, [catalog.where for catalog in new_files])
@@ -238,7 +239,7 @@ def plan_catalogs(
         memory = languages.collect_sentences(locale, catalogs)
         unused = read_unused_labels(languages.catalogs.of(locale)) if unused_labels is None else unused_labels
         keeps_hints = has_same_messages and bool(locales) and locale not in locales
-        gone = own - {catalog.where for catalog in catalogs}
+        gone = existing.keys() - {catalog.where for catalog in catalogs}
         removed = [
             read_po(existing[old.where], old.where, old.domain, locale)
             for old in languages.catalogs.of(locale)
@@ -256,11 +257,11 @@ def plan_catalogs(
                 after = before
             desired[catalog.where] = after
 
-    return plan_files(desired, existing, lambda path, _: path in desired or path in own)
+    return plan_files(desired, existing, remove=existing, taken_in=existing)
 
 
 def _refuse_translated_pots(pots: Sequence[Catalog]) -> None:
-    for pot in select_own_pots(pots):
+    for pot in pots:
         for entry in pot.entries:
             if entry.has_text and not entry.has_english:
                 raise CatalogError(
@@ -270,15 +271,12 @@ def _refuse_translated_pots(pots: Sequence[Catalog]) -> None:
                 )
 
 
-def _find_own_catalogs(stored: Catalogs, result: Merged) -> Iterator[str]:
-    """Yield the paths of Apiglot's POT and PO files. The folder may also have the catalogs of another program."""
-    pots = select_own_pots(stored.pots)
-    yield from (pot.where for pot in pots)
-    domains = {UI, ARCHIVE, *(pot.domain for pot in (*pots, *result.pots))}
-    keys = {key for pot in result.pots if pot.domain != UI for key in pot.by_key}
-    for catalog in stored.catalogs:
-        if catalog.domain in domains or 2 * len(keys & catalog.by_key.keys()) > len(catalog.by_key):
-            yield catalog.where
+def _refuse_collisions(project: ProjectState, paths: Collection[str]) -> None:
+    refuse_to_overwrite(
+        [path for path in project.languages.catalogs.foreign if path in paths],
+        f"is not Apiglot's, but Apiglot needs its name; set `paths: {{locales: api-locales}}` in {FILE_NAME}, "
+        "and move Apiglot's own catalogs there",
+    )
 
 
 def plan_glossary_export(project: ProjectState) -> Plan:
@@ -289,7 +287,7 @@ def plan_glossary_export(project: ProjectState) -> Plan:
         for code in languages.targets
     }
     existing = read_tree(project.root, folder, suffixes=(".tbx",))
-    return plan_files(desired, existing, lambda path, content: path in desired and b"Exported by Apiglot" in content)
+    return plan_files(desired, existing)
 
 
 def _add_sentence_drafts(result: Merged, project: ProjectState, locales: Sequence[str]) -> Merged:

@@ -163,6 +163,11 @@ Pages:
     message: is no longer generated; run `apiglot generate` and commit the result
     trigger: A generated page describes something that is no longer in the model.
     fix: Run `apiglot generate` to remove it. Pages that you wrote are kept.
+  document-edited:
+    severity: error
+    message: was edited after it was generated; run `apiglot harvest` on it
+    trigger: A translated OpenAPI document or CRD has text that Apiglot did not write. `generate` does not replace it.
+    fix: Run the printed `apiglot harvest` command, then `apiglot generate`. To drop the edit, delete the file instead.
   page-unlisted:
     severity: error
     message: is missing from its list of generated files; run `apiglot generate` and commit the hidden `.apiglot-*` lists

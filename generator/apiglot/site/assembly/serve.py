@@ -31,7 +31,7 @@ from apiglot.site.assembly.preview import Preview
 from apiglot.site.assembly.root import write_root
 from apiglot.site.coverage import COVERAGE_TEMPLATE
 from apiglot.site.records import BuiltLocale, Rebuilt, Site
-from apiglot.site.state_folder import STATE_DIR, locate_state
+from apiglot.state_folder import STATE_DIR, locate_state
 
 LOOPBACK = "127.0.0.1"
 _QUIET_MS = 20

@@ -6,7 +6,10 @@ import os
 import re
 from collections.abc import Iterable, Iterator
 from fnmatch import fnmatch
+from functools import cached_property
+from itertools import chain
 from pathlib import Path, PurePosixPath
+from urllib.parse import unquote
 
 from apiglot.errors import OutputError
 from apiglot.file_plan import is_leftover, read_files
@@ -21,7 +24,13 @@ _NEIGHBOURS = (*HOST_FILES, ".*", "_*", "*.html", "README*", "LICENSE*", "versio
 # A site without a record is recognized by the following, which every release has written.
 _CHOOSER = re.compile(rb"var codes = \[([^\]]*)\];.*location\.replace\(codes\[", re.DOTALL)
 _PAGE = re.compile(rb"assets/reference\.css|var a=document\.links\[0\];if\(location\.protocol")
-_ROOT_FILES = ("index.html", "404.html", "sitemap.xml", POLICY_FILE)
+_ROOT_FILES = {
+    "index.html": b"var codes = ",
+    "404.html": b"var codes = ",
+    "sitemap.xml": b"xmlns:xhtml",
+    POLICY_FILE: b"default-src 'none'",
+}
+_FILE_NAME = re.compile(rb"[^\s\"'`/\\<>()=?#]+")
 _PAGE_DATA = ("fields.json", "tree.json")
 _LOCALE_FILES = (
     "assets/javascripts/*.min.js*",
@@ -50,7 +59,7 @@ class SiteFiles:
         # The chooser omits a locale with too few translations, and MkDocs can build one locale without a chooser.
         self._locales = {*listed, *(code for code in locales if _PAGE.search(self._read(f"{code}/404.html")))}
         record = read_record(folder, "site")
-        self._root_files = _ROOT_FILES if chooser and record is None else ()
+        self._root_files = _ROOT_FILES if chooser and record is None else {}
         self._recorded_locales = {path.partition("/")[0] for path in record or () if path.endswith("/404.html")}
         # After a merge, a record can lack a whole locale.
         recorded = (record or frozenset()).union(self._recognize(self._locales - self._recorded_locales))
@@ -62,14 +71,28 @@ class SiteFiles:
     def may_replace(self, path: str) -> bool:
         """Return whether a build may overwrite a file.
 
-        Without a record, the theme's assets and copies of the user's images cannot be recognized one by one. In a
-        locale that Apiglot built, a file that the new build also has is taken to be the previous build's.
+        Without a record, the theme's assets and copies of the user's images have no signature. They are proved by the
+        pages, style sheets and scripts that refer to them.
         """
-        unrecorded_locales = self._locales - self._recorded_locales
-        return path in self.own or path in self._root_files or path.partition("/")[0] in unrecorded_locales
+        return path in self.own or path in self._referenced
+
+    @cached_property
+    def _referenced(self) -> set[str]:
+        locales = self._locales - self._recorded_locales
+        by_name: dict[str, list[str]] = {}
+        for path in self.present - self.own:
+            if path.partition("/")[0] in locales and not path.endswith(".html"):
+                by_name.setdefault(path.rpartition("/")[2], []).append(path)
+
+        found: list[str] = []
+        for path in chain(self.own if by_name else (), found):
+            if path.endswith((".html", ".css", ".js")):
+                for name in set(_FILE_NAME.findall(self._read(path))):
+                    found += by_name.pop(unquote(name), ())
+        return set(found)
 
     def _recognize(self, locales: set[str]) -> Iterator[str]:
-        yield from (path for path in self._root_files if path != "sitemap.xml" or b"xmlns:xhtml" in self._read(path))
+        yield from (path for path, signature in self._root_files.items() if signature in self._read(path))
         for path in self.present:
             locale, _, inner = path.partition("/")
             if locale not in locales:

@@ -12,12 +12,13 @@ from collections.abc import Iterator
 from pathlib import Path, PurePosixPath
 
 from apiglot.errors import OutputError
-from apiglot.file_plan import convert_os_error, is_leftover, refuse_to_overwrite, remove_empty_folders
+from apiglot.file_plan import convert_os_error, is_leftover, read_files, refuse_to_overwrite
+from apiglot.file_writing import remove_empty_folders
 from apiglot.locking import lock_project
-from apiglot.ownership import format_record, record_name
+from apiglot.ownership import format_record, read_record, record_name
 from apiglot.site.assembly.precompressed import report_outdated_copies
 from apiglot.site.assembly.site_files import SiteFiles, check_site_folder, list_entries
-from apiglot.site.state_folder import locate_state
+from apiglot.state_folder import locate_state
 
 _PREVIOUS = "former"
 _RECORD = record_name("site")
@@ -89,6 +90,8 @@ def publish(staged: Path, site_dir: Path) -> tuple[str, ...]:
         (staged / path).unlink()
         new.remove(path)
     old = SiteFiles(site_dir, (entry.name for entry in staged.iterdir()))
+    if read_record(site_dir, "site") is None and read_files(site_dir, [_RECORD]).get(_RECORD, b"").strip():
+        refuse_to_overwrite([str(site_dir / _RECORD)])
     if old.present <= old.own | {_RECORD}:
         (staged / _RECORD).write_bytes(format_record(new))
         try:

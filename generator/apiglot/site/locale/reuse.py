@@ -20,12 +20,13 @@ from apiglot.fragments.conversion.page import FastPage, PageConverter
 from apiglot.indexes.records import Indexes, SearchEntry
 from apiglot.output import format_list
 from apiglot.record import Record
-from apiglot.site.cache import CACHE_DIR, digest, digest_values, read_entry, read_file, walk, write_entry
+from apiglot.site.cache import digest, digest_values, read_entry, read_file, walk, write_entry
 from apiglot.site.files import link_file
 from apiglot.site.locale.extras import Extras
 from apiglot.site.locale.inputs import LocaleInputs
 from apiglot.site.locale.private_api import skip_writing
 from apiglot.site.records import BuiltLocale
+from apiglot.state_folder import CACHE_DIR
 from apiglot.writers.snippets import expand_snippets
 
 _NAMED_INPUTS = 3

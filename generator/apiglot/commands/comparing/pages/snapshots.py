@@ -15,10 +15,11 @@ from apiglot.commands.comparing.sides.site_config import read_site_config
 from apiglot.commands.comparing.sides.trees import CommitTree, strip_glob
 from apiglot.config import FILE_NAME, ConfigFile, load_config
 from apiglot.errors import ApiglotError, ConfigError
-from apiglot.file_plan import is_generated_page, read_tree
+from apiglot.file_plan import read_tree
 from apiglot.i18n.shared_catalogs import list_shared_files, read_shared_catalogs
 from apiglot.kubernetes.samples import Sample
 from apiglot.model.overlay import FOLDER as OVERLAYS
+from apiglot.ownership import is_generated_page
 from apiglot.site.records import CONFIG_FILE, config_path
 from apiglot.workspace.languages import list_targets
 from apiglot.workspace.samples import find_sample_files, read_samples
@@ -139,7 +140,7 @@ class Snapshot:
     def generated(self) -> Mapping[str, bytes]:
         """The generated pages and partials in the docs folder."""
         files = self._docs.items()
-        return {path: data for path, data in files if is_partial(path) or is_generated_page(path, data)}
+        return {path: data for path, data in files if is_partial(path) or is_generated_page(data)}
 
     @cached_property
     def handwritten(self) -> Mapping[str, bytes]:

@@ -14,6 +14,8 @@ from pathlib import Path
 from apiglot.errors import OutputError
 
 STATE_DIR = ".apiglot"
+CACHE_DIR = f"{STATE_DIR}/cache"
+IGNORE_FILE = f"{CACHE_DIR}/.gitignore"
 
 
 def locate_state(project: Path, path: str = STATE_DIR) -> Path:
@@ -30,6 +32,29 @@ def locate_state(project: Path, path: str = STATE_DIR) -> Path:
         message = f"is a symbolic link, which Apiglot does not follow in {STATE_DIR}/; delete the link"
         raise OutputError(message, where=link)
     return project / path
+
+
+def write_cache_file(project: Path, name: str, *parts: bytes) -> None:
+    """Write a file in the cache folder, which git ignores.
+
+    Raises:
+        OSError: It cannot be written.
+        OutputError: There is a symbolic link on the way to it.
+    """
+    path = locate_state(project, f"{CACHE_DIR}/{name}")
+    create_cache_folder(project)
+    # A copy of the project may share the file through a hard link.
+    path.unlink(missing_ok=True)
+    with path.open("xb") as file:
+        file.writelines(parts)
+
+
+def create_cache_folder(project: Path) -> None:
+    """Create the cache folder with its .gitignore, if they are missing."""
+    ignore_file = locate_state(project, IGNORE_FILE)
+    ignore_file.parent.mkdir(parents=True, exist_ok=True)
+    with suppress(FileExistsError), ignore_file.open("xb") as file:
+        file.write(b"*\n")
 
 
 def _find_links(project: Path, path: str) -> Iterator[str]:

@@ -1,65 +1,24 @@
-"""The record of the files that Apiglot wrote to an output folder.
+"""Plan the files of an output folder together with their record.
 
-Each writer keeps a list of its files in the folder, such as `.apiglot-pages`, and replaces or removes only those. The
-list is committed, ignored and copied together with the files. It has one path per line and no digests, so it changes
-only when a file is added or removed, and git can merge it.
-
-Releases before 0.3.0 kept no list. For a folder without one, the writer recognizes its earlier output by its content.
-A list can also be incomplete, after a merge or a run of such a release. A file that it lacks is removed only if both
+Releases before 0.3.0 kept no record. For a folder without one, the writer finds its earlier output by its content. A
+record can also be incomplete, after a merge or a run of such a release. A file that it lacks is removed only if both
 its content and its path show that it is the writer's.
 """
 
 from __future__ import annotations
 
-import os
-import re
 from collections.abc import Callable, Collection, Iterable, Iterator, Mapping
 from contextlib import suppress
 from functools import cache
-from pathlib import Path, PurePosixPath
-from typing import Literal, get_args
+from pathlib import Path
 
 from msgspec.structs import replace
 
-from apiglot.errors import OutputError
-from apiglot.file_plan import File, Plan, is_inner_path, plan_files, read_files, refuse_to_overwrite
-
-Writer = Literal["site", "pages", "export", "schemas", "stubs", "progress", "forwarding", "source"]
-FORMAT = 1
-_HEADER = f"# Apiglot replaces and removes only the files in this list. Do not edit it. Format {FORMAT}\n"
-_FORMAT = re.compile(r"^# Apiglot .* Format (\d{1,9})$", re.MULTILINE)
+from apiglot.file_plan import File, Plan, list_paths, plan_files, read_files, refuse_to_overwrite
+from apiglot.ownership.records import Records, Writer, format_record, read_record, record_name
 
 
-def record_name(writer: Writer) -> str:
-    """Return the file name of a writer's record."""
-    return f".apiglot-{writer}"
-
-
-def format_record(paths: Iterable[str]) -> bytes:
-    """Return the content of a record that lists paths, which are relative to its folder."""
-    return os.fsencode(_HEADER + "".join(f"./{path}\n" for path in sorted(paths) if "\n" not in path))
-
-
-def read_record(folder: Path, writer: Writer) -> frozenset[str] | None:
-    """Return the paths that a writer recorded in a folder, or None if there is no record.
-
-    Other lines are skipped, so the conflict markers of a merge leave the files of both branches.
-
-    Raises:
-        OutputError: The record cannot be read, or has a newer format.
-    """
-    name = record_name(writer)
-    text = os.fsdecode(read_files(folder, [name]).get(name, b"")).replace("\r\n", "\n")
-    header = _FORMAT.search(text)
-    if header is None:
-        return None
-    if int(header[1]) > FORMAT:
-        raise OutputError("was written by a newer release; upgrade Apiglot", where=str(folder.absolute() / name))
-    paths = (line.removeprefix("./") for line in text.split("\n") if line.startswith("./"))
-    return frozenset(filter(is_inner_path, paths))
-
-
-def plan_output(  # noqa: PLR0913 - the last three say how to tell the writer's files
+def plan_output(  # noqa: PLR0913 - the keywords say how to tell the writer's files
     root: Path,
     folder: str,
     writer: Writer,
@@ -68,6 +27,8 @@ def plan_output(  # noqa: PLR0913 - the last three say how to tell the writer's 
     recognize: Callable[[], Collection[str]],
     has_marker: Callable[[bytes], bool] | None = None,
     find_unlisted: Callable[[set[str]], Mapping[str, bool]] | None = None,
+    taken_in: Collection[str] = (),
+    given_up: Collection[str] = (),
 ) -> Plan:
     """Plan the changes that make `desired` the only files of a writer in a folder.
 
@@ -82,6 +43,8 @@ def plan_output(  # noqa: PLR0913 - the last three say how to tell the writer's 
             recorded or recognized.
         find_unlisted: Finds the files, other than the given ones, that look like the writer's, and says for each
             whether that is certain. Those are removed; the others are `Plan.strays`. Default: none are looked for.
+        taken_in: The hand-edited files that `harvest` has read, which may be replaced.
+        given_up: The recorded files that have become the user's. They only leave the record.
 
     Raises:
         OutputError: A desired file would overwrite a file of the user or of another writer.
@@ -98,11 +61,18 @@ def plan_output(  # noqa: PLR0913 - the last three say how to tell the writer's 
     refuse_to_overwrite(claimed & desired.keys(), "belongs to another output of Apiglot; choose another folder")
 
     def is_owned(path: str, content: bytes) -> bool:
-        if path in claimed:
+        if path in claimed or path in given_up:
             return False
+        if path in taken_in:
+            return True
         return has_marker(content) if has_marker else path in recorded or path in recognize()
 
-    plan = plan_files(desired, existing, is_owned)
+    removed = [path for path in existing.keys() - desired.keys() if is_owned(path, existing[path])]
+    plan = plan_files(desired, existing, remove=removed, taken_in=taken_in)
+    refuse_to_overwrite([path for path in list_paths(plan.changed) if not is_owned(path, existing[path])])
+    # Statistics are disposable, and a translated document has checksums of its own.
+    if writer not in ("progress", "source"):
+        plan = replace(plan, outputs=tuple(path for path, _ in plan.read if path not in taken_in))
     unlisted = () if record is None else (existing.keys() & desired.keys()) - recorded
     plan = replace(plan, unlisted=tuple(sorted(unlisted)), strays=tuple(sorted(strays - _find_claimed(root, strays))))
     if recorded == desired.keys() and not plan.removed:
@@ -130,14 +100,5 @@ def _find_respelled(root: Path, desired: Iterable[str], stale: Iterable[str]) ->
 
 def _find_claimed(root: Path, paths: Iterable[str]) -> set[str]:
     """Return those of the paths that a record lists, in any folder above them."""
-    top = root.resolve()
-
-    @cache
-    def list_recorded(folder: Path) -> frozenset[str]:
-        present = (writer for writer in get_args(Writer) if os.access(folder / record_name(writer), os.R_OK))
-        return frozenset(path for writer in present for path in read_record(folder, writer) or ())
-
-    def is_claimed(file: Path) -> bool:
-        return any(str(PurePosixPath(*file.parts[len(each.parts) :])) in list_recorded(each) for each in file.parents)
-
-    return {path for path in paths if is_claimed(top / path)}
+    top, records = root.resolve(), Records()
+    return {path for path in paths if any(records.find_listings(top / path))}

@@ -1,0 +1,72 @@
+"""Stop `apiglot init` before it writes to a folder that is meant for something else."""
+
+from __future__ import annotations
+
+import re
+import shlex
+from collections.abc import Iterator, Sequence
+from pathlib import Path, PurePosixPath
+
+from apiglot.commands.starting.scaffold import NewProject
+from apiglot.errors import OutputError
+from apiglot.file_plan import is_leftover, read_tree
+from apiglot.i18n.catalogs import Layout, read_catalogs
+from apiglot.i18n.messages import extract_api_messages
+from apiglot.i18n.texts import ARCHIVE, COMMON, UI
+from apiglot.model.api import Api
+from apiglot.workspace.source_files import SUFFIXES
+
+_API = re.compile(
+    rb"""^\s*["']?kind["']?\s*:\s*["']?(?:CustomResource|CompositeResource)Definition|"""
+    rb"""^["']?(?:openapi|swagger)["']?\s*:|"(?:openapi|swagger)"\s*:\s*"\d|"kind"\s*:\s*"CustomResourceDefinition""",
+    re.MULTILINE,
+)
+_FOLDER_NAMES = ("api", "api-reference", "apiglot")
+
+
+def is_source(path: Path, sources: Sequence[str]) -> bool:
+    """Return whether the DIR argument names a document, or a folder of them, in place of the project's folder."""
+    if not path.is_dir():
+        return path.suffix.lower() in SUFFIXES or "*" in path.name
+    if path.resolve() == Path.cwd() or any(Path(each).resolve().is_relative_to(path.resolve()) for each in sources):
+        return False
+    files = [file for file in path.rglob("*") if _is_visible(file.relative_to(path)) and file.is_file()]
+    documents = [file for file in files if file.suffix.lower() in SUFFIXES]
+    return 2 * len(documents) >= len(files) and any(_API.search(file.read_bytes()) for file in documents)
+
+
+def _is_visible(path: Path) -> bool:
+    return not is_leftover(path.name) and not any(part.startswith(".") for part in path.parts)
+
+
+def suggest_folder(parent: Path) -> Path:
+    """Return a folder for a new project that does not exist yet."""
+    return next((parent / name for name in _FOLDER_NAMES if not (parent / name).exists()), parent / "NEW-FOLDER")
+
+
+def format_command(folder: Path, sources: Sequence[str], new: NewProject) -> str:
+    """Return the command that creates a project."""
+    words = ["apiglot", "init", str(folder), *sources, "--locales", ",".join(new.locales)]
+    words += ["--title", new.title] if new.title else []
+    return shlex.join(words if new.site else [*words, "--no-site"])
+
+
+def refuse_foreign_files(folder: Path, sources: Sequence[str], new: NewProject, api: Api | None = None) -> None:
+    """Raise an OutputError if another program has files where a new project, with its API, needs its own."""
+    for path in _iter_collisions(folder, new, api):
+        command = format_command(suggest_folder(folder), sources, new)
+        message = f"is not Apiglot's, but is where the project needs its own files; use a new folder: `{command}`"
+        raise OutputError(message, where=(folder / path).as_posix())
+
+
+def _iter_collisions(folder: Path, new: NewProject, api: Api | None) -> Iterator[str]:
+    model = read_tree(folder, "model", suffixes=(".yaml", ".yml"))
+    if model.keys().isdisjoint({"model/api.yaml", "model/api.yml"}):
+        yield from (path for path in model if not path.startswith(("model/overlay/", "model/.")))
+
+    targets = new.locales[1:]
+    foreign = read_catalogs(folder, Layout(locales=targets)).foreign if targets else ()
+    domains = {UI, COMMON, ARCHIVE}
+    if foreign and api:
+        domains.update(message.domain for message in extract_api_messages(api))
+    yield from (path for path in foreign if PurePosixPath(path).stem in domains)

@@ -1,0 +1,72 @@
+"""The checksums that tell an edited translated document from an outdated one.
+
+A document has one checksum for each of its lines, in a file of its own. When git merges two regenerated copies of the
+document, it merges that file in the same way, so the two still agree. A checksum of the whole would not.
+"""
+
+from __future__ import annotations
+
+import re
+import zlib
+from collections.abc import Sequence
+from pathlib import Path
+
+from apiglot.errors import OutputError
+from apiglot.file_plan import read_files
+
+FORMAT = 1
+_HEADER = f"# Apiglot detects edits of the document by these checksums of its lines. Commit it. Format {FORMAT}\n"
+_FORMAT = re.compile(r"^# Apiglot .* Format (\d{1,9})\s*$", re.MULTILINE)
+_CHECKSUM = re.compile(r"^[0-9a-f]{8}(?=\r?$)", re.MULTILINE)
+_CONFLICT_MARKER = re.compile(rb"([<=>|])\1{6}(?: |$)")
+
+
+def name_checksums(path: str) -> str:
+    """Return the path of a document's checksums. Both are relative to the folder of its record."""
+    return f".apiglot-checksums/{path}.txt"
+
+
+def format_checksums(content: bytes) -> bytes:
+    """Return the content of the checksum file for a document."""
+    return (_HEADER + "".join(f"{_compute_checksum(line)}\n" for line in _split_lines(content))).encode()
+
+
+def read_checksums(folder: Path, path: str) -> list[str] | None:
+    """Return the checksums of a document's lines, or None if it has none, as before 0.6.0.
+
+    Raises:
+        OutputError: They cannot be read, or have a newer format.
+    """
+    name = name_checksums(path)
+    text = read_files(folder, [name]).get(name, b"").decode("utf-8-sig", errors="replace")
+    header = _FORMAT.search(text)
+    if header is None:
+        return None
+    if int(header[1]) > FORMAT:
+        raise OutputError("was written by a newer release; upgrade Apiglot", where=str(folder.absolute() / name))
+    return _CHECKSUM.findall(text)
+
+
+def is_unedited(content: bytes, checksums: Sequence[str]) -> bool:
+    """Return whether a document is as Apiglot wrote it, or as git merged it from two such versions."""
+    lines = _split_lines(content)
+    written = [_compute_checksum(line) for line in lines if not _CONFLICT_MARKER.match(line)]
+    if any(line.startswith(b"<<<<<<< ") for line in lines):
+        # The conflicts in the checksums can have other bounds than those in the document.
+        return set(written) <= set(checksums)
+    return list(map(_compute_checksum, lines)) == list(checksums)
+
+
+def find_new_lines(content: bytes, checksums: Sequence[str]) -> set[int]:
+    """Return the numbers, from 0, of the lines of a document that Apiglot did not write."""
+    known = set(checksums)
+    return {number for number, line in enumerate(_split_lines(content)) if _compute_checksum(line) not in known}
+
+
+def _split_lines(content: bytes) -> list[bytes]:
+    """Ignore the white space that editors and git hooks remove from the end of a line or of the file."""
+    return [line.rstrip() for line in content.removeprefix(b"\xef\xbb\xbf").rstrip().split(b"\n")]
+
+
+def _compute_checksum(line: bytes) -> str:
+    return f"{zlib.crc32(line):08x}"

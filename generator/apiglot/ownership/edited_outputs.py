@@ -1,0 +1,88 @@
+"""Notice the edits that someone made to a generated page or schema, so that they can be kept in a copy.
+
+Such a file says that it is generated, and is replaced without asking. An edit that git has is safe. Any other is found
+by the checksums of what Apiglot wrote on this machine, or, in a new clone, by comparison with the last commit.
+"""
+
+from __future__ import annotations
+
+import posixpath
+import zlib
+from collections.abc import Container
+from contextlib import suppress
+from functools import cached_property
+from pathlib import Path
+
+import msgspec
+
+from apiglot.config import FILE_NAME
+from apiglot.errors import OutputError
+from apiglot.file_plan import Plan, relative_path
+from apiglot.git_process import list_changed_files, list_committed_files
+from apiglot.state_folder import CACHE_DIR, locate_state, write_cache_file
+
+
+def name_copy(path: str, content: bytes) -> str:
+    """Return the path at which to keep an edited file. Site generators skip hidden files, and `git status` does not."""
+    folder, name = posixpath.split(path)
+    return posixpath.join(folder, f".edited-{name}.{_compute_checksum(content):08x}")
+
+
+class WrittenOutputs:
+    """The checksums of the files that Apiglot has written to one folder."""
+
+    def __init__(self, project: Path, top: Path) -> None:
+        """`top` is resolved. If `project` is none, as for a host site, only git is asked."""
+        self._project = project
+        self._top = top
+
+    def find_edited(self, plan: Plan) -> dict[str, bytes]:
+        """Return the outputs that a plan replaces or removes, and whose content is in no commit and not Apiglot's."""
+        suspects = {path: content for path, content in _read_outputs(plan).items() if not self._wrote(path, content)}
+        if not suspects:
+            return {}
+
+        committed = list_committed_files(self._top)
+        modified = list_changed_files(self._top, "HEAD") if committed else set()
+
+        def is_edited(path: str) -> bool:
+            file = self._top / path
+            return file in modified if file in committed else path in self._checksums
+
+        return {path: content for path, content in suspects.items() if is_edited(path)}
+
+    def remember(self, plan: Plan, *, except_for: Container[str]) -> None:
+        """Store the checksums of a plan's outputs. The old ones stay valid, since the plan may yet be undone."""
+        if not plan.outputs or not (self._project / FILE_NAME).is_file():
+            return
+        old = {path: content for path, content in _read_outputs(plan).items() if path not in except_for}
+        new = {file.path: file.content for file in (*plan.added, *plan.changed)}
+        for path in plan.outputs:
+            self._checksums[path] = [_compute_checksum(version[path]) for version in (old, new) if path in version]
+        with suppress(OSError, OutputError, UnicodeError):
+            write_cache_file(self._project, self._name, msgspec.msgpack.encode(self._checksums))
+
+    def _wrote(self, path: str, content: bytes) -> bool:
+        return _compute_checksum(content) in self._checksums.get(path, ())
+
+    @cached_property
+    def _name(self) -> str:
+        folder = relative_path(self._top, self._project.resolve())
+        return f"written-{_compute_checksum(folder.encode(errors='replace')):08x}"
+
+    @cached_property
+    def _checksums(self) -> dict[str, list[int]]:
+        try:
+            content = locate_state(self._project, f"{CACHE_DIR}/{self._name}").read_bytes()
+            return msgspec.msgpack.decode(content, type=dict[str, list[int]])
+        except (OSError, OutputError, msgspec.DecodeError, UnicodeError):
+            return {}
+
+
+def _read_outputs(plan: Plan) -> dict[str, bytes]:
+    outputs = set(plan.outputs)
+    return {path: content for path, content in plan.read if content and path in outputs}
+
+
+def _compute_checksum(content: bytes) -> int:
+    return zlib.crc32(content.replace(b"\r\n", b"\n"))

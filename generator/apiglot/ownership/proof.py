@@ -1,0 +1,95 @@
+"""What counts as proof that a file may be replaced or removed.
+
+1. Its content has a signature of Apiglot.
+2. The record of its folder lists it, if files of its kind have no signature. A translated document must also match its
+   checksums.
+3. A signed file refers to it.
+4. Nothing is lost: it is blank, its new version has all its lines, or Apiglot has stored its content (`Plan.taken_in`).
+"""
+
+from __future__ import annotations
+
+from functools import cache
+from pathlib import Path
+
+from msgspec.structs import replace
+
+from apiglot.errors import FileChangedError, OutputError
+from apiglot.file_plan import Plan, read_files, refuse_to_overwrite
+from apiglot.ownership.checksums import is_unedited, read_checksums
+from apiglot.ownership.records import Listing, Records
+from apiglot.ownership.references import find_included_partials, find_schemas
+from apiglot.ownership.signatures import is_signed
+
+
+def require_proof(plan: Plan, top: Path) -> Plan:
+    """Check every existing file that a plan would touch, and return a plan that expects the content that was checked.
+
+    Args:
+        plan: The changes.
+        top: The resolved folder to which its paths are relative.
+
+    Raises:
+        OutputError: There is no proof for a file.
+        FileChangedError: A file has changed since the plan read it.
+    """
+    for path, remedy in plan.edited:
+        raise OutputError(remedy, where=path)
+
+    replacements = dict.fromkeys(plan.removed, b"")
+    replacements |= {file.path: file.content for file in (*plan.first, *plan.added, *plan.changed, *plan.last)}
+    expected, proof = dict(plan.read), _Proof(top)
+    # If the file system ignores case, a new file seems to exist while the one that it replaces does.
+    leaving = {path.casefold() for path in plan.removed}
+    respelled = {file.path for file in plan.added if file.path.casefold() in leaving}
+    taken_in = expected.keys() & set(plan.taken_in)
+
+    foreign = []
+    for path, content in read_files(top, replacements.keys() - respelled).items():
+        if content == replacements[path]:
+            continue
+        if path in expected and expected[path] != content:
+            raise FileChangedError(where=path)
+        if not (path in taken_in or proof.covers(path, content) or _keeps_all_lines(content, replacements[path])):
+            foreign.append(path)
+        expected[path] = content
+    refuse_to_overwrite(foreign)
+    records = {file.path for file in (*plan.first, *plan.last)}
+    return replace(plan, read=tuple(item for item in expected.items() if item[0] not in records))
+
+
+class _Proof:
+    """The evidence in and around one folder."""
+
+    def __init__(self, top: Path) -> None:
+        self._top = top
+        self._records = Records()
+        self._find_partials = cache(find_included_partials)
+        self._find_schemas = cache(find_schemas)
+
+    def covers(self, path: str, content: bytes) -> bool:
+        """Return whether Apiglot wrote a file."""
+        file = self._top / path
+        if is_signed(file.as_posix(), content):
+            return True
+        if listings := list(self._records.find_listings(file)):
+            return any(_is_as_listed(listing, content) for listing in listings)
+        return self._is_referenced(file)
+
+    def _is_referenced(self, file: Path) -> bool:
+        find = self._find_schemas if file.suffix == ".json" else self._find_partials
+        locale_folders = file.parents[1:3]
+        return any(file.relative_to(each.parent).as_posix() in find(each.parent, each.name) for each in locale_folders)
+
+
+def _is_as_listed(listing: Listing, content: bytes) -> bool:
+    if listing.writer == "source":
+        checksums = read_checksums(listing.folder, listing.path)
+        return checksums is None or is_unedited(content, checksums)
+    # A page without its signature is the user's, even if it is listed.
+    return listing.writer in ("schemas", "progress") or listing.folder.name == "_partials"
+
+
+def _keeps_all_lines(old: bytes, new: bytes) -> bool:
+    remaining = (line.rstrip() for line in new.splitlines())
+    return all(line.rstrip() in remaining for line in old.splitlines() if line.strip())

@@ -1,0 +1,31 @@
+"""Find the unsigned files that a signed one refers to. Before 0.3.0, no record listed them."""
+
+from __future__ import annotations
+
+import re
+from pathlib import Path
+
+from apiglot.file_plan import is_inner_path, read_files, read_tree
+from apiglot.ownership.signatures import is_generated_page, is_signed
+
+_SNIPPET = re.compile(r'--8<-- "([^":\n]+)')
+_REFERENCE = re.compile(r'"\$ref":"([^"#]+\.json)"')
+
+
+def find_included_partials(docs: Path, locale: str) -> set[str]:
+    """Return the partials that the generated pages of a locale include, by path relative to `docs`."""
+    included = set()
+    for page in read_tree(docs, f"{locale}/reference", suffixes=(".md",)).values():
+        if is_generated_page(page):
+            included.update(_SNIPPET.findall(page.decode(errors="replace")))
+    return {path for path in included if path.startswith(f"{locale}/_partials/") and is_inner_path(path)}
+
+
+def find_schemas(folder: Path, locale: str) -> set[str]:
+    """Return the two schemas of a locale that select by kind, and those that they refer to, relative to `folder`."""
+    found = set()
+    for path, content in read_files(folder, (f"{locale}/all.json", f"{locale}/all-strict.json")).items():
+        if is_signed(f"/{path}", content):
+            references = filter(is_inner_path, _REFERENCE.findall(content.decode(errors="replace")))
+            found |= {path, *(f"{locale}/{each}" for each in references)}
+    return found

@@ -1,0 +1,378 @@
+"""An edit of a translated document is reported, harvested and never overwritten."""
+
+import json
+import re
+import shlex
+import shutil
+from pathlib import Path
+
+import polib
+import pytest
+import yaml
+
+from tests.commands.conftest import git
+from tests.small_sources import LAMP, snapshot, write
+
+pytestmark = pytest.mark.slow
+
+ENGLISH = """\
+openapi: 3.0.3
+info: {title: Harbour, version: "1", description: Rents berths.}
+paths:
+  /berths:
+    get:
+      summary: List the berths
+      description: |
+        The list is sorted by name.
+
+        It has only free berths.
+      responses:
+        "200": {description: The berths were found.}
+    post:
+      summary: Book a berth
+      responses:
+        "201": {description: The berth is yours.}
+  /boats:
+    get:
+      summary: List the boats
+      responses:
+        "200": {description: The boats were found.}
+"""
+DOCUMENT = "openapi.de.yaml"
+HOOK = "import --if-present --update"
+
+
+@pytest.fixture
+def run(apiglot, tmp_path, monkeypatch):
+    monkeypatch.chdir(tmp_path)
+
+    def run(command, exit_code=0):
+        result = apiglot(*shlex.split(command))
+        assert result.exit_code == exit_code, result.output
+        return result
+
+    return run
+
+
+def start(run, files, output, locales="en, de, fr"):
+    outputs = f'outputs: [{{format: source, folder: "{output}"}}]'
+    settings = f"locales: [{locales}]\nsite: false\nsources: {{api: {next(iter(files))}}}\n{outputs}\n"
+    write(Path(), {**files, "apiglot.yml": settings})
+    run(HOOK)
+
+
+@pytest.fixture
+def harbour(run):
+    start(run, {"openapi.yaml": ENGLISH}, "openapi.{locale}.yaml")
+    return run
+
+
+def read(name):
+    return Path(name).read_text(encoding="utf-8")
+
+
+def edit(name, old, new):
+    assert old in read(name)
+    write(Path(), {name: read(name).replace(old, new)})
+
+
+def find_entry(msgid):
+    entries = (polib.pofile(str(file)).find(msgid) for file in Path("locales/de/LC_MESSAGES").glob("*.po"))
+    return next(filter(None, entries))
+
+
+def list_translations():
+    catalog = polib.pofile("locales/de/LC_MESSAGES/common.po")
+    return {entry.msgid: entry.msgstr for entry in catalog if entry.msgstr}
+
+
+def translate(msgid, msgstr, *flags):
+    catalog = polib.pofile("locales/de/LC_MESSAGES/common.po", wrapwidth=0)
+    catalog.find(msgid).msgstr = msgstr
+    catalog.find(msgid).flags += flags
+    catalog.save()
+
+
+def follow_advice(run):
+    """Run the command that a refused `generate` prints, then `generate`."""
+    run(re.search(r"`apiglot (.*?)`", run("generate", exit_code=3).stderr)[1])
+    run("generate")
+
+
+def commit():
+    git(Path(), "add", ".")
+    git(Path(), "commit", "-qm", "Change")
+
+
+def test_an_edit_is_reported_and_blocks_every_command_until_it_is_harvested(harbour):
+    edit(DOCUMENT, "Book a berth", "Liegeplatz buchen")
+    edited = read(DOCUMENT)
+
+    findings = json.loads(harbour("check --format json", exit_code=1).stdout)["findings"]
+    assert [(each["check"], each["file"]) for each in findings if each["severity"] == "error"] == [
+        ("document-edited", DOCUMENT)
+    ]
+    for command in (HOOK, "generate --replace-harvested", "generate --format source --output openapi.{locale}.yaml"):
+        harbour(command, exit_code=3)
+        assert read(DOCUMENT) == edited
+
+    follow_advice(harbour)
+    assert list_translations() == {"Book a berth": "Liegeplatz buchen"}
+    assert read(DOCUMENT) == edited
+    harbour("check")
+
+
+def test_a_correction_replaces_the_translation_and_quotes_the_old_one(harbour):
+    translate("Book a berth", "Liegeplatz mieten")
+    translate("The list is sorted by name.", "Die Liste ist nach Namen sortiert.")
+    harbour("generate")
+    edit(DOCUMENT, "mieten", "buchen")
+    edit(DOCUMENT, "It has only free berths.", "Sie enthält nur freie Liegeplätze.")
+
+    follow_advice(harbour)
+
+    assert "Liegeplatz buchen" in read(DOCUMENT)
+    assert "Sie enthält nur freie Liegeplätze." in read(DOCUMENT)
+    assert find_entry("Book a berth").tcomment == "Also translated as: Liegeplatz mieten"
+    assert find_entry("The list is sorted by name.").tcomment == ""
+
+
+def test_without_accept_an_edit_waits_in_the_catalog(harbour):
+    translate("Book a berth", "Liegeplatz mieten")
+    harbour("generate")
+    edit(DOCUMENT, "mieten", "buchen")
+    edit(DOCUMENT, "List the boats", "Boote auflisten")
+
+    assert "the catalog keeps its own translation" in harbour(f"harvest --locale de {DOCUMENT}").stderr
+    harbour("generate")
+
+    assert "Liegeplatz mieten" in read(DOCUMENT)
+    assert "Liegeplatz buchen" in find_entry("Book a berth").tcomment
+    assert (find_entry("List the boats").msgstr, find_entry("List the boats").fuzzy) == ("Boote auflisten", True)
+
+
+def test_outdated_text_and_drafts_beside_an_edit_are_not_harvested(harbour):
+    edit("apiglot.yml", "site: false", "site: false\ntranslations: {publish_drafts: true}")
+    translate("Book a berth", "Liegeplatz mieten")
+    translate("The list is sorted by name.", "Die Liste ist nach Namen sortiert.", "fuzzy")
+    harbour("generate")
+    edit(DOCUMENT, "It has only free berths.", "Sie enthält nur freie Liegeplätze.")
+    edit(DOCUMENT, "Rents berths.", "Vermietet Liegeplätze.")
+    translate("Book a berth", "Liegeplatz buchen")
+    edit("openapi.yaml", "List the boats", "Show the boats")
+
+    follow_advice(harbour)
+
+    assert list_translations() == {
+        "Book a berth": "Liegeplatz buchen",
+        "It has only free berths.": "Sie enthält nur freie Liegeplätze.",
+        "Rents berths.": "Vermietet Liegeplätze.",
+        "The list is sorted by name.": "Die Liste ist nach Namen sortiert.",
+    }
+    assert find_entry("The list is sorted by name.").fuzzy
+
+
+def test_an_edit_of_a_text_that_has_changed_since_is_not_accepted_unless_its_source_is_given(harbour):
+    edit(DOCUMENT, "List the boats", "Boote auflisten")
+    edit("openapi.yaml", "List the boats", "List the yachts")
+
+    harbour(f"harvest --locale de {DOCUMENT} --accept")
+    assert find_entry("List the yachts").fuzzy
+
+    harbour(f"harvest --locale de {DOCUMENT} --source-pages openapi.yaml --accept")
+    assert not find_entry("List the yachts").fuzzy
+
+
+def test_an_edit_that_no_message_can_take_is_archived(harbour):
+    edit(DOCUMENT, "  /boats:", "  # Noch prüfen\n  x-hinweis: Nur im Sommer\n  /boats:")
+
+    follow_advice(harbour)
+
+    assert "Sommer" not in read(DOCUMENT)
+    assert re.findall("Noch prüfen|Nur im Sommer", read("locales/de/LC_MESSAGES/archive.po")) == [
+        "Nur im Sommer",
+        "Noch prüfen",
+    ]
+
+
+def test_an_edit_is_not_harvested_into_another_language(harbour):
+    edit(DOCUMENT, "Book a berth", "Liegeplatz buchen")
+
+    assert "--locale de" in harbour(f"harvest --locale fr {DOCUMENT}", exit_code=3).stderr
+
+
+SPLIT = {
+    "spec/openapi.yaml": ENGLISH.replace("{description: The berth is yours.}", "{$ref: booked.yaml}").replace(
+        "description: Rents berths.", "description: {$ref: intro.md}"
+    ),
+    "spec/booked.yaml": "description: The berth is yours.\n",
+    "spec/intro.md": "Rents berths.\n",
+}
+
+
+@pytest.mark.parametrize(
+    ("files", "name", "english"),
+    [
+        ({"openapi.json": json.dumps(yaml.safe_load(ENGLISH))}, "openapi.json", "The berth is yours."),
+        ({"openapi.json": json.dumps(yaml.safe_load(ENGLISH), indent=2)}, "openapi.json", "The berth is yours."),
+        (SPLIT, "booked.yaml", "The berth is yours."),
+        (SPLIT, "intro.md", "Rents berths."),
+        ({"lamp.yaml": LAMP}, "lamp.yaml", "The power of the bulb."),
+    ],
+    ids=["one line of JSON", "JSON", "referenced YAML", "referenced Markdown", "CRD"],
+)
+def test_an_edit_of_any_kind_of_document_is_harvested(run, files, name, english):
+    start(run, files, "out/{locale}")
+    edit(f"out/de/{name}", english, "Ein deutscher Satz.")
+
+    follow_advice(run)
+
+    assert find_entry(english).msgstr == "Ein deutscher Satz."
+    assert "Ein deutscher Satz." in read(f"out/de/{name}")
+
+
+def test_a_windows_checkout_is_no_edit(harbour):
+    for file in (Path(DOCUMENT), *Path(".apiglot-checksums").iterdir()):
+        file.write_bytes(file.read_bytes().replace(b"\n", b"\r\n"))
+    harbour("check --only pages")
+    translate("Book a berth", "Liegeplatz buchen")
+
+    harbour("generate")
+
+    assert "Liegeplatz buchen" in read(DOCUMENT)
+
+
+@pytest.mark.parametrize("other", ["The boats were found.", "List the berths"], ids=["clean", "conflict"])
+def test_a_merge_of_two_regenerated_copies_is_no_edit(harbour, other):
+    git(Path(), "init", "-qb", "main")
+    commit()
+    git(Path(), "checkout", "-qb", "other")
+    translate(other, "Etwas anderes")
+    harbour("generate")
+    commit()
+    git(Path(), "checkout", "-q", "main")
+    translate("List the berths", "Liegeplätze auflisten")
+    harbour("generate")
+    commit()
+    if other == "List the berths":
+        with pytest.raises(Exception, match="returned non-zero"):
+            git(Path(), "merge", "other")
+        assert "<<<<<<<" in read(DOCUMENT)
+        git(Path(), "checkout", "--ours", "locales")
+    else:
+        git(Path(), "merge", "--no-edit", "other")
+    translate("Book a berth", "Liegeplatz buchen")
+
+    harbour("generate")
+
+    assert "Liegeplatz buchen" in read(DOCUMENT)
+    harbour("check --only pages")
+
+
+def test_checksums_that_were_not_committed_with_their_document_are_reported(harbour):
+    checksums = read(f".apiglot-checksums/{DOCUMENT}.txt")
+    translate("Book a berth", "Liegeplatz buchen")
+    harbour("generate")
+    write(Path(), {f".apiglot-checksums/{DOCUMENT}.txt": checksums})
+
+    assert f"{DOCUMENT}.txt:" in harbour("check --only pages", exit_code=1).output
+    harbour("generate")
+    harbour("check --only pages")
+
+
+@pytest.mark.usefixtures("harbour")
+def test_yaml_says_that_it_is_generated_and_where_to_translate():
+    notice, _, rest = read(DOCUMENT).partition("\n")
+
+    assert re.match(r"# Generated by Apiglot\. .*translate in locales/de/LC_MESSAGES/", notice)
+    assert rest == ENGLISH
+    assert "change its source" in read("openapi.en.yaml")
+
+
+@pytest.mark.parametrize("output", ["openapi.{locale}.yaml", "{locale}/openapi.yaml", "out/{locale}"])
+def test_the_document_of_a_removed_language_is_reported_and_removed(run, output):
+    start(run, {"openapi.yaml": ENGLISH}, output)
+    edit("apiglot.yml", ", fr]", "]")
+    shutil.rmtree("locales/fr")
+
+    assert "page-orphaned" in run("check", exit_code=1).output
+    run("generate")
+
+    assert [path for path in snapshot(Path()) if re.search(r"\bfr\b", path) and ".apiglot/" not in path] == []
+    run("check")
+
+
+def test_the_edited_document_of_a_removed_language_stays(harbour):
+    edit(DOCUMENT, "Book a berth", "Liegeplatz buchen")
+    edit("apiglot.yml", " de,", "")
+
+    assert "move or delete it" in harbour("generate", exit_code=3).stderr
+    assert "Liegeplatz buchen" in read(DOCUMENT)
+
+
+def test_a_run_for_one_language_keeps_the_others(harbour):
+    harbour("generate --locale de")
+    harbour("generate openapi.yaml --format source --output other.{locale}.yaml --locale fr")
+    harbour("generate openapi.yaml --format source --output other.{locale}.yaml --locale de")
+
+    assert Path("openapi.fr.yaml").is_file()
+    assert Path("other.fr.yaml").is_file()
+
+
+def test_the_advice_after_a_change_of_the_source_language_works(run):
+    start(run, {"en.yaml": ENGLISH}, "{locale}.yaml", locales="en, de")
+    for number, entry in enumerate(polib.pofile("locales/de/LC_MESSAGES/common.po")):
+        translate(entry.msgid, f"Das ist der Satz {'ABCDEFGHIJKL'[number]}.")
+    run("generate")
+    german = read("de.yaml")
+    edit("apiglot.yml", "en, de", "de, en")
+    edit("apiglot.yml", "api: en.yaml", "api: de.yaml")
+
+    assert "first run it without --update" in run("import --update", exit_code=3).stderr
+    run("import")
+    run("harvest --locale en en.yaml --source-pages de.yaml --accept")
+    run("generate --replace-harvested")
+
+    assert read("de.yaml") == german
+    assert "Book a berth" in read("en.yaml")
+    assert read("en.yaml").count("Generated by Apiglot") == 1
+    assert "de.yaml" not in read(".apiglot-source")
+
+
+def remove_checksums():
+    """Make the documents look like those of 0.5.0."""
+    shutil.rmtree(".apiglot-checksums")
+    for file in Path().glob("openapi.*.yaml"):
+        write(Path(), {file.name: read(file).partition("\n")[2]})
+
+
+@pytest.mark.parametrize("has_git", [True, False])
+def test_an_edit_of_a_document_without_checksums_is_found_by_its_text(harbour, has_git):
+    remove_checksums()
+    edit(DOCUMENT, "Book a berth", "Liegeplatz buchen")
+    if has_git:
+        git(Path(), "init", "-q")
+        commit()
+
+    follow_advice(harbour)
+
+    assert list_translations() == {"Book a berth": "Liegeplatz buchen"}
+
+
+@pytest.mark.parametrize("has_git", [True, False])
+def test_an_outdated_document_without_checksums_is_replaced(harbour, has_git):
+    translate("Book a berth", "Liegeplatz mieten")
+    harbour("generate")
+    remove_checksums()
+    if has_git:
+        git(Path(), "init", "-q")
+        commit()
+    translate("Book a berth", "Liegeplatz buchen")
+    edit("openapi.yaml", "/boats", "/yachts")
+    edit("openapi.yaml", "List the boats", "List the yachts")
+
+    harbour(HOOK)
+
+    assert "Liegeplatz buchen" in read(DOCUMENT)
+    copies = list(Path().glob(f".edited-{DOCUMENT}.*"))
+    assert ["mieten" in read(copy) for copy in copies] == ([] if has_git else [True])

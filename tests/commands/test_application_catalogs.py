@@ -1,0 +1,123 @@
+"""Apiglot lives beside the gettext catalogs and the sources of an application."""
+
+import re
+import shlex
+
+import pytest
+
+from tests.small_sources import LAMP, rest_document, snapshot, write
+
+pytestmark = pytest.mark.slow
+
+INIT = "init . lamp.yaml --locales en,de --no-site"
+CATALOGS = "locales/de/LC_MESSAGES"
+
+
+def format_catalog(*msgids, msgstr="Text"):
+    entries = "".join(f'\n#: app/views.py:1\nmsgid "{msgid}"\nmsgstr "{msgstr}"\n' for msgid in msgids)
+    return f'msgid ""\nmsgstr ""\n"Content-Type: text/plain; charset=UTF-8\\n"\n{entries}'
+
+
+APPLICATION = {
+    "locales/shop.pot": format_catalog("Basket", msgstr=""),
+    "locales/translated.pot": format_catalog("Basket"),
+    f"{CATALOGS}/shop.po": format_catalog("Basket").replace("\n", "\r\n"),
+    # The API's descriptions come from the application, which translates them too.
+    f"{CATALOGS}/django.po": format_catalog("A lamp gives light.", "The power of the bulb."),
+    f"{CATALOGS}/broken.po": "msgid\n",
+    "locales/fr/LC_MESSAGES/shop.po": format_catalog("Basket"),
+    "locales/es.po": format_catalog("Basket"),
+}
+
+
+@pytest.fixture
+def run(apiglot, tmp_path, monkeypatch):
+    monkeypatch.chdir(write(tmp_path, {"lamp.yaml": LAMP}))
+
+    def run(command, exit_code=0):
+        result = apiglot(*shlex.split(command))
+        assert result.exit_code == exit_code, result.output
+        return result
+
+    return run
+
+
+def find_command(result):
+    return re.search(r"`apiglot (init .*)`", " ".join(result.stderr.split()))[1]
+
+
+def test_the_catalogs_of_an_application_are_neither_changed_nor_reported(run, tmp_path):
+    before = snapshot(write(tmp_path, APPLICATION))
+
+    for command in (INIT, "update --fix", "import --update", "stats"):
+        run(command)
+
+    assert snapshot(tmp_path).items() >= before.items()
+    report = run("check --verbose").output
+    assert [path for path in APPLICATION if path in report] == []
+    assert "locale-unread" not in report
+
+
+@pytest.mark.parametrize(
+    "path",
+    [
+        *(f"{CATALOGS}/{name}.po" for name in ("ui", "common", "archive", "light")),
+        "locales/common.pot",
+        "model/user.yaml",
+    ],
+)
+def test_init_stops_at_a_collision_and_its_remedy_works(run, tmp_path, path):
+    before = snapshot(write(tmp_path, {path: format_catalog("Save")}))
+
+    result = run(INIT, exit_code=3)
+
+    assert path in result.stderr
+    assert snapshot(tmp_path) == before
+    run(find_command(result))
+    run("--project api check")
+    assert snapshot(tmp_path).items() >= before.items()
+
+
+def test_a_later_collision_stops_the_update_and_its_remedy_works(run, tmp_path):
+    write(tmp_path, {f"{CATALOGS}/air.po": format_catalog("Save")})
+    run(INIT)
+    write(tmp_path, {"lamp.yaml": LAMP.replace("light.example", "air.example")})
+    before = snapshot(tmp_path / "locales")
+
+    result = run("import --update", exit_code=3)
+
+    assert f"{CATALOGS}/air.po: is not Apiglot's" in result.stderr
+    assert snapshot(tmp_path / "locales") == before
+    setting = re.search(r"`(paths: .*?)`", result.stderr)[1]
+    write(tmp_path, {"apiglot.yml": f"{(tmp_path / 'apiglot.yml').read_text()}{setting}\n"})
+    run("import --update")
+    assert snapshot(tmp_path / "locales") == before
+
+
+def test_a_catalog_that_lost_its_header_and_references_is_still_read(run, tmp_path):
+    run(INIT)
+    write(tmp_path, {f"{CATALOGS}/light.po": 'msgid "A lamp gives light."\nmsgstr "Eine Lampe spendet Licht."\n'})
+
+    run("update")
+
+    assert "Eine Lampe spendet Licht." in run("explain lamp --locale de").output
+
+
+@pytest.mark.parametrize("words", ["crds/", "crds/lamp.yaml", "openapi.json", "'crds/*.yaml'", "crds/ openapi.json"])
+def test_a_source_in_place_of_the_folder_is_refused_with_the_right_command(run, tmp_path, words):
+    files = {"crds/lamp.yaml": LAMP, "crds/README.md": "# CRDs\n", "openapi.json": rest_document("/shelves")}
+    before = snapshot(write(tmp_path, files))
+
+    result = run(f"init {words} --locales en,de", exit_code=2)
+
+    assert snapshot(tmp_path) == before
+    run(find_command(result))
+    assert (tmp_path / "api/model/api.yaml").is_file()
+
+
+def test_a_project_can_start_in_the_folder_of_its_source(run, tmp_path):
+    write(tmp_path, {"spec/openapi.json": rest_document("/shelves")})
+
+    run("init spec spec/openapi.json --locales en,de")
+
+    assert (tmp_path / "spec/model/api.yaml").is_file()
