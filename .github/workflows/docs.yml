@@ -20,7 +20,7 @@ on:
         type: string
         default: ""
       render:
-        description: A shell command that makes the sources, such as `helm template`. It runs once for each side.
+        description: A shell command that makes the sources, such as `helm template`. It runs for each side.
         type: string
         default: ""
       stability:

@@ -77,7 +77,7 @@ def _parse_outputs(_context: click.Context, _option: click.Parameter, values: tu
 @click.option(
     "--render",
     metavar="COMMAND",
-    help="A shell command that makes the sources, such as `helm template`. It runs once for each side.",
+    help="A shell command that makes the sources, such as `helm template`. It runs for each side.",
 )
 @click.pass_obj
 def diff(

@@ -2,14 +2,15 @@
 
 from __future__ import annotations
 
-import re
+import filecmp
 import shutil
 import subprocess
+import tempfile
 from collections.abc import Mapping, Sequence
 from pathlib import Path
-from string import Template
 
 from apiglot.changes.notices import report_unchecked_api
+from apiglot.commands.comparing.sides.isolation import Isolation
 from apiglot.commands.comparing.sides.loading import Side
 from apiglot.commands.comparing.sides.trees import CommitTree, Tree
 from apiglot.errors import ConfigError, SourceError
@@ -17,7 +18,6 @@ from apiglot.git_process import copy_environment, run_git
 from apiglot.model.api import Api
 
 _QUOTED_LINES = 3
-_CHECKOUT_VARIABLES = ("GITHUB_WORKSPACE", "CI_PROJECT_DIR", "WORKSPACE")
 
 
 class RenderFailedError(SourceError):
@@ -29,32 +29,48 @@ class RenderedTree(CommitTree):
 
     Raises:
         ConfigError: The name is not a revision, or the command names the working tree.
-        RenderFailedError: The command failed.
+        RenderFailedError: The command failed, or its output does not come from this commit.
     """
 
     def __init__(self, folder: Path, name: str, command: str) -> None:
         super().__init__(folder, name)
-        environment = self._redirect_variables(command)
+        isolation = Isolation(self.working.top, self.top)
+        if isolation.names_checkout(command):
+            message = "This names the working tree, but must also run in copies of other commits. Use relative paths."
+            raise ConfigError(message, where="--render")
+
         self.revision.check_out(self.top)
         run_git(self.top, "init", "--quiet")  # Scripts ask git for the top of the repository.
         directory = self.locate(Path.cwd().resolve())
         if not directory.is_dir():
             raise RenderFailedError("--render cannot run, because this commit lacks the current folder", where=name)
-        _run_command(command, directory, environment, where=name)
 
-    def _redirect_variables(self, command: str) -> dict[str, str]:
-        """Return the command's environment. Nothing may lead to the working tree, or both sides would be the same."""
-        environment = copy_environment()
-        checkouts = {
-            variable: str(self.locate(Path(environment[variable]).resolve()))
-            for variable in _CHECKOUT_VARIABLES
-            if variable in environment
-        }
-        expanded = Template(command).safe_substitute(checkouts)
-        if re.search(rf"(?<![\w.}}-]){re.escape(str(self.working.top))}(?![\w.-])", expanded):
-            message = "This names the working tree, but must also run in copies of other commits. Use relative paths."
-            raise ConfigError(message, where="--render")
-        return environment | checkouts
+        committed = _list_files(self.top)
+        _run_command(command, directory, isolation.create_environment(), where=name)
+        if leak := isolation.explain_leak():
+            raise RenderFailedError(f"--render {leak}", where=name)
+        if self._renders_without_files(command, directory, committed):
+            message = (
+                "--render writes the same output without this commit's files, so it reads them from elsewhere; "
+                "make the command build and start the program that it uses"
+            )
+            raise RenderFailedError(message, where=name)
+
+    def _renders_without_files(self, command: str, directory: Path, committed: Mapping[Path, int]) -> bool:
+        """Return whether the command repeats its output in empty folders, as a prebuilt program or a server does."""
+        empty = Path(tempfile.mkdtemp(dir=self.top.parent))
+        for folder in {file.parent for file in committed}:
+            (empty / folder).mkdir(parents=True, exist_ok=True)
+        run_git(empty, "init", "--quiet")
+        environment = Isolation(self.working.top, empty).create_environment()
+        try:
+            _run_command(command, empty / directory.relative_to(self.top), environment, where="empty folder")
+        except RenderFailedError:
+            return False
+
+        written = {file for file, modified in _list_files(self.top).items() if committed.get(file) != modified}
+        _, different, missing = filecmp.cmpfiles(self.top, empty, list(map(str, written)), shallow=False)
+        return any((self.top / file).stat().st_size for file in written) and not different and not missing
 
     def fetch(
         self,
@@ -86,6 +102,12 @@ def create_unrendered_side(name: str, error: RenderFailedError) -> Side:
     """Return a base that fails the run. A command that never works there would otherwise switch the gate off."""
     explanation = "the command must also work in a clean copy of this commit, without ignored files"
     return Side(name=name, api=Api(), notices=(report_unchecked_api(name, explanation, error.message),))
+
+
+def _list_files(top: Path) -> dict[Path, int]:
+    """Return the modification time of each file, by its path from the top. Git's and Python's own are left out."""
+    files = {path.relative_to(top): path.stat().st_mtime_ns for path in top.rglob("*") if path.is_file()}
+    return {path: modified for path, modified in files.items() if not {".git", "__pycache__"} & set(path.parts)}
 
 
 def _run_command(command: str, directory: Path, environment: Mapping[str, str], *, where: str) -> None:

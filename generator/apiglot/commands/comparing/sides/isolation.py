@@ -1,0 +1,101 @@
+"""Keep the command of `--render` away from the checkout while it runs for a commit, or both sides would be the same."""
+
+from __future__ import annotations
+
+import json
+import os
+import re
+import tempfile
+from collections.abc import Iterator
+from importlib.resources import files
+from pathlib import Path
+from string import Template
+
+from apiglot.commands.comparing.sides.python_startup import SETTINGS_VARIABLE, Checkout
+from apiglot.git_process import copy_environment, read_git_output
+
+_MACHINE_VARIABLES = ("HOME", "TMPDIR")
+"""Some CI jobs put these folders into the checkout. They have no sources, and tools need them to exist."""
+
+
+class Isolation:
+    """The environment for one run in a copy of the repository, and the evidence of what that run read.
+
+    Args:
+        top: The top of the working tree.
+        copy: The top of the copy. Its parent is a temporary folder, which also gets the evidence.
+    """
+
+    def __init__(self, top: Path, copy: Path) -> None:
+        self._checkout = Checkout(top, copy)
+        self._folder = Path(tempfile.mkdtemp(dir=copy.parent))
+        self._log = self._folder / "log"
+        self._bytecode = self._folder / "bytecode"
+        # The checkout's own name may have spaces. A path may follow an option, as in -I/usr/include.
+        start = r"(?:(?<![\w.})*~-])|(?<=-[A-Za-z]))"
+        self._absolute_path = re.compile(rf"""{start}(?:{re.escape(str(top))}|/(?!/))[^\s:;,'"`<>|&()]*""")
+
+    def create_environment(self) -> dict[str, str]:
+        """Return the variables with their paths redirected to the copy, and with the guard for Python processes."""
+        environment = {name: self._redirect_variable(name, value) for name, value in copy_environment().items()}
+
+        (self._folder / "sitecustomize.py").write_bytes(files(__package__).joinpath("python_startup.py").read_bytes())
+        self._log.touch()
+        search_path = filter(None, [str(self._folder), environment.get("PYTHONPATH")])
+        environment["PYTHONPATH"] = os.pathsep.join(search_path)
+        environment[SETTINGS_VARIABLE] = json.dumps([str(self._checkout.top), str(self._checkout.copy), str(self._log)])
+
+        # A command that sets PYTHONPATH loses the guard. Then the bytecode cache shows what it imported.
+        environment["PYTHONPYCACHEPREFIX"] = str(self._bytecode)
+        environment.pop("PYTHONDONTWRITEBYTECODE", None)
+        return environment
+
+    def names_checkout(self, command: str) -> bool:
+        """Return whether a command has an absolute path into the checkout, even after its variables are redirected."""
+        variables = {name: self._redirect_variable(name, value) for name, value in copy_environment().items()}
+        variables.pop("PATH", None)
+        expanded = Template(re.sub(r"(?<![^\s=])~(?=/)", "$HOME", command)).safe_substitute(variables)
+        return any(map(self._checkout.redirect, self._absolute_path.findall(expanded)))
+
+    def explain_leak(self) -> str:
+        """Return how a Python process of the finished run reached the checkout, or an empty string."""
+        logged = map(Path, os.fsdecode(self._log.read_bytes()).splitlines())
+        for path in [*logged, *self._iter_compiled_modules()]:
+            if self._checkout.is_installed_copy(path):
+                return f"imported {path}, an installed copy of the working tree; install it with `pip install -e`"
+            if redirected := self._checkout.redirect(path):
+                name = redirected.relative_to(self._checkout.copy).as_posix()
+                return f"read {name} from the working tree; use relative paths, and keep $PYTHONPATH if you add to it"
+        return ""
+
+    def _iter_compiled_modules(self) -> Iterator[Path]:
+        for file in sorted(self._bytecode.rglob("*.pyc")):
+            folder = self._checkout.top.anchor / file.parent.relative_to(self._bytecode)
+            yield folder / f"{file.name.partition('.')[0]}.py"
+
+    def _redirect_variable(self, name: str, value: str) -> str:
+        if name in _MACHINE_VARIABLES:
+            return value
+        entries = []
+        for entry in value.split(os.pathsep):
+            entries.append(self._redirect_entry(entry))
+            if name == "PATH" and entries[-1] != entry and not self._has_tracked_files(entry):
+                entries.append(entry)  # Downloaded tools, as in node_modules/.bin, are not in the copy.
+        return os.pathsep.join(entries)
+
+    def _redirect_entry(self, entry: str) -> str:
+        """Redirect a path, or the paths in a text such as a list of options."""
+        is_url = entry.startswith("//")  # The value was split after the scheme.
+        if Path(entry).is_absolute() and not is_url and os.path.lexists(entry):
+            return self._redirect_path(entry)
+        return self._absolute_path.sub(lambda match: self._redirect_path(match[0]), entry)
+
+    def _redirect_path(self, path: str) -> str:
+        redirected = self._checkout.redirect(path)
+        if redirected is None:
+            return path
+        return f"{redirected}/" if path.endswith("/") else str(redirected)
+
+    def _has_tracked_files(self, folder: str) -> bool:
+        names = read_git_output(Path(folder), "ls-files").splitlines()
+        return any(not name.startswith(b".") for name in names)  # A .gitignore only keeps the folder in git.
