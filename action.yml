@@ -12,8 +12,8 @@ inputs:
     default: ""
   render:
     description: >-
-      A shell command that makes the sources, such as `helm template chart --include-crds > crds.yaml`. It runs once
-      for each side.
+      A shell command that makes the sources, such as `helm template chart --include-crds > crds.yaml`. It runs for
+      each side, with the job's own Python and tools.
     default: ""
   stability:
     description: "`stable` protects alpha and beta versions too. By default, the settings decide."
@@ -43,7 +43,7 @@ inputs:
     description: A file of accepted API changes, relative to the project.
     default: ""
   python:
-    description: The Python version.
+    description: The Python version that runs Apiglot. The job's own Python stays as it is.
     default: "3.12"
   build:
     description: "Build the site. Set it to false for a project with `site: false`."
@@ -55,14 +55,38 @@ runs:
   using: composite
   steps:
     - uses: actions/setup-python@a309ff8b426b58ec0e2a45f0f869d46889d02405 # v6.2.0
+      id: python
       with:
         python-version: ${{ inputs.python }}
+        update-environment: false
     - name: Install Apiglot
       id: install
       shell: bash
       env:
         PACKAGE: ${{ inputs.package || github.action_path }}
-      run: pip install "$PACKAGE"
+        PYTHON: ${{ steps.python.outputs.python-path }}
+      run: |
+        home=$(mktemp -d "$RUNNER_TEMP/apiglot.XXXXXX")
+        mkdir "$home/command"
+        # Outside the default tool cache, as on some self-hosted runners, this Python cannot find its own library.
+        libraries=
+        if ! "$PYTHON" -I -c '' 2> /dev/null; then
+          libraries=$(dirname "$PYTHON")/../lib
+          export LD_LIBRARY_PATH=$libraries${LD_LIBRARY_PATH:+:$LD_LIBRARY_PATH}
+        fi
+        # The environment can read the MkDocs plugins that the job installed, but pip changes nothing outside it.
+        "$PYTHON" -I -m venv --system-site-packages "$home/venv"
+        scripts=$home/venv/bin suffix=
+        if [ "$RUNNER_OS" = Windows ]; then scripts=$home/venv/Scripts suffix=.exe; fi
+        "$scripts/python" -I -m pip install "$PACKAGE"
+        # Later steps get the command, but not this Python or its pip.
+        if [ -n "$libraries" ]; then
+          printf '#!/usr/bin/env bash\nLD_LIBRARY_PATH=%q exec %q "$@"\n' "$LD_LIBRARY_PATH" "$scripts/apiglot" > "$home/command/apiglot"
+          chmod +x "$home/command/apiglot"
+        else
+          cp "$scripts/apiglot$suffix" "$home/command"
+        fi
+        echo "$home/command" >> "$GITHUB_PATH"
     - name: Look for a project
       id: find
       shell: bash

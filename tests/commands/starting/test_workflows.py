@@ -175,6 +175,8 @@ def run_job(name, top, *, only=(), ack="", package=PACKAGE, **given):
     for each in job["steps"]:
         if "run" not in each or (only and each["name"] not in (*only, "Look for a project")):
             continue
+        if name == "action" and each["name"] == "Install Apiglot":
+            continue  # test_action_install.py runs it.
         if "steps.find.outputs.project == 'true'" in each.get("if", "") and "steps.find.outputs.project" not in context:
             continue
         outputs.write_text("")
@@ -196,7 +198,8 @@ def test_a_commit_of_one_po_file_is_checked_and_reaches_the_site(checkout, tmp_p
     result = run_job(name, checkout)
 
     assert 0 == result.returncode, result.stdout + result.stderr
-    assert f"install {ROOT if name == 'action' else PACKAGE}\n" == (tmp_path / "pip-arguments").read_text()
+    if name != "action":
+        assert f"install {PACKAGE}\n" == (tmp_path / "pip-arguments").read_text()
     assert "Колір скла" in next(tmp_path.rglob("site/uk/reference/light/lantern-v1/index.html")).read_text("utf-8")
     assert "Колір" in (tmp_path / "apiglot-diff.html").read_text("utf-8")
 
