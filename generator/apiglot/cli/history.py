@@ -4,8 +4,9 @@ from __future__ import annotations
 
 import click
 
-from apiglot.cli.context import Run
+from apiglot.cli.context import Run, print_to_stderr
 from apiglot.output import format_count
+from apiglot.schema.cel_support import explain_library_fault
 
 
 @click.command()
@@ -35,5 +36,8 @@ def history(run: Run, tags: tuple[str, ...], match: str | None) -> None:
         run.info(f"{tag}: skipped, because it has neither the model nor the sources")
     for release in result.releases:
         run.info(f"{release.name}: {format_count(len(release.changes), 'change')} since {release.base}")
+    if result.unchecked:
+        names = ", ".join(result.unchecked)
+        print_to_stderr(f"warning: breaking changes of {names} may not be marked, because {explain_library_fault()}")
     count = format_count(len(result.releases), "release")
     run.info(f"recorded {count} in {project.config.paths.model}/changes.yaml; next: apiglot generate")

@@ -3,11 +3,14 @@
 from __future__ import annotations
 
 import json
+import math
 import os
+import shutil
 import subprocess
 import sys
 
 import pytest
+from apiglot.changes.strings import measure_pattern
 
 from tests.commands.comparing.ovens import format_crd, format_rest, run_gate, save_oven, start_branch
 from tests.commands.comparing.pages.lamps import write
@@ -115,3 +118,53 @@ def test_the_version_names_the_cause_and_keeps_its_output(run_without_cel):
 
     assert (complete.stdout, "") == (result.stdout, complete.stderr)
     assert CAUSE in result.stderr
+
+
+def list_cel_findings(result):
+    return [each for each in json.loads(result.stdout)["findings"] if each["check"] == "cel-missing"]
+
+
+def test_check_only_warns_of_an_imported_example(empty, run_without_cel):
+    parameter = {"name": "kind", "in": "query", "schema": {"type": "string", "pattern": "^[a-z]+$"}, "example": "rye"}
+    write(empty, "api.json", format_rest("loaves", parameters=[parameter]))
+    assert 0 == run_without_cel("init", "api", "api.json", "--locales", "en").returncode
+
+    result = run_without_cel("check", "--project", "api", "--only", "model", "--format", "json")
+
+    assert (0, ["warning"]) == (result.returncode, [finding["severity"] for finding in list_cel_findings(result)])
+
+
+def test_check_names_the_library_if_pages_are_stale(empty, apiglot, run_without_cel):
+    write(
+        empty,
+        "crds/oven.yaml",
+        format_crd(PATTERN[0]) + "              required: [glaze]\n          required: [spec]\n",
+    )
+    assert 0 == apiglot("init", "api", "crds", "--locales", "en").exit_code
+    write(empty, "api/apiglot.yml", (empty / "api/apiglot.yml").read_text().replace("commit_pages: false", ""))
+    write(empty, "api/.gitignore", "")
+    assert 0 == apiglot("generate", "--project", "api").exit_code
+    shutil.rmtree(empty / "api/.apiglot")  # Another machine has no cache.
+
+    result = run_without_cel("check", "--project", "api", "--only", "pages", "--format", "json")
+
+    (finding,) = list_cel_findings(result)
+    assert "warning" == finding["severity"]
+    assert f"pages may differ only because {CAUSE}" in json.dumps(finding)
+
+
+@pytest.mark.parametrize("releases", [["v1.0", "v1.1", "v1.2"], ["1.0.yaml", "1.1.yaml", "1.2.yaml"]])
+def test_history_names_the_releases_that_needed_the_library(empty, apiglot, run_without_cel, releases):
+    for version, fields in {"1.0": [RULE[0]], "1.1": [RULE[1]], "1.2": [RULE[1], "door"]}.items():
+        write(empty, f"{version}.yaml", format_crd(*fields))
+        save_oven(empty, *fields, tag=f"v{version}")
+    assert 0 == apiglot("init", "api", "crds", "--locales", "en").exit_code
+
+    result = run_without_cel("history", "--project", "api", *releases)
+
+    assert 0 == result.returncode
+    assert f"warning: breaking changes of 1.1 may not be marked, because {CAUSE}" in result.stderr
+
+
+def test_a_pattern_that_only_new_pythons_parse_has_no_known_length():
+    assert (0, math.inf) == measure_pattern(r"^abc\z")

@@ -16,12 +16,14 @@ from apiglot.changes.rules import TEXT_RULES
 from apiglot.changes.verdicts.acknowledgements import Ack, apply_acknowledgements, parse_acks
 from apiglot.changes.verdicts.policy import apply_policy
 from apiglot.commands.comparing.api.translations import find_side_impacts
+from apiglot.commands.comparing.api.untried import report_untried_changes
 from apiglot.commands.comparing.sides.loading import Side
 from apiglot.commands.comparing.sides.trees import CommitTree
 from apiglot.config import Diff
 from apiglot.errors import ApiglotError, ConfigError
 from apiglot.model.api import Api, Omission
 from apiglot.model.yaml_reader import parse_yaml
+from apiglot.schema.cel_support import watch_demand
 from apiglot.workspace.samples import read_samples
 from apiglot.workspace.state import ProjectState
 
@@ -55,7 +57,11 @@ def compare_sides(
     """
     policy = find_policy(revision, project)
     policy = replace(policy, stability=stability or policy.stability)
-    report = build_report(find_side_changes(base, revision, project), (base, revision), policy, acks)
+    with watch_demand() as demand:
+        changes = find_side_changes(base, revision, project)
+    report = build_report(changes, (base, revision), policy, acks)
+    if demand.is_unmet:
+        report = replace(report, notices=(*report.notices, *report_untried_changes(report, policy, "error")))
     return add_translations(report, base, revision, project)
 
 

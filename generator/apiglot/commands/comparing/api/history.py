@@ -11,6 +11,7 @@ from pathlib import Path
 
 from msgspec.structs import replace
 
+from apiglot.changes.reports.content import Report
 from apiglot.commands.comparing.api.compare import compare_sides
 from apiglot.commands.comparing.api.releases import record_release, shorten_base_name
 from apiglot.commands.comparing.sides.git import GitRevision
@@ -34,6 +35,8 @@ class History(Record, frozen=True, kw_only=True):
     """Oldest first. The first tag is only the base of the second."""
     skipped: tuple[str, ...]
     """The tags that contain neither the model nor the sources."""
+    unchecked: tuple[str, ...] = ()
+    """The releases in which a breaking change may look harmless, because the CEL library is missing."""
 
 
 def collect_history(project: ProjectState, tags: Sequence[str], match: str) -> History:
@@ -50,6 +53,7 @@ def collect_history(project: ProjectState, tags: Sequence[str], match: str) -> H
     api, previous = project.imported, ""
     releases: list[Release] = []
     skipped = []
+    unchecked = []
     for tag in dict.fromkeys(tags) or _find_version_tags(project, match):
         if not any(load(tag) for load in loaders):
             skipped.append(tag)
@@ -58,10 +62,12 @@ def collect_history(project: ProjectState, tags: Sequence[str], match: str) -> H
             # Prefer sides of the same form: a model also has overlays, and may hold only a part of its sources.
             shared = [load for load in loaders[:1] if load(previous) and load(tag)] or loaders[::-1]
             before, after = (next(side for load in shared if (side := load(name))) for name in (previous, tag))
-            changes = compare_sides(before, after, project).changes
+            report = compare_sides(before, after, project)
             name = next((each.name for each in project.imported.releases if each.name == tag), _name_release(tag))
-            api = record_release(replace(api, releases=()), changes, name, previous)
+            api = record_release(replace(api, releases=()), report.changes, name, previous)
             releases += api.releases
+            if _is_unchecked(report):
+                unchecked.append(name)
         previous = tag
     if not releases:
         raise ConfigError(
@@ -70,7 +76,9 @@ def collect_history(project: ProjectState, tags: Sequence[str], match: str) -> H
             where="history",
         )
     merged = _merge_releases(project.imported.releases, releases[::-1])
-    return History(api=replace(api, releases=merged), releases=tuple(releases), skipped=tuple(skipped))
+    return History(
+        api=replace(api, releases=merged), releases=tuple(releases), skipped=tuple(skipped), unchecked=tuple(unchecked)
+    )
 
 
 def _is_document(project: ProjectState, name: str) -> bool:
@@ -91,15 +99,23 @@ def _collect_from_documents(project: ProjectState, paths: Sequence[str]) -> Hist
     sides = [load_side(path, project) for path in paths]
     api = project.imported
     releases: list[Release] = []
+    unchecked = []
     for (base, before), (name, after) in pairwise(zip(_name_documents(sides), sides, strict=True)):
         if () < parse_version(name) < parse_version(base):
             raise ConfigError(
                 f"Release {name} is older than {base}. List the documents oldest first.", where=after.name
             )
-        api = record_release(replace(api, releases=()), compare_sides(before, after, project).changes, name, base)
+        report = compare_sides(before, after, project)
+        api = record_release(replace(api, releases=()), report.changes, name, base)
         releases += api.releases
+        if _is_unchecked(report):
+            unchecked.append(name)
     merged = _merge_releases(project.imported.releases, releases[::-1])
-    return History(api=replace(api, releases=merged), releases=tuple(releases), skipped=())
+    return History(api=replace(api, releases=merged), releases=tuple(releases), skipped=(), unchecked=tuple(unchecked))
+
+
+def _is_unchecked(report: Report) -> bool:
+    return any(notice.reason == "not-checked" for notice in report.notices)
 
 
 def _name_documents(sides: Sequence[Side]) -> list[str]:
