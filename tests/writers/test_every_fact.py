@@ -126,6 +126,8 @@ RESTATED = [
     "TypeText.is_empty_object",
 ]
 """Attributes that repeat another attribute or page in a different form. Facts at a path have their own tests."""
+ONLY_COMPARED = ["sunset"]
+"""Schema keywords that only `apiglot diff` uses. An overlay that sets one is told that no page shows it."""
 
 
 def content_attributes(node):
@@ -190,7 +192,7 @@ def explain(document, query, form):
     return f"{data} Valid values: {[each['value'] for each in data['values']]}".replace("\\n", " ")
 
 
-@pytest.mark.parametrize("attribute", sorted(set(Facts.__struct_fields__) - {"any_of", "xml"}))
+@pytest.mark.parametrize("attribute", sorted(set(Facts.__struct_fields__) - {"any_of", "xml", *ONLY_COMPARED}))
 def test_every_schema_keyword_reaches_the_document(attribute):
     unset = getattr(Facts(), attribute)
     subjects = [each for each in (SPEC, *SPEC.fields) if getattr(each, attribute) != unset]
