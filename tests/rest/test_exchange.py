@@ -151,7 +151,7 @@ def test_code_comes_from_a_file_and_its_label_is_translated_in_every_output(proj
     assert [] == left_out
     for name in ("markdown", "hugo", "source"):
         loaded.generate(locales=["uk"], output=Output(format=name, folder=name))
-        text = "".join(path.read_text() for path in (project / name).rglob("*.*"))
+        text = "".join(path.read_text() for path in (project / name).rglob("*.*") if path.is_file())
         assert "Через SDK" in text
         assert "kilns.report()" in text or name == "source"
 

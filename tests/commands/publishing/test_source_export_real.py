@@ -59,7 +59,9 @@ def assert_only_prose_changes(source: Path, folder: Path) -> None:
     )
     project.generate(output=Output(format="source", folder=f"{folder}/{{locale}}"))
 
-    for marked in sorted((folder / "xx").rglob("[!.]*.*")):
+    documents = [file for file in (folder / "xx").rglob("[!.]*.*") if ".apiglot-checksums" not in file.parts]
+    assert documents
+    for marked in sorted(documents):
         name = marked.relative_to(folder / "xx")
         original = parse((source if source.is_dir() else source.parent) / name)
         assert parse(folder / "fi" / name) == original
