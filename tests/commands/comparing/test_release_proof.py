@@ -273,3 +273,34 @@ def test_rendered_sources_are_imported_at_every_tag_up_to_a_limit(history, judge
     levels, advice = judge(WITHOUT, "--render", "true")
 
     assert (expected, count > 25) == (levels, "tags would have to be imported, and the limit is 25" in advice)
+
+
+def deprecate(*names, removed=()):
+    return farm({f"/{name}": get(deprecated=name in names) for name in "abcde" if name not in removed})
+
+
+def test_removal_names_the_first_release_that_deprecated_its_subject(history, judge):
+    history.add(700, deprecate("a"), "v0.9.0")
+    history.add(650, deprecate("a", "b"), "v0.10.0-rc.1", "cli/v0.1.0")
+    for number in range(10, 20):
+        history.add(600 - number, deprecate("a", "b", *"c" * (number >= 17)), f"v0.{number}.0")
+    history.add(10, deprecate("a", "b", "c", "d"))
+    judge(deprecate(removed="abcd"))
+
+    changes = read_report("HEAD", "api", "--api-only")["changes"]
+
+    assert ["v0.9.0", "v0.10.0", "v0.17.0", ""] == [change["deprecated_since"] for change in changes]
+    assert "GET /c was removed; deprecated since v0.17.0" in diff("HEAD", "api", "--api-only").stdout
+
+
+@pytest.mark.parametrize(
+    ("older", "clone"), [({"api/farm.json": '{"openapi": "3.0.3",'}, ()), (deprecate(), ["--depth=1"])]
+)
+def test_deprecation_has_no_date_if_an_earlier_release_may_have_had_it(history, judge, older, clone):
+    history.add(60, older, "v1.0.0")
+    history.add(30, deprecate("a"), "v1.1.0")
+    judge(deprecate(removed="a"), clone=clone)
+
+    (change,) = read_report("HEAD", "api", "--api-only")["changes"]
+
+    assert (True, "") == (change["deprecated"], change["deprecated_since"])

@@ -23,6 +23,7 @@ from apiglot.commands.comparing.api.compare import (
     read_acknowledgements,
     read_former_acknowledgements,
 )
+from apiglot.commands.comparing.api.deprecation_dates import date_deprecations_by_tags
 from apiglot.commands.comparing.api.gate import (
     keep_api_notices,
     lacks_stable_version,
@@ -113,6 +114,7 @@ def _compare_apis(
     changes = mark_unstable_changes(changes, old, new, policy.unstable_tags)
     changes = mark_due_removals(changes, old, datetime.now(UTC))
     changes = date_deprecations(changes, base.api.releases)
+    changes = date_deprecations_by_tags(changes, (base, revision), project, request)
     judged = Judged(changes)
     if policy.unreleased != "error" or request.released:
         judged = judge_by_release(changes, (base, revision), project, request)

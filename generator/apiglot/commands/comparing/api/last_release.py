@@ -14,29 +14,24 @@ from apiglot.changes.change import Change
 from apiglot.changes.reports.advice import quote_tag
 from apiglot.changes.reports.content import ReleaseCheck
 from apiglot.changes.unreleased import ReleaseComparison, Spelling
+from apiglot.commands.comparing.api.release_apis import (
+    ReleaseApi,
+    get_commit_tree,
+    list_sources,
+    read_commit,
+    read_path,
+)
 from apiglot.commands.comparing.request import DiffRequest
-from apiglot.commands.comparing.sides.base_sources import import_base
 from apiglot.commands.comparing.sides.git import GitRevision
-from apiglot.commands.comparing.sides.loading import Inputs, Side, load_git_revision, load_side
+from apiglot.commands.comparing.sides.loading import Side
 from apiglot.commands.comparing.sides.release_tags import DAY_SECONDS, MAX_AGE_DAYS, find_last_release
-from apiglot.commands.comparing.sides.rendering import open_commit
-from apiglot.commands.comparing.sides.source_sides import Imported
 from apiglot.commands.comparing.sides.tag_search import Suspect, TagSearch
-from apiglot.commands.comparing.sides.tags import load_sources_at_tag
-from apiglot.commands.comparing.sides.trees import CommitTree, strip_glob
-from apiglot.commands.importing.tracking import list_tracked_sources
+from apiglot.commands.comparing.sides.trees import CommitTree
 from apiglot.errors import ApiglotError, ConfigError
-from apiglot.model.api import Api
 from apiglot.workspace.state import ProjectState
 
 _REMEDY = "Name a release that has the API, or leave out --released."
 _MAX_IMPORTED_TAGS = 25
-
-
-class _Release(NamedTuple):
-    apis: Sequence[Api]
-    """For a project, its model and its sources: the model may have been imported after the tag."""
-    commit: GitRevision | None = None
 
 
 class _Finding(NamedTuple):
@@ -72,14 +67,14 @@ def judge_by_release(
     Raises:
         ApiglotError: The release that the user named does not exist, or has no readable API.
     """
-    tree = _get_commit_tree(sides[0])
+    tree = get_commit_tree(sides[0])
     name = request.released or ""
     is_path = bool(name) and _is_path(name, tree)
     if all(change.effect == "compatible" for change in changes):
         return Judged(list(changes))
 
     if name:
-        release = _read_path(name, project) if is_path else _read_commit(name, sides[0], project, request)
+        release = read_path(name, project) if is_path else read_commit(name, sides[0], project, request)
         if release is None:
             raise ConfigError(f"The API cannot be read at this release. {_REMEDY}", where=name)
         age_days = max(_read_time(sides) - release.commit.read_date(), 0) // DAY_SECONDS if release.commit else None
@@ -102,12 +97,13 @@ class _TagProof:
         self._tree, self._git = tree, tree.revision
         self._sides, self._project, self._request = sides, project, request
         self._now = _read_time(sides)
+        self._sources = list_sources(sides[0], project)
 
     def judge(self, changes: Sequence[Change]) -> Judged:
         """Mark the changes to what is recent, and in no tag. Raises _NoProofError if the tags cannot show that."""
         if self._git.is_shallow():
             raise _IncompleteCloneError("this clone is shallow")
-        last = find_last_release(self._git, self._list_sources(), self._now)
+        last = find_last_release(self._git, self._sources, self._now)
         if last is None:
             raise _IncompleteCloneError("no release tag was found")
 
@@ -170,7 +166,7 @@ class _TagProof:
             if self._request.render:  # The command may make a name that no file has.
                 tags = self._git.list_tagged_trees().values()
                 return {spelling: [Suspect(tag) for tag in tags] for spelling in spellings}
-            search = TagSearch(self._git, self._list_sources(), self._list_source_roots(), spellings)
+            search = TagSearch(self._git, self._sources, self._list_source_roots(), spellings)
             return {spelling: search.list_suspects(spelling, last) for spelling in spellings}
         except ConfigError:
             raise _IncompleteCloneError("this clone lacks files of some tags") from None
@@ -178,25 +174,10 @@ class _TagProof:
     def _compare_commit(self, changes: Iterable[Change], commit: str, description: str) -> _Finding:
         release = None
         with suppress(ApiglotError):
-            release = _read_commit(commit, self._sides[0], self._project, self._request)
+            release = read_commit(commit, self._sides[0], self._project, self._request)
         if release is None:
             raise _NoProofError(f"the API cannot be read at {description}")
         return _compare(changes, release, self._sides)
-
-    def _list_sources(self) -> list[str]:
-        """Return the files and folders of the API from the top of the repository, and those that they link to."""
-        base = self._sides[0]
-        assert base.inputs
-        names = [strip_glob(source) for source in base.sources]
-        if self._project and not names:
-            tracked = list_tracked_sources(self._project).values()
-            names = [base.inputs.config.paths.model, *(strip_glob(path) for paths in tracked for path in paths)]
-        places = [base.inputs.root / name for name in names] + [each.path for each in base.documents if each.path]
-        sources = set()
-        for place in places:
-            path = self._tree.describe(self._tree.locate(place) if not self._tree.contains(place) else place)
-            sources |= {path, self._git.follow_links(path)}
-        return sorted(sources)
 
     def _list_source_roots(self) -> list[str]:
         inputs = self._sides[0].inputs
@@ -204,13 +185,9 @@ class _TagProof:
         return [self._tree.describe(inputs.root / inputs.config.source_root)] if inputs.config.source_root else []
 
 
-def _get_commit_tree(side: Side) -> CommitTree | None:
-    return side.inputs.tree if side.inputs and isinstance(side.inputs.tree, CommitTree) else None
-
-
 def _read_time(sides: tuple[Side, Side]) -> int:
     """Return the Unix time of a comparison: that of its later commit, so that the verdict can be repeated, or now."""
-    base, revision = map(_get_commit_tree, sides)
+    base, revision = map(get_commit_tree, sides)
     return max(base.revision.read_date(), revision.revision.read_date()) if base and revision else int(time.time())
 
 
@@ -219,7 +196,7 @@ def _mark(changes: Sequence[Change], unreleased: Iterable[Change], name: str) ->
     return [replace(change, unreleased=name) if change in marked else change for change in changes]
 
 
-def _compare(changes: Iterable[Change], release: _Release, sides: tuple[Side, Side]) -> _Finding:
+def _compare(changes: Iterable[Change], release: ReleaseApi, sides: tuple[Side, Side]) -> _Finding:
     base, revision = (side.imported or side.api for side in sides)
     comparisons = [ReleaseComparison(api, base, revision) for api in release.apis]
     unreleased = comparisons[0].find_unreleased(changes)
@@ -254,31 +231,3 @@ def _is_path(name: str, tree: CommitTree | None) -> bool:
             return True
         raise
     return False
-
-
-def _read_path(name: str, project: ProjectState | None) -> _Release | None:
-    return _collect_apis([load_side(name, project)], None)
-
-
-def _read_commit(name: str, base: Side, project: ProjectState | None, request: DiffRequest) -> _Release | None:
-    inputs = base.inputs
-    if inputs and base.sources and isinstance(inputs.tree, CommitTree):
-        folder = inputs.tree.locate_working(inputs.root)
-        tree = open_commit(inputs.tree.working.top, name, request.render)
-        at_release = Inputs(tree=tree, root=tree.locate(folder), config=inputs.config, is_project=False)
-        side = import_base(name, at_release, base.sources, Imported(base, base.documents, {}, base.sources))
-        return _collect_apis([side], tree.revision)
-    if project is None:
-        raise ConfigError("The sides are paths, so give the release as a path too.", where=name)
-    model = load_git_revision(name, project, base)
-    sources = [path for paths in list_tracked_sources(project).values() for path in paths]
-    sides = [model if model.texts else None, load_sources_at_tag(project, name, sources)]
-    return _collect_apis([side for side in sides if side], CommitTree(project.root, name).revision)
-
-
-def _collect_apis(sides: Sequence[Side], commit: GitRevision | None) -> _Release | None:
-    """Return None unless the whole API was read. With a part of it missing, released fields would pass for new."""
-    notices = [notice for side in sides for notice in side.notices]
-    if not sides or any(each.rules or each.reason in ("base-fault", "base-empty") for each in notices):
-        return None
-    return _Release([side.imported or side.api for side in sides], commit)

@@ -43,12 +43,7 @@ def find_last_release(base: GitRevision, sources: Collection[str], now: int) -> 
         sources: The paths of the API from the top of the repository. A tag's prefix may name one of their folders.
         now: The Unix time of the revision.
     """
-    own_series = {*_PLAIN_PREFIXES}
-    for source in map(PurePosixPath, sources):
-        own_series.update(str(folder).lower() for folder in (source, *source.parents))
-    # A pull request must not be able to tag its own release.
-    later = set(base.list_tags("*", f"--contains={base.commit}", f"--no-merged={base.commit}"))
-
+    own_series, later = _list_own_series(sources), _list_later_tags(base)
     ranked = []
     for name, date in base.list_tag_dates().items():
         if tag := _parse_tag(name):
@@ -59,6 +54,29 @@ def find_last_release(base: GitRevision, sources: Collection[str], now: int) -> 
             ranked.append((rank, LastRelease(name, age_days, doubt)))
     releases = (release for _, release in sorted(ranked, reverse=True))
     return next((release for release in releases if base.find_fork_date(release.name) is not None), None)
+
+
+def list_final_releases(base: GitRevision, sources: Collection[str]) -> list[str]:
+    """Return the API's version tags from the lowest to the highest, without pre-releases. See `find_last_release`."""
+    own_series = _list_own_series(sources)
+    releases = []
+    for name in set(base.list_tags("*")) - _list_later_tags(base):
+        tag = _parse_tag(name)
+        if tag and tag.is_final and tag.series in own_series:
+            releases.append((tag.version, name))
+    return [name for _, name in sorted(releases)]
+
+
+def _list_own_series(sources: Collection[str]) -> set[str]:
+    series = {*_PLAIN_PREFIXES}
+    for source in map(PurePosixPath, sources):
+        series.update(str(folder).lower() for folder in (source, *source.parents))
+    return series
+
+
+def _list_later_tags(base: GitRevision) -> set[str]:
+    """Return the tags that descend from the base. A pull request must not be able to tag its own release."""
+    return set(base.list_tags("*", f"--contains={base.commit}", f"--no-merged={base.commit}"))
 
 
 def _describe_doubt(name: str, age_days: int, *, is_own: bool, is_earlier: bool) -> str:

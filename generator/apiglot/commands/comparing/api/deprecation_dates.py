@@ -1,0 +1,94 @@
+"""Find the release that deprecated something which is now removed, by bisecting the release tags."""
+
+from __future__ import annotations
+
+from bisect import bisect_left
+from collections.abc import Sequence
+from contextlib import suppress
+
+from msgspec.structs import replace
+
+from apiglot.changes.change import Change
+from apiglot.changes.diff import find_changes
+from apiglot.changes.shared_changes import split_by_operation
+from apiglot.commands.comparing.api.release_apis import get_commit_tree, list_sources, read_commit
+from apiglot.commands.comparing.request import DiffRequest
+from apiglot.commands.comparing.sides.loading import Side
+from apiglot.commands.comparing.sides.release_tags import list_final_releases
+from apiglot.errors import ApiglotError
+from apiglot.workspace.state import ProjectState
+
+_MAX_IMPORTS = 16
+"""The date changes no verdict, so it is not worth a long wait."""
+
+_Removal = tuple[str, str]
+
+
+class _TooManyImportsError(Exception):
+    pass
+
+
+def date_deprecations_by_tags(
+    changes: Sequence[Change], sides: tuple[Side, Side], project: ProjectState | None, request: DiffRequest
+) -> list[Change]:
+    """Return the changes. A removal of something deprecated names the first tag with the deprecation, if it is known.
+
+    Tags are not read if each would have to be rendered, or if the user has named the release.
+    """
+    tree = get_commit_tree(sides[0])
+    undated = [change for change in changes if change.deprecated and not change.deprecated_since]
+    if not (undated and tree) or request.render or request.released:
+        return list(changes)
+    git = tree.revision
+    if git.is_shallow() or git.is_partial() or git.may_lack_tags():
+        return list(changes)
+
+    history = _History(list_final_releases(git, list_sources(sides[0], project)), sides, project, request)
+    dates = {}
+    for change in undated:
+        with suppress(_TooManyImportsError):
+            dates[change] = history.find_deprecation(change)
+    return [replace(change, deprecated_since=dates[change]) if change in dates else change for change in changes]
+
+
+class _History:
+    def __init__(
+        self, tags: Sequence[str], sides: tuple[Side, Side], project: ProjectState | None, request: DiffRequest
+    ) -> None:
+        self._tags, self._sides, self._project, self._request = tags, sides, project, request
+        self._announced: dict[str, set[_Removal] | None] = {}
+
+    def find_deprecation(self, change: Change) -> str:
+        """Return the tag since which the subject of a removal is deprecated, or "" if the tags do not show it."""
+        removals = _identify(change)
+
+        def is_deprecated(tag: str) -> bool:
+            return removals <= (self._list_announced(tag) or set())
+
+        if not (self._tags and is_deprecated(self._tags[-1])):
+            return ""
+        first = bisect_left(self._tags, True, hi=len(self._tags) - 1, key=is_deprecated)
+        is_known = first == 0 or self._list_announced(self._tags[first - 1]) is not None
+        return self._tags[first] if is_known else ""
+
+    def _list_announced(self, tag: str) -> set[_Removal] | None:
+        """Return the revision's removals of what a tag deprecates, or None if the API cannot be read there."""
+        if tag in self._announced:
+            return self._announced[tag]
+        if len(self._announced) >= _MAX_IMPORTS:
+            raise _TooManyImportsError
+
+        base, revision = self._sides
+        release = None
+        with suppress(ApiglotError):
+            release = read_commit(f"refs/tags/{tag}", base, self._project, self._request)
+        announced = None
+        if release:
+            changes = find_changes(release.apis[-1], revision.imported or revision.api, search=False)
+            announced = set().union(*(_identify(change) for change in changes if change.deprecated))
+        self._announced[tag] = announced
+        return announced
+
+
+def _identify(change: Change) -> set[_Removal]:
+    return {(each.rule, each.path) for each in split_by_operation(change)}
