@@ -14,6 +14,7 @@ from bench.measure import BenchError, measure_peak_memory, run
 from bench.project import LOCALES, PREVIOUS, BenchProject, Workspace
 from bench.report import Figure, compare
 from bench.sizes import measure_sizes
+from bench.tags import measure_tag_search
 
 _MIB = 1 << 20
 _PEER_CONFIG = """site_name: Peer
@@ -255,6 +256,7 @@ ROWS: dict[str, Callable[[Workspace, int], Iterator[Figure]]] = {
     "locales": measure_locales,
     "diff": measure_diff_scale,
     "cel": measure_replaced_rules,
+    "tags": measure_tag_search,
     "size": measure_size,
     # After the rows that measure memory: this one makes the benchmark large, and a child reports its parent's peak.
     "opening": measure_opening,
