@@ -13,6 +13,7 @@ from playwright.sync_api import expect
 from tests.browser.chromium import serving
 from tests.browser.search_worker import ask_worker
 from tests.commands.conftest import apiglot  # noqa: F401 - a shared fixture
+from tests.rest.documents import build_real_site
 from tests.rest.pages import OK, describe_api, json_body, ref
 from tests.sources.build import SPECS
 
@@ -176,10 +177,10 @@ def test_enter_opens_a_nested_field_inside_its_alternative(opened, address):
 
 @pytest.mark.skipif(not shutil.which("node"), reason="needs Node.js")
 @pytest.mark.parametrize("name", DOCUMENTS)
-def test_tasks_on_real_documents(apiglot, data, tmp_path, name):  # noqa: F811
+def test_tasks_on_real_documents(once, data, name):
     table = Path(__file__).with_name("rest_queries") / f"{name}.tsv"
-    assert apiglot("build", data / DOCUMENTS[name], "--site", tmp_path / "site").exit_code == 0
-    command = ["node", table.parents[3] / "tools/score_search.mjs", tmp_path / "site", table]
+    site = build_real_site(once, data, DOCUMENTS[name])
+    command = ["node", table.parents[3] / "tools/score_search.mjs", site, table]
 
     report = subprocess.run(command, capture_output=True, encoding="utf-8", check=True).stdout
 

@@ -7,20 +7,10 @@ from apiglot.model.media_types import find_syntax
 from apiglot.sources import Document
 
 from tests.rest import oracle
+from tests.rest.documents import CORE_DOCUMENTS
 from tests.sources.build import SPECS, api, document
 
 STRING = {"type": "string"}
-REAL_DOCUMENTS = (
-    "rest/museum.yaml",
-    "rest/petstore.yaml",
-    "rest/starter/openapi.yaml",
-    "rest-large/docker.yaml",
-    "rest-large/harbor.yaml",
-    "rest-large/openai.yaml",
-    "rest-large/qdrant.json",
-    "rest-large/qdrant-1.15.json",
-    "rest-large/qdrant-1.16.json",
-)
 
 
 def ref(name):
@@ -56,13 +46,15 @@ def check_every_body(path):
                     is_request = (code is None) != operation.webhook
                     if sample.media_type == media.name and has_data and (is_request or sample.origin == "author"):
                         errors = oracle.find_errors(schema, sample.value, is_request=is_request)
+                        if sample.example and not sample.is_borrowed:
+                            errors = [each for each in errors if not each.endswith((" is readOnly", " is writeOnly"))]
                         assert bool(errors) == bool(sample.problem), (operation.request, code, sample.name, errors)
     return origins
 
 
 @pytest.mark.slow
 @pytest.mark.data
-@pytest.mark.parametrize("name", REAL_DOCUMENTS)
+@pytest.mark.parametrize("name", CORE_DOCUMENTS)
 def test_an_independent_validator_agrees_on_every_sample_of_a_real_document(data, name):
     origins = check_every_body(data / name)
 
@@ -102,7 +94,7 @@ def test_the_independent_validator_finds_mistakes():
         {"properties": {"a": STRING, "b": STRING}, "required": ["a"], "dependentRequired": {"a": ["b"]}},
         {"oneOf": [requiring(a=STRING), requiring(a=STRING, b=STRING)]},
         {"anyOf": [STRING, {"type": "string", "enum": ["a"]}]},
-        requiring(a=STRING) | {"additionalProperties": False, "example": {"a": "x", "b": "y"}},
+        requiring(inner=requiring(a=STRING) | {"additionalProperties": False, "example": {"a": "x", "b": "y"}}),
     ],
 )
 def test_a_generated_body_satisfies_its_constraints(schema):
@@ -136,7 +128,9 @@ def test_each_side_leaves_out_the_fields_of_the_other_and_keeps_the_authors_orde
     schema = requiring(name=STRING, id=ref("Id"), password={"type": "string", "writeOnly": True})
     example = {"id": 7, "name": "Tern", "password": "secret"}
 
-    samples = build_samples(schema, schemas={"Id": {"type": "integer", "readOnly": True}}, example=example)
+    samples = build_samples(
+        ref("Boat"), schemas={"Id": {"type": "integer", "readOnly": True}, "Boat": schema | {"example": example}}
+    )
 
     assert [("author", ["name", "password"]), ("author", ["id", "name"])] == [
         (each.origin, list(each.value)) for each in samples

@@ -4,6 +4,7 @@ import json
 
 import pytest
 
+from tests.rest.documents import build_real_site
 from tests.rest.pages import OK, describe_api, json_body
 from tests.rest.walk import walk_site
 
@@ -15,9 +16,8 @@ MAX_PAGE, MAX_SITE = 800_000, 100_000_000
 
 @pytest.mark.slow
 @pytest.mark.parametrize("name", [*SMALL, *(f"rest-large/{name}" for name in LARGE)])
-def test_every_description_is_intact_at_its_own_place(apiglot, data, tmp_path, name):
-    site = tmp_path / "site"
-    assert apiglot("build", data / name, "--site", site, "--strict").exit_code == 0
+def test_every_description_is_intact_at_its_own_place(once, data, name):
+    site = build_real_site(once, data, name)
 
     walk = walk_site(data / name, site)
 

@@ -9,8 +9,9 @@ from apiglot.document.rest.bodies.labels import list_labels
 from apiglot.sources import Document
 
 from tests.rest import oracle
+from tests.rest.documents import CORE_DOCUMENTS
 from tests.rest.pages import describe_api, json_body, render, text_of
-from tests.rest.test_bodies import REAL_DOCUMENTS, STRING, build_samples, ref, requiring
+from tests.rest.test_bodies import STRING, build_samples, ref, requiring
 from tests.rest.test_sample_choices import INTEGER, XML, load
 
 
@@ -63,8 +64,8 @@ def test_a_stale_example_opens_first_with_its_warning():
     assert example == json.loads(default.find(".//pre").text_content())
 
 
-def test_a_request_still_opens_with_a_valid_body():
-    request, response = build_samples(requiring(id=INTEGER), example={"id": "seven"})
+def test_a_request_opens_with_a_valid_body_if_only_its_type_has_a_wrong_example():
+    request, response = build_samples(ref("A"), schemas={"A": requiring(id=INTEGER) | {"example": {"id": "seven"}}})
 
     assert ({"id": 0}, {"id": "seven"}) == (request.value, response.value)
 
@@ -166,7 +167,7 @@ def check_responses(path):
 
 @pytest.mark.slow
 @pytest.mark.data
-@pytest.mark.parametrize("name", REAL_DOCUMENTS)
+@pytest.mark.parametrize("name", CORE_DOCUMENTS)
 def test_no_real_response_lacks_a_top_level_field_or_its_authors_example(data, name):
     count, faults = check_responses(data / name)
 

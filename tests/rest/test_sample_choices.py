@@ -118,12 +118,6 @@ def test_the_api_sends_the_request_of_a_webhook_and_the_reader_its_response():
     assert {"name": "Tern", "lockCode": "7731"} == choose("boatArrived", response=True).default.value
 
 
-def test_a_label_says_that_fields_were_removed_from_an_example():
-    default = list_choices(requiring(id={"readOnly": True}, a=STRING), example={"id": 1, "a": "b"}).default
-
-    assert ["The read-only fields of this example are left out."] == list(map(str, list_labels(default)))
-
-
 def test_each_media_type_has_its_own_syntax():
     assert [
         ("json", '{\n  "name": "Tern",\n  "lockCode": "7731"\n}'),

@@ -12,8 +12,9 @@ from apiglot.sources import Document
 from msgspec.structs import replace
 
 from tests.rest import oracle
+from tests.rest.documents import CORE_DOCUMENTS
 from tests.rest.receiver import FILE_CONTENT, parse_body, receive
-from tests.rest.test_bodies import REAL_DOCUMENTS, STRING, requiring
+from tests.rest.test_bodies import STRING, requiring
 from tests.sources.build import SPECS, api, document
 
 pytestmark = pytest.mark.skipif(not (shutil.which("curl") and shutil.which("sh")), reason="needs curl and a shell")
@@ -62,7 +63,12 @@ def check_document(path, receiver):
         schema = media.get("schema", {})
         assert request.content_type.startswith(sample.media_type.replace("*/*", ""))
         value = parse_body(request, schema)
-        assert [] == oracle.find_errors(schema, value, is_request=True), (operation.request, sample.name)
+        errors = oracle.find_errors(schema, value, is_request=True)
+        if errors and sample.example and not sample.is_borrowed:
+            assert value in oracle.list_examples(media), operation.request
+            counts["sent as written"] += 1
+            continue
+        assert [] == errors, (operation.request, sample.name)
         counts["validated"] += 1
 
         valid = [each for each in oracle.list_examples(media) if not oracle.find_errors(schema, each, is_request=True)]
@@ -76,7 +82,7 @@ def check_document(path, receiver):
 
 @pytest.mark.slow
 @pytest.mark.data
-@pytest.mark.parametrize("name", REAL_DOCUMENTS)
+@pytest.mark.parametrize("name", CORE_DOCUMENTS)
 def test_every_command_of_a_real_document_sends_a_valid_body(data, name, receiver):
     counts = check_document(data / name, receiver)
 
@@ -182,10 +188,10 @@ def test_the_example_of_a_file_is_shown_but_the_file_is_sent(receiver):
     assert ("<binary>", FILE_CONTENT) == (sample.text, request.body.decode())
 
 
-def test_a_wrong_example_is_not_sent(receiver):
+def test_a_wrong_example_of_the_body_is_sent_as_written(receiver):
     sample, request = send(receiver, "application/json", requiring(a=STRING), example={"a": 1})
 
-    assert ("$.a: type: string", FILE_CONTENT) == (sample.problem, request.body.decode())
+    assert ("$.a: type: string", '{"a": 1}') == (sample.problem, request.body.decode())
 
 
 @pytest.mark.parametrize("media_type", [MULTIPART, "multipart/mixed"])

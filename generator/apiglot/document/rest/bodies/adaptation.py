@@ -6,6 +6,7 @@ import json
 from contextlib import suppress
 from typing import Any
 
+from apiglot.document.rest.bodies.references import choose_naming_fields, says_nothing
 from apiglot.document.rest.bodies.shapes import Shape, ShapeFinder
 from apiglot.model.types import Scalar
 from apiglot.schema.conversion import Converter
@@ -21,19 +22,30 @@ class ExampleAdapter:
         self._converter = converter
 
     def remove_absent_fields(self, shapes: tuple[Shape, ...], value: Any) -> Any:
-        """Return a value without the read-only fields of a request, or the write-only fields of a response."""
+        """Return a value without the read-only fields of a request, or the write-only fields of a response.
+
+        A reference in a request keeps the fields that name its target.
+        """
         if not isinstance(value, dict | list):
             return value
         closest = self._finder.find_closest(shapes, value)
         if isinstance(value, list):
             item_shapes = self._list_inner_shapes(closest, None)
             return [self.remove_absent_fields(item_shapes, item) for item in value]
-        kept = {}
-        for name, inner in value.items():
-            fields = [shape.fields[name] for shape in closest if name in shape.fields]
-            if not (fields and all(map(self._converter.is_absent, fields))):
-                kept[name] = self.remove_absent_fields(self._list_inner_shapes(closest, name), inner)
-        return kept
+
+        absent = [name for name in value if self._is_absent(closest, name)]
+        kept = value.keys() - absent
+        if absent and self._converter.side == "request" and says_nothing(closest[0], kept):
+            kept.update(choose_naming_fields(closest[0], absent))
+        return {
+            name: self.remove_absent_fields(self._list_inner_shapes(closest, name), inner)
+            for name, inner in value.items()
+            if name in kept
+        }
+
+    def _is_absent(self, shapes: list[Shape], name: str) -> bool:
+        fields = [shape.fields[name] for shape in shapes if name in shape.fields]
+        return bool(fields) and all(map(self._converter.is_absent, fields))
 
     def read_as_text(self, shapes: tuple[Shape, ...], value: Any) -> Any:
         """Return a value as a server would read it from a form, a URL or XML, where `5` and `"5"` look the same."""

@@ -1,4 +1,4 @@
-"""Turn the author's examples of a body into samples. An example is used unless it is proved wrong."""
+"""Turn the author's examples of a body into samples. One that was written for the body is shown as written."""
 
 from __future__ import annotations
 
@@ -33,10 +33,18 @@ class ExampleReader:
         self._converter = converter
         self._adapter = ExampleAdapter(finder, converter)
 
-    def read(self, example: Example, serializer: Serializer) -> BodySample:
-        """Return an example as a sample in one format of its body."""
+    def read(self, example: Example, serializer: Serializer, *, is_borrowed: bool = False) -> BodySample:
+        """Return an example as a sample in one format of its body.
+
+        An example that `is_borrowed` from a named type serves both sides, so it loses the fields of the other one.
+        """
         sample = BodySample(
-            media_type=serializer.media.name, origin="author", text="", name=example.name, example=example
+            media_type=serializer.media.name,
+            origin="author",
+            text="",
+            name=example.name,
+            example=example,
+            is_borrowed=is_borrowed,
         )
         if example.value is UNSET:
             return sample
@@ -46,7 +54,7 @@ class ExampleReader:
         if isinstance(value, str) and not (serializer.syntax == "json" and _may_be_scalar(serializer)):
             return self._read_verbatim(sample, value, serializer)
 
-        sent = self._adapter.remove_absent_fields(serializer.shapes, value)
+        sent = self._adapter.remove_absent_fields(serializer.shapes, value) if is_borrowed else value
         if sent != value:
             sample = replace(sample, removed_fields="read-only" if self._converter.side == "request" else "write-only")
         sent = serializer.add_files(sent)

@@ -49,6 +49,8 @@ class BodySample(Record, frozen=True, kw_only=True):
     """The author's example, for its description and URL."""
     violation: Violation | None = None
     """The proof that the author's example is wrong."""
+    is_borrowed: bool = False
+    """Whether the author's example is that of a named type, and was not written for this body."""
     parts: tuple[Part, ...] = ()
     """The named values of a form, which the text and the command are both written from."""
     value: Any = UNSET
@@ -66,7 +68,7 @@ class BodySample(Record, frozen=True, kw_only=True):
     has_unnamed_root: bool = False
     """Whether the root element of an XML sample is a placeholder, because the document does not name it."""
     removed_fields: Literal["", "read-only", "write-only"] = ""
-    """The kind of fields that were removed from the author's example, because its sender does not send them."""
+    """The kind of fields that were removed from a type's example, because its sender does not send them."""
 
     @property
     def problem(self) -> str:
@@ -81,8 +83,9 @@ class BodySample(Record, frozen=True, kw_only=True):
 
     @property
     def is_sendable(self) -> bool:
-        """Whether a command can send the sample as it is written."""
-        return self.is_valid and not self.has_unnamed_root
+        """Whether a command can send the sample. The data of the body's own example is sent even if it is wrong."""
+        is_written = self.origin == "author" and not self.is_borrowed and isinstance(self.value, dict | list)
+        return (self.is_valid or is_written) and not self.has_unnamed_root
 
 
 class Choices(Record, frozen=True, kw_only=True):

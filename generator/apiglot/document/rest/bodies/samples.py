@@ -124,8 +124,8 @@ class BodySamples:
         stated = [example for example in payload.examples if example.media_type in (serializer.media.name, "")]
         samples = [reader.read(example, serializer) for example in (*stated, *list_schema_examples(serializer.facts))]
         named = self._converters[side].definitions.get(getattr(serializer.type, "name", ""))
-        if named and not any(sample.is_sendable for sample in samples):
-            samples += (reader.read(example, serializer) for example in list_schema_examples(named))
+        if named and not any(sample.is_valid and sample.is_sendable for sample in samples):
+            samples += (reader.read(example, serializer, is_borrowed=True) for example in list_schema_examples(named))
         return samples
 
     def _assign(
@@ -217,15 +217,16 @@ class BodySamples:
 def _choose_default(samples: list[BodySample], side: Side) -> BodySample | None:
     """Return the sample that a panel opens with.
 
-    What the reader sends must be valid, so there a generated sample comes before a wrong example. What the reader
-    receives should be realistic, so there any example of the author comes first. A stale one keeps the preferred
+    An example that was written for a request comes first, even if it is stale. A generated request comes before a
+    wrong example of its type. For a response, any example of the author comes first. A stale one keeps the preferred
     media type, because that also sets the `Accept` header of the command.
     """
     media_types = [sample.media_type for sample in samples]
 
     def rank(sample: BodySample) -> tuple[int, ...]:
         if side == "request":
-            return not sample.is_sendable, sample.origin != "author", not sample.text
+            is_generated = sample.origin != "author"
+            return not sample.is_sendable, is_generated, sample.is_borrowed, not sample.is_valid, not sample.text
         position = media_types.index(sample.media_type)
         return not sample.text, not sample.example, sample.has_unnamed_root, position, bool(sample.violation)
 

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Iterator
+from collections.abc import Collection, Iterable, Iterator
 from contextlib import suppress
 from itertools import chain
 from typing import Any, NamedTuple
@@ -11,6 +11,7 @@ from msgspec import UNSET, UnsetType
 
 from apiglot.document.rest.bodies.adaptation import ExampleAdapter
 from apiglot.document.rest.bodies.placeholders import MAX_LENGTH, iter_placeholders, iter_variations
+from apiglot.document.rest.bodies.references import choose_naming_fields, says_nothing
 from apiglot.document.rest.bodies.shapes import Shape, ShapeFinder
 from apiglot.kubernetes.schema import NO_FACTS
 from apiglot.model.api import Facts, Field
@@ -115,8 +116,7 @@ class ValueComposer:
         shapes = self._finder.list_shapes(type_, facts)
         for stated in (*(example.value for example in facts.examples), facts.example):
             if stated is not UNSET and stated.text != "null":
-                value = self._adapter.remove_absent_fields(shapes, stated.value)
-                yield from (Composed(value), Composed(self._adapter.read_as_text(shapes, value)))
+                yield from (Composed(stated.value), Composed(self._adapter.read_as_text(shapes, stated.value)))
 
     def _compose(self, type_: Type, facts: Facts, levels: int) -> Composed | None:
         key = (type_, id(facts), levels)
@@ -251,6 +251,9 @@ class ValueComposer:
     def _iter_objects(self, shape: Shape, levels: int) -> Iterator[Composed]:
         fields = {name: field for name, field in shape.fields.items() if not self._converter.is_absent(field)}
         required = shape.required - (shape.fields.keys() - fields.keys())
+        if self._converter.side == "request" and says_nothing(shape, fields):
+            required |= set(choose_naming_fields(shape, shape.fields))
+            fields = {name: field for name, field in shape.fields.items() if name in fields or name in required}
         required |= {name for name, values in shape.selectors.items() if values}
         for name in sorted(required - shape.fields.keys()):
             fields[name] = Field(name=name, type=shape.type.values if isinstance(shape.type, Map) else AnyType())
@@ -264,7 +267,7 @@ class ValueComposer:
             return
 
         optional = [field for field in fields.values() if field.name not in required and not field.deprecated]
-        for chosen in self._iter_field_sets(shape, optional, levels, has_required=bool(needed)):
+        for chosen in self._iter_field_sets(shape, optional, levels, needed=needed):
             values = self._add_optional(shape, needed, chosen, levels)
             composed = join_fields({name: values[name] for name in fields if name in values})
             lacks_fields = any(field.name not in values for field in optional)
@@ -284,12 +287,14 @@ class ValueComposer:
         return values
 
     def _iter_field_sets(
-        self, shape: Shape, optional: list[Field], levels: int, *, has_required: bool
+        self, shape: Shape, optional: list[Field], levels: int, *, needed: Collection[str]
     ) -> Iterator[list[Field]]:
         """Yield the optional fields to try, the most informative set first."""
         if levels:
             yield self._choose_for_request(shape, optional, levels)
-        if not has_required:
+        if says_nothing(shape, needed) and (names := choose_naming_fields(shape, [field.name for field in optional])):
+            yield [field for field in optional if field.name in names]
+        if not needed:
             yield optional[:1]
         yield []
         # One more field may be what tells this alternative from the others.
