@@ -26,7 +26,7 @@ const MOST_READINGS = 8;
 const PARAMETER_DEPTH = 6;
 // The anchors under which a guide explains the badges.
 const LEGEND = /^(required|default|immutable|read-only|deprecated|alpha|beta|off-by-default|since)$/;
-const REQUEST = /^(?:(GET|PUT|POST|PATCH|DELETE|HEAD|OPTIONS|QUERY)\s+)?(\/[^\s?]*)/i;
+const REQUEST = /^(?:(GET|PUT|POST|PATCH|DELETE|HEAD|OPTIONS|QUERY)\s+)?(\/[^\s?]*)(\S*)/i;
 // What kubectl calls some operations.
 const VERBS = { __proto__: null, get: ["read", "list"], describe: ["read"], apply: ["patch"], edit: ["patch", "replace"], update: ["replace"], remove: ["delete"] };
 // Words that say how somebody asks, not what for.
@@ -359,15 +359,16 @@ class Query {
 
   // `GET /api/v1/namespaces/default/pods`: the operation with that path, whatever stands for its parameters.
   #requests() {
-    const [, method = "", path] = this.text.match(REQUEST) ?? [];
+    const [, method = "", path, query] = this.text.match(REQUEST) ?? [];
     if (!path) return null;
-    const asked = path.replace(/\/$/, "").split("/");
-    const found = this.index.entries.filter(({ kind, text }) => {
-      if (kind !== OPERATION) return false;
-      const [verb, own = ""] = this.index.strings[text].text.split(" ");
-      const parts = own.split("/");
-      return verb.startsWith(method.toUpperCase()) && parts.length === asked.length && parts.every((part, at) => part === asked[at] || part.startsWith("{"));
-    });
+    const fits = new Map();
+    for (const entry of this.index.entries) {
+      if (entry.kind !== OPERATION) continue;
+      const [verb, own = ""] = this.index.strings[entry.text].text.split(" ");
+      const fit = verb.startsWith(method.toUpperCase()) && fitOfPath(own, path + query);
+      if (fit) fits.set(entry, fit);
+    }
+    const found = [...fits.keys()].sort((one, other) => fits.get(other).localeCompare(fits.get(one)));
     if (method) return found.map((head) => ({ head, page: head.page, ways: [] }));
     return [...new Set(found.map(({ page }) => page))].map((page) => ({ page, best: 2, hits: new Map(found.filter((entry) => entry.page === page).map((entry) => [entry, 2])) }));
   }
@@ -427,6 +428,25 @@ class Query {
     return [...found.values()].sort((one, other) => order(one.ways[0]) - order(other.ways[0]) || other.best - one.best);
   }
 }
+
+// How well a documented path fits a typed one, as digits that sort in that order; "" if it does not. As in a router, a
+// literal segment wins over a template, from left to right. A final slash and a query only decide between equals.
+const fitOfPath = (documented, typed) => {
+  const [own, asked] = [documented, typed].map((path) => path.replace(/\/?([?#].*)?$/, "").split("/"));
+  if (own.length !== asked.length) return "";
+  const digits = own.map((segment, at) => fitOfSegment(segment, asked[at]));
+  return digits.includes(0) ? "" : [...digits, Number(documented === typed)].join("");
+};
+
+const fitOfSegment = (own, asked) => {
+  if (own === asked) return 4;
+  const literals = own.split(/\{[^}]*\}/);
+  if (literals.length === 1) return 0;
+  if (!literals.some(Boolean)) return 2;
+  // `{name}.json` or `{id}:cancel`
+  const hasLiterals = asked.startsWith(literals[0]) && asked.endsWith(literals.at(-1)) && literals.every((literal) => asked.includes(literal));
+  return hasLiterals ? 3 : Number(own.startsWith("{"));
+};
 
 const hasWarning = ({ fields }) => fields.some(({ loud }) => loud);
 
