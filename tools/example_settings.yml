@@ -9,6 +9,7 @@ examples: [../config/samples]
 featured_kinds: [Lamp]
 groups: [{name: light.example.com, title: Lighting, order: 1}]
 hide: ["*.Lamp.spec.internal*"]
+show_internal: true
 layout: compact
 limits: {size: 134217728}
 links:

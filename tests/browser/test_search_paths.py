@@ -52,7 +52,7 @@ def test_every_documented_path_finds_its_own_operation(once, data, tmp_path, nam
     path = data / name
     model = api(Document(name=path.name, source="test", data=path.read_bytes(), path=path))
     targets = {}
-    for operation in (each for each in model.discovery if not each.webhook):
+    for operation in (each for each in model.discovery if not (each.webhook or each.internal)):
         targets[operation.request] = [operation.request]
         targets.setdefault(operation.path, []).append(operation.request)
 

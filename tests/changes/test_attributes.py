@@ -73,14 +73,14 @@ FACTS: dict[str, Any] = {
 EDGES = {"exclusive_minimum", "exclusive_maximum"}
 """They mean something only beside a bound, and have a test of their own."""
 NO_MEANING: dict[type[Record], set[str]] = {
-    Field: {"since", "badges", "any_of", "go_type", "xml"},
+    Field: {"internal", "since", "badges", "any_of", "go_type", "xml"},
     Definition: {"since", "heading", "label", "former_headings", "bases", "badges", "any_of", "go_type", "xml"}
-    | {"pattern_fields"},
-    Parameter: {"badges", "any_of", "go_type", "xml", "allow_reserved"},
+    | {"pattern_fields", "internal"},
+    Parameter: {"internal", "badges", "any_of", "go_type", "xml", "allow_reserved"},
     Operation: {"tag", "other_tags", "badges", "source", "server_defaults", "api_type", "unread_parameters"}
-    | {"code_samples"},
+    | {"code_samples", "internal"},
     Resource: {"source", "go_import", "since", "example", "links", "samples", "path_badges", "unserved_versions"},
-    Response: {"content"},
+    Response: {"content", "internal"},
     Body: {"content", "encoding"},
 }
 """Where a page came from and what it is on, what was written for it by hand, versions without a page: no difference.

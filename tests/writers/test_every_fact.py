@@ -126,8 +126,8 @@ RESTATED = [
     "TypeText.is_empty_object",
 ]
 """Attributes that repeat another attribute or page in a different form. Facts at a path have their own tests."""
-ONLY_COMPARED = ["sunset"]
-"""Schema keywords that only `apiglot diff` uses. An overlay that sets one is told that no page shows it."""
+ONLY_COMPARED = ["sunset", "internal"]
+"""Schema keywords that no page shows. Only `apiglot diff` uses a sunset date, or sees an internal part."""
 
 
 def content_attributes(node):

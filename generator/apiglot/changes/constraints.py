@@ -328,7 +328,7 @@ FACTS: tuple[Comparison, ...] = (
     (("discriminator",), None),  # `SchemaComparer` compares it, because its values depend on the type.
     (("values",), _compare_documented_values),
     (("xml",), None),  # `XmlComparer` compares it, because it matters only in XML.
-    (("badges", "any_of", "go_type"), None),
+    (("badges", "any_of", "go_type", "internal"), None),
     (("items",), _compare_items),
 )
 """How each attribute of `Facts` is compared. A row's function runs only if one of its attributes differs."""

@@ -334,7 +334,7 @@ OPERATION: tuple[Comparison, ...] = (
     media_type_row("consumes"),
     media_type_row("produces"),
     (("servers", "server_defaults", "security"), None),
-    (("code_samples",), None),
+    (("code_samples", "internal"), None),
     (("method", "path", "parameters", "body", "responses", "tag", "other_tags", "badges", "source"), None),
     (("api_type", "unread_parameters"), None),
 )

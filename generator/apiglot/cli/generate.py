@@ -199,8 +199,10 @@ def print_generation_notices(
 
     for warning in (*find_misplaced_exports(root, outputs), *find_unforwarded_pages(project, root, outputs)):
         click.echo(sanitize_line(f"warning: {warning}"), err=True)
-    if hidden := project.visible.hidden:
-        run.info(f"hidden by {FILE_NAME}: {len(hidden)} of the model's types and fields")
+    shown = project.visible
+    for hidden, nouns in ((shown.hidden, "types and fields"), (shown.hidden_requests, "operations and parameters")):
+        if hidden:
+            run.info(f"hidden by {FILE_NAME}: {len(hidden)} of the model's {nouns}")
         for name in hidden:
             run.info(f"  {name}")
     for line in find_unused_hide_rules(project) if project.config.hide else ():

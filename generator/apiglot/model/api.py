@@ -137,6 +137,8 @@ class Facts(Record, frozen=True, kw_only=True):
     """The schema's own flag. A description can also state a deprecation."""
     sunset: str = ""
     """The date from which it may be removed (x-sunset). Only `apiglot diff` uses it."""
+    internal: bool = False
+    """Whether it is marked `x-internal`, and so is published only with the setting `show_internal`."""
     minimum: Number | None = None
     exclusive_minimum: bool = False
     maximum: Number | None = None
@@ -319,6 +321,8 @@ class Response(Record, frozen=True, kw_only=True):
     headers: tuple[Field, ...] = ()
     examples: tuple[Example, ...] = ()
     """Those of each format are in the author's order."""
+    internal: bool = False
+    """Whether it is marked `x-internal`, and so is published only with the setting `show_internal`."""
 
     @property
     def is_reason(self) -> bool:
@@ -363,6 +367,8 @@ class Operation(Record, frozen=True, kw_only=True):
     deprecated: bool = False
     sunset: str = ""
     """The date from which it may be removed (x-sunset). Only `apiglot diff` uses it."""
+    internal: bool = False
+    """Whether it is marked `x-internal`, and so is published only with the setting `show_internal`."""
     servers: tuple[str, ...] = ()
     """The base URLs of a REST operation. The source's `servers` describe them."""
     server_defaults: tuple[tuple[str, str], ...] = ()

@@ -22,6 +22,8 @@ class Visible(Record, frozen=True, kw_only=True):
     api: Api
     hidden: tuple[str, ...] = ()
     """Full names of the definitions and fields that are left out, sorted."""
+    hidden_requests: tuple[str, ...] = ()
+    """The REST operations and parameters that are left out."""
     replaced: dict[str, str] = msgspec.field(default_factory=dict)
     """The types that have no section because they are linked or repeated, each with the type that stands for it."""
     subsets: dict[str, Subset] = msgspec.field(default_factory=dict)
@@ -47,7 +49,7 @@ def apply_hide_rules(api: Api, is_hidden: Callable[[str], bool]) -> Visible:
     resources = tuple(_filter_pages(api.resources, is_hidden, hidden))
     common = tuple(_filter_pages(api.common, is_hidden, hidden))
     releases = tuple(
-        msgspec.structs.replace(release, changes=tuple(_filter_changes(release.changes, is_hidden)))
+        msgspec.structs.replace(release, changes=tuple(filter_changes(release.changes, is_hidden)))
         for release in api.releases
     )
     if not hidden and releases == api.releases:
@@ -93,7 +95,8 @@ def _strip_details(operation: Operation) -> Operation:
     return msgspec.structs.replace(operation, description="", parameters=(), body=None, responses=(), consumes=())
 
 
-def _filter_changes(changes: Iterable[ReleaseChange], is_hidden: Callable[[str], bool]) -> Iterator[ReleaseChange]:
+def filter_changes(changes: Iterable[ReleaseChange], is_hidden: Callable[[str], bool]) -> Iterator[ReleaseChange]:
+    """Yield the recorded changes that concern no hidden type or field."""
     for change in changes:
         if any(_is_or_is_in_hidden(name, is_hidden) for name in _changed_names(change)):
             continue
@@ -145,10 +148,10 @@ def _filter_definitions(
         names = (field.name for field in definition.documented_fields)
         left_out = frozenset(name for name in names if is_hidden(f"{definition.name}.{name}"))
         hidden += (f"{definition.name}.{name}" for name in left_out)
-        yield _remove_fields(definition, left_out) if left_out else definition
+        yield remove_fields(definition, left_out) if left_out else definition
 
 
-def _remove_fields(definition: Definition, left_out: frozenset[str]) -> Definition:
+def remove_fields(definition: Definition, left_out: frozenset[str]) -> Definition:
     """Return a definition without some fields and without the rules that mention them."""
     return msgspec.structs.replace(
         definition,

@@ -20,7 +20,7 @@ from apiglot.model.api import (
     TagGroup,
 )
 from apiglot.sources.documents import ParsedDocument
-from apiglot.sources.keywords import join_paragraphs
+from apiglot.sources.keywords import INTERNAL, join_paragraphs, read_mark
 from apiglot.sources.options import ReadContext
 from apiglot.sources.position import Position
 from apiglot.sources.references import Resolver
@@ -41,10 +41,15 @@ class InfoReader:
         self._data, self._at = document.data, document.at
         self._context = context
         self._scheme_names: dict[str, str] = {}
+        self._internal_tags: set[str] = set()
         self._read_info()
         self._read_schemes(resolver)
         self.default_servers = self.read_servers(self._data, self._at)
         self.default_security = self.read_security(self._data, self._at)
+
+    def are_internal(self, tags: list[str]) -> bool:
+        """Return whether an operation has tags, and all of them are marked `x-internal`."""
+        return bool(tags) and self._internal_tags.issuperset(tags)
 
     def read_servers(self, owner: dict[str, Any], at: Position) -> tuple[Server, ...]:
         """Record and return the servers of a document, path or operation."""
@@ -96,8 +101,12 @@ class InfoReader:
         tags = {tag.name: tag for tag in self.source.tags}
         for tag, here in self._at.read_items(self._data, "tags"):
             title_key = "x-displayName" if "x-displayName" in tag else "summary"
-            self._context.omit_keys(tag.keys() - {"name", "description", "externalDocs", "parent", title_key}, here)
+            self._context.omit_keys(
+                tag.keys() - {"name", "description", "externalDocs", "parent", INTERNAL, title_key}, here
+            )
             name = _string(tag, "name")
+            if read_mark(tag.get(INTERNAL)):
+                self._internal_tags.add(name)
             known = tags.get(name) or Tag(name=name)
             title = known.title or _string(tag, title_key)
             description = join_paragraphs(known.description, here.read_text(tag), here.read_link(tag))

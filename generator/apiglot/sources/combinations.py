@@ -7,7 +7,7 @@ from typing import Any, NamedTuple
 
 from apiglot.model.api import RequiredSet
 from apiglot.model.types import Json
-from apiglot.sources.keywords import ANNOTATIONS, RULES, join_paragraphs
+from apiglot.sources.keywords import ANNOTATIONS, INTERNAL, RULES, join_paragraphs, read_mark
 from apiglot.sources.required_sets import read_required_sets
 
 KEYWORDS = ("allOf", "oneOf", "anyOf", "not")
@@ -103,7 +103,7 @@ class _Merger:
             if keyword in schema and (keyword, schema[keyword]) not in self.choices:
                 self.choices.append((keyword, schema[keyword]))
         for branch in schema.get("allOf", ()):
-            self.add(self._prepare(branch))
+            self.add(_mark_fields(self._prepare(branch)))
 
     def _merge(self, key: str, value: Any) -> bool:
         """Merge one keyword, and return whether the flat schema now fully expresses it."""
@@ -129,6 +129,15 @@ class _Merger:
                     key in ANNOTATIONS or key in ("title", "example", "default", "externalDocs") or not RULES.match(key)
                 )
         return True
+
+
+def _mark_fields(branch: dict[str, Any]) -> dict[str, Any]:
+    """Move `x-internal` from a branch of `allOf` to its fields, so that it does not hide those of the others."""
+    fields = branch.get("properties")
+    if not (isinstance(fields, dict) and read_mark(branch.get(INTERNAL))):
+        return branch
+    marked = {name: (field if isinstance(field, dict) else {}) | {INTERNAL: True} for name, field in fields.items()}
+    return {key: value for key, value in branch.items() if key != INTERNAL} | {"properties": marked}
 
 
 def _without_empty_fields(branch: dict[str, Any]) -> dict[str, Any]:

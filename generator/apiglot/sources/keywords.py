@@ -11,6 +11,8 @@ from apiglot.model.types import GroupVersionKind, Json
 from apiglot.model.yaml_reader import parse_scalar_1_1
 from apiglot.text.lines import normalize_text
 
+INTERNAL = "x-internal"
+
 
 class KeywordError(ValueError):
     """A keyword has an invalid value. The message says what it must be."""
@@ -42,6 +44,11 @@ def _text(value: Any) -> str:
     if not isinstance(value, str):
         raise KeywordError("must be a string")
     return value
+
+
+def read_mark(value: Any) -> bool:
+    """Return whether `x-internal` is set. Any value but a clear no counts, so that nothing is published by mistake."""
+    return bool(parse_scalar_1_1(value) if isinstance(value, str) else value)
 
 
 def read_sunset(value: Any) -> str:
@@ -142,6 +149,7 @@ FACTS: dict[str, tuple[str, Callable[[Any], Any]]] = {
     "nullable": ("nullable", read_flag),
     "readOnly": ("read_only", read_flag),
     "deprecated": ("deprecated", read_flag),
+    INTERNAL: ("internal", read_mark),
     "x-sunset": ("sunset", read_sunset),
     "minimum": ("minimum", _number),
     "exclusiveMinimum": ("exclusive_minimum", read_flag),

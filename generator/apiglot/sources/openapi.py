@@ -13,7 +13,7 @@ from apiglot.model.api import Body, Definition, MediaType, Operation, Parameter,
 from apiglot.sources.api_info import InfoReader
 from apiglot.sources.code_samples import CODE_SAMPLE_KEYS, read_code_samples
 from apiglot.sources.documents import ParsedDocument, named_schemas
-from apiglot.sources.keywords import join_paragraphs, read_kinds, read_sunset
+from apiglot.sources.keywords import INTERNAL, join_paragraphs, read_kinds, read_mark, read_sunset
 from apiglot.sources.options import ReadContext
 from apiglot.sources.payloads import PayloadReader, name_xml_root
 from apiglot.sources.position import Position
@@ -31,12 +31,12 @@ _DOCUMENT_KEYS = frozenset(
         "parameters", "responses", "x-tagGroups",
     },
 )  # fmt: skip
-_PATH_KEYS = frozenset({*METHODS, "additionalOperations", "parameters", "servers", "summary", "description"})
+_PATH_KEYS = frozenset({*METHODS, "additionalOperations", "parameters", "servers", "summary", "description", INTERNAL})
 _OPERATION_KEYS = frozenset(
     {
         "operationId", "description", "summary", "externalDocs", "parameters", "requestBody", "responses", "consumes",
         "produces", "deprecated", "tags", "schemes", "security", "servers", "x-codegen-request-body-name",
-        "x-kubernetes-action", "x-kubernetes-group-version-kind", "x-sunset", *CODE_SAMPLE_KEYS,
+        "x-kubernetes-action", "x-kubernetes-group-version-kind", "x-sunset", INTERNAL, *CODE_SAMPLE_KEYS,
     },
 )  # fmt: skip
 
@@ -75,6 +75,7 @@ class _PathItem(NamedTuple):
     description: str
     owner: str = ""
     """The start of the names of inline types, if it is not the method and path."""
+    is_internal: bool = False
 
 
 class _Caller(NamedTuple):
@@ -160,6 +161,7 @@ class OpenApiReader:
                 inputs=self._read_inputs(data, at, path),
                 servers=self._info.read_servers(data, at) or self._info.default_servers,
                 description=join_paragraphs(at.read_text(data, "summary"), at.read_text(data)),
+                is_internal=read_mark(data.get(INTERNAL)),
             )
             for method, (operation, here), place in self._iter_methods(data, at):
                 parsed = self._read_operation(operation or {}, here, method, item)
@@ -250,6 +252,7 @@ class OpenApiReader:
             summary=summary,
             description=join_paragraphs("" if text == summary else text, item.description, at.read_link(data)),
             deprecated=at.is_set(data, "deprecated"),
+            internal=item.is_internal or read_mark(data.get(INTERNAL)) or self._info.are_internal(tags),
             sunset=read_sunset(data.get("x-sunset")),
             servers=tuple(server.url for server in servers),
             server_defaults=self._info.list_own_defaults(servers[0]) if servers else (),

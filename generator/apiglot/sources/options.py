@@ -36,6 +36,11 @@ class ReadContext(ImportOptions, frozen=True, kw_only=True):
     def omit_keys(self, keys: Iterable[str], at: Position) -> None:
         """Note keys of an OpenAPI object that pages do not show."""
         for key in keys:
+            if key == "x-internal":
+                self.notes.warn(
+                    f"{at.where}#{at.pointer}: x-internal has no effect here, so this part is published; "
+                    "mark an operation, parameter, response or schema"
+                )
             self.omit("operation-keyword", key, "not supported", at.child(key))
 
     def omit_reference(self, ref: str, name: str, at: Position, cause: str = "") -> None:

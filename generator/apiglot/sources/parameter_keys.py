@@ -135,7 +135,7 @@ _SINCE_FORMAT_2 = frozenset({"badges", "examples", "style", "explode"})
 def _hashed_attributes(parameter: Parameter) -> dict[str, object]:
     attributes = msgspec.structs.asdict(parameter)
     # What formats 4 and 6 added must not change a hash.
-    del attributes["xml"], attributes["sunset"]
+    del attributes["xml"], attributes["sunset"], attributes["internal"]
     attributes["items"] = _remove_later_facts(parameter.items)
     attributes["examples"] = tuple(sorted(parameter.examples, key=lambda example: example.name))
     return {
@@ -146,7 +146,7 @@ def _hashed_attributes(parameter: Parameter) -> dict[str, object]:
 def _remove_later_facts(items: Facts | None) -> Facts | None:
     if items is None:
         return None
-    plain = msgspec.structs.replace(items, xml=None, sunset="", items=_remove_later_facts(items.items))
+    plain = msgspec.structs.replace(items, xml=None, sunset="", internal=False, items=_remove_later_facts(items.items))
     return None if plain == Facts() and plain != items else plain
 
 

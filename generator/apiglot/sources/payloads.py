@@ -11,7 +11,7 @@ from apiglot.model.api import Body, Definition, Encoding, Example, Facts, Field,
 from apiglot.model.media_types import find_syntax
 from apiglot.model.types import AnyType, Array, Json, OneOf, Ref, Type
 from apiglot.sources.examples import EXAMPLE_KEYS, read_example
-from apiglot.sources.keywords import join_paragraphs
+from apiglot.sources.keywords import INTERNAL, join_paragraphs, read_mark
 from apiglot.sources.options import ReadContext
 from apiglot.sources.position import Position
 from apiglot.sources.references import Resolver, Target
@@ -160,7 +160,7 @@ class PayloadReader:
         data, at = self._resolver.follow(stated, position)
         data, label = data or {}, f"{owner}.response.{code}"
         self._context.omit_keys(
-            data.keys() - {"summary", "description", "schema", "content", "headers", "examples"}, at
+            data.keys() - {"summary", "description", "schema", "content", "headers", "examples", INTERNAL}, at
         )
         type_, facts, text, examples, media_types = self._read_content(data, at, label, _RESPONSE_KEYS)
         for media, value in sorted(at.read_mapping(data, "examples").items()):
@@ -176,6 +176,7 @@ class PayloadReader:
             facts=facts,
             content=media_types,
             headers=tuple(headers),
+            internal=read_mark(data.get(INTERNAL)),
             examples=examples,
         )
 

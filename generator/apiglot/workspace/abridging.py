@@ -16,6 +16,7 @@ from apiglot.model.idioms import resolve_idioms
 from apiglot.model.order import is_list, used_types
 from apiglot.model.repeats import Subset, merge_repeats
 from apiglot.model.retargeting import rewrite_definitions
+from apiglot.model.withholding import withhold_requests
 
 
 def abridge_model(api: Api, config: ConfigFile, edited: Collection[str] = ()) -> Visible:
@@ -34,10 +35,20 @@ def abridge_model(api: Api, config: ConfigFile, edited: Collection[str] = ()) ->
 
     # Types are recognized by their fields, so this comes before any are hidden.
     api, replaced = link_copies(api, linkable, is_pinned) if linkable else (api, {})
-    shown = apply_hide_rules(api, compile_globs(config.hide)) if config.hide else Visible(api=api)
+    shown = _hide(api, compile_globs(config.hide)) if config.hide else Visible(api=api)
     api = resolve_idioms(shown.api)
     shown = replace(shown, api=api if config.operations else strip_request_details(api), replaced=replaced)
     return _compact(shown, linkable.difference(edited), is_pinned) if is_compact else shown
+
+
+def _hide(api: Api, is_hidden: Callable[[str], bool]) -> Visible:
+    requests = withhold_requests(api, is_hidden)
+    shown = apply_hide_rules(requests.api, is_hidden)
+    return replace(
+        shown,
+        hidden=tuple(sorted((*shown.hidden, *requests.types))),
+        hidden_requests=(*requests.operations, *requests.parameters),
+    )
 
 
 def _pin_types(config: ConfigFile, edited: Collection[str]) -> Callable[[Definition], bool]:

@@ -15,8 +15,10 @@ from apiglot.i18n.entries import Catalog
 from apiglot.i18n.messages import FLAG, Message, extract_messages, find_context
 from apiglot.i18n.texts import COMMON, Described, Path, TextPlace, parse_reference
 from apiglot.sources.documents import Document
+from apiglot.sources.keywords import INTERNAL
 from apiglot.sources.prose.files import FileSet
 from apiglot.sources.prose.places import REF, Place, ProseDocument, is_localized_path
+from apiglot.sources.prose.withholding import InternalParts
 from apiglot.text.blocks import iter_texts
 from apiglot.text.description import parse_description
 from apiglot.workspace.model_places import ModelPlaces, index_texts
@@ -62,10 +64,21 @@ class SourceProse:
         self._prose: dict[ProseDocument, list[Prose]] = {}
         self._applied: set[Path] = set()
 
+    @cached_property
+    def internal_parts(self) -> dict[ProseDocument, InternalParts]:
+        """The parts that an export leaves out, for each document that has the mark `x-internal` anywhere."""
+        found = {}
+        for document in () if self._project.config.show_internal else self.documents:
+            if any(INTERNAL.encode() in file.document.data for file in document.list_files()):
+                found[document] = InternalParts(document, self._project.internal.values)
+        return found
+
     def list_prose(self, document: ProseDocument) -> list[Prose]:
         """Return every text of a document."""
         if document not in self._prose:
-            found = (self._read(place, document) for place in document.collect_places())
+            internal = self.internal_parts.get(document)
+            places = document.collect_places(internal.is_removed if internal else None)
+            found = (self._read(place, document) for place in places)
             self._prose[document] = [prose for prose in found if prose.english.strip() or prose.place.text.strip()]
         return self._prose[document]
 

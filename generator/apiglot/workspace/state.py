@@ -19,6 +19,7 @@ from apiglot.model.files import load_model
 from apiglot.model.hiding import Visible
 from apiglot.model.idioms import resolve_idioms
 from apiglot.model.overlay import Overlay, apply_overlays, follow_renames, load_overlays
+from apiglot.model.withholding import Withheld, withhold_internal
 from apiglot.workspace.abridging import abridge_model
 from apiglot.workspace.decoding import decode_yaml_files
 from apiglot.workspace.languages import Languages
@@ -131,9 +132,15 @@ class ProjectState:
         return strip_internal_texts(api) if self.config.texts.drop_internal else api
 
     def complete(self, api: Api) -> Api:
-        """Apply the adopted pages and the `texts` setting to a model."""
+        """Apply the adopted pages and the `texts` and `show_internal` settings to a model."""
         # Models of earlier releases do not name their Kubernetes release, and hidden fields would disguise it.
-        return self.readable(apply_adoption(add_recognized_release(api), self.adoption))
+        api = self.readable(apply_adoption(add_recognized_release(api), self.adoption))
+        return api if self.config.show_internal else withhold_internal(api).api
+
+    @cached_property
+    def internal(self) -> Withheld:
+        """The parts of the model that no output has, because they are marked `x-internal`."""
+        return Withheld(api=self.api) if self.config.show_internal else withhold_internal(self.api)
 
     def visible_of(self, api: Api) -> Visible:
         """Return the part of a model that pages would show with this project's settings."""

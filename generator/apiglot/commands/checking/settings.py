@@ -10,6 +10,7 @@ from apiglot.kubernetes.schema import is_built_in
 from apiglot.kubernetes.stages.embedded import find_embedded_types
 from apiglot.model.hiding import iter_hideable_names
 from apiglot.model.suggestions import suggest_name
+from apiglot.model.withholding import iter_request_names
 from apiglot.workspace.state import ProjectState
 
 
@@ -48,7 +49,7 @@ def _suggest(name: str, names: Iterable[str]) -> str:
 
 def find_unused_hide_rules(project: ProjectState) -> Iterator[str]:
     """Yield a message for each `hide` pattern that matches nothing."""
-    known = tuple(iter_hideable_names(project.api)) if project.config.hide else ()
+    known = (*iter_hideable_names(project.api), *iter_request_names(project.api)) if project.config.hide else ()
     for pattern in project.config.hide:
         if not any(map(compile_globs((pattern,)), known)):
             yield f"hide: {pattern} matches nothing in the model{_suggest(pattern, known)}"

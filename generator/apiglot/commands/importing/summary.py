@@ -12,6 +12,7 @@ from apiglot.config import ConfigFile
 from apiglot.kubernetes.stages.release import describe_releases
 from apiglot.model.api import Api, Definition, Facts, Page, Resource
 from apiglot.model.paths import operation_stem
+from apiglot.model.withholding import withhold_internal
 from apiglot.output import StatusLine, create_warning, format_count, format_list
 from apiglot.sources import ImportResult, left_out_lines
 from apiglot.workspace.state import ProjectState
@@ -35,10 +36,23 @@ def describe_import(
 def _describe_effects(project: ProjectState, result: ImportResult, api: Api, sources: frozenset[str]) -> Iterator[str]:
     """Yield one line for each thing that an import leaves out, removes, replaces or keeps."""
     yield from (f"left out: {line}" for line in left_out_lines(result.left_out))
+    yield from () if project.config.show_internal else _describe_internal_parts(result.api)
     yield from _describe_removed_kinds(project.imported, api)
     yield from _describe_other_removals(project.imported, api)
     yield from (f"replaced: {line}" for line in describe_takeovers(project.imported, result.api, sources))
     yield from _describe_kept_sources(project.imported, api, sources, project.config)
+
+
+def _describe_internal_parts(api: Api) -> Iterator[str]:
+    withheld = withhold_internal(api)
+    parts = {
+        "operation": withheld.operations,
+        "parameter": withheld.parameters,
+        "type": withheld.types,
+        "field": withheld.fields,
+    }
+    if counts := [format_count(len(names), noun) for noun, names in parts.items() if names]:
+        yield f"not published because of x-internal: {', '.join(counts)}; to publish them, set `show_internal: true`"
 
 
 def describe_unlisted_sources(api: Api, config: ConfigFile, imported: frozenset[str]) -> Iterator[str]:

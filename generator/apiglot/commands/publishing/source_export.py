@@ -7,6 +7,7 @@ import posixpath
 from collections.abc import Iterator, Mapping, Sequence
 from functools import cached_property
 from pathlib import Path
+from typing import Any
 
 from msgspec.structs import replace
 
@@ -18,8 +19,9 @@ from apiglot.file_plan import Plan, locate_errors_in, relative_path
 from apiglot.fragments.theme_strings import load_attributions
 from apiglot.harvest.document_leftovers import Replacement
 from apiglot.output import format_count, format_list
-from apiglot.sources.prose.files import SourceFile
-from apiglot.sources.prose.rewriting import Rewriter, is_json, mark_as_generated
+from apiglot.sources.prose.files import Pointer, SourceFile
+from apiglot.sources.prose.rewriting import Rewriter, apply_edits, is_json, mark_as_generated
+from apiglot.sources.prose.withholding import apply_changes
 from apiglot.workspace.document_outputs import WrittenDocument, iter_written_documents
 from apiglot.workspace.languages import Languages
 from apiglot.workspace.state import ProjectState
@@ -47,7 +49,14 @@ class SourceExport:
         is_configured = project.config.exports_sources
         self._languages = project.languages if is_configured else Languages(project, with_source_texts=True)
         self._sources = self._languages.source_prose
-        files = [file for document in self._sources.documents for file in document.list_files()]
+        files: list[SourceFile] = []
+        self._withheld: dict[SourceFile, dict[Pointer, Any]] = {}
+        for document in self._sources.documents:
+            internal = self._sources.internal_parts.get(document)
+            files += (file for file in document.list_files() if not (internal and file in internal.unused_files))
+            for file, changes in internal.changes.items() if internal else ():
+                # A file that is internal as a whole is not among the files.
+                self._withheld.setdefault(file, {}).update({key: each for key, each in changes.items() if key[1:]})
         self._rewriters = {file: Rewriter(file) for file in files}
 
     def plan(self, outputs: Sequence[Output], locales: Sequence[str]) -> Iterator[tuple[str, Plan]]:
@@ -175,12 +184,17 @@ class SourceExport:
             found = translations[locale].iter_warnings()
             warnings += [f"{self._relative_paths[file]} in {locale}: {warning}" for file, warning in found]
         for name, (_, file) in files.items():
-            if lost := self._rewriters[file].count_lost_comments(desired[name]):
+            if not self._withheld.get(file) and (lost := self._rewriters[file].count_lost_comments(desired[name])):
                 warnings.append(f"{name} lacks {format_count(lost, 'comment')} of its source, whose YAML is unusual")
         return replace(plan, warnings=tuple(warnings))
 
     def _render(self, file: SourceFile, locale: str, translation: SourceTranslation) -> bytes:
-        content = self._rewriters[file].rewrite(translation.edits.get(file, {}))
+        rewriter, edits = self._rewriters[file], translation.edits.get(file, {})
+        if changes := self._withheld.get(file):
+            # Its comments go too, since they may be about the internal parts.
+            content = rewriter.dump(apply_changes(apply_edits(file.values, edits), changes))
+        else:
+            content = rewriter.rewrite(edits)
         if file not in self._yaml_with_prose:
             return content
         if self._project.reads_sources_directly or locale not in self._languages.targets:

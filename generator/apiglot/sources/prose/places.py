@@ -7,7 +7,7 @@ A key is prose because of the object that it is in, never because of its name al
 from __future__ import annotations
 
 from collections import deque
-from collections.abc import Iterator, Mapping, Sequence
+from collections.abc import Callable, Iterator, Mapping, Sequence
 from typing import Any, NamedTuple
 
 from apiglot.sources.prose.files import FileSet, Located, Pointer, SourceFile, is_openapi
@@ -305,9 +305,9 @@ class ProseDocument:
                 tags.setdefault(name, Place(self.root, f"tags.{name}.{DISPLAY_NAME}", name, self.root.file, pointer))
         return tags
 
-    def collect_places(self) -> list[Place]:
-        """Return every place for prose, each once."""
-        nodes = list(self.iter_nodes())
+    def collect_places(self, is_removed: Callable[[SourceFile, Pointer], bool] | None = None) -> list[Place]:
+        """Return every place for prose, each once, except in removed parts."""
+        nodes = [node for node in self.iter_nodes() if not (is_removed and is_removed(node.file, node.pointer))]
         places: dict[tuple[SourceFile, Pointer], Place] = {}
         for node in nodes:
             for place in self.list_places(node):

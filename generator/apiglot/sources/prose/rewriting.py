@@ -61,7 +61,13 @@ class Rewriter:
         with suppress(yaml.YAMLError, SourceError, LookupError, ValueError):
             return self._rewrite_yaml(edits, expected)
         # The last resort for unusual syntax loses the comments, but has the right values.
-        return yaml.dump_all(expected, Dumper=_Dumper, allow_unicode=True, sort_keys=False).encode()
+        return self.dump(expected)
+
+    def dump(self, values: list[Any]) -> bytes:
+        """Return other documents in the syntax of the file, without its comments and layout."""
+        if is_json(self._file):
+            return "".join(f"{json.dumps(value, ensure_ascii=False, indent=2)}\n" for value in values).encode()
+        return yaml.dump_all(values, Dumper=_Dumper, allow_unicode=True, sort_keys=False).encode()
 
     def find_lines(self, pointer: Pointer) -> range:
         """Return the numbers, from 0, of the lines that hold a value. If it is not written, those of its parent."""

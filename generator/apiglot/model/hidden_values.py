@@ -1,0 +1,117 @@
+"""Remove hidden fields from the examples and defaults of a model."""
+
+from __future__ import annotations
+
+import json
+import re
+from collections.abc import Container, Iterator, Mapping
+from contextlib import suppress
+from typing import Any, TypeVar
+
+from msgspec import UNSET, UnsetType
+from msgspec.structs import replace
+
+from apiglot.model.api import Definition, Example, Facts
+from apiglot.model.types import Array, Json, Map, OneOf, Ref, Type
+
+_Facts = TypeVar("_Facts", bound=Facts)
+
+
+class ValueFilter:
+    """Follows values through their types.
+
+    Attributes:
+        changes: Each value that had something hidden, with the rest of it. That is UNSET if nothing may be shown.
+    """
+
+    def __init__(self, definitions: Mapping[str, Definition], hidden: Container[str]) -> None:
+        """Take all definitions, and the full names of the hidden types and fields."""
+        self._definitions = definitions
+        self._hidden = hidden
+        self.changes: dict[Json, Json | UnsetType] = {}
+
+    def filter_facts(self, type_: Type, facts: _Facts) -> _Facts:
+        """Return the facts of a value, with its examples and its default filtered."""
+        items = facts.items
+        if items and isinstance(type_, Array | Map):
+            items = self.filter_facts(type_.items if isinstance(type_, Array) else type_.values, items)
+        own = Ref(facts.name) if isinstance(facts, Definition) else type_
+        return replace(
+            facts,
+            example=self._filter_json(own, facts.example),
+            default=self._filter_json(own, facts.default),
+            examples=self.filter_examples(own, facts.examples),
+            items=items,
+        )
+
+    def filter_examples(self, type_: Type, examples: tuple[Example, ...]) -> tuple[Example, ...]:
+        """Return the examples that can be shown."""
+        kept = []
+        for example in examples:
+            value = self._filter_json(type_, example.value)
+            if value == example.value:
+                kept.append(example)
+            elif value is not UNSET:
+                kept.append(replace(example, value=value, serialized=""))
+        return tuple(kept)
+
+    def _filter_json(self, type_: Type, stated: Json | UnsetType) -> Json | UnsetType:
+        if stated is UNSET:
+            return stated
+        value = stated.value
+        kept = self._filter_text(type_, value) if isinstance(value, str) else self._filter(type_, value)
+        if kept == value:
+            return stated
+        self.changes[stated] = UNSET if kept is UNSET else Json(kept, keep_order=True)
+        return self.changes[stated]
+
+    def _filter_text(self, type_: Type, text: str) -> Any:
+        """Filter an object that is written as JSON. In another syntax, it is withheld if it names a hidden field."""
+        with suppress(ValueError, RecursionError):
+            if isinstance(parsed := json.loads(text), dict | list):
+                kept = self._filter(type_, parsed)
+                return text if kept == parsed else kept
+        words = set(re.findall(r"[\w-]+", text))
+        owners = (each for each in self._expand(type_, {}, set()) if isinstance(each, Definition))
+        return UNSET if any(f"{owner.name}.{word}" in self._hidden for owner in owners for word in words) else text
+
+    def _filter(self, type_: Type, value: Any) -> Any:
+        if not isinstance(value, dict | list):
+            return value
+        layers = list(self._expand(type_, value if isinstance(value, dict) else {}, set()))
+        owners = [each for each in layers if isinstance(each, Definition)]
+        if isinstance(value, list):
+            item_types = OneOf(tuple(each.items for each in layers if isinstance(each, Array)))
+            return [kept for item in value if (kept := self._filter(item_types, item)) is not UNSET]
+        if owners and all(owner.name in self._hidden for owner in owners):
+            return UNSET
+
+        fields = {}
+        for name, inner in value.items():
+            if not any(f"{owner.name}.{name}" in self._hidden for owner in owners):
+                types = [field.type for owner in owners for field in owner.fields if field.name == name]
+                types = types or [each.values for each in layers if isinstance(each, Map)]
+                fields[name] = self._filter(OneOf(tuple(types)), inner)
+        return {name: inner for name, inner in fields.items() if inner is not UNSET}
+
+    def _expand(self, type_: Type, value: dict[str, Any], seen: set[str]) -> Iterator[Definition | Type]:
+        """Yield the definitions, lists and maps that a value can have."""
+        match type_:
+            case Ref(name) if name in self._definitions and name not in seen:
+                seen.add(name)
+                definition = self._definitions[name]
+                yield definition
+                subtypes = definition.discriminator.mapping if definition.discriminator else ()
+                for inner in (definition.type, *map(Ref, definition.bases), *(Ref(each) for _, each in subtypes)):
+                    yield from self._expand(inner, value, seen)
+            case OneOf(options):
+                best = max((self._count_matches(option, value) for option in options), default=0)
+                for option in options:
+                    if self._count_matches(option, value) in (0, best):
+                        yield from self._expand(option, value, seen)
+            case Array() | Map():
+                yield type_
+
+    def _count_matches(self, option: Type, value: dict[str, Any]) -> int:
+        definition = self._definitions.get(option.name) if isinstance(option, Ref) else None
+        return sum(field.name in value for field in definition.fields) if definition else 0

@@ -1,0 +1,319 @@
+"""Remove what is marked `x-internal`, and the operations and parameters that `hide` names, from a model.
+
+The types, tags and servers that only those parts use go with them.
+"""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Callable, Iterable, Iterator
+from typing import TypeVar
+
+import msgspec
+from msgspec import UnsetType
+from msgspec.structs import replace
+
+from apiglot.model.api import Api, Body, Definition, Facts, Field, MediaType, Operation, Parameter, Response, Source
+from apiglot.model.hidden_values import ValueFilter
+from apiglot.model.hiding import filter_changes, remove_fields
+from apiglot.model.order import used_types
+from apiglot.model.retargeting import rewrite_definitions
+from apiglot.model.types import AnyType, Array, Json, Map, Object, OneOf, Ref, Type, iter_references
+from apiglot.record import Record
+
+_Value = TypeVar("_Value", Field, Parameter, Definition)
+_Facts = TypeVar("_Facts", bound=Facts)
+_Payload = TypeVar("_Payload", Body, Response, MediaType)
+
+_INLINE = "operations."
+_RAW_REFERENCE = re.compile(r'"\$ref": "[^"]*/([^"/]+)"')
+
+
+class Withheld(Record, frozen=True, kw_only=True):
+    """A model without some parts, and the names of those."""
+
+    api: Api
+    operations: tuple[str, ...] = ()
+    parameters: tuple[str, ...] = ()
+    """Those of the remaining operations, as `GET /plots debugFlags`."""
+    types: tuple[str, ...] = ()
+    fields: tuple[str, ...] = ()
+    values: dict[Json, Json | UnsetType] = msgspec.field(default_factory=dict)
+    """The examples and defaults that had hidden fields, each with what is left of it."""
+
+
+def withhold_internal(api: Api) -> Withheld:
+    """Return a model without the parts that are marked as internal."""
+    if not any(each.internal for each in _iter_markable(api)):
+        return Withheld(api=api)
+    return _Withholder(api, lambda _: False, obeys_marks=True).withhold()
+
+
+def withhold_requests(api: Api, is_hidden: Callable[[str], bool]) -> Withheld:
+    """Return a model without the REST operations and parameters that have a hidden name."""
+    if not any(map(is_hidden, iter_request_names(api))):
+        return Withheld(api=api)
+    return _Withholder(api, is_hidden, obeys_marks=False).withhold()
+
+
+def iter_request_names(api: Api) -> Iterator[str]:
+    """Yield every name by which `hide` knows a REST operation or parameter."""
+    parameters = {each.key: each for each in api.parameters}
+    for operation in (each for each in api.discovery if each.is_rest):
+        yield from (operation.request, operation.id)
+        for key in operation.parameters:
+            yield from _name_parameter(operation, parameters[key])
+
+
+def _name_parameter(operation: Operation, parameter: Parameter) -> tuple[str, ...]:
+    return f"{operation.request} {parameter.name}", f"{operation.id} {parameter.name}", f"parameters/{parameter.name}"
+
+
+def _iter_markable(api: Api) -> Iterator[Facts | Operation | Response]:
+    values: list[Facts | None] = [*api.parameters]
+    for definition in api.definitions():
+        values += (definition, *definition.documented_fields)
+    for operation in api.operations():
+        yield operation
+        yield from operation.responses
+        values += (header for response in operation.responses for header in response.headers)
+        payloads: list[Body | Response] = [*operation.responses]
+        if operation.body:
+            payloads.append(operation.body)
+        for payload in payloads:
+            values += (payload.facts, *(media.facts for media in payload.content))
+    for facts in values:
+        if facts:
+            yield facts
+            if facts.items:
+                values.append(facts.items)
+
+
+class _Withholder:
+    def __init__(self, api: Api, is_hidden: Callable[[str], bool], *, obeys_marks: bool) -> None:
+        self._api = api
+        self._is_hidden = is_hidden
+        self._obeys_marks = obeys_marks
+        self._definitions = {each.name: each for each in api.definitions()}
+        self._parameters = {each.key: each for each in api.parameters}
+        self._hidden_parameters: list[str] = []
+
+        self._types: set[str] = set()
+        while new := {name for name, each in self._definitions.items() if self._is_internal_type(each)} - self._types:
+            self._types |= new
+        self._fields = {name: self._find_internal_fields(each) for name, each in self._definitions.items()}
+        self._names = self._types | {f"{owner}.{name}" for owner, names in self._fields.items() for name in names}
+        self._values = ValueFilter(self._definitions, self._names)
+
+    def withhold(self) -> Withheld:
+        api = self._api
+        gone = {each.request for each in api.operations() if self._is_operation_hidden(each)}
+        # A callback has its operation in its name.
+        callers = tuple(f" ({request})" for request in gone)
+        gone |= {each.request for each in api.discovery if each.webhook and each.path.endswith(callers)}
+
+        def keep(operations: Iterable[Operation]) -> tuple[Operation, ...]:
+            return tuple(self._filter_operation(each) for each in operations if each.request not in gone)
+
+        resources = tuple(replace(each, operations=keep(each.operations)) for each in api.resources)
+        api = replace(api, resources=resources, discovery=keep(api.discovery))
+        api = rewrite_definitions(api, self._types, self._filter_definition)
+        keys = {key for operation in api.operations() for key in operation.parameters}
+        api = replace(api, parameters=tuple(self._filter_value(each) for each in api.parameters if each.key in keys))
+        api = rewrite_definitions(api, _find_orphans(self._api, api), lambda definition: definition)
+
+        kept = {each.name for each in api.definitions()}
+        types = self._definitions.keys() - kept
+        sources = tuple(_filter_source(source, self._api, api, gone) for source in api.sources)
+        return Withheld(
+            api=self._filter_releases(replace(api, sources=sources), self._names | types, gone),
+            operations=tuple(sorted(gone)),
+            parameters=tuple(sorted(self._hidden_parameters)),
+            types=tuple(sorted(types)),
+            fields=tuple(sorted(f"{owner}.{name}" for owner in kept for name in self._fields[owner])),
+            values=self._values.changes,
+        )
+
+    def _is_operation_hidden(self, operation: Operation) -> bool:
+        is_named = operation.is_rest and (self._is_hidden(operation.request) or self._is_hidden(operation.id))
+        return is_named or (self._obeys_marks and operation.internal)
+
+    def _is_internal_type(self, definition: Definition) -> bool:
+        """Return whether a type is marked, or only stands for one that is."""
+        is_alias = not definition.documented_fields and not definition.bases
+        return self._is_internal(definition.type if is_alias else Object(), definition)
+
+    def _is_internal(self, type_: Type, facts: Facts | None = None) -> bool:
+        if facts and facts.internal and self._obeys_marks:
+            return True
+        match type_:
+            case Ref(name):
+                return name in self._types
+            case Array(inner) | Map(inner):
+                return self._is_internal(inner, facts.items if facts else None)
+            case OneOf(options):
+                return bool(options) and all(map(self._is_internal, options))
+        return False
+
+    def _find_internal_fields(self, definition: Definition) -> frozenset[str]:
+        """Return the fields that are marked, have an internal type, or are inherited from one."""
+        names = {field.name for field in definition.documented_fields if self._is_internal(field.type, field)}
+        ancestors = [definition]
+        for child in ancestors:
+            for name in (child.type.name, *child.bases) if isinstance(child.type, Ref) else child.bases:
+                if (parent := self._definitions.get(name)) and all(parent is not each for each in ancestors):
+                    ancestors.append(parent)
+        inherited = {field.name for each in ancestors[1:] if each.name in self._types for field in each.fields}
+        return frozenset(names | inherited)
+
+    def _filter_type(self, type_: Type) -> Type:
+        match type_:
+            case Array(inner) | Map(inner):
+                return type(type_)(self._filter_type(inner))
+            case OneOf(options):
+                return OneOf(tuple(self._filter_type(each) for each in options if not self._is_internal(each)))
+        return type_
+
+    def _filter_facts(self, facts: _Facts, fields: frozenset[str] = frozenset()) -> _Facts:
+        """Remove the mentions of hidden types, and of the hidden `fields` of the same object."""
+        discriminator = facts.discriminator
+        if discriminator:
+            mapping = tuple(each for each in discriminator.mapping if each[1] not in self._types)
+            discriminator = None if discriminator.field in fields else replace(discriminator, mapping=mapping)
+        return replace(
+            facts,
+            discriminator=discriminator,
+            other_rules=tuple(rule for rule in facts.other_rules if not self._reveals(rule, fields)),
+            validations=tuple(each for each in facts.validations if fields.isdisjoint(re.findall(r"\w+", each.rule))),
+            items=facts.items and self._filter_facts(facts.items),
+        )
+
+    def _reveals(self, rule: Json, fields: frozenset[str]) -> bool:
+        is_marked = self._obeys_marks and '"x-internal": true' in rule.text
+        names_field = any(Json(name).text in rule.text for name in fields)
+        return is_marked or names_field or not self._types.isdisjoint(_RAW_REFERENCE.findall(rule.text))
+
+    def _filter_value(self, value: _Value, fields: frozenset[str] = frozenset()) -> _Value:
+        if isinstance(value.type, Ref):
+            fields |= self._fields.get(value.type.name, frozenset())
+        filtered = self._filter_facts(self._values.filter_facts(value.type, value), fields)
+        type_ = Object() if self._is_internal(value.type) else self._filter_type(value.type)
+        return replace(filtered, type=type_)
+
+    def _filter_definition(self, definition: Definition) -> Definition:
+        hidden = self._fields[definition.name]
+        kept = remove_fields(self._filter_value(definition, hidden), hidden)
+        return replace(
+            kept,
+            bases=tuple(name for name in kept.bases if name not in self._types),
+            fields=tuple(map(self._filter_value, kept.fields)),
+            pattern_fields=tuple(map(self._filter_value, kept.pattern_fields)),
+        )
+
+    def _filter_operation(self, operation: Operation) -> Operation:
+        keys = []
+        for parameter in map(self._parameters.__getitem__, operation.parameters):
+            names = _name_parameter(operation, parameter)
+            if self._is_internal(parameter.type, parameter) or (operation.is_rest and any(map(self._is_hidden, names))):
+                self._hidden_parameters.append(names[0])
+            else:
+                keys.append(parameter.key)
+
+        responses = []
+        for response in operation.responses:
+            if not (response.internal and self._obeys_marks):
+                headers = (
+                    self._filter_value(each) for each in response.headers if not self._is_internal(each.type, each)
+                )
+                responses.append(replace(self._filter_payload(response), headers=tuple(headers)))
+
+        body = operation.body and self._filter_payload(operation.body)
+        if body and isinstance(body.type, Ref):
+            hidden = self._fields.get(body.type.name, frozenset())
+            body = replace(body, encoding=tuple(each for each in body.encoding if each.field not in hidden))
+        return replace(operation, parameters=tuple(keys), body=body, responses=tuple(responses))
+
+    def _filter_payload(self, payload: _Payload) -> _Payload:
+        type_, facts = payload.type, payload.facts
+        if type_ is None:
+            return payload
+        is_internal = self._is_internal(type_, facts)
+        if not isinstance(payload, MediaType):
+            examples = self._values.filter_examples(type_, payload.examples)
+            content = tuple(map(self._filter_payload, payload.content))
+            if is_internal:
+                stated = (each.value for each in payload.examples if isinstance(each.value, Json))
+                self._values.changes |= dict.fromkeys(stated, msgspec.UNSET)
+                examples, content = (), tuple(replace(each, xml_root="") for each in content)
+            payload = replace(payload, examples=examples, content=content)
+        if is_internal:
+            return replace(payload, type=AnyType(), facts=None)
+        facts = facts and self._filter_facts(self._values.filter_facts(type_, facts))
+        return replace(payload, type=self._filter_type(type_), facts=facts)
+
+    def _filter_releases(self, api: Api, names: set[str], requests: set[str]) -> Api:
+        """Remove the recorded changes to hidden parts. That of a parameter is labelled with its name."""
+        prefixes = tuple(f"{request} " for request in requests)
+        parameters = {each.rpartition(" ")[2] for each in self._hidden_parameters}
+        releases = []
+        for release in api.releases:
+            changes = []
+            for change in filter_changes(release.changes, names.__contains__):
+                is_parameter = not change.type and not parameters.isdisjoint(re.findall(r"[\w-]+", change.label))
+                if not (is_parameter or f"{change.label} ".startswith(prefixes)):
+                    changes.append(change)
+            releases.append(replace(release, changes=tuple(changes)))
+        return replace(api, releases=tuple(releases))
+
+
+def _list_uses(api: Api) -> dict[str, set[str]]:
+    """Return the types that each type uses. Those of the operations and kinds are under the empty name."""
+    uses: dict[str, set[str]] = {"": {resource.definitions[0].name for resource in api.resources}}
+    uses[""].update(name for operation in api.operations() for name in operation.used_types())
+    uses[""].update(name for parameter in api.parameters for name in iter_references(parameter.type))
+    for page in api.pages():
+        first = page.definitions[0].name
+        for definition in page.definitions:
+            used = uses[definition.name] = {*used_types(definition), *definition.bases}
+            for facts in (definition, *definition.documented_fields):
+                used.update(name for rule in facts.other_rules for name in _RAW_REFERENCE.findall(rule.text))
+                used.update(name for _, name in (facts.discriminator.mapping if facts.discriminator else ()))
+            # The inline alternatives of a body share a page whose first type nothing refers to.
+            if first.startswith(_INLINE):
+                used.add(first)
+    return uses
+
+
+def _reach(starts: Iterable[str], uses: dict[str, set[str]]) -> set[str]:
+    reached = set(starts)
+    waiting = list(reached)
+    for name in waiting:
+        new = uses.get(name, set()) - reached
+        reached |= new
+        waiting += new
+    return reached
+
+
+def _find_orphans(before: Api, after: Api) -> set[str]:
+    """Return the types that only removed parts used."""
+    old, new = _list_uses(before), _list_uses(after)
+    released = _reach((name for user, used in old.items() for name in used - new.get(user, set())), old)
+    return released - _reach(new.keys() - released, new)
+
+
+def _filter_source(source: Source, before: Api, after: Api, requests: set[str]) -> Source:
+    """Remove the tags and servers that only hidden operations have."""
+    old, new = ([each for each in api.discovery if each.source == source.name] for api in (before, after))
+    tags = {tag for each in old for tag in each.tags} - {tag for each in new for tag in each.tags}
+    urls = {url for each in old for url in each.servers} - {url for each in new for url in each.servers}
+    groups = (replace(each, tags=tuple(tag for tag in each.tags if tag not in tags)) for each in source.tag_groups)
+    return replace(
+        source,
+        tags=tuple(
+            replace(tag, operations=tuple(each for each in tag.operations if each not in requests))
+            for tag in source.tags
+            if tag.name not in tags
+        ),
+        tag_groups=tuple(group for group in groups if group.tags),
+        servers=tuple(server for server in source.servers if server.url not in urls),
+    )

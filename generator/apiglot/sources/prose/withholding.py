@@ -1,0 +1,206 @@
+"""Find the parts of a source document that are marked `x-internal`, and those that only they use."""
+
+from __future__ import annotations
+
+from collections import defaultdict
+from collections.abc import Iterable, Iterator, Mapping
+from typing import Any
+
+from msgspec import UNSET, UnsetType
+
+from apiglot.model.types import Json
+from apiglot.sources.keywords import INTERNAL, read_mark
+from apiglot.sources.prose.files import Pointer, SourceFile
+from apiglot.sources.prose.places import LIST, MAP, METHODS, REF, Node, ProseDocument, list_operation_tags
+
+_Key = tuple[SourceFile, Pointer]
+_MARKABLE = frozenset({"path", "operation", "parameter", "response", "schema"})
+_SECTIONS = (("definitions",), ("parameters",), ("responses",))
+
+
+class InternalParts:
+    """The changes that take the internal parts out of one document.
+
+    Attributes:
+        changes: By file, the new value at each pointer. UNSET removes it.
+        unused_files: The files that only internal parts refer to.
+    """
+
+    def __init__(self, document: ProseDocument, values: Mapping[Json, Json | UnsetType]) -> None:
+        """Take a document, and the examples that have internal fields, each with its replacement."""
+        self.changes: defaultdict[SourceFile, dict[Pointer, Any]] = defaultdict(dict)
+        self.unused_files: set[SourceFile] = set()
+        self._document = document
+        self._values = values
+        self._verdicts: dict[_Key, bool] = {}
+        nodes = list(document.iter_nodes())
+        self._marked_tags = {each.value.get("name") for each in nodes if each.kind == "tag" and _is_marked(each)}
+        internal = [node for node in nodes if self._is_internal(node)]
+        if not internal:
+            return
+
+        entries = {_identify(node): node for node in nodes if _is_entry(node, document)}
+        released = {_identify(node) for node in self._reach(internal, entries, skips_internal=False)}
+        starts = [document.root, *(node for key, node in entries.items() if key not in released)]
+        public = self._reach(starts, entries, skips_internal=True)
+        used = {(node.file, node.pointer[:length]) for node in public for length in range(len(node.pointer) + 1)}
+        for node in (*internal, *entries.values()):
+            if _identify(node) not in used:
+                self.changes[node.file][node.pointer] = UNSET
+        self.unused_files = {node.file for node in nodes} - {node.file for node in public}
+        self._remove_unused_tags(nodes, public)
+        operations = (node for node in internal if node.kind == "operation")
+        self._operation_ids = {str(node.value.get("operationId")) for node in operations} - {"None"}
+        for node in public:
+            if isinstance(node.value, dict) and " of " not in node.kind:
+                self._remove_mentions(node)
+                self._replace_values(node)
+        for node in public:
+            self._inline_moved_target(node)
+
+    def is_removed(self, file: SourceFile, pointer: Pointer) -> bool:
+        """Return whether a value is left out, by itself or with what contains it."""
+        changes = self.changes.get(file, {})
+        return file in self.unused_files or any(changes.get(pointer[: end + 1]) is UNSET for end in range(len(pointer)))
+
+    def _is_internal(self, node: Node) -> bool:
+        key = _identify(node)
+        if key not in self._verdicts:
+            self._verdicts[key] = False  # This ends a cycle.
+            self._verdicts[key] = node.kind in _MARKABLE and isinstance(node.value, dict) and self._judge(node)
+        return self._verdicts[key]
+
+    def _judge(self, node: Node) -> bool:
+        target = self._document.follow(node)
+        if _is_marked(node) or (target and self._is_internal(target)):
+            return True
+        if tags := list_operation_tags(node):
+            return self._marked_tags.issuperset(tags)
+        children = {child.pointer[-1]: child for child in self._document.list_children(node)}
+        if node.kind == "path":
+            groups = [[child for key, child in children.items() if key in METHODS]]
+        elif node.kind == "response" or "properties" in node.value or node.value.get("in") == "body":
+            groups = []
+        else:
+            groups = [[children[key]] for key in ("schema", "items", "additionalProperties") if key in children]
+            groups += [self._document.list_children(children[key]) for key in ("oneOf", "anyOf") if key in children]
+            if "allOf" in children:
+                parts = self._document.list_children(children["allOf"])
+                typed = [part for part in parts if REF in part.value or "properties" in part.value]
+                groups += [typed, [part for part in parts if _is_marked(part) and part not in typed]]
+        return any(group and all(map(self._is_internal, group)) for group in groups)
+
+    def _reach(self, starts: Iterable[Node], entries: Mapping[_Key, Node], *, skips_internal: bool) -> list[Node]:
+        """Return the nodes in some others and behind their references. A component counts only if it is used."""
+        reached: dict[_Key, Node] = {}
+        waiting = list(starts)
+        for node in waiting:
+            if _identify(node) not in reached and not (skips_internal and self._is_internal(node)):
+                reached[_identify(node)] = node
+                waiting += (child for child in self._document.list_children(node) if _identify(child) not in entries)
+                waiting += filter(None, (self._document.follow(node), *dict(self._iter_subtypes(node)).values()))
+        return list(reached.values())
+
+    def _iter_subtypes(self, node: Node) -> Iterator[tuple[str, Node | None]]:
+        match node.kind, node.value:
+            case "schema", {"discriminator": {"mapping": dict(mapping)}}:
+                for value, ref in mapping.items():
+                    full = ref if "/" in str(ref) else f"#/components/schemas/{ref}"
+                    yield value, self._document.follow(node._replace(value={REF: full}))
+
+    def _remove_unused_tags(self, nodes: list[Node], public: list[Node]) -> None:
+        old, new = ({tag for node in group for tag in list_operation_tags(node)} for group in (nodes, public))
+        unused = (old | self._marked_tags) - new
+        for node in (each for each in public if isinstance(each.value, dict)):
+            if node.kind == "tag" and node.value.get("name") in unused:
+                self.changes[node.file][node.pointer] = UNSET
+            elif node.kind == "tag group":
+                self._remove_names(node, "tags", unused)
+                if node.value.get("tags") and (*node.pointer, "tags") in self.changes[node.file]:
+                    self.changes[node.file][node.pointer] = UNSET
+
+    def _remove_names(self, node: Node, key: str, names: set[Any]) -> None:
+        listed = node.value.get(key)
+        if isinstance(listed, list):
+            pointers = [(*node.pointer, key, index) for index, name in enumerate(listed) if str(name) in names]
+            if pointers and len(pointers) == len(listed):
+                pointers = [(*node.pointer, key)]
+            self.changes[node.file].update(dict.fromkeys(pointers, UNSET))
+
+    def _remove_mentions(self, node: Node) -> None:
+        if node.kind == "link" and str(node.value.get("operationId")) in self._operation_ids:
+            self.changes[node.file][node.pointer] = UNSET
+        for value, subtype in self._iter_subtypes(node):
+            if subtype and self._is_internal(subtype):
+                self.changes[node.file][*node.pointer, "discriminator", "mapping", value] = UNSET
+        if node.kind == "schema":
+            self._remove_required_names(node)
+
+    def _remove_required_names(self, node: Node) -> None:
+        """Remove the internal fields of a schema, and those that it inherits, from its `required` lists."""
+        parts, hidden = {_identify(node): node}, set()
+        waiting = [node]
+        for part in waiting:
+            inner = [self._document.follow(part)]
+            for child in self._document.list_children(part):
+                if child.pointer[-1] == "properties":
+                    fields = self._document.list_children(child)
+                    is_gone = self._is_internal(part)
+                    hidden |= {field.pointer[-1] for field in fields if is_gone or self._is_internal(field)}
+                elif child.pointer[-1] == "allOf" and child.kind.startswith(LIST):
+                    inner += self._document.list_children(child)
+            waiting += (each for each in inner if each and parts.setdefault(_identify(each), each) is each)
+        for part in waiting:
+            if isinstance(part.value, dict) and part.pointer[: len(node.pointer)] == node.pointer:
+                self._remove_names(part, "required", hidden)
+
+    def _replace_values(self, node: Node) -> None:
+        keys = ("value", "dataValue") if node.kind == "example" else ("example", "default")
+        stated: dict[Pointer, Any] = {(key,): node.value[key] for key in keys if key in node.value}
+        examples = node.value.get("examples")
+        if node.kind in ("schema", "response") and isinstance(examples, dict | list):
+            pairs = examples.items() if isinstance(examples, dict) else enumerate(examples)
+            stated |= {("examples", key): value for key, value in pairs}
+        for steps, value in stated.items():
+            if (kept := self._values.get(Json(value))) is not None:
+                self.changes[node.file][*node.pointer, *steps] = UNSET if kept is UNSET else kept.value
+
+    def _inline_moved_target(self, node: Node) -> None:
+        """Replace a reference to a list item that a removal would shift, such as `#/paths/~1a/get/parameters/2`."""
+        target = self._document.follow(node)
+        if target is None or not any(isinstance(step, int) for step in target.pointer[1:]):
+            return
+        changes = self.changes[target.file]
+        for depth, step in enumerate(target.pointer):
+            earlier = range(step) if isinstance(step, int) else ()
+            if any(changes.get((*target.pointer[:depth], index)) is UNSET for index in earlier):
+                self.changes[node.file][node.pointer] = apply_changes(target.value, changes, target.pointer)
+
+
+def apply_changes(value: Any, changes: Mapping[Pointer, Any], pointer: Pointer = ()) -> Any:
+    """Return a copy of the value at a pointer with some of `InternalParts.changes`."""
+    if pointer in changes:
+        return changes[pointer]
+    if isinstance(value, dict):
+        members = {key: apply_changes(inner, changes, (*pointer, key)) for key, inner in value.items()}
+        return {key: inner for key, inner in members.items() if inner is not UNSET}
+    if isinstance(value, list):
+        items = (apply_changes(inner, changes, (*pointer, index)) for index, inner in enumerate(value))
+        return [item for item in items if item is not UNSET]
+    return value
+
+
+def _identify(node: Node) -> _Key:
+    return node.file, node.pointer
+
+
+def _is_marked(node: Node) -> bool:
+    return isinstance(node.value, dict) and read_mark(node.value.get(INTERNAL))
+
+
+def _is_entry(node: Node, document: ProseDocument) -> bool:
+    """Return whether a node is a named component, which other parts use by reference."""
+    if node.file is not document.root.file or node.kind == "security scheme" or node.kind.startswith(MAP):
+        return False
+    section = node.pointer[len(document.root.pointer) : -1]
+    return section in _SECTIONS or section[:-1] == ("components",)

@@ -1,0 +1,125 @@
+"""What is marked `x-internal` is in no output, unless a setting shows it."""
+
+import re
+
+import pytest
+import yaml
+from apiglot.project import Project
+
+from tests.outputs import OUTPUTS
+from tests.rest.pages import OK, describe_api, json_body, ref
+from tests.sources.build import SPECS
+
+MARK = {"x-internal": True}
+STRING = {"type": "string"}
+EXAMPLE = {"name": "Pears", "zqField": 1, "trees": [{"age": 3, "zqNested": 2}]}
+SCHEMAS = {
+    "Plot": {
+        "required": ["name", "zqField"],
+        "properties": {
+            "name": STRING,
+            "zqField": MARK | {"description": "zq", "properties": {"a": ref("ZqOfField")}},
+            "zqTyped": {"type": "array", "items": ref("ZqMarked")},
+            "trees": {"type": "array", "items": ref("Tree")},
+            "owner": {
+                "oneOf": [ref("Shared"), ref("ZqMarked")],
+                "discriminator": {"propertyName": "kind", "mapping": {"zq": ref("ZqMarked")["$ref"]}},
+            },
+        },
+        "example": EXAMPLE,
+    },
+    "Tree": {"allOf": [{"properties": {"age": {"type": "integer"}}}, MARK | {"properties": {"zqNested": {}}}]},
+    "Shared": {"properties": {"kind": STRING}},
+    "Standalone": {"properties": {"kept": STRING}},
+    "ZqMarked": MARK | {"properties": {"zq": STRING}},
+    "ZqOfField": {"properties": {"zq": STRING}},
+    "ZqOfOperation": {"properties": {"zq": ref("Shared")}},
+}
+PATHS = {
+    "/plots": {
+        "post": {
+            "summary": "Plant a plot",
+            "parameters": [MARK | {"name": "zqFlag", "in": "query", "required": True, "schema": STRING}],
+            "requestBody": json_body(ref("Plot"), example=EXAMPLE),
+            "responses": {
+                "200": {"description": "OK", "headers": {"Zq-Trace": MARK | {"schema": STRING}}},
+                "418": MARK | {"description": "zq"},
+            },
+        },
+        "put": MARK
+        | {"summary": "zq", "tags": ["Zq"], "requestBody": json_body(ref("ZqOfOperation")), "responses": OK},
+    },
+    "/zq-path": MARK | {"get": {"responses": {"200": json_body({"oneOf": [{"properties": {"zq": STRING}}, STRING]})}}},
+    "/zq-tagged": {"get": {"tags": ["ZqMarked"], "responses": OK}},
+}
+DOCUMENT = describe_api(PATHS, SCHEMAS, tags=[{"name": "Zq", "description": "zq"}, MARK | {"name": "ZqMarked"}])
+SECRET = re.compile(r"\bzq|Zq[A-Z-]")
+
+
+def create_project(folder, document=DOCUMENT, settings=""):
+    folder.mkdir(exist_ok=True)
+    (folder / "api.yaml").write_text(f"# zq comment\n{yaml.safe_dump(document, sort_keys=False)}")
+    Project.create(folder, folder / "api.yaml", locales=["en", "uk"])
+    with (folder / "apiglot.yml").open("a") as file:
+        file.write(settings)
+    return folder
+
+
+def read_pages(folder):
+    Project.load(folder).generate(locales=["en"])
+    return "".join(path.read_text() for path in (folder / "docs/en/reference").rglob("*.md"))
+
+
+@pytest.mark.slow
+def test_no_output_has_an_internal_part(tmp_path):
+    project = create_project(tmp_path)
+
+    for output in OUTPUTS:
+        output.produce(project)
+        files = [file for file in output.list_files(project, "uk") if "assets" not in file.parts]
+        texts = {file.name + str(index): file.read_text(errors="replace") for index, file in enumerate(files)}
+
+        assert [] == [name for name, text in texts.items() if SECRET.search(text)], output.name
+        if output.has_descriptions and output.name != "schemas":
+            assert all(word in "".join(texts.values()) for word in ("Plant a plot", "Pears", "Standalone")), output.name
+    assert not SECRET.search((project / "locales/common.pot").read_text())
+
+
+def test_a_setting_shows_internal_parts(tmp_path):
+    pages = read_pages(create_project(tmp_path, settings="show_internal: true\n"))
+
+    assert all(word in pages for word in ("zqField", "zqFlag", "ZqOfOperation", "/zq-path", "Zq-Trace"))
+
+
+def test_the_import_says_what_is_not_published(apiglot, project):
+    result = apiglot("--project", project, "import", SPECS / "rest/internal.yaml")
+
+    assert "not published because of x-internal: 1 operation, 1 parameter; to publish them" in result.output
+    assert "left out: x-internal" not in result.output
+
+
+def test_diff_sees_internal_operations(apiglot, tmp_path):
+    document = yaml.safe_load((SPECS / "rest/internal.yaml").read_text())
+    del document["paths"]["/plots/purge"]
+    (tmp_path / "new.yaml").write_text(yaml.safe_dump(document))
+
+    result = apiglot("diff", SPECS / "rest/internal.yaml", tmp_path / "new.yaml")
+
+    assert (1, True) == (result.exit_code, "/plots/purge" in result.stdout)
+
+
+@pytest.mark.parametrize(
+    "hide",
+    [
+        '["*purge*", "*debugFlags*"]',
+        "[purgePlots, parameters/debugFlags]",
+        "[POST /plots/purge, GET /plots debugFlags]",
+    ],
+)
+def test_hide_names_operations_and_parameters(tmp_path, hide):
+    document = yaml.safe_load((SPECS / "rest/internal.yaml").read_text().replace("x-internal", "x-other"))
+
+    pages = read_pages(create_project(tmp_path, document, f"hide: {hide}\n"))
+
+    assert [True, False, False] == [word in pages for word in ("List plots", "Purge", "debugFlags")]
+    assert "hide-unused" not in {each.check for each in Project.load(tmp_path).check(only=["model"])}
