@@ -177,7 +177,7 @@ def test_a_nested_field_of_a_body_gets_its_original_when_it_appears(opened):
 
 def test_the_summary_of_an_example_shows_its_original_below_the_menu(opened):
     page = opened().open(f"uk/{PETS}", "networkidle")
-    panel = page.locator(".request .panel")
+    panel = page.locator(".request-panel")
     expect(panel.locator(".shown").get_by_text("A small cat")).to_be_hidden()
 
     show_originals(page)
@@ -190,7 +190,7 @@ def test_the_summary_of_an_example_shows_its_original_below_the_menu(opened):
 def test_a_sample_keeps_its_indentation_on_a_right_to_left_page(opened):
     page = opened().open(f"fa/{PETS}")
 
-    expect(page.locator(".response .panel pre > code")).to_have_css("text-align", "left")
+    expect(page.locator(".response-panel pre > code")).to_have_css("text-align", "left")
 
 
 def test_a_description_that_an_older_tree_script_copies_gets_no_original_of_this_page(opened):

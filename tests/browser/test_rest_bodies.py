@@ -90,7 +90,7 @@ def test_the_fields_are_there_without_javascript(opened, address):
 def test_the_samples_are_beside_the_fields_on_a_wide_screen(page, width, is_beside):
     page.set_viewport_size({"width": width, "height": 800})
 
-    fields, samples = (page.locator(f".request .{name}").bounding_box() for name in ("part", "samples"))
+    fields, samples = (page.locator(name).bounding_box() for name in (".request .part", ".request-panel"))
 
     assert (samples["x"] >= fields["x"] + fields["width"]) == is_beside
     assert page.evaluate("document.documentElement.scrollWidth") <= width

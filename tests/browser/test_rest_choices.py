@@ -50,18 +50,18 @@ def choose(scope, name):
 
 
 def test_each_status_has_a_tab_with_its_body_headers_and_sample(page):
-    response = page.locator(".response").first
+    response = page.locator(".exchanges").first
     texts = ("Send it along.", "Calls that are left.", "What went wrong.", "Try later", "Too many attempts.")
     shown = {}
     for code in ("200", "204", "400", "429"):
-        choose(page.locator(".statuses").first, code)
+        choose(page.locator(".responses-head .statuses").first, code)
         shown[code] = [text for text in texts if text in read(response)]
 
     assert shown == {"200": list(texts[:2]), "204": [], "400": list(texts[2:4]), "429": list(texts[1:])}
 
 
 def test_the_keyboard_moves_between_tabs(page):
-    tabs = page.locator(".statuses").first
+    tabs = page.locator(".responses-head .statuses").first
     tabs.get_by_role("tab").first.focus()
     selected = []
     for key in ("ArrowRight", "End", "ArrowRight", "ArrowLeft", "Home"):
@@ -70,42 +70,42 @@ def test_the_keyboard_moves_between_tabs(page):
     page.keyboard.press("Tab")
 
     assert selected == ["204", "429", "200", "429", "200"]
-    expect(page.get_by_role("tabpanel", name="200").first).to_be_focused()
+    expect(page.locator(".response").first).to_be_focused()
 
 
 def test_an_alternative_changes_the_fields_the_menu_and_the_command(page):
-    request = page.locator(".request").first
-    assert "hunter2" in read(request.locator(".panel"))
+    request = page.locator(".exchanges").first
+    assert "hunter2" in read(request.locator(".request-panel"))
 
     choose(request, "one_time")
 
     assert ("From the email." in read(request), "The password." in read(request)) == (True, False)
-    assert "4410" in read(request.locator(".panel .shown"))
-    expect(request.get_by_label("Example").locator("option:checked")).to_have_text("one_time")
+    assert "4410" in read(request.locator(".request-panel .shown"))
+    expect(request.locator(".request-panel").get_by_label("Example").locator("option:checked")).to_have_text("one_time")
 
 
 def test_a_media_type_keeps_the_alternative_that_the_menu_has_opened(page):
-    request = page.locator(".request").first
+    request = page.locator(".exchanges").first
 
-    request.get_by_label("Example").select_option("one_time")
-    request.get_by_label("Media type").select_option(FORM)
+    request.locator(".request-panel").get_by_label("Example").select_option("one_time")
+    request.locator(".request-panel").get_by_label("Media type").select_option(FORM)
 
-    assert "method=one_time" in read(request.locator(".panel .shown"))
+    assert "method=one_time" in read(request.locator(".request-panel .shown"))
     expect(request.get_by_role("tab", name="one_time")).to_have_attribute("aria-selected", "true")
 
 
 def test_an_example_changes_the_command_the_body_and_the_nested_alternative(page):
-    request = page.locator(".request").nth(1)
-    request.locator(".fields").scroll_into_view_if_needed()
+    request = page.locator(".exchanges").nth(1)
+    request.locator(".request .fields").scroll_into_view_if_needed()
     expect(request.locator("[data-path='source.Card.number']")).to_be_visible()
 
-    request.get_by_label("Example").select_option("Pay by transfer")
-    command = read(request.locator(".shown"))
-    choose(request, "Body")
+    request.locator(".request-panel").get_by_label("Example").select_option("Pay by transfer")
+    command = read(request.locator(".request-panel .shown"))
+    choose(request.locator(".request-panel"), "Body")
 
     assert command.startswith("curl")
     assert "DE89" in command
-    assert json.loads(read(request.locator(".shown")))["source"] == {"iban": "DE89"}
+    assert json.loads(read(request.locator(".request-panel .shown")))["source"] == {"iban": "DE89"}
     expect(request.locator("[data-path='source.Bank.iban']")).to_be_visible()
     expect(request.locator("[data-path='source.Card.number']")).to_have_count(0)
 
@@ -139,7 +139,7 @@ def test_the_search_of_the_browser_reveals_its_match(opened, address):
 
     page.goto(f"{address}{PAGE}#:~:text=Too%20many%20attempts")
 
-    expect(page.get_by_role("tab", name="429")).to_have_attribute("aria-selected", "true")
+    expect(page.get_by_role("tab", name="429").first).to_have_attribute("aria-selected", "true")
 
 
 def test_the_tree_of_a_webhook_has_the_nested_fields_that_the_api_sends(page):
@@ -218,8 +218,8 @@ def test_on_a_phone_a_tab_stays_under_the_finger(opened, address):
 def test_the_choices_have_no_barrier(opened, address, scheme, width):
     page = opened(color_scheme=scheme, viewport={"width": width, "height": 800}).page
     page.goto(address + PAGE, wait_until="networkidle")
-    choose(page, "429")
-    page.locator(".request").nth(1).get_by_label("Example").select_option(index=2)
+    choose(page.locator(".responses-head").first, "429")
+    page.locator(".request-panel").nth(1).get_by_label("Example").select_option(index=2)
 
     assert barriers(page) == []
 
@@ -271,8 +271,8 @@ def test_a_translated_label_shows_as_written(tabs, tmp_path):
     Project.load(project.root).build(locales=["nl"])
 
     with serving(project.root / "site") as served, tabs.lent(served) as tab:
-        request = tab.open(PAGE.replace("en/", "nl/", 1)).locator(".request").first
-        menus = request.locator(".panel-menus label > span").all_text_contents()
+        request = tab.open(PAGE.replace("en/", "nl/", 1)).locator(".exchanges").first
+        menus = request.locator(".request-panel .panel-menus label > span").all_text_contents()
         alternatives = request.locator(".options-head > span").all_text_contents()
 
     assert [*menus, *alternatives] == list(labels.values())

@@ -54,7 +54,7 @@ def page(opened, address):
 
 
 def test_a_deep_part_starts_folded_and_is_copied_whole(page):
-    code = page.locator(".response .sample.default pre > code").first
+    code = page.locator(".response-panel .sample.default pre > code").first
     code.scroll_into_view_if_needed()
     button = code.get_by_role("button", name='"potter": {')
 
@@ -64,7 +64,7 @@ def test_a_deep_part_starts_folded_and_is_copied_whole(page):
     assert [] == barriers(page)
 
     page.context.grant_permissions(["clipboard-read", "clipboard-write"])
-    page.locator(".response .sample.default [data-clipboard-target]").first.click()
+    page.locator(".response-panel .sample.default [data-clipboard-target]").first.click()
     assert FIRINGS == json.loads(page.evaluate("navigator.clipboard.readText()"))
 
     button.press("Enter")
@@ -72,19 +72,19 @@ def test_a_deep_part_starts_folded_and_is_copied_whole(page):
 
 
 def test_accept_follows_the_chosen_format_but_not_an_error(page):
-    command, menu = page.locator(".command"), page.locator(".response").get_by_label("Media type")
+    command, menu = page.locator(".command"), page.locator(".response-panel").get_by_label("Media type")
     assert '-H "Accept: application/json"' in read(command)
 
     menu.select_option('text/x; v="1"')
     assert """-H 'Accept: text/x; v="1"'""" in read(command)
 
     menu.select_option("text/csv")
-    choose(page, "404")
+    choose(page.locator(".rail"), "404")
     assert '-H "Accept: text/csv"' in read(command)
 
 
 def test_the_authors_code_has_a_tab_beside_the_command(page):
-    panel = page.locator(".request .panel")
+    panel = page.locator(".request-panel")
     assert "kilns.search()" not in read(panel)
 
     choose(panel, "Python")

@@ -37,6 +37,7 @@ from apiglot.document.nodes import (
     Section,
     Text,
     Topic,
+    TypeText,
 )
 from apiglot.document.rest.links import resolve_link
 from apiglot.document.rest.overflow import link_topics
@@ -288,6 +289,7 @@ class Document:
 
     def _localize_attributes(self, node: Any) -> Any:
         changes = {name: self._localize(child) for name in attributes_with_text(node) if (child := getattr(node, name))}
+        changes |= self._translate_choices(node)
         if isinstance(node, (GroupPage, GroupRow)):
             changes["title"] = self._translate_group_title(node)
         elif isinstance(node, (DiscoveryPage, ReferencePage)):
@@ -313,6 +315,19 @@ class Document:
         elif isinstance(node, Section) and node.qualifiers:
             changes |= self._translate_qualifiers(node)
         return replace(node, **changes) if changes else node
+
+    def _translate_choices(self, node: Any) -> dict[str, Any]:
+        """Return the attributes of a node that offer choices by their authors' titles, translated."""
+        if isinstance(node, (Entry, Section)) and node.type and node.type.options:
+            return {"type": self._translate_options(node.type)}
+        if isinstance(node, OperationSection) and (connection := node.connection):
+            servers = (replace(each, title=self._name_alternative(each.source_title)) for each in connection.servers)
+            return {"connection": replace(connection, servers=tuple(servers))}
+        return {}
+
+    def _translate_options(self, type_text: TypeText) -> TypeText:
+        title = self._name_alternative(type_text.source_title) if type_text.source_title else ""
+        return replace(type_text, title=title, options=tuple(map(self._translate_options, type_text.options)))
 
     def _name_alternative(self, title: str) -> str:
         return " ".join(plain_text(self.locale.translate_title(title)).split())

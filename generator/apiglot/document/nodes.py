@@ -132,6 +132,10 @@ class TypeWord(Record, frozen=True, kw_only=True):
     """Whether this is what follows the phrase's placeholder `{type}`, rather than what precedes it."""
 
 
+WIDE_CHOICE = 4
+"""A type with more alternatives shows their number in place of their names."""
+
+
 class TypeText(Record, frozen=True, kw_only=True):
     """A type as displayed, in parts that can each be a link."""
 
@@ -153,9 +157,18 @@ class TypeText(Record, frozen=True, kw_only=True):
     """The alternatives of the item type, if it has any."""
     is_value: bool = False
     """Whether the text is the only valid value, shown in place of a type."""
+    title: str = ""
+    """The author's title of one of the `options`, as plain text, if it says more than the name. It is translated."""
+    source_title: str = ""
+    """That title as the author wrote it."""
 
     def __str__(self) -> str:
         return "".join(part.text for part in self.parts)
+
+    @property
+    def is_wide(self) -> bool:
+        """Whether it is a choice among too many objects to name them on one line."""
+        return len(self.options) > WIDE_CHOICE and bool(self.targets)
 
 
 class Rule(Record, frozen=True, kw_only=True):
@@ -402,6 +415,37 @@ class CodeSample(Record, frozen=True, kw_only=True):
     code: CodeBlock
 
 
+class ServerChoice(Record, frozen=True, kw_only=True):
+    """A server to which the commands of an operation can go."""
+
+    url: str
+    """The start of the URL, as a command has it."""
+    title: str = ""
+    """The author's description as plain text, if it is short. It is translated."""
+    source_title: str = ""
+    """That description as the author wrote it."""
+
+
+class CredentialChoice(Record, frozen=True, kw_only=True):
+    """A way in which the commands of an operation can authenticate."""
+
+    schemes: tuple[str, ...]
+    """The names of its security schemes; empty if the request has no credentials."""
+    target: str
+    """The rest of the URL, whose query may have a key."""
+    options: tuple[str, ...]
+    """The options that precede those of the body."""
+
+
+class Connection(Record, frozen=True, kw_only=True):
+    """The parts of an operation's commands that a reader can choose. The commands have the first of each."""
+
+    program: str
+    """The words before the URL."""
+    servers: tuple[ServerChoice, ...]
+    credentials: tuple[CredentialChoice, ...]
+
+
 @with_released_attributes
 class OperationSection(Record, frozen=True, kw_only=True):
     """One operation."""
@@ -433,6 +477,8 @@ class OperationSection(Record, frozen=True, kw_only=True):
     responses: tuple[ResponseRow, ...] = ()
     commands: tuple[str, ...] = ()
     """The request as shell commands: kubectl, where it can make it, and curl."""
+    connection: Connection | None = None
+    """None unless the commands of a REST operation can have several servers or credentials."""
     code_samples: tuple[CodeSample, ...] = ()
     notes: tuple[Phrase, ...] = ()
     """Cautions about the commands."""

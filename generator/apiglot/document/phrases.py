@@ -574,6 +574,8 @@ INLINE_TYPES = N_("Inline types: {tag}")
 OVERVIEW = N_("Overview")
 # Translators: the type of a field that has one of several types, shown where `object` or `string` would be
 ONE_OF = NP_("type", "alternatives")
+# Translators: the type of a field that has one of {count} types, shown where `object` would be; {count} is at least 5
+ONE_OF_MANY = NP_("type", "one of {count}")
 # Translators: follows the name of one of several types that a field can have
 CHOICE = NP_("type", "alternative")
 # Translators: a badge after "Request body"

@@ -13,13 +13,13 @@ from msgspec.structs import replace
 from apiglot.config import ConfigFile
 from apiglot.document import nodes, phrases
 from apiglot.document.anchors import anchor_id, claim_anchor
-from apiglot.document.nodes import Link, Phrase, Shape, TypeText, TypeWord
+from apiglot.document.nodes import WIDE_CHOICE, Link, Phrase, Shape, TypeText, TypeWord
 from apiglot.document.operation_titles import operation_anchors
 from apiglot.document.rest.inline_types import find_shared_pages
 from apiglot.document.splitting import MAX_PAGE_SIZE, Part, split_resource, split_shared_type, split_type_list
-from apiglot.document.type_words import join_words
+from apiglot.document.type_words import join_words, read_short_title, spell_count
 from apiglot.kubernetes.linking import load_website_urls
-from apiglot.model.api import Api, CommonDefinition, Operation, Page, Resource
+from apiglot.model.api import Api, CommonDefinition, Definition, Operation, Page, Resource
 from apiglot.model.named_values import find_base_type
 from apiglot.model.paths import Stems, operation_stem
 from apiglot.model.rest import find_rest_pages
@@ -196,11 +196,7 @@ class SiteMap:
         return text
 
     def _describe_type(self, type_: Type, *, is_rest: bool) -> TypeText:
-        shapes: list[Shape] = []
-        item = type_
-        while isinstance(item, Array | Map):
-            shapes.append("list" if isinstance(item, Array) else "map")
-            item = item.items if isinstance(item, Array) else item.values
+        shapes, item = _unwrap(type_)
         names = (name for name in dict.fromkeys(iter_references(item)) if self._may_have_fields(name))
         targets = tuple(link for link in map(self.link, names) if link.src_uri)
         words = tuple(self._iter_words(type_, is_rest=is_rest))
@@ -214,12 +210,21 @@ class SiteMap:
             parts=join_words(words),
             words=words,
             brief=() if brief == words else brief,
-            shapes=tuple(shapes),
+            shapes=shapes,
             item="object" if is_anonymous else self._name_type(item),
             is_empty_object=isinstance(item, Ref) and item.name in self._empty_objects,
             targets=targets,
-            options=tuple(self.type_text(option, is_rest=is_rest) for option in options),
+            options=tuple(self._describe_option(option, is_rest=is_rest) for option in options),
         )
+
+    def _describe_option(self, option: Type, *, is_rest: bool) -> TypeText:
+        """Return an alternative with its title. The name of an inline one has that already."""
+        text = self.type_text(option, is_rest=is_rest)
+        if not isinstance(option, Ref) or option.name not in self._rest or option.name in self._inline:
+            return text
+        written = self._rest[option.name].title
+        title = read_short_title(written)
+        return text if title in {"", text.item} else replace(text, title=title, source_title=written)
 
     def _may_have_fields(self, name: str) -> bool:
         """Return False for a type that is known to contain nothing but scalars."""
@@ -280,6 +285,15 @@ class SiteMap:
             return (TypeWord(phrase=phrases.OBJECT, link=link) if is_inline else link,)
         if not (is_inline or isinstance(definition.type, Array)) and self._may_have_fields(name):
             return (link,)
+        return self._describe_content(definition, link)
+
+    def _describe_content(self, definition: Definition, link: Link) -> tuple[Link | TypeWord, ...]:
+        """Return the type that a REST definition without fields stands for."""
+        name = definition.name
+        is_inline = name in self._inline
+        shapes, item = _unwrap(definition.type)
+        if isinstance(item, OneOf) and len(item.options) > WIDE_CHOICE and self._may_have_fields(name):
+            return spell_count(len(item.options), shapes, link)
         if any(
             each in self._inline and each not in self._scalar_alternatives for each in iter_references(definition.type)
         ):
@@ -371,9 +385,17 @@ class SiteMap:
 
     def _link_item(self, type_: Type) -> Link:
         """Return the link of a named type, which a list or map of it shares."""
-        while isinstance(type_, Array | Map):
-            type_ = type_.items if isinstance(type_, Array) else type_.values
-        return self.link(type_.name) if isinstance(type_, Ref) else _NO_LINK
+        _, item = _unwrap(type_)
+        return self.link(item.name) if isinstance(item, Ref) else _NO_LINK
+
+
+def _unwrap(type_: Type) -> tuple[tuple[Shape, ...], Type]:
+    """Return the lists and maps of a type, outermost first, and the type inside them."""
+    shapes: list[Shape] = []
+    while isinstance(type_, Array | Map):
+        shapes.append("list" if isinstance(type_, Array) else "map")
+        type_ = type_.items if isinstance(type_, Array) else type_.values
+    return tuple(shapes), type_
 
 
 def _relink(words: Iterable[Link | TypeWord], link: Link) -> tuple[Link | TypeWord, ...]:

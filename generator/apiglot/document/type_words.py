@@ -8,11 +8,14 @@ from itertools import groupby
 
 from msgspec.structs import replace
 
-from apiglot.document.nodes import Link, Phrase, TypeText, TypeWord
-from apiglot.document.phrases import MAP
+from apiglot.document.nodes import Link, Phrase, Shape, TypeText, TypeWord
+from apiglot.document.phrases import ARRAY, MAP, ONE_OF_MANY
+from apiglot.text.inline import plain_text
 
 _MARKER = "\ue000"
 """Holds the place of the item type while a phrase is translated."""
+_NO_LINK = Link(text="")
+_MAX_TITLE_LENGTH = 48
 
 
 def spell_type(type_text: TypeText, translate: Callable[[Phrase], str]) -> tuple[Link, ...]:
@@ -33,6 +36,29 @@ def abbreviate(type_text: TypeText) -> TypeText:
     """Return a type for a place that shows the path of its field, and so does not need the names of inline types."""
     brief = type_text.brief
     return replace(type_text, parts=join_words(brief), words=brief, brief=()) if brief else type_text
+
+
+def count_alternatives(type_text: TypeText) -> TypeText:
+    """Return a wide choice as `one of 58`, for a place that lists its alternatives. Any other type is unchanged."""
+    if not type_text.is_wide:
+        return type_text
+    words = spell_count(len(type_text.options), type_text.shapes, _NO_LINK)
+    return replace(type_text, parts=join_words(words), words=words, brief=())
+
+
+def spell_count(count: int, shapes: Sequence[Shape], link: Link) -> tuple[Link | TypeWord, ...]:
+    """Return the words for a number of alternatives inside some lists and maps: `(one of 58) array`."""
+    words: tuple[Link | TypeWord, ...] = (TypeWord(phrase=ONE_OF_MANY.filled(count=str(count)), link=link),)
+    for shape in reversed(shapes):
+        around = TypeWord(phrase=ARRAY if shape == "list" else MAP, link=link)
+        words = (around, replace(link, text="("), *words, replace(link, text=")"), replace(around, is_suffix=True))
+    return words
+
+
+def read_short_title(title: str) -> str:
+    """Return an author's text on one line and without markup, or "" if it is too long for a tab or a menu."""
+    text = " ".join(plain_text(title).split())
+    return text if len(text) <= _MAX_TITLE_LENGTH else ""
 
 
 def join_words(words: Sequence[Link | TypeWord], translate: Callable[[Phrase], str] = str) -> tuple[Link, ...]:

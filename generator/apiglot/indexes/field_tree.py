@@ -17,7 +17,7 @@ from apiglot.document.localize import Locale
 from apiglot.document.nodes import Badge, Details, Entry, Link, Page, PathFacts, Phrase, ResourcePage, Section, TypeText
 from apiglot.document.sitemap import folder_uri
 from apiglot.document.texts import first_sentence, original_id
-from apiglot.document.type_words import abbreviate, spell_in_go_style, spell_type
+from apiglot.document.type_words import abbreviate, count_alternatives, spell_in_go_style, spell_type
 from apiglot.indexes.example import link_example
 from apiglot.indexes.records import FieldTree, TreeExample
 from apiglot.indexes.tree_data import TreeBadge, TreeField, TreeLink, TreePath, TreeSchema, TreeText, TreeTypes
@@ -68,12 +68,14 @@ class TreeBuilder:
         return fields or (self._build_choice(type_),)
 
     def _build_choice(self, type_: TypeText) -> TreeField:
-        name = "".join(part.text for part in spell_type(abbreviate(type_), self._locale.phrase))
+        name = "".join(part.text for part in spell_type(count_alternatives(abbreviate(type_)), self._locale.phrase))
         targets = tuple(filter(None, map(self._find_url, type_.targets)))
         label = TreeLink(
-            text=self._locale.phrase(phrases.CHOICE), url=next(filter(None, map(self._find_url, type_.parts)), "")
+            text=name if type_.title else self._locale.phrase(phrases.CHOICE),
+            url=next(filter(None, map(self._find_url, type_.parts)), ""),
         )
-        return TreeField(name=name, type=(label,), targets=targets, choices=self._build_choices(type_), is_choice=True)
+        choices = self._build_choices(type_)
+        return TreeField(name=name, type=(label,), targets=targets, choices=choices, is_choice=True, title=type_.title)
 
     def _build_choices(self, type_: TypeText) -> tuple[TreeField, ...]:
         return tuple(map(self._build_choice, type_.options)) if type_.targets else ()
@@ -127,7 +129,7 @@ class TreeBuilder:
         return tuple(map(self._build_field, entries))
 
     def _build_field(self, entry: Entry) -> TreeField:
-        details, type_ = entry.details, abbreviate(entry.type)
+        details, type_ = entry.details, count_alternatives(abbreviate(entry.type))
         summary = first_sentence(details.blocks or details.title)
         parts, inline = spell_type(type_, self._locale.phrase), self._locale.phrase(phrases.OBJECT)
         return TreeField(

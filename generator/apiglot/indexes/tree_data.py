@@ -84,6 +84,8 @@ class TreeField(Record, frozen=True, kw_only=True, rename="camel"):
     """The alternatives of its type, which are its children if any of them has fields."""
     is_choice: bool = False
     """Whether it is an alternative and not a field. A type whose only row is one has the fields of that row."""
+    title: str = ""
+    """The author's title of an alternative, which is shown in place of its name. Paths still have the name."""
 
 
 TreeTypes = dict[str, tuple[TreeField, ...]]

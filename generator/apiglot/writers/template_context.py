@@ -5,6 +5,7 @@ Its public methods are a stable interface, documented in the guide to templates.
 
 from __future__ import annotations
 
+import json
 import posixpath
 import re
 from collections.abc import Callable, Iterable, Iterator
@@ -21,6 +22,7 @@ from apiglot.document.nodes import (
     BodyFields,
     ChangeRow,
     Column,
+    Connection,
     DefinitionPage,
     Details,
     Entry,
@@ -48,7 +50,7 @@ from apiglot.document.phrases import SEPARATOR
 from apiglot.document.relative_paths import relate_path
 from apiglot.document.sitemap import folder_uri
 from apiglot.document.texts import draft_sources, first_sentence, original_id, source_of, title_draft_sources
-from apiglot.document.type_words import spell_type
+from apiglot.document.type_words import abbreviate, count_alternatives, spell_type
 from apiglot.i18n.locale_matching import language_tag
 from apiglot.text.blocks import Block, CodeBlock, EnumTable, ListBlock, Paragraph, Table, split_first_sentence
 from apiglot.text.direction import mark_direction
@@ -267,6 +269,16 @@ class PageMarkdown(ReleasedLayouts):
         return markdown.attr(anchor, classes, **values)
 
     @staticmethod
+    def connection_json(connection: Connection) -> str:
+        """Return the servers and credentials of an operation's commands as JSON, to pass to `labels`."""
+        data = {
+            "program": connection.program,
+            "servers": [(each.url, each.title) for each in connection.servers],
+            "credentials": [(each.schemes, each.target, each.options) for each in connection.credentials],
+        }
+        return json.dumps(data, separators=(",", ":"))
+
+    @staticmethod
     def _emphasize(name: str) -> str:
         text = markdown.escape_text(" ".join(name.split())).replace("{", "\\{").replace("}", "\\}")
         return f"**{text}**" if text else ""
@@ -466,6 +478,22 @@ class PageMarkdown(ReleasedLayouts):
             linked = self.link(replace(parts[0], text=text.strip()))
             pieces += (" " * text.startswith(" "), linked, " " * text.endswith(" "))
         return "".join(pieces)
+
+    @staticmethod
+    def with_short_type(entry: Entry) -> Entry:
+        """Return a field whose wide choice reads `one of 58`. `alternatives` lists what that leaves out."""
+        return replace(entry, type=count_alternatives(entry.type)) if entry.type.is_wide else entry
+
+    def alternatives(self, type_text: TypeText) -> str:
+        """Format the alternatives of a type with a label, each by its title if that is distinct."""
+        titles = [option.title for option in type_text.options]
+        names = []
+        for option in map(abbreviate, type_text.options):
+            is_distinct = option.title and titles.count(option.title) == 1
+            names.append(
+                self._text_link(make_literal(option.title), option.parts[0]) if is_distinct else self.type(option)
+            )
+        return self.punctuation.label(self.phrase(phrases.ALTERNATIVES), self.punctuation.join(names))
 
     def partial(self, name: str) -> str:
         """Return the path of a partial for an include line."""

@@ -11,14 +11,12 @@ from apiglot.document import phrases
 from apiglot.document.anchors import anchor_id, claim_anchor
 from apiglot.document.nodes import BodyFields, Details, Entry, Section
 from apiglot.document.sitemap import SiteMap
-from apiglot.document.type_words import abbreviate
+from apiglot.document.type_words import abbreviate, read_short_title
 from apiglot.model.api import Definition, Discriminator, Facts, Parameter
 from apiglot.model.types import Array, Map, OneOf, Ref, Type
 from apiglot.record import Record
 from apiglot.schema.conversion import Side
-from apiglot.text.inline import plain_text
 
-_MAX_NAME_LENGTH = 48
 _MAX_EXPANDED = 12
 """A body with more alternatives lists them in place of their fields."""
 _ELSEWHERE = frozenset(
@@ -149,19 +147,22 @@ class BodyFieldFinder:
             values += [str(enum[0].value) for enum in enums if len(enum) == 1]
             if values and values[0].strip():
                 return values[0], ""
-        title = " ".join(plain_text(definition.title).split())
-        if 0 < len(title) <= _MAX_NAME_LENGTH:
+        if title := read_short_title(definition.title):
             return title, definition.title
         return self._sitemap.name_alternative(type_name), ""
 
     def _summarize(self, alternative: Alternative, anchor: str, taken: set[str]) -> Entry:
         type_name = alternative.type_name
+        details = self._section(type_name).details
+        # A discriminator value has taken the place of the title, unless that only repeats a name.
+        written = self._definitions[type_name].title
+        has_title = written not in {alternative.title, alternative.name, self._sitemap.name_alternative(type_name)}
         return Entry(
             anchor=claim_anchor(taken, f"{anchor}-{anchor_id(self._sitemap.name_alternative(type_name))}"),
             name=alternative.name,
             title=alternative.title,
             type=abbreviate(self._sitemap.type_text(Ref(type_name), is_rest=True)),
-            details=Details(blocks=self._section(type_name).details.blocks),
+            details=Details(title=details.title if has_title else (), blocks=details.blocks),
         )
 
     def _follow(self, type_: Type, seen: set[str]) -> tuple[list[str], list[Ref]]:
@@ -198,4 +199,5 @@ class BodyFieldFinder:
             for name, entry in fields.items()
             if entry.only_in in {"", side}
         )
-        return BodyFields(anchor=anchor, entries=tuple(entries))
+        # The anchors are claimed in the author's order, so that they do not depend on what is required.
+        return BodyFields(anchor=anchor, entries=tuple(sorted(entries, key=lambda entry: not entry.required)))

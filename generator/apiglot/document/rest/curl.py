@@ -10,7 +10,7 @@ from __future__ import annotations
 import json
 import re
 import shlex
-from collections.abc import Iterable, Iterator, Mapping
+from collections.abc import Iterable, Iterator, Mapping, Sequence
 from typing import Any
 from urllib.parse import quote
 
@@ -22,7 +22,7 @@ from apiglot.document.rest.bodies.samples import BodySamples
 from apiglot.document.rest.curl_forms import can_send_part, format_form_option, format_multipart_option
 from apiglot.document.rest.shell_variables import ShellVariables
 from apiglot.kubernetes.schema import NO_FACTS
-from apiglot.model.api import Body, Field, Operation, Parameter, SecurityScheme, Source
+from apiglot.model.api import Body, Field, Operation, Parameter, SecurityScheme, Server, ServerVariable, Source
 from apiglot.model.media_types import find_syntax, is_form
 
 _PLACEHOLDER = re.compile(r"\{([^{}]+)\}")
@@ -30,7 +30,11 @@ _DELIMITERS = {"spaceDelimited": "%20", "pipeDelimited": "%7C", "tabDelimited": 
 _IPV6_HOST = re.compile(r"\A((?:https?:)?//)%5B([0-9A-Fa-f:.]+)%5D")
 _BOUNDARY = re.compile(r"\s*--([\w'()+,./:=?-]+)\r?\n", re.ASCII)
 _FOR_WILDCARD = {"json": "application/json", "text": "text/plain", "multipart": "multipart/form-data"}
+_NEEDLESS_BRACES = re.compile(r"\$\{(\w+)\}(?![\w:\[])")
 _MAX_ONE_LINE_BODY = 72
+
+Way = tuple[SecurityScheme, ...]
+"""The security schemes that authenticate a request together."""
 
 
 class CurlCommand:
@@ -54,13 +58,32 @@ class CurlCommand:
             parameters: The parameters of the operation.
             sample: The choice of the request body to send. None stands for the default one.
         """
+        target, _ = self.build_start(parameters, self.list_ways()[0])
+        if (body := self._body) and (sample := sample or self._samples.list_choices(self._operation, body).default):
+            self._add_body(body, sample)
+        server = self.list_servers()[0]
+        base = self.format_server(server.url, {each.name: each.default for each in server.variables})
+        return " \\\n  ".join((f'{self.program}"{base}{target}"', *self._options))
+
+    @property
+    def program(self) -> str:
+        """The words before the URL, with a final space."""
+        method = self._operation.method
+        implied = {"HEAD": "--head "} | ({} if self._operation.body else {"GET": ""})
+        return "curl " + implied.get(method, f"-X {shlex.quote(method)} ")
+
+    @property
+    def _body(self) -> Body | None:
+        return None if self._operation.method == "HEAD" else self._operation.body
+
+    def build_start(self, parameters: Iterable[Parameter], way: Way) -> tuple[str, tuple[str, ...]]:
+        """Start a command, and return its path with the query, and the options that precede those of the body."""
         self._variables = ShellVariables(self._source.security_schemes)
         self._query, self._cookies, self._options, self._sent = [], [], [], set()
         operation = self._operation
-        for scheme in self._choose_schemes():
+        for scheme in way:
             self._authenticate(scheme)
-        body = None if operation.method == "HEAD" else operation.body
-        if body:
+        if self._body:
             self._sent.add(("header", "content-type"))
         in_path = {}
         for parameter in parameters:
@@ -73,23 +96,34 @@ class CurlCommand:
             self._add_header("Accept", accepted)
         if self._cookies:
             self._options.append(f'-b "{"; ".join(self._cookies)}"')
-        if body and (sample := sample or self._samples.list_choices(operation, body).default):
-            self._add_body(body, sample)
-        url = self._format_server() + self._fill(operation.path, "path", in_path)
+        target = self._fill(operation.path, "path", in_path)
         if self._query:
-            url += ("&" if "?" in url else "?") + "&".join(self._query)
-        implied = {"HEAD": "--head "} | ({} if operation.body else {"GET": ""})
-        method = implied.get(operation.method, f"-X {shlex.quote(operation.method)} ")
-        return re.sub(r"\$\{(\w+)\}(?![\w:\[])", r"$\1", f'curl {method}"{url}"') + "".join(
-            f" \\\n  {each}" for each in self._options
-        )
+            target += ("&" if "?" in target else "?") + "&".join(self._query)
+        return _NEEDLESS_BRACES.sub(r"$\1", target), tuple(self._options)
 
-    def _format_server(self) -> str:
-        url = next(iter(self._operation.servers), "")
-        variables = next((server.variables for server in self._source.servers if server.url == url), ())
-        defaults = self._operation.server_defaults or ((each.name, each.default) for each in variables)
-        values = {name: quote(default, safe=":/") for name, default in defaults if default}
-        url = _IPV6_HOST.sub(r"\1[\2]", self._fill(url, "server", values)).rstrip("/")
+    def list_servers(self) -> list[Server]:
+        """Return the servers of the operation. If it has none, the result has one with an empty URL."""
+        first, *others = map(self._find_server, self._operation.servers or ("",))
+        if defaults := self._operation.server_defaults:
+            first = self._find_own_server(first.url, defaults)
+        return [first, *others]
+
+    def _find_server(self, url: str) -> Server:
+        return next((server for server in self._source.servers if server.url == url), Server(url=url))
+
+    def _find_own_server(self, url: str, defaults: Sequence[tuple[str, str]]) -> Server:
+        """Return the server that has the operation's defaults, among several with the same URL."""
+        for server in self._source.servers:
+            if server.url == url and [(each.name, each.default) for each in server.variables] == list(defaults):
+                return server
+        return Server(url=url, variables=tuple(ServerVariable(name=name, default=value) for name, value in defaults))
+
+    def format_server(self, template: str, values: Mapping[str, str]) -> str:
+        """Return the start of the URL, escaped for double quotes. A variable without a value is one of the shell."""
+        quoted = {name: quote(value, safe=":/") for name, value in values.items() if value}
+        url = _IPV6_HOST.sub(r"\1[\2]", self._fill(template, "server", quoted)).rstrip("/")
+        if self._operation.path.startswith("/"):
+            url = _NEEDLESS_BRACES.sub(r"$\1", url)
         if url.startswith(("http://", "https://", "$")):
             return url
         return f"https:{url}" if url.startswith("//") else f"$APISERVER/{url.lstrip('./')}".rstrip("/")
@@ -104,14 +138,16 @@ class CurlCommand:
                 parts.append(values[part] if part in values else self._variables.name_in_braces(location, part))
         return "".join(parts)
 
-    def _choose_schemes(self) -> list[SecurityScheme]:
-        """Return the first way to authenticate that keeps credentials out of the URL, or else the first."""
+    def list_ways(self) -> list[Way]:
+        """Return the ways to authenticate. Those without credentials in the URL lead, and an empty one is last."""
         known = {scheme.name: scheme for scheme in self._source.security_schemes}
-        ways = (
-            [known[each.scheme] for each in credentials if each.scheme in known]
+        found = dict.fromkeys(
+            tuple(known[each.scheme] for each in credentials if each.scheme in known)
             for credentials in self._operation.security
         )
-        return min(filter(None, ways), key=lambda way: any(each.location == "query" for each in way), default=[])
+        ways = sorted(filter(None, found), key=lambda way: any(each.location == "query" for each in way))
+        is_optional = not all(self._operation.security)
+        return [*ways, ()] if is_optional or not ways else ways
 
     def _authenticate(self, scheme: SecurityScheme) -> None:
         if scheme.type == "mutualTLS":

@@ -8,12 +8,13 @@ from functools import partial
 from msgspec.structs import replace
 
 from apiglot.document import phrases
-from apiglot.document.nodes import Details, Link, OperationSection, ParameterGroup, Phrase
+from apiglot.document.nodes import Connection, Details, Link, OperationSection, ParameterGroup, Phrase
 from apiglot.document.rest.bodies.samples import BodySamples
 from apiglot.document.rest.bodies.value_examples import ValueExamples
 from apiglot.document.rest.body_fields import BodyFieldFinder
 from apiglot.document.rest.callbacks import CallbackFacts
 from apiglot.document.rest.code_samples import list_code_samples
+from apiglot.document.rest.connections import find_connection
 from apiglot.document.rest.curl import CurlCommand
 from apiglot.document.rest.overview import locate_overviews, scheme_anchor
 from apiglot.document.rest.payloads import PayloadGroups
@@ -58,6 +59,7 @@ class RestSections:
             facts=(*self._list_facts(operation), *security),
             security=security,
             commands=(command,) if command else (),
+            connection=self._find_connection(operation, parameters) if command else None,
             code_samples=list_code_samples(operation),
             notes=(),
             setup=None,
@@ -82,6 +84,9 @@ class RestSections:
         if operation.webhook or not operation.is_rest:
             return lambda _: ""
         return partial(CurlCommand(operation, self._sources.get(operation.source), self._samples).build, parameters)
+
+    def _find_connection(self, operation: Operation, parameters: list[Parameter]) -> Connection | None:
+        return find_connection(CurlCommand(operation, self._sources.get(operation.source), self._samples), parameters)
 
     def _list_facts(self, operation: Operation) -> Iterator[Phrase]:
         cause = self._callbacks.describe_cause(operation)

@@ -9,7 +9,16 @@ from __future__ import annotations
 import re
 from collections.abc import Iterable, Mapping
 
-from apiglot.document.nodes import Details, DiscoveryPage, Entry, OperationSection, ParameterGroup, Phrase, Sample
+from apiglot.document.nodes import (
+    Connection,
+    Details,
+    DiscoveryPage,
+    Entry,
+    OperationSection,
+    ParameterGroup,
+    Phrase,
+    Sample,
+)
 from apiglot.text.blocks import Block, CodeBlock, EnumTable, ListBlock, Paragraph
 
 _OPERATION, _GROUP, _ENTRY, _SAMPLE, _RESPONSE = 1_500, 300, 150, 500, 250
@@ -37,6 +46,8 @@ class SizeEstimator:
         size = _OPERATION + 4 * len(str(operation.title)) + 8 * len(operation.anchor)
         size += _measure_blocks(operation.blocks) + _measure_phrases(operation.facts)
         size += sum(map(_measure_code, operation.commands))
+        if operation.connection:
+            size += _measure_connection(operation.connection)
         for sample in operation.code_samples:
             size += _SAMPLE + _measure_blocks((*sample.label, sample.code))
         for row in operation.responses:
@@ -60,6 +71,13 @@ class SizeEstimator:
             if isinstance(entry, Sample):
                 size += _SAMPLE + (_measure_code(entry.command) if entry.command else 0)
         return size
+
+
+def _measure_connection(connection: Connection) -> int:
+    """Return the size of the choices as percent-encoded JSON."""
+    texts = [each.url + 3 * each.title for each in connection.servers]
+    texts += ("".join((*each.schemes, each.target, *each.options)) for each in connection.credentials)
+    return _GROUP + sum(_TEXT + 2 * len(text) for text in texts)
 
 
 def _measure_details(details: Details) -> int:

@@ -18,7 +18,7 @@ from apiglot.document.rest.bodies.samples import BodySamples
 from apiglot.document.rest.body_fields import BodyFieldFinder
 from apiglot.document.rest.sample_entries import CommandWriter, SampleEntries, ShownBody, show_example
 from apiglot.document.sitemap import SiteMap
-from apiglot.document.type_words import abbreviate
+from apiglot.document.type_words import abbreviate, count_alternatives
 from apiglot.kubernetes.badges import BadgeResolver
 from apiglot.model.api import Body, Definition, Example, Facts, Field, Operation, Response
 from apiglot.model.media_types import find_syntax
@@ -105,6 +105,8 @@ class PayloadGroups:
             constraints=_drop_mapping(constraints, fields),
         )
         type_text = abbreviate(self._sitemap.type_text(type_, is_rest=operation.is_rest))
+        if operation.is_rest and all(option.targets for option in type_text.options):
+            type_text = count_alternatives(type_text)  # They all follow, as tabs or rows.
         if is_undescribed(type_, media_types):
             type_text = TypeText(parts=())
         entry = Entry(anchor=anchor, name="body", type=type_text, details=details)

@@ -19,6 +19,20 @@
     return [...box.classList].filter((name) => name.startsWith(`${kind}-`)).map((name) => Number(name.slice(kind.length + 1)));
   }
 
+  /** Returns the box of the request that some responses answer, if the operation has one. */
+  function findRequest(responses) {
+    let box = responses.previousElementSibling;
+    while (box && !box.matches(".request, .operation")) box = box.previousElementSibling;
+    return box?.matches(".request") ? box : null;
+  }
+
+  /** Returns a status code with the dot of its class. */
+  function createStatusLabel(code) {
+    const label = element("span", "", code);
+    label.dataset.statusClass = code[0];
+    return label;
+  }
+
   /** Hides a box in such a way that the browser's own search still finds its text. */
   function setShown(box, isShown) {
     if (isShown) box.removeAttribute("hidden");
@@ -90,5 +104,5 @@
     }
   }
 
-  window.apiglotOperations = { Menu, Tabs, element, listChildren, readName, readNumbers, setShown };
+  window.apiglotOperations = { Menu, Tabs, createStatusLabel, element, findRequest, listChildren, readName, readNumbers, setShown };
 }

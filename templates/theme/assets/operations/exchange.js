@@ -4,10 +4,17 @@
 // to. The boxes that are not chosen are hidden only on screen.
 "use strict";
 {
-  const { Panel, Tabs, element, linkAcceptHeader, listChildren, readName, readNumbers, readSample, setShown } = window.apiglotOperations;
+  const { Panel, Tabs, createStatusLabel, element, linkAcceptHeader, listChildren, readName, readNumbers, readSample, setShown } = window.apiglotOperations;
   const WIDE = matchMedia("print, (min-width: 76.25em)");
   /** On a narrow screen, the panel follows a description of up to this many characters, and interrupts a longer one. */
   const SHORT_DESCRIPTION = 400;
+
+  /** Gives several responses without samples a panel for their status tabs. */
+  function addEmptyPanel(box) {
+    if (box.querySelector(".samples") || box.querySelectorAll("dt.answer").length < 2) return undefined;
+    const title = element("p", "panel-title", box.querySelector(".answers")?.textContent ?? "");
+    return box.appendChild(element("div", "admonition samples", title));
+  }
 
   /** The request or the responses of one operation, and what the reader has chosen there. */
   class Exchange {
@@ -30,8 +37,8 @@
     constructor(box) {
       this.#box = box;
       [this.#contract] = listChildren(box, ".contract");
-      const [samples] = listChildren(box, ".samples:has(> .panel-title)");
-      const encoded = Object.entries((samples ?? document).querySelector(".panel-title")?.dataset ?? {});
+      const [samples = addEmptyPanel(box)] = listChildren(box, ".samples:has(> .panel-title)");
+      const encoded = Object.entries((samples?.querySelector("[data-body]") ?? document.querySelector(".panel-title[data-body]"))?.dataset ?? {});
       const labels = Object.fromEntries(encoded.map(([name, text]) => [name, decodeURIComponent(text)]));
       this.#parts = listChildren(this.#contract, ".part");
       this.#samples = listChildren(samples, ".sample").map(readSample);
@@ -45,7 +52,9 @@
       this.#chooseStatus(this.#statuses.length ? this.#findFirstSuccess() : 0);
       // The commands already ask for the response that the page opens with.
       if (this.#statuses.length) this.#askFor = linkAcceptHeader(box, this.#samples.map(({ media }) => media));
+      // The panel can be outside the box.
       box.addEventListener("beforematch", (event) => this.reveal(event.target));
+      samples?.addEventListener("beforematch", (event) => box.contains(samples) || this.reveal(event.target));
     }
 
     /** Makes the choices that show an element. */
@@ -83,12 +92,10 @@
         const text = term.textContent.trim();
         return { term, text: term.nextElementSibling, name: text, code: text.split(" ")[0] };
       });
-      const names = this.#statuses.map(({ code }) => {
-        const name = element("span", "", code);
-        name.dataset.statusClass = code[0];
-        return name;
-      });
-      this.#statusTabs = new Tabs("statuses", title.textContent, names, box, (index) => this.#chooseStatus(index + 1));
+      const createLabels = () => this.#statuses.map(({ code }) => createStatusLabel(code));
+      const onSelect = (index) => this.#chooseStatus(index + 1);
+      this.#statusTabs = new Tabs("statuses", title.textContent, createLabels(), box, onSelect);
+      this.#panel?.addStatusTabs(title.textContent, createLabels(), onSelect);
       box.before(element("div", "responses-head", title, this.#statusTabs.list));
       box.tabIndex = 0;
 
@@ -117,8 +124,8 @@
 
     /** Puts the panel beside the text or, on a narrow screen, near the start of it. */
     placePanel() {
-      if (!this.#panel || !this.#contract) return;
-      if (WIDE.matches) return this.#box.append(this.#panel.box);
+      if (!this.#panel) return;
+      if (WIDE.matches || !this.#contract) return this.#box.append(this.#panel.box);
       const children = [...this.#contract.children].filter((child) => child !== this.#panel.box);
       const end = children.findIndex((child) => child.matches(".label, .part"));
       const intro = end < 0 ? children : children.slice(0, end);
@@ -183,6 +190,7 @@
       for (const sample of this.#samples) setShown(sample.box, sample === this.#sample);
       const status = this.#statuses[this.#status - 1];
       this.#panel?.show(this.#sample, this.#offered, this.#mediaType, status && { text: status.name, code: status.code });
+      if (status) this.#panel?.showStatus(this.#status - 1, status);
       const isSuccess = status && (/^[123]/.test(status.code) || this.#statuses.length === 1);
       if (isSuccess && this.#sample?.media && !this.#sample.media.includes("*")) this.#askFor?.(this.#sample.media);
       this.#announceSample(isByReader);

@@ -1,7 +1,7 @@
 // Gives the REST operations on a page their tabs and menus, and reveals what a link points at.
 "use strict";
 {
-  const { Exchange, WIDE } = window.apiglotOperations;
+  const { Exchange, RAIL, WIDE, createRails } = window.apiglotOperations;
   const exchanges = new WeakMap();
 
   /** Returns the element that the URL names: an anchor, or the top-level field of a path in a body's tree. */
@@ -23,7 +23,7 @@
   function revealTarget() {
     const target = findTarget();
     if (!target?.closest(".apiglot")) return;
-    exchanges.get(target.closest(".choices"))?.reveal(target);
+    (exchanges.get(target.closest(".samples")) ?? exchanges.get(target.closest(".choices")))?.reveal(target);
     // The place has moved since the browser scrolled to it. Some anchors have no box of their own on screen.
     const visible = target.getClientRects().length ? target : (target.closest(".samples") ?? target.closest("dt"));
     if (target.closest(".choices") || document.readyState !== "complete") visible?.scrollIntoView();
@@ -34,16 +34,23 @@
     const boxes = [...document.querySelectorAll(".apiglot .choices:is(.request, :has(dt.answer)):not([data-ready])")];
     for (const box of boxes) {
       box.dataset.ready = "";
-      exchanges.set(box, new Exchange(box));
+      const exchange = new Exchange(box);
+      for (const each of [box, ...box.querySelectorAll(".panel")]) exchanges.set(each, exchange);
     }
     if (!boxes.length) return;
+    const rails = createRails(boxes);
+    const fillRails = () => rails.forEach((rail) => rail.update());
+    fillRails();
     const listeners = new AbortController();
     const whileShown = (listener) => (event) => (boxes[0].isConnected ? listener(event) : listeners.abort());
     const options = { signal: listeners.signal };
-    const placePanels = () => boxes.forEach((box) => exchanges.get(box).placePanel());
+    const placePanels = () => {
+      for (const box of boxes) exchanges.get(box).placePanel();
+      fillRails();
+    };
     // A link to the current URL causes no `hashchange`.
     const onClick = (event) => event.target.closest?.("a[href*='#']:not([role=treeitem] *)")?.href === location.href && revealTarget();
-    WIDE.addEventListener("change", whileShown(placePanels), options);
+    for (const media of [WIDE, RAIL]) media.addEventListener("change", whileShown(placePanels), options);
     addEventListener("hashchange", whileShown(revealTarget), options);
     addEventListener("click", whileShown(onClick), options);
     const [navigation] = performance.getEntriesByType("navigation");

@@ -1,7 +1,7 @@
 // The panel beside a request or a response, with the menus of its samples.
 "use strict";
 {
-  const { Menu, Tabs, element, listChildren, offerFolds, readName, readNumbers, setShown } = window.apiglotOperations;
+  const { Menu, Tabs, createConnectionMenus, element, listChildren, offerFolds, readName, readNumbers, setShown } = window.apiglotOperations;
   const SHORT_SUMMARY = 60;
 
   function readSample(box) {
@@ -26,6 +26,23 @@
     };
   }
 
+  /** Returns a link to the description and fields of a status. */
+  function linkToStatus(term, label) {
+    return Object.assign(element("a", "", label), { href: `#${encodeURIComponent(term.id)}` });
+  }
+
+  /** Returns a copy of the first paragraph of a description. The link to its status leads to the rest. */
+  function summarize(description, draftLabel) {
+    const paragraph = description.querySelector(":scope > p:first-child") ?? description;
+    const copy = paragraph.cloneNode(true);
+    for (const extra of copy.querySelectorAll(".original, .correction, .notice, ul, ol, table, details, div")) extra.remove();
+    const summary = element("span", "", copy.textContent.trim());
+    if (paragraph.matches(".draft")) summary.prepend(element("em", "draft", draftLabel), " ");
+    const lang = paragraph.lang || description.lang;
+    if (lang) summary.lang = lang;
+    return summary;
+  }
+
   /** The dark panel, which shows one sample: its command or its body, or else one of the author's code samples. */
   class Panel {
     #title;
@@ -40,9 +57,13 @@
     #viewTabs = null;
     #codeSamples;
     #content;
+    #statusTabs = null;
+    #draftLabel;
+    #meaning = element("div", "meaning");
 
     constructor(box, labels, onExample, onMediaType) {
       this.box = box;
+      this.#draftLabel = labels.draft ?? "";
       [this.#title] = listChildren(box, ".panel-title");
       this.#heading = element("b", "", this.#title.textContent);
       this.#examples = new Menu(labels.example, onExample);
@@ -57,6 +78,7 @@
       this.#addViews(head, labels);
       head.append(this.#mediaType);
       box.append(head, this.#menus, this.#content);
+      if (labels.connection) this.#menus.prepend(...createConnectionMenus(box, labels));
       box.classList.add("panel");
     }
 
@@ -78,6 +100,20 @@
       }
     }
 
+    /** Adds the statuses of the responses, for a panel that is away from them. operations.css shows them only there. */
+    addStatusTabs(name, labels, onSelect) {
+      this.#statusTabs = new Tabs("statuses", name, labels, this.#content, onSelect);
+      this.#heading.after(this.#statusTabs.list);
+      this.#menus.before(this.#meaning);
+      this.box.classList.toggle("has-statuses", labels.length > 1);
+    }
+
+    /** Selects the tab of a status, and repeats its description with a link to its fields. */
+    showStatus(index, { term, text }) {
+      this.#statusTabs.show(index);
+      this.#meaning.replaceChildren(linkToStatus(term, term.textContent.trim()), " ", summarize(text, this.#draftLabel));
+    }
+
     /** Shows a sample, or none, among those that the menus offer. */
     show(sample, offered, mediaType, status) {
       const siblings = offered.filter((each) => each.media === mediaType);
@@ -86,7 +122,7 @@
       const describe = (each) => `${each.isWrong ? "⚠ " : ""}${(hasSummaries && each.summaryText) || each.name}`;
       this.#examples.show(siblings, sample, describe);
       this.#mediaTypes.show([...new Set(offered.map((each) => each.media))], mediaType);
-      this.#menus.hidden = this.#examples.label.hidden && this.#mediaTypes.label.hidden;
+      this.#menus.hidden = [...this.#menus.children].every((menu) => menu.hidden);
       sample?.summary?.classList.toggle("in-menu", hasSummaries && !this.#examples.label.hidden);
 
       this.#mediaType.textContent = this.#mediaTypes.label.hidden ? (mediaType ?? "") : "";
@@ -116,5 +152,5 @@
     }
   }
 
-  Object.assign(window.apiglotOperations, { Panel, readSample });
+  Object.assign(window.apiglotOperations, { Panel, linkToStatus, readSample });
 }

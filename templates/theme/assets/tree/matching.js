@@ -27,8 +27,9 @@
 
   /** All words must be in the path, and one of them in the name. */
   function hasWords(node, words) {
-    const path = plainPath(`${node.valuePath} ${node.path}`).toLowerCase();
-    const isInName = (word) => word.includes(".") || node.name.toLowerCase().includes(word);
+    const titles = [...node.ancestors, node].flatMap(({ field }) => field.title ?? []);
+    const path = plainPath(`${node.valuePath} ${node.path} ${titles.join(" ")}`).toLowerCase();
+    const isInName = (word) => word.includes(".") || `${node.name} ${node.field.title ?? ""}`.toLowerCase().includes(word);
     return !words.length || (words.every((word) => path.includes(word)) && words.some(isInName));
   }
 

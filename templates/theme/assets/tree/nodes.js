@@ -38,14 +38,14 @@
       return this.field.isChoice ? above : [above, this.name].filter(Boolean).join(".");
     }
 
-    /** What selects this alternative: a constant field such as `type: tiered`, or else its name. */
+    /** What selects this alternative: a constant field such as `type: tiered`, or else its title or name. */
     get condition() {
       const listConstants = (node) =>
         (node.children ?? [])
           .filter(({ field }) => field.requirements?.values?.length === 1 && !field.shapes.length)
           .map(({ name, field }) => `${name}: ${field.requirements.values[0]}`);
       const shared = this.siblings.filter((each) => each !== this).flatMap(listConstants);
-      return listConstants(this).find((each) => !shared.includes(each)) ?? this.name;
+      return listConstants(this).find((each) => !shared.includes(each)) ?? this.field.title ?? this.name;
     }
 
     get type() {

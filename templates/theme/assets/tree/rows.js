@@ -69,7 +69,7 @@
       const row = Object.assign(this.#blank.cloneNode(true), { node, ariaLevel: level });
       const [term, says] = row.querySelectorAll(".term, .says");
       const { summary, hasMore } = node.field;
-      const code = element("code", "", isResult ? createPrefix(node) : "", node.name);
+      const code = element("code", "", isResult ? createPrefix(node) : "", node.field.title ?? node.name);
       const name = Object.assign(link(this.#address.format({ path: node.path }), code), { tabIndex: -1 });
       const parts = [name, createType(node), ...createLabels(node.field)];
       if (isResult) parts.push(...createConditions(node), ...createInheritedCautions(node));

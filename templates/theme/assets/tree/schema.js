@@ -90,7 +90,10 @@
       const unseen = targets.filter((url) => !seen.includes(url));
       const fields = (await Promise.all(unseen.map((url) => this.loadFields(url)))).flat();
       if (fields.length === 1 && fields[0].isChoice) return this.loadChildren(fields[0], [...seen, ...unseen]);
-      return fields.filter(({ onlyIn }) => !this.#side || !onlyIn || onlyIn === this.#side);
+      if (!this.#side) return fields;
+      // In a body, required fields lead.
+      const sent = fields.filter(({ onlyIn }) => !onlyIn || onlyIn === this.#side);
+      return sent.sort((a, b) => !a.required - !b.required);
     }
   }
 

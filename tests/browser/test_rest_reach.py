@@ -1,0 +1,121 @@
+"""What a reader finds first in a large REST operation, and the choice of its server and credential."""
+
+import json
+
+import pytest
+from apiglot.cli import main
+from click.testing import CliRunner
+from playwright.sync_api import expect
+
+from tests.browser.chromium import serving
+from tests.browser.test_accessibility import barriers
+from tests.browser.test_rest_choices import PHONE, choose, read
+from tests.rest.pages import OK, describe_api, json_body, ref, render, text_of
+
+PAGE = "en/reference/operations/tickets/"
+STRING = {"type": "string"}
+
+
+def describe_tickets():
+    schemas = {
+        f"Method{number}": {"title": f"Wallet {letter}", "required": ["id"], "properties": {"a": STRING, "id": STRING}}
+        for number, letter in enumerate("ABCDE")
+    }
+    fields = {f"note{number}": STRING for number in range(40)} | {"method": {"oneOf": list(map(ref, schemas))}}
+    formats = {"application/json": {"example": {"seat": 7}}, "text/csv": {"example": "seat"}}
+    buy = {
+        "tags": ["Tickets"],
+        "requestBody": json_body({"required": ["method"], "properties": fields}),
+        "responses": {"200": {"content": formats}, "409": {"description": "Sold out."}},
+    }
+    stage = {"stage": {"default": "sandbox", "enum": ["sandbox", "rehearsal"]}}
+    document = describe_api(
+        {"/tickets": {"post": buy}, "/ports": {"get": {"tags": ["Ports"], "responses": OK}}},
+        schemas,
+        servers=[
+            {"url": "https://ferry.example", "description": "Production"},
+            {"url": "https://{stage}.ferry.example", "variables": stage},
+        ],
+        security=[{"basic": []}, {"key": []}, {}],
+    )
+    document["components"]["securitySchemes"] = {
+        "basic": {"type": "http", "scheme": "basic"},
+        "key": {"type": "apiKey", "in": "query", "name": "key"},
+    }
+    return document
+
+
+@pytest.fixture(scope="module")
+def address(tmp_path_factory):
+    folder = tmp_path_factory.mktemp("tickets")
+    (folder / "api.json").write_text(json.dumps(describe_tickets()))
+    result = CliRunner().invoke(main, ["build", str(folder / "api.json"), "--site", str(folder / "site"), "--strict"])
+    assert result.exit_code == 0, result.output
+    with serving(folder / "site") as served:
+        yield served
+
+
+@pytest.fixture
+def page(opened, address):
+    tab = opened()
+    tab.page.goto(address + PAGE)
+    expect(tab.page.locator(".body-fields > dl")).to_have_count(0)
+    yield tab.page
+    assert tab.troubles == []
+
+
+def test_without_the_tree_a_wide_choice_lists_its_titles():
+    page = render(describe_tickets(), "operations/tickets")
+    term = page.find_class("body-fields")[0].find("dl/dt")
+
+    assert text_of(term) == "method one of 5 required"
+    assert text_of(term.getnext()) == "Alternatives: Wallet A, Wallet B, Wallet C, Wallet D, Wallet E"
+
+
+def test_required_fields_lead_at_every_level_and_alternatives_have_titles(page):
+    expect(page.locator(".request .term").first).to_have_text("method one of 5 required")
+    page.goto(f"{page.url}#path=method.Method1&tree=post-tickets-body-fields")
+
+    expect(page.locator("[data-path='method.Method1'] .term")).to_have_text("Wallet B Method1")
+    expect(page.locator("[aria-level='3'] .term > a")).to_have_text(["id", "a"])
+    expect(page.locator(".one-of")).to_be_hidden()
+
+
+def test_the_statuses_stay_in_view_under_the_command(page):
+    page.locator("[data-path=note20]").scroll_into_view_if_needed()
+    panel = page.locator(".response-panel")
+    expect(panel.get_by_role("tab", name="409")).to_be_in_viewport()
+
+    choose(panel, "409")
+
+    assert "409 Conflict Sold out." in read(panel)
+    assert "Sold out." in read(page.locator(".response"))
+    expect(page.locator(".command")).to_be_in_viewport()
+    assert barriers(page) == []
+
+
+def test_on_a_phone_links_to_the_statuses_follow_the_command(page):
+    page.set_viewport_size(PHONE)
+
+    page.locator(".request .panel + .status-links").get_by_text("409").click()
+
+    expect(page.locator(".response dd").get_by_text("Sold out.")).to_be_in_viewport()
+
+
+def test_the_server_and_credential_change_the_command_and_are_remembered(page, address):
+    command = page.locator(".command code")
+    body = command.text_content().partition("--data-raw")[2]
+    expect(page.get_by_label("Server").locator("option").first).to_have_text("Production · https://ferry.example")
+
+    page.get_by_label("Media type").locator("visible=true").select_option("text/csv")
+    page.get_by_label("Server").select_option("https://rehearsal.ferry.example")
+    page.get_by_label("Authentication").select_option("key")
+
+    assert command.text_content() == (
+        'curl -X POST "https://rehearsal.ferry.example/tickets?key=$KEY" \\\n'
+        f'  -H "Accept: text/csv" \\\n  -H "Content-Type: application/json" \\\n  --data-raw{body}'
+    )
+    page.goto(address + "en/reference/operations/ports/")
+    assert read(page.locator(".cmd code")) == 'curl "https://rehearsal.ferry.example/ports?key=$KEY"'
+    page.get_by_label("Authentication").select_option("None")
+    assert read(page.locator(".cmd code")) == 'curl "https://rehearsal.ferry.example/ports"'
