@@ -157,7 +157,7 @@ def test_a_button_expands_and_collapses_every_level_of_a_body(page):
     expect(tree.locator("[aria-level='3'] .term > a")).to_have_text(["number", "iban"])
 
     tree.get_by_role("button", name="Collapse all").click()
-    expect(tree.locator(".term > a")).to_have_text(["amount", "source"])
+    expect(tree.locator(".term > a")).to_have_text(["source", "amount"])
 
 
 def test_without_javascript_each_header_is_under_its_own_statuses(opened, address):

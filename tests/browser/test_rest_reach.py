@@ -104,7 +104,7 @@ def test_on_a_phone_links_to_the_statuses_follow_the_command(page):
 
 def test_the_server_and_credential_change_the_command_and_are_remembered(page, address):
     command = page.locator(".command code")
-    body = command.text_content().partition("--data-raw")[2]
+    body = command.text_content().partition("--data")[2]
     expect(page.get_by_label("Server").locator("option").first).to_have_text("Production · https://ferry.example")
 
     page.get_by_label("Media type").locator("visible=true").select_option("text/csv")
@@ -113,7 +113,7 @@ def test_the_server_and_credential_change_the_command_and_are_remembered(page, a
 
     assert command.text_content() == (
         'curl -X POST "https://rehearsal.ferry.example/tickets?key=$KEY" \\\n'
-        f'  -H "Accept: text/csv" \\\n  -H "Content-Type: application/json" \\\n  --data-raw{body}'
+        f'  -H "Accept: text/csv" \\\n  -H "Content-Type: application/json" \\\n  --data{body}'
     )
     page.goto(address + "en/reference/operations/ports/")
     assert read(page.locator(".cmd code")) == 'curl "https://rehearsal.ferry.example/ports?key=$KEY"'

@@ -54,7 +54,7 @@ def test_a_body_has_the_fields_of_its_own_side():
     page = render(describe_pets(), PAGE)
 
     assert list_fields(page, "request") == [["name", "secret", "owner"]]
-    assert list_fields(page, "response") == [["id", "name", "owner"]]
+    assert list_fields(page, "response") == [["name", "id", "owner"]]
 
 
 def test_a_field_has_its_description_or_else_that_of_its_type():
