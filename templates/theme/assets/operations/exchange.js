@@ -92,10 +92,10 @@
         const text = term.textContent.trim();
         return { term, text: term.nextElementSibling, name: text, code: text.split(" ")[0] };
       });
-      const createLabels = () => this.#statuses.map(({ code }) => createStatusLabel(code));
+      const names = this.#statuses.map(({ code }) => createStatusLabel(code));
       const onSelect = (index) => this.#chooseStatus(index + 1);
-      this.#statusTabs = new Tabs("statuses", title.textContent, createLabels(), box, onSelect);
-      this.#panel?.addStatusTabs(title.textContent, createLabels(), onSelect);
+      this.#statusTabs = new Tabs("statuses", title.textContent, names, box, onSelect);
+      this.#panel?.addStatusTabs(title.textContent, this.#statuses, onSelect);
       box.before(element("div", "responses-head", title, this.#statusTabs.list));
       box.tabIndex = 0;
 
@@ -190,7 +190,7 @@
       for (const sample of this.#samples) setShown(sample.box, sample === this.#sample);
       const status = this.#statuses[this.#status - 1];
       this.#panel?.show(this.#sample, this.#offered, this.#mediaType, status && { text: status.name, code: status.code });
-      if (status) this.#panel?.showStatus(this.#status - 1, status);
+      if (status) this.#panel?.showStatus(this.#status - 1);
       const isSuccess = status && (/^[123]/.test(status.code) || this.#statuses.length === 1);
       if (isSuccess && this.#sample?.media && !this.#sample.media.includes("*")) this.#askFor?.(this.#sample.media);
       this.#announceSample(isByReader);

@@ -1,7 +1,7 @@
 // The panel beside a request or a response, with the menus of its samples.
 "use strict";
 {
-  const { Menu, Tabs, createConnectionMenus, element, listChildren, offerFolds, readName, readNumbers, setShown } = window.apiglotOperations;
+  const { Menu, Tabs, createConnectionMenus, createStatusLabel, element, listChildren, offerFolds, readName, readNumbers, setShown } = window.apiglotOperations;
   const SHORT_SUMMARY = 60;
 
   function readSample(box) {
@@ -36,7 +36,8 @@
     const paragraph = description.querySelector(":scope > p:first-child") ?? description;
     const copy = paragraph.cloneNode(true);
     for (const extra of copy.querySelectorAll(".original, .correction, .notice, ul, ol, table, details, div")) extra.remove();
-    const summary = element("span", "", copy.textContent.trim());
+    const summary = element("p", "", copy.textContent.trim());
+    if (paragraph.dataset.original) summary.dataset.original = paragraph.dataset.original;
     if (paragraph.matches(".draft")) summary.prepend(element("em", "draft", draftLabel), " ");
     const lang = paragraph.lang || description.lang;
     if (lang) summary.lang = lang;
@@ -59,6 +60,7 @@
     #content;
     #statusTabs = null;
     #draftLabel;
+    #meanings = [];
     #meaning = element("div", "meaning");
 
     constructor(box, labels, onExample, onMediaType) {
@@ -101,7 +103,12 @@
     }
 
     /** Adds the statuses of the responses, for a panel that is away from them. operations.css shows them only there. */
-    addStatusTabs(name, labels, onSelect) {
+    addStatusTabs(name, statuses, onSelect) {
+      const labels = statuses.map(({ code }) => createStatusLabel(code));
+      // The descriptions are copied now, before originals.js adds their English.
+      this.#meanings = statuses.map(({ term, text, name: status }) => {
+        return element("div", "", linkToStatus(term, status), " ", summarize(text, this.#draftLabel));
+      });
       this.#statusTabs = new Tabs("statuses", name, labels, this.#content, onSelect);
       this.#heading.after(this.#statusTabs.list);
       this.#menus.before(this.#meaning);
@@ -109,9 +116,9 @@
     }
 
     /** Selects the tab of a status, and repeats its description with a link to its fields. */
-    showStatus(index, { term, text }) {
+    showStatus(index) {
       this.#statusTabs.show(index);
-      this.#meaning.replaceChildren(linkToStatus(term, term.textContent.trim()), " ", summarize(text, this.#draftLabel));
+      this.#meaning.replaceChildren(this.#meanings[index]);
     }
 
     /** Shows a sample, or none, among those that the menus offer. */

@@ -7,7 +7,7 @@
   const { createStatusLabel, element, findRequest, linkToStatus } = window.apiglotOperations;
   const RAIL = matchMedia("screen and (min-width: 76.25em)");
   /** A request with no more parameters and fields than this is followed closely enough by its responses. */
-  const FEW_INPUTS = 8;
+  const FEW_INPUTS = 2;
 
   class Rail {
     #box = element("div", "rail choices");
