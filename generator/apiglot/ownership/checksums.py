@@ -9,6 +9,7 @@ from __future__ import annotations
 import re
 import zlib
 from collections.abc import Sequence
+from difflib import SequenceMatcher
 from pathlib import Path
 
 from apiglot.errors import OutputError
@@ -17,7 +18,8 @@ from apiglot.file_plan import read_files
 FORMAT = 1
 _HEADER = f"# Apiglot detects edits of the document by these checksums of its lines. Commit it. Format {FORMAT}\n"
 _FORMAT = re.compile(r"^# Apiglot .* Format (\d{1,9})\s*$", re.MULTILINE)
-_CHECKSUM = re.compile(r"^[0-9a-f]{8}(?=\r?$)", re.MULTILINE)
+_CONFLICT = "======="
+_CHECKSUM = re.compile(rf"^(?:[0-9a-f]{{8}}|{_CONFLICT})(?=\r?$)", re.MULTILINE)
 _CONFLICT_MARKER = re.compile(rb"([<=>|])\1{6}(?: |$)")
 
 
@@ -33,6 +35,8 @@ def format_checksums(content: bytes) -> bytes:
 
 def read_checksums(folder: Path, path: str) -> list[str] | None:
     """Return the checksums of a document's lines, or None if it has none, as before 0.6.0.
+
+    After a merge conflict, the list has the checksums of both sides, and git's separator between them.
 
     Raises:
         OutputError: They cannot be read, or have a newer format.
@@ -54,13 +58,20 @@ def is_unedited(content: bytes, checksums: Sequence[str]) -> bool:
     if any(line.startswith(b"<<<<<<< ") for line in lines):
         # The conflicts in the checksums can have other bounds than those in the document.
         return set(written) <= set(checksums)
+    if _CONFLICT in checksums:
+        # Only the document was resolved, so it has some of these lines, in their order.
+        remaining = iter(checksums)
+        return all(checksum in remaining for checksum in written)
     return list(map(_compute_checksum, lines)) == list(checksums)
 
 
 def find_new_lines(content: bytes, checksums: Sequence[str]) -> set[int]:
-    """Return the numbers, from 0, of the lines of a document that Apiglot did not write."""
-    known = set(checksums)
-    return {number for number, line in enumerate(_split_lines(content)) if _compute_checksum(line) not in known}
+    """Return the numbers, from 0, of the lines of a document that Apiglot did not write, or wrote elsewhere in it."""
+    current = list(map(_compute_checksum, _split_lines(content)))
+    new_lines = set(range(len(current)))
+    for _, start, size in SequenceMatcher(None, checksums, current).get_matching_blocks():
+        new_lines.difference_update(range(start, start + size))
+    return new_lines
 
 
 def _split_lines(content: bytes) -> list[bytes]:

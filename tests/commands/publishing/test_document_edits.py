@@ -137,6 +137,16 @@ def test_a_correction_replaces_the_translation_and_quotes_the_old_one(harbour):
     assert find_entry("The list is sorted by name.").tcomment == ""
 
 
+def test_an_edit_that_repeats_another_line_is_harvested(harbour):
+    translate("List the berths", "Alle auflisten")
+    harbour("generate")
+    edit(DOCUMENT, "List the boats", "Alle auflisten")
+
+    follow_advice(harbour)
+
+    assert list_translations() == {"List the berths": "Alle auflisten", "List the boats": "Alle auflisten"}
+
+
 def test_without_accept_an_edit_waits_in_the_catalog(harbour):
     translate("Book a berth", "Liegeplatz mieten")
     harbour("generate")
@@ -242,8 +252,12 @@ def test_a_windows_checkout_is_no_edit(harbour):
     assert "Liegeplatz buchen" in read(DOCUMENT)
 
 
-@pytest.mark.parametrize("other", ["The boats were found.", "List the berths"], ids=["clean", "conflict"])
-def test_a_merge_of_two_regenerated_copies_is_no_edit(harbour, other):
+@pytest.mark.parametrize(
+    ("other", "resolved"),
+    [("The boats were found.", []), ("List the berths", []), ("List the berths", [DOCUMENT])],
+    ids=["clean", "conflict", "conflict left only in the checksums"],
+)
+def test_a_merge_of_two_regenerated_copies_is_no_edit(harbour, other, resolved):
     git(Path(), "init", "-qb", "main")
     commit()
     git(Path(), "checkout", "-qb", "other")
@@ -258,7 +272,7 @@ def test_a_merge_of_two_regenerated_copies_is_no_edit(harbour, other):
         with pytest.raises(Exception, match="returned non-zero"):
             git(Path(), "merge", "other")
         assert "<<<<<<<" in read(DOCUMENT)
-        git(Path(), "checkout", "--ours", "locales")
+        git(Path(), "checkout", "--ours", "locales", *resolved)
     else:
         git(Path(), "merge", "--no-edit", "other")
     translate("Book a berth", "Liegeplatz buchen")
