@@ -267,8 +267,7 @@ def test_the_next_update_merges_what_a_kill_left_if_it_cannot_be_undone(project,
     Project.load(project).import_and_update()
 
     assert expected.items() <= read_translations(project).items()
-    # `update` leaves a file alone if half of its messages are unknown, because it may be another program's.
-    assert len(list(project.rglob("*.before-*"))) == (accident == "edited copy")
+    assert not list(project.rglob("*.before-*"))
     assert "Дверцята" in (project / "docs/uk/reference/clay/kiln-v1.md").read_text()
 
 

@@ -174,6 +174,7 @@ def test_the_guide_leads_from_three_copies_to_guarded_documents(tmp_path: Path) 
 
     write_copy("zh", "别的商店", "列出所有灯具")
     reader.run("if apiglot check > report.txt; then false; else grep zh.json report.txt; fi")
+    reader.run("rm zh.json")  # Nothing replaces an edited document.
 
     write_copy("en", "Lamp store", "List the new lamps")
     reader.follow(update)
@@ -227,6 +228,10 @@ def test_check_guards_the_documents(adopted: Run) -> None:
     adopted("check")
     edit("uk.yaml", "Мала лампа", "Інша лампа")
     assert "uk.yaml" in adopted("check", exit_code=1).output
+    assert "was edited after it was generated" in adopted("generate", exit_code=3).output
+    assert "Інша лампа" in Path("uk.yaml").read_text(encoding="utf-8")
+
+    Path("uk.yaml").unlink()
     assert "hand-edited" not in adopted("generate").output
     adopted("check")
 

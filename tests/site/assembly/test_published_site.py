@@ -52,7 +52,8 @@ def test_a_kept_locale_is_described_by_its_own_site_and_not_by_the_last_build(si
 
 
 def test_a_kept_locale_of_a_site_without_a_record_can_be_replaced_later(site):
-    write_files(site.project, {"docs/en/logo.svg": "old"})
+    # Without a record, only a page's reference proves that a build copied the image.
+    write_files(site.project, {"docs/en/logo.svg": "old", "docs/en/brand.md": "# Brand\n\n![Logo](logo.svg)\n"})
     build_site(site)
     before = contents(site.site_dir / "en")
     (site.site_dir / ".apiglot-site").unlink()
