@@ -584,6 +584,8 @@ REQUIRED_BODY = NP_("body", "required")
 ALTERNATIVES = N_("Alternatives")
 # Translators: the title above the fields of one of several types that a request or response can have
 BODY_ALTERNATIVE = N_("Alternative: {name}")
+# Translators: a heading above the fields of one alternative, in a body that needs one from each of several groups
+CHOICE_ALTERNATIVE = N_("Choice {number}, alternative: {name}")
 GENERATED_SAMPLE = N_("Generated from the examples and defaults in the schema.")
 INVENTED_SAMPLE = N_("Generated from the schema, with placeholder values.")
 SKELETON_SAMPLE = N_("A skeleton, not a valid body: it shows the fields and their types.")

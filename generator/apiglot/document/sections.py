@@ -134,6 +134,9 @@ class TypeSections:
         if of.pattern_fields:
             rules = (rule for rule in of.other_rules if not rule.text.startswith('{"patternProperties":'))
             of = replace(of, other_rules=tuple(rules))
+        if any(base.startswith(f"{of.name}.choice") for base in of.bases):
+            rules = (rule for rule in of.other_rules if not rule.text.startswith(('{"oneOf":', '{"anyOf":')))
+            of = replace(of, other_rules=tuple(rules))
         details = build_details(of, self._badges.for_definition(of))
         bases = (
             replace(phrases.EXTENDS.filled(type=link.text), link=link) for link in map(self._sitemap.link, of.bases)

@@ -211,7 +211,8 @@ class Definition(Facts, frozen=True, kw_only=True):
     """x-kubernetes-group-version-kind, sorted. DeleteOptions and WatchEvent have dozens."""
     type: Type = msgspec.field(default_factory=Object)
     bases: tuple[str, ...] = ()
-    """Types that it extends with `allOf`, besides `type`. `fields` includes the inherited fields."""
+    """Types that it extends with `allOf`, besides `type`. `fields` includes the inherited fields. Each group of
+    alternatives after the first is such a type, named like `Booking.choice2`, and also stays in `other_rules`."""
     description: str = ""
     fields: tuple[Field, ...] = ()
     """In the author's order for a REST API; otherwise sorted by name, in byte order."""

@@ -33,6 +33,8 @@ class Combined(NamedTuple):
     """The keyword that lists the options."""
     bases: tuple[Any, ...] = ()
     """The references in `allOf` after the first, which is the `$ref` of the schema."""
+    further_choices: tuple[Combined, ...] = ()
+    """The groups of alternatives after the first, in a REST schema. Each is among the `other_rules` too."""
 
 
 def flatten_schema(schema: dict[str, Any], prepare: _Prepare, *, structural: bool, is_rest: bool = False) -> Combined:
@@ -70,6 +72,11 @@ def flatten_schema(schema: dict[str, Any], prepare: _Prepare, *, structural: boo
             result = result._replace(options=_complete_options(merger.flat, stated), keyword=keyword)
         else:
             merger.rules.add(Json({keyword: stated}))
+            if is_rest and keyword != "not" and _declares_objects(value):
+                choice = Combined(
+                    {}, _complete_options(merger.flat, stated), (), (Json({keyword: stated}),), keyword=keyword
+                )
+                result = result._replace(further_choices=(*result.further_choices, choice))
     return result._replace(other_rules=tuple(sorted(merger.rules, key=str)))
 
 
@@ -182,6 +189,10 @@ def _declares_types(branches: list[dict[str, Any]]) -> bool:
         for each in branch["properties"].values()
     )
     return any(isinstance(each, dict) and not _DECLARATIONS.isdisjoint(each) for each in (*branches, *fields))
+
+
+def _declares_objects(branches: list[dict[str, Any]]) -> bool:
+    return _declares_types(branches) and any("properties" in branch or "$ref" in branch for branch in branches)
 
 
 def _is_choice_of_types(flat: dict[str, Any], branches: list[dict[str, Any]]) -> bool:

@@ -183,6 +183,8 @@ class SchemaReader:
     def _is_object(self, combined: Combined) -> bool:
         """Return whether a schema lists or inherits fields, and so needs a definition."""
         schema = combined.schema
+        if combined.further_choices:
+            return True
         if "$ref" in schema:
             extends = combined.bases or combined.options or isinstance(schema.get("properties"), dict)
             return bool(extends) and not str(schema["$ref"]).startswith("meta:")
@@ -214,8 +216,9 @@ class SchemaReader:
             facts["required_sets"] = combined.required_sets
         if self._is_rest and combined.keyword == "anyOf":
             facts["any_of"] = True
+        presented = {rule for choice in combined.further_choices for rule in choice.other_rules}
         for rule in combined.other_rules:
-            self._add_rule(facts, rule.value, path)
+            self._add_rule(facts, rule.value, path, is_shown_raw=rule not in presented)
         return combined, facts
 
     def _prepare(self, schema: dict[str, Any]) -> dict[str, Any]:
@@ -402,11 +405,26 @@ class SchemaReader:
             name=path.name,
             heading=path.heading,
             type=type_,
-            bases=tuple(bases),
+            bases=(*bases, *self._read_further_choices(combined, path)),
             fields=tuple(fields),
             pattern_fields=self._read_pattern_fields(schema, path),
             **moved,
         )
+
+    def _read_further_choices(self, combined: Combined, path: SchemaPath) -> list[str]:
+        """Define a type for each group of alternatives after the first, such as `Booking.choice2`. Return the names."""
+        names = []
+        for number, choice in enumerate(combined.further_choices, 2):
+            label = f"choice{number}"
+            while label in path.at.read_mapping(combined.schema, "properties"):
+                label += "_"
+            own = path.append(label)
+            type_ = self._read_options(choice, own)
+            self._nested.append(
+                Definition(name=own.name, heading=own.heading, type=type_, any_of=choice.keyword == "anyOf")
+            )
+            names.append(own.name)
+        return names
 
     def _read_required(self, schema: dict[str, Any], facts: Attributes, path: SchemaPath) -> frozenset[str]:
         """Return the required names, and keep those that the object does not list as a rule."""

@@ -75,11 +75,12 @@ class BodyFieldFinder:
 
         alternatives = self.list_alternatives(type_, facts)
         summaries = [self._summarize(each, f"{anchor}-options", taken) for each in alternatives]
+        further = self._list_further_choices(owners, side, anchor, taken, is_open=is_open)
         if len(alternatives) > _MAX_EXPANDED:
             listed = BodyFields(
                 anchor=f"{anchor}-options", title=phrases.ALTERNATIVES, is_open=is_open, entries=tuple(summaries)
             )
-            return (*found, listed)
+            return (*found, listed, *further)
 
         # A subtype repeats the fields of its parent, which are shown above it.
         inherited = set() if options else {(entry.name, entry.details) for entry in common.entries}
@@ -96,7 +97,29 @@ class BodyFieldFinder:
                 summary=summary,
             )
             found.append(expanded)
-        return tuple(found)
+        return (*found, *further)
+
+    def _list_further_choices(
+        self, owners: list[str], side: Side, anchor: str, taken: set[str], *, is_open: bool
+    ) -> Iterator[BodyFields]:
+        """Yield the fields of the alternatives that a body gets from its bases."""
+        names = list(owners)
+        groups = []
+        for name in names:
+            for base in self._definitions[name].bases:
+                inherited, options = self._follow(Ref(base), set(names))
+                names += inherited
+                # The parent of a subtype may be the choice between it and its siblings.
+                if options and all(option.name not in names for option in options):
+                    groups.append(self.list_alternatives(Ref(base), None))
+
+        has_own_group = bool(owners and self._follow(Ref(owners[0]), set())[1])
+        for number, alternatives in enumerate(groups, 2 if has_own_group else 1):
+            for alternative in alternatives:
+                own_types = self._follow(Ref(alternative.type_name), set())[0]
+                fields = self._collect(own_types, side, f"{anchor}-choice-{number}-{alternative.number}", taken)
+                title = phrases.CHOICE_ALTERNATIVE.filled(number=str(number), name=alternative.name)
+                yield replace(fields, title=title, is_open=is_open and alternative.number == 1)
 
     def find_in_parameter(self, parameter: Parameter, side: Side, anchor: str) -> tuple[BodyFields, ...]:
         """Return the fields that the value of a parameter always has, if it is an object."""
