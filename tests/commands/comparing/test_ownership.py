@@ -40,8 +40,8 @@ def format_fields(container, *others):
 
 @pytest.fixture
 def container(empty):
-    """A Container with one field of the author, which the base embeds twice."""
-    schema = copy_type(CONTAINER)
+    """A Container of 1.30 with one field of the author, which the base embeds twice."""
+    schema = copy_type(CONTAINER, 30)
     schema["properties"]["flavour"] = {"type": "string"}
     save_oven(empty, *format_fields(schema, "heat"))
     start_branch(empty)
@@ -49,8 +49,15 @@ def container(empty):
 
 
 def bump(container):
-    for probe in ("livenessProbe", "readinessProbe"):
-        reach(container, f"{probe}.grpc.service")["default"] = ""
+    """Add a field and two defaults of 1.31."""
+    reach(container, "resources.claims")["properties"]["request"] = {"type": "string"}
+    for reference in ("configMapRef", "secretRef"):
+        reach(container, f"envFrom.{reference}.name")["default"] = ""
+
+
+def save_with_release(top, release, *fields):
+    """Save the fields beside a Container, which shows the release of the Kubernetes libraries."""
+    save_oven(top, f"main: {json.dumps(copy_type(CONTAINER, release))}", *fields)
 
 
 def paste_offer(top, *words):
@@ -66,12 +73,9 @@ def test_bump_is_one_warning(empty, container):
     result = diff("main...", "crds", "--api-only")
 
     assert result.stdout.startswith("Passed: 1 breaking change below error level (1 by Kubernetes)\n")
-    assert "warning Breaking: The embedded Kubernetes type Container has 4 changes" in result.stdout
+    assert "warning Breaking: The embedded Kubernetes type Container has 6 changes" in result.stdout
     for form in ("text", "markdown", "html"):
-        assert (
-            "Oven.spec.main.livenessProbe.grpc.service"
-            in diff("main...", "crds", "--api-only", "--format", form).stdout
-        )
+        assert "Oven.spec.main.envFrom.secretRef.name" in diff("main...", "crds", "--api-only", "--format", form).stdout
 
 
 def test_strict_policy_needs_one_acknowledgement_for_this_bump(empty, container):
@@ -83,7 +87,7 @@ def test_strict_policy_needs_one_acknowledgement_for_this_bump(empty, container)
     assert 1 == paste_offer(empty, "--settings", "gate.yml").count("fingerprint")
     assert run_gate(*words)["verdict"]["passed"]
 
-    reach(container, "startupProbe.grpc.service")["default"] = ""
+    reach(container, "env.valueFrom.secretKeyRef.name")["default"] = ""
     save_oven(empty, *format_fields(container, "heat"))
     assert not run_gate(*words)["verdict"]["passed"]
 
@@ -93,7 +97,6 @@ def test_strict_policy_needs_one_acknowledgement_for_this_bump(empty, container)
     [
         ("flavour", None),
         ("flavour", {"type": "string", "default": "plain"}),
-        ("workingDir", None),
         ("image", {"type": "string", "maxLength": 5}),
         ("image", {"type": "integer"}),
         ("imagePullPolicy", {"type": "string", "default": "Always"}),
@@ -114,26 +117,35 @@ def test_change_by_the_author_is_not_grouped(empty, container, field, schema):
     }
 
 
+def test_field_that_the_author_trims_beside_an_update_is_not_grouped(empty, container):
+    bump(container)
+    del container["properties"]["workingDir"]
+    save_oven(empty, *format_fields(container, "heat"))
+
+    assert ("Oven.spec.main.workingDir", "error", "") in list_breaks(run_gate(), "embedded")
+
+
 def as_list(schema, key):
     return {"type": "array", "items": schema, "x-kubernetes-list-type": "map", "x-kubernetes-list-map-keys": [key]}
 
 
 @pytest.mark.parametrize(
-    ("path", "patch", "owner"),
+    ("path", "patch"),
     [
-        ("securityContext", {"required": ["runAsUser"]}, ""),
-        ("livenessProbe.grpc", {"required": ["port"]}, ""),
-        ("ports.protocol", {"default": "UDP"}, ""),
-        ("ports.protocol", {"default": "TCP"}, ""),
-        ("securityContext", {"x-kubernetes-map-type": "atomic"}, ""),
-        ("envFrom.secretRef", {"x-kubernetes-map-type": "atomic"}, CONTAINER),
+        ("securityContext", {"required": ["runAsUser"]}),
+        ("livenessProbe.grpc", {"required": ["port"]}),
+        ("ports.protocol", {"default": "UDP"}),
+        ("ports.protocol", {"default": "TCP"}),
+        ("envFrom.secretRef.name", {"default": ""}),
+        ("securityContext", {"x-kubernetes-map-type": "atomic"}),
+        ("envFrom.secretRef", {"x-kubernetes-map-type": "atomic"}),
     ],
 )
-def test_marker_is_the_authors_unless_an_update_explains_it(empty, container, path, patch, owner):
+def test_marker_is_the_authors_without_an_update_even_if_the_base_has_none(empty, container, path, patch):
     reach(container, path).update(patch)
     save_oven(empty, *format_fields(container, "heat"))
 
-    assert {("warning" if owner else "error", owner)} == {each[1:] for each in list_breaks(run_gate(), "embedded")}
+    assert {("error", "")} == {each[1:] for each in list_breaks(run_gate(), "embedded")}
 
 
 @pytest.mark.parametrize(
@@ -163,24 +175,6 @@ def test_lost_patch_fails_also_beside_an_update(empty):
 
     assert ("Oven.spec.pod.containers", "error", "") in breaks
     assert ("Oven.spec.pod.hostAliases.ip", "warning", POD) in breaks
-
-
-@pytest.mark.parametrize(
-    ("kept", "patched", "marker"),
-    [
-        ("envFrom.secretRef.name", "livenessProbe.grpc.service", {"default": ""}),
-        ("envFrom.configMapRef", "envFrom.secretRef", {"x-kubernetes-map-type": "atomic"}),
-    ],
-)
-def test_marker_that_the_generator_wrote_elsewhere_was_patched_out(empty, kept, patched, marker):
-    container = copy_type(CONTAINER)
-    reach(container, kept).update(marker)
-    save_oven(empty, *format_fields(container))
-    start_branch(empty)
-    reach(container, patched).update(marker)
-    save_oven(empty, *format_fields(container))
-
-    assert {("error", "")} == {each[1:] for each in list_breaks(run_gate(), "embedded")}
 
 
 @pytest.mark.parametrize(
@@ -221,17 +215,17 @@ def test_field_that_kubernetes_removed_is_grouped(empty):
 
 
 @pytest.mark.parametrize(("description", "owner"), [("", "io.k8s.api.core.v1.Volume"), ("Our own pool.", "")])
-def test_trimmed_copy_gets_the_defaults_of_kubernetes(empty, description, owner):
+def test_trimmed_copy_gets_the_defaults_of_an_update(empty, description, owner):
     rbd = {name: {"type": "string"} for name in ("image", "monitors", "pool", "user")}
     rbd["pool"]["description"] = description
     volume = {
         "type": "object",
         "properties": {"name": {"type": "string"}, "rbd": {"type": "object", "properties": rbd}},
     }
-    save_oven(empty, f"volumes: {json.dumps({'type': 'array', 'items': volume})}")
+    save_with_release(empty, 30, f"volumes: {json.dumps({'type': 'array', 'items': volume})}")
     start_branch(empty)
     rbd["pool"]["default"], rbd["user"]["default"] = "rbd", "admin"
-    save_oven(empty, f"volumes: {json.dumps({'type': 'array', 'items': volume})}")
+    save_with_release(empty, 31, f"volumes: {json.dumps({'type': 'array', 'items': volume})}")
 
     assert [owner, owner] == [embedded for _, _, embedded in list_breaks(run_gate(), "embedded")]
 
@@ -247,29 +241,19 @@ def test_field_that_left_with_a_replaced_type_is_grouped(empty):
     assert [("Oven.spec.disk.spec.resources.claims", "warning")] == list_breaks(run_gate())
 
 
-def test_reference_that_was_atomic_before_its_type_was_replaced_is_grouped(empty):
-    claim = copy_type("io.k8s.api.core.v1.PersistentVolumeClaimSpec")
-    save_oven(empty, f"disk: {json.dumps({'type': 'object', 'properties': {'spec': claim}})}")
-    start_branch(empty)
-    reach(claim, "dataSourceRef")["x-kubernetes-map-type"] = "atomic"
-    save_oven(empty, f"disk: {json.dumps({'type': 'object', 'properties': {'spec': claim}})}")
-
-    assert [("Oven.spec.disk.spec.dataSourceRef", "warning")] == list_breaks(run_gate())
-
-
 @pytest.mark.parametrize(("description", "level"), [("Name of the referent.", "error"), (None, "warning")])
 def test_small_type_is_recognized_by_its_description(empty, description, level):
     original = "Name of the referent. This field is effectively required."
     name = {"type": "string", "description": description or original}
-    save_oven(empty, f"secret: {json.dumps({'type': 'object', 'properties': {'name': name}})}")
+    save_with_release(empty, 30, f"secret: {json.dumps({'type': 'object', 'properties': {'name': name}})}")
     start_branch(empty)
-    bumped = {"type": "object", "x-kubernetes-map-type": "atomic", "properties": {"name": name | {"default": ""}}}
-    save_oven(empty, f"secret: {json.dumps(bumped)}")
+    bumped = {"type": "object", "properties": {"name": name | {"default": ""}}}
+    save_with_release(empty, 31, f"secret: {json.dumps(bumped)}")
 
-    assert [("Oven.spec.secret", level), ("Oven.spec.secret.name", level)] == list_breaks(run_gate())
+    assert [("Oven.spec.secret.name", level)] == list_breaks(run_gate())
 
 
-def test_label_selectors_that_become_atomic_are_one_item(empty):
+def test_label_selectors_that_become_atomic_without_an_update_are_the_authors(empty):
     selector = {
         "type": "object",
         "properties": {"matchLabels": {"type": "object"}, "matchExpressions": {"type": "array"}},
@@ -279,7 +263,7 @@ def test_label_selectors_that_become_atomic_are_one_item(empty):
     selector["x-kubernetes-map-type"] = "atomic"
     save_oven(empty, f"one: {json.dumps(selector)}", f"many: {json.dumps({'type': 'array', 'items': selector})}")
 
-    assert "Passed: 1 breaking change below error level (1 by Kubernetes)" == run_gate()["verdict"]["text"]
+    assert [("error", "")] * 2 == [each[1:] for each in list_breaks(run_gate(), "embedded")]
 
 
 def test_recorded_release_keeps_the_levels_that_readers_need(empty, container):
@@ -291,7 +275,7 @@ def test_recorded_release_keeps_the_levels_that_readers_need(empty, container):
 
     release = project.record_release("2.0", project.diff(empty / "old.yaml", api_only=True))
 
-    assert ["error"] * 4 == [change.level for change in release.changes]
+    assert ["error"] * 4 == [change.level for change in release.changes if change.rule == "default-added"]
 
 
 def format_gateway(*names):

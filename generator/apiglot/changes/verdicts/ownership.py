@@ -96,10 +96,5 @@ def _find_atomic_type(change: Change, base: Embedding, revision: Embedding) -> s
     target = revision.copies.get(f"{change.type}.{change.field}")
     if target is None or not _becomes_atomic(change):
         return ""
-    original = target.original
-    if came_with_update(Marker(original.name, "", "map-type", "atomic"), base, revision):
-        return target.outermost
-    # The markers do not describe the type that this one replaced.
-    has_predecessor = original.lifetime.first_at_path < original.lifetime.first
-    was_atomic = has_predecessor and original.name.endswith("Reference")
-    return target.outermost if was_atomic and "map-type" in base.unwritten_markers else ""
+    marker = Marker(target.original.name, "", "map-type", "atomic")
+    return target.outermost if came_with_update(marker, base, revision) else ""
