@@ -163,6 +163,16 @@ def test_a_command_keeps_the_foreign_files_at_its_paths(project, command):
         assert_keeps_foreign_files(project, command.format(url=server.url))
 
 
+@pytest.mark.parametrize("arguments", ["lamp.yaml", "next/lamp.yaml", "next/lamp.yaml --fail-on none"])
+def test_diff_replaces_its_own_reports(project, arguments):
+    reports = [f"--output {name}=report.{name}" for name in ("text", "markdown", "json", "html")]
+    command = f"diff lamp.yaml {arguments} {' '.join(reports)}"
+
+    first, second = invoke(project, command), invoke(project, f"{command} --api-only")
+
+    assert second.exit_code == first.exit_code < 2, second.output
+
+
 @pytest.mark.parametrize("output", OUTPUTS, ids=str)
 def test_an_output_keeps_the_foreign_files_at_its_paths(project, output):
     output.prepare(project)

@@ -34,7 +34,7 @@ _REPORT = re.compile(
     \A(?: <!--[ ]apiglot[ ]diff[ ]-->
         | \{\s*"schema_version":[ ]\d+,\s*"verdict":
         | (?:Passed|Failed):[ ](?:no[ ](?:API[ ])?errors | \d+[ ] | --fail-on)
-        | (?i:<!doctype[ ]html>)[\s\S]*?<title>[^<]*\|[ ]Apiglot[ ]diff: )
+        | \s*(?i:<!doctype[ ]html>)[\s\S]*?<title>(?:[^<]*\|[ ])?Apiglot[ ]diff: )
     """,
     re.VERBOSE,
 )
