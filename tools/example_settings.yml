@@ -28,7 +28,7 @@ site: false
 source_root: ..
 sources: {lamps: ../config/crd}
 strict: true
-texts: {drop_internal: true, prose_keys: [x-mint.metadata.title]}
+texts: {drop_internal: true, images: false, prose_keys: [x-mint.metadata.title]}
 title: Lamp API
 translate_uri: https://github.com/example/lamps/blob/main/{path}#L{line}
 translations:

@@ -92,6 +92,8 @@ class Texts(Record, frozen=True, kw_only=True):
     """Omit `+kubebuilder:` markers, TODO lines and any text after a `---` line."""
     infer_badges: bool = True
     """Add badges for facts that a description states: default, immutable, read-only, deprecated, alpha or beta."""
+    images: bool = True
+    """Show the `https` images of REST descriptions. With `false` they are links, and readers contact no other host."""
     prose_keys: tuple[str, ...] = ()
     """Keys in extensions whose text a `source` output translates too, such as `x-mint.metadata.title`. `*` stands for
     any key. A value such as `/en/pets` gets the language code instead."""

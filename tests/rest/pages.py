@@ -7,6 +7,7 @@ from apiglot.document.localize import Locale, localize
 from apiglot.document.outline import build_outline
 from apiglot.i18n.translations import Translations
 from apiglot.model.idioms import resolve_idioms
+from apiglot.model.syntax import list_rest_sources, mark_commonmark
 from apiglot.writers.mkdocs import MkDocsWriter
 from apiglot.writers.templates import create_environment
 
@@ -31,6 +32,7 @@ def ref(name):
 
 def create_writer(document, *overrides):
     api = resolve_idioms(build.api(build.document(document)))
+    api = mark_commonmark(api, list_rest_sources(api))
     translations = Translations("en", ())
     jinja = create_environment((*overrides, bundled_path("templates")), translations)
     return MkDocsWriter(localize(build_outline(api), Locale(translations, "en")), jinja)

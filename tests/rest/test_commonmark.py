@@ -3,7 +3,7 @@
 import json
 
 import pytest
-from apiglot.text.commonmark import simplify_markup
+from apiglot.text.commonmark.inline import read_inline
 from apiglot.text.inline import plain_text
 
 from tests.rest.test_documents import generate
@@ -25,7 +25,7 @@ from tests.sources.build import SPECS
     ],
 )
 def test_markup_is_not_shown_as_typed(source, shown):
-    assert shown == plain_text(simplify_markup(source))
+    assert shown == plain_text(read_inline(source))
 
 
 def test_a_rest_description_is_commonmark(project):
@@ -34,7 +34,7 @@ def test_a_rest_description_is_commonmark(project):
 
     page = generate(project, project / "api.json")["lamps"].replace("<em>", "*").replace("</em>", "*")
 
-    assert "Takes *1* lamp.\n\nBe careful.\n{ .quote }" in page.replace("    ", "")
+    assert "Takes *1* lamp.\n\n***\n\nBe careful.\n{ .quote }" in page.replace("    ", "")
 
 
 def test_a_crd_description_is_commonmark_only_with_evidence(project):

@@ -122,7 +122,7 @@ def test_harmless_tags_are_not_shown():
     description = '<div class="note">\n\n| A |\n|---|\n| <nobr>`at_sea`</nobr><br>or not |\n\n</div>'
     page = render(describe_api({"/trips": {"get": {"description": description, "responses": OK}}}), "operations/trips")
 
-    assert "at_sea or not" in text_of(page)
+    assert ["at_sea", "or not"] == page.xpath("//td[br]//text()")
     assert "<" not in text_of(page)
 
 

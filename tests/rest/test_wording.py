@@ -13,7 +13,7 @@ from apiglot.i18n.source_language import SourceLanguage
 from apiglot.i18n.translations import Translations
 from apiglot.project import Project
 from apiglot.text.blocks import iter_texts
-from apiglot.text.commonmark import keep_target
+from apiglot.text.commonmark.inline import keep_target
 from apiglot.text.description import parse_description
 from apiglot.text.inline import plain_text
 
@@ -55,18 +55,21 @@ def test_a_type_has_no_words_from_go(schema, shown):
     ("description", "callouts"),
     [
         (WARNING, ["Warning: A booking cannot be moved."]),
-        ("> [!note]\n> One.\n>\n> Two.\n\n> A quote.", ["Note: One.", "Two."]),
+        ("> [!note]\n> One.\n>\n> Two.\n\n> A quote.", ["Note: One. Two."]),
         ("> [!TIP] Early.\n\n> [!CAUTION]\n> 30 kilns are hot.", ["Tip: Early.", "Caution: 30 kilns are hot."]),
         ("- Step\n\n  > [!IMPORTANT]\n  > Pay.", ["Important: Pay."]),
         ("> [!NOTE]", ["Note:"]),
-        ("> [!NOTE]\n> - One\n> - Two", ["Note:", "- One", "- Two"]),
+        ("> [!NOTE]\n> - One\n> - Two", ["Note: One Two"]),
         ("> [!OTHER]\n> One.\n\nWrite `> [!NOTE]`.", []),
     ],
 )
 def test_an_alert_is_a_callout(description, callouts):
     page = render(describe_booking(description=description), "operations/kilns")
 
-    assert callouts == [text_of(each) for each in page.find_class("callout")]
+    boxes = page.xpath(
+        "//blockquote[*[1][contains(@class, 'callout')]] | //p[contains(@class, 'callout')][not(parent::blockquote)]"
+    )
+    assert callouts == [text_of(each) for each in boxes]
     assert ("[!" in text_of(page)) == (not callouts)
 
 

@@ -13,7 +13,7 @@ BLOCKS = frozenset({"p", "li", "dd", "dt", "td", "th", "h1", "h2", "h3", "h4", "
 ADDRESSES = frozenset({"href", "src", "action", "formaction", "srcset", "data", "poster", "cite", "ping", "background"})
 TAGS = frozenset(
     """
-    a abbr article aside b bdi body br button code col colgroup dd del details div dl dt em footer form h1 h2 h3 h4 h5
+    a abbr article aside b bdi blockquote body br button code col colgroup dd del details div dl dt em footer form h1 h2 h3 h4 h5
     h6 head header hr html i input ins kbd label li link main mark meta nav noscript ol option output p path pre script section select
     small span strong style sub summary sup svg table tbody td template th thead title tr ul wbr
     """.split(),  # noqa: SIM905 - a hundred quotes would hide the words

@@ -2,7 +2,7 @@
 
 import pytest
 from apiglot.text.blocks import iter_texts
-from apiglot.text.commonmark import simplify_markup
+from apiglot.text.commonmark.inline import read_inline
 from apiglot.text.description import parse_description
 from apiglot.text.inline import parse_spans, plain_text
 
@@ -43,7 +43,7 @@ def test_markup_inside_a_wrapper_counts_and_code_keeps_its_tags():
 def test_a_link_within_the_document_leads_to_its_page():
     resolve = {"#tag/Lamps": "apiglot:reference/operations/lamps.md"}.get
 
-    as_html = simplify_markup('See <a href="#tag/Lamps">lamps</a>, not `<a href="#a">b</a>`.', resolve)
+    as_html = read_inline('See <a href="#tag/Lamps">lamps</a>, not `<a href="#a">b</a>`.', resolve)
 
     assert as_html == 'See [lamps](apiglot:reference/operations/lamps.md), not `<a href="#a">b</a>`.'
 

@@ -12,7 +12,7 @@ from msgspec.structs import replace
 
 from apiglot.document import phrases
 from apiglot.document.nodes import Phrase
-from apiglot.text.blocks import Block, ListBlock, Paragraph
+from apiglot.text.blocks import Block, Fold, ListBlock, Paragraph, Quote
 from apiglot.text.inline import plain_text
 from apiglot.text.stand_ins import make_literal
 
@@ -51,6 +51,8 @@ def mark_alerts(sources: Sequence[Block], blocks: Sequence[Block], label: Labell
             for english, item in zip(source.items, block.items, strict=True):
                 items.append(replace(item, blocks=tuple(filter(None, mark_alerts(english.blocks, item.blocks, label)))))
             marked[index] = replace(block, items=tuple(items))
+        elif isinstance(source, Quote | Fold) and isinstance(block, Quote | Fold):
+            marked[index] = replace(block, blocks=tuple(filter(None, mark_alerts(source.blocks, block.blocks, label))))
         elif isinstance(source, Paragraph) and has_alert(source.text):
             end = _find_end(sources, index)
             marked[index:end] = _mark_alert(sources[index:end], blocks[index:end], label)

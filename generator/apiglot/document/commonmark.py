@@ -1,8 +1,6 @@
-"""Interpret descriptions that are known to be CommonMark.
+"""Translate the blocks of descriptions whose texts are CommonMark, and read their inline markup.
 
-The description parser reads only unambiguous markup, because most descriptions are Go comments. For Markdown sources,
-`text.commonmark` rewrites the remaining markup into that subset. It runs after translation, so it never changes a
-msgid, and writers still escape its result.
+Those are the descriptions of REST APIs, and the few of a Kubernetes API that were clearly written as Markdown or HTML.
 """
 
 from __future__ import annotations
@@ -17,8 +15,9 @@ from apiglot.document.alerts import has_alert, is_marker, mark_alerts
 from apiglot.document.nodes import Text
 from apiglot.i18n.texts import iter_descriptions
 from apiglot.model.api import Api
-from apiglot.text.blocks import Block, Paragraph, iter_texts, map_texts
-from apiglot.text.commonmark import QUOTE, LinkResolver
+from apiglot.model.syntax import is_commonmark_page, list_rest_sources
+from apiglot.text.blocks import Block, Fold, ListBlock, Paragraph, Quote, iter_texts, map_texts
+from apiglot.text.commonmark.inline import QUOTE, LinkResolver
 from apiglot.text.description import parse_description
 from apiglot.text.html_tags import is_only_block_tags
 
@@ -26,6 +25,7 @@ if TYPE_CHECKING:
     from apiglot.document.localize import Locale
 
 _MARKUP = re.compile(r"[*_\\]|&#?\w+;|\]\(|^[>#=-]|^</?(?:div|center|details)\b|<a href=.#")
+_REST_MARKUP = re.compile(rf"{_MARKUP.pattern}|<[/A-Za-z]|`[`\s]+`|``")
 _EVIDENCE = re.compile(r"</(?:p|li)>|\]\((?:\.\.?/|#|mailto:)|\n\n> \*\*")
 """Shows that a description in a Kubernetes API was written as Markdown or HTML."""
 _RULE = re.compile(r">|([-=*_])\1{2,}")
@@ -33,28 +33,23 @@ _RULE = re.compile(r">|([-=*_])\1{2,}")
 
 def find_commonmark_texts(api: Api) -> frozenset[str]:
     """Return the English texts that are CommonMark and may contain markup."""
-    texts = [
-        each.description
-        for owner in api.definitions()
-        for each in (owner, *owner.fields)
-        if _EVIDENCE.search(each.description)
-    ]
+    descriptions = (each.description for owner in api.definitions() for each in (owner, *owner.fields))
+    found = _select_texts(filter(_EVIDENCE.search, descriptions), _MARKUP)
     if operations := tuple(each for each in api.discovery if each.is_rest):
-        sources = {each.source for each in operations} - {page.source for page in api.resources}
-        keys = {key for each in operations for key in each.parameters}
+        sources, keys = list_rest_sources(api), {key for each in operations for key in each.parameters}
         rest = Api(
             sources=api.sources,
-            common=tuple(
-                page
-                for page in api.common
-                if page.source in sources and not page.definitions[0].name.startswith("io.k8s.")
-            ),
+            common=tuple(page for page in api.common if is_commonmark_page(page, sources)),
             discovery=operations,
             parameters=tuple(each for each in api.parameters if each.key in keys),
         )
-        texts += (each.text for each in iter_descriptions(rest))
+        found |= _select_texts((each.text for each in iter_descriptions(rest)), _REST_MARKUP)
+    return found
+
+
+def _select_texts(descriptions: Iterable[str], markup: re.Pattern[str]) -> frozenset[str]:
     return frozenset(
-        text for each in texts for text in iter_texts(parse_description(each).blocks) if _MARKUP.search(text)
+        text for each in descriptions for text in iter_texts(parse_description(each).blocks) if markup.search(text)
     )
 
 
@@ -78,7 +73,21 @@ def translate_commonmark(
     for source, block in zip(blocks, converted, strict=True):
         if block and not (isinstance(source, Paragraph) and source.text in texts and _is_only_markup(source.text)):
             kept.append(block)
-    return tuple(kept)
+    return tuple(map(_unmark_quotes, kept))
+
+
+def _unmark_quotes(block: Block) -> Block:
+    """A paragraph inside a quote does not look like a quote of its own."""
+    match block:
+        case Quote():
+            inner = (replace(each, quoted=False) if isinstance(each, Paragraph) else each for each in block.blocks)
+            return Quote(blocks=tuple(map(_unmark_quotes, inner)))
+        case Fold():
+            return replace(block, blocks=tuple(map(_unmark_quotes, block.blocks)))
+        case ListBlock():
+            items = (replace(item, blocks=tuple(map(_unmark_quotes, item.blocks))) for item in block.items)
+            return replace(block, items=tuple(items))
+    return block
 
 
 def find_unseen_texts(api: Api, texts: Iterable[str]) -> frozenset[str]:

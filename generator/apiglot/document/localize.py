@@ -51,7 +51,7 @@ from apiglot.i18n.punctuation import find_punctuation
 from apiglot.i18n.translations import Translations
 from apiglot.kubernetes.manifest_yaml import replace_comments
 from apiglot.text.blocks import Block, Paragraph, iter_texts, iter_translatable, map_texts
-from apiglot.text.commonmark import LinkResolver, keep_target, simplify_markup
+from apiglot.text.commonmark.inline import LinkResolver, keep_target, read_inline
 from apiglot.text.description import parse_description
 from apiglot.text.emphasis import settle_unspaced_bold
 from apiglot.text.inline import plain_text, rewrite_urls
@@ -68,13 +68,22 @@ class Locale:
         translations: The locale's catalogs.
         folder: The locale's folder below docs/.
         url_map: Replacements for URLs in descriptions.
+        shows_images: Whether descriptions show their images, or link to them.
         punctuation: The signs that join labels and values.
     """
 
-    def __init__(self, translations: Translations, folder: str, url_map: Mapping[str, str] | None = None) -> None:
+    def __init__(
+        self,
+        translations: Translations,
+        folder: str,
+        url_map: Mapping[str, str] | None = None,
+        *,
+        shows_images: bool = True,
+    ) -> None:
         self.translations = translations
         self.folder = folder
         self.url_map = url_map or {}
+        self.shows_images = shows_images
         self.punctuation = find_punctuation(translations.locale)
         self._phrases: dict[Phrase, str] = {}
 
@@ -137,8 +146,10 @@ class Locale:
             text = text.strip("# ")
         if translation is None:
             text = settle_unspaced_bold(rewrite_urls(text, self.url_map))
-            return simplify_markup(text, resolve) if resolve else text
-        text = read_translation(text, source.text, is_markdown=bool(resolve), resolve=resolve or keep_target)
+            return read_inline(text, resolve, None if self.shows_images else ()) if resolve else text
+        text = read_translation(
+            text, source.text, is_markdown=bool(resolve), resolve=resolve or keep_target, shows_images=self.shows_images
+        )
         return rewrite_urls(text, self.url_map)
 
     def label_title(self, title: str, *, is_draft: bool) -> str:

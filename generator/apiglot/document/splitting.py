@@ -14,7 +14,7 @@ import msgspec
 from apiglot.document.anchors import anchor_id
 from apiglot.model.api import CommonDefinition, Definition, Resource
 from apiglot.model.order import claim_reachable, is_list, sort_for_reading
-from apiglot.model.types import iter_references
+from apiglot.model.types import Json, iter_references
 from apiglot.record import Record
 
 MAX_PAGE_SIZE = 760_000
@@ -83,13 +83,17 @@ def _section_size(definition: Definition) -> int:
     return 8 * title + 2 * len(definition.description) + _TYPE + sum(fields)
 
 
+def _read_text(value: Json | str) -> str:
+    return value.text if isinstance(value, Json) else str(value)
+
+
 def _rest_section_size(definition: Definition) -> int:
     """Also count valid values and examples, which can be most of a REST type."""
     size = _section_size(definition) + _USES
     for facts in (definition, *definition.fields):
         size += _FACTS + _VALUE * (len(facts.enum) + len(facts.values))
         for shown in (facts.enum, facts.values, facts.examples, facts.example, facts.items):
-            size += 2 * len(msgspec.json.encode(shown, enc_hook=lambda value: value.text)) if shown else 0
+            size += 2 * len(msgspec.json.encode(shown, enc_hook=_read_text)) if shown else 0
     return size
 
 

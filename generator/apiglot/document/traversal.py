@@ -7,9 +7,9 @@ from typing import Any, get_args, get_type_hints
 
 from apiglot.document.nodes import Example, GroupRow, TypeText
 from apiglot.record import Record
-from apiglot.text.blocks import CodeBlock, EnumTable, ListBlock, Paragraph, Table
+from apiglot.text.blocks import CodeBlock, Divider, EnumTable, Fold, ListBlock, Paragraph, Quote, Table
 
-BLOCK_TYPES = (Paragraph, ListBlock, Table, CodeBlock, EnumTable)
+BLOCK_TYPES = (Paragraph, ListBlock, Table, CodeBlock, EnumTable, Quote, Fold, Divider)
 
 
 def attributes_with_text(node: object) -> tuple[str, ...]:

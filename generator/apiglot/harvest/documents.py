@@ -28,6 +28,7 @@ from apiglot.sources.gate import Gate
 from apiglot.sources.prose.files import FileSet, Pointer, SourceFile, is_openapi
 from apiglot.sources.prose.pairing import Pairing, count_shared_parts
 from apiglot.sources.prose.places import Place, ProseDocument, is_localized_path, localize_path
+from apiglot.text.commonmark import CommonMark, copy_syntax
 from apiglot.text.escaping import unescape_markup
 from apiglot.text.inserting import Syntax
 
@@ -143,8 +144,8 @@ class DocumentHarvester(Harvester):
                 if translation.text != (expected := localize_path(source.text, source_locale, self._context.locale)):
                     drift.append(Drift(label=source.label, why=f"{translation.text} instead of {expected}"))
                 continue
-            text = (edits.read(translation) if edits else translation.text).strip()
-            if edits and not text:
+            text = edits.read(translation) if edits else translation.text
+            if edits and not text.strip():
                 continue
             paths: list[MessagePath | None] = [
                 self._register(place, english[_position(place)], current.find_syntax(place)) for place in places
@@ -152,6 +153,10 @@ class DocumentHarvester(Harvester):
             known = source.text if original else ""
             if edits and not original and edits.knows_english(english[_position(source)]):
                 known = english[_position(source)].text
+            # The first line of a docstring is part of its indentation.
+            text = (
+                text if any(isinstance(english[_position(each)].text, CommonMark) for each in places) else text.strip()
+            )
             texts += [PageText(label=source.label, path=path, text=text, english=known) for path in paths or [None]]
 
         matched = {_position(translation) for _, translation in pairing.places}
@@ -186,12 +191,13 @@ class DocumentHarvester(Harvester):
         if not outcome.needed:
             return outcome if outcome.is_native else replace(outcome, why=_NOT_EXPORTED, needs_source_output=True)
 
-        candidates = [_verify_exactly(candidate, description.english) for candidate in outcome.found]
+        english = self._full_english[description.path]
+        text, original = copy_syntax(english, description.text), copy_syntax(english, description.english)
+        candidates = [_verify_exactly(candidate, original) for candidate in outcome.found]
         if description.path in self._commonmark_paths:
-            english = self._full_english[description.path]
             candidates = [replace(each, msgstr=unescape_markup(each.msgstr, english)) for each in candidates]
         # The same sequence of paragraphs, items and cells leaves nothing to align.
-        if _list_kinds(description.text) == _list_kinds(description.english or self._full_english[description.path]):
+        if _list_kinds(text) == _list_kinds(original or english):
             candidates = [
                 replace(each, doubt="", is_too_long=False) if each.is_too_long else each for each in candidates
             ]

@@ -19,6 +19,7 @@ from apiglot.harvest.alignment import (
     join_sentences,
     split_blocks,
 )
+from apiglot.text.commonmark import CommonMark, copy_syntax
 
 _SIGNIFICANT = re.compile(r"[^\W_]|[<>=%]|!(?==)|-(?=\d)|(?<=\d)\.(?=\d)")
 _ITEM_LABEL = re.compile(r'\w+:|"[^"]+"')
@@ -53,6 +54,7 @@ def match_description(translation: str, source: str, full: str, shown: str) -> l
         full: The current description in the API.
         shown: The same without the boilerplate that Apiglot's pages omit, such as "Standard object's metadata."
     """
+    translation, source = copy_syntax(full, translation), copy_syntax(full, source)
     count = count_sentences(translation) if full != shown else 0
     if full == shown or abs(count - count_sentences(shown)) < abs(count - count_sentences(full)):
         is_unchanged = fingerprint(source) == fingerprint(full)
@@ -92,7 +94,7 @@ def _match_blocks(current: Sequence[Block], description: str, translation: str, 
 
 def _restore_breaks(translation: str, current: Sequence[Block]) -> str:
     """Split a flattened text at formulas and list labels, which stay the same in every language."""
-    if len(current) == 1 or re.search(r"(?m)^\s*[-*•] |```| - ", translation):
+    if len(current) == 1 or isinstance(translation, CommonMark) or re.search(r"(?m)^\s*[-*•] |```| - ", translation):
         return translation
     for kind, text in current:
         label = _ITEM_LABEL.match(text) if kind == ITEM else None

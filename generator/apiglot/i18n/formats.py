@@ -5,6 +5,7 @@
 3. A paragraph of a block quote is one message, where format 2 had one for each line.
 4. PO files record the number too, and can have drafts from known sentences. The msgids are those of format 3.
 5. A fuzzy entry records the English that its text was written for and who wrote it. The msgids are those of format 3.
+6. The descriptions of REST APIs are read as CommonMark, which joins and splits some of their messages.
 """
 
 from __future__ import annotations
@@ -14,7 +15,7 @@ from collections.abc import Iterable, Sequence
 from apiglot.errors import CatalogError
 from apiglot.i18n.entries import Catalog, Header
 
-FORMAT = 5
+FORMAT = 6
 FORMAT_HEADER = ("X-Apiglot-Catalog-Format", str(FORMAT))
 _FIRST_FORMAT_HEADER = ("X-Apiglot-Upgraded-From-Format", "1")
 """In the POT files of a project that went from format 1 straight to one in which PO files record their format."""

@@ -106,7 +106,7 @@ def _iter_blocks(described: Described) -> Iterator[Described]:
         yield described._replace(text=text, path=described.path.at(number), label=label)
 
 
-@lru_cache(maxsize=65536)
+@lru_cache(maxsize=65536, typed=True)
 def _label_blocks(description: str) -> tuple[tuple[str, str], ...]:
     counts: dict[str, int] = {}
     found = []

@@ -11,7 +11,7 @@ from apiglot.document.localize import Document, message_id
 from apiglot.document.texts import is_translation
 from apiglot.i18n.locale_matching import language_tag
 from apiglot.indexes.original_data import Correction, IssueForm, Original, PageOriginals, Runs, Styled
-from apiglot.text.commonmark import simplify_markup
+from apiglot.text.commonmark.inline import read_inline
 from apiglot.text.emphasis import settle_unspaced_bold
 from apiglot.text.inline import Span, parse_spans, plain_text, rewrite_urls
 from apiglot.text.summary import split_summary
@@ -63,7 +63,7 @@ class OriginalCollector:
         if (msgid, context) not in self._originals:
             english = settle_unspaced_bold(rewrite_urls(msgid, self._document.locale.url_map))
             if msgid in self._document.outline.commonmark:
-                english = simplify_markup(english, self._document.resolve_link)
+                english = read_inline(english, self._document.resolve_link, images=())
             first, rest = _split_into_runs(english)
             correction = self._corrections.find(msgid, context) if self._corrections else None
             lang = language_tag(self._source.of(msgid))

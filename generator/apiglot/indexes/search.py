@@ -26,7 +26,7 @@ from apiglot.document.nodes import (
 )
 from apiglot.document.texts import draft_sources, first_sentence
 from apiglot.indexes.records import SearchBadge, SearchEntry, SearchInput, SearchPage, Shape
-from apiglot.text.blocks import Block, CodeBlock, EnumTable, ListBlock, Paragraph
+from apiglot.text.blocks import Block, CodeBlock, Divider, EnumTable, Fold, ListBlock, Paragraph, Quote, unwrap
 from apiglot.text.inline import plain_text, split_sentence
 
 _SHAPES: dict[str, Shape] = {"": "", "list": "[]", "map": "{}"}
@@ -269,6 +269,8 @@ def _iter_plain(blocks: Iterable[Block]) -> Iterator[str]:
             yield plain_text(block.text)
         elif isinstance(block, CodeBlock):
             yield block.text
+        elif isinstance(block, Quote | Fold | Divider):
+            yield from _iter_plain(unwrap(block))
         elif isinstance(block, EnumTable):
             for value in block.values:
                 yield f"{value.value} {plain_text(value.text)}"

@@ -25,7 +25,6 @@ _BASE = re.compile(rb'(?<=new URL\(")[\w./~-]*(?=",location\))')
 _FIXED = (
     "default-src 'none'",
     "style-src 'self' 'unsafe-inline'",
-    "img-src 'self' data:",
     "font-src 'self'",
     "connect-src 'self'",
     "worker-src 'self'",
@@ -71,8 +70,9 @@ def hash_allowed_scripts(site_dir: Path, policy: str) -> tuple[str, ...]:
     return tuple(script_hash for script_hash in _hashes(found) if f"'{script_hash}'" in policy)
 
 
-def format_policy(hashes: Iterable[str]) -> str:
-    """Return the value of the header, allowing the inline scripts with the given hashes."""
-    default, *rest = _FIXED
+def format_policy(hashes: Iterable[str], image_hosts: Iterable[str] = ()) -> str:
+    """Return the value of the header, allowing the inline scripts with the given hashes, and images from some hosts."""
+    default, styles, *rest = _FIXED
     scripts = " ".join(["script-src 'self'", *(f"'{each}'" for each in sorted(set(hashes)))])
-    return "; ".join((default, scripts, *rest))
+    images = " ".join(["img-src 'self' data:", *image_hosts])
+    return "; ".join((default, scripts, styles, images, *rest))

@@ -45,6 +45,8 @@ class Site(Record, frozen=True, kw_only=True):
     """The inputs of docs/, relative to the project. The live preview watches them."""
     redirects: tuple[tuple[str, str], ...] = ()
     """Pairs of source and target URL, relative to a locale."""
+    image_hosts: tuple[str, ...] = ()
+    """The origins of the images in descriptions, for the Content Security Policy."""
     root_redirects: tuple[str, ...] = ()
     """URLs that a site without locales had. Each redirects to the same URL in the first locale."""
     schemas: Callable[[str], Iterable[tuple[str, bytes]]] | None = None

@@ -1,12 +1,14 @@
-"""The description parser: from a Go comment or a CRD's text to blocks that can be translated and rendered.
+"""The description parsers: from a description to blocks that can be translated and rendered.
 
-    description.py   `parse_description`, the entry point
+    description.py   `parse_description`, the entry point, which chooses the parser
+    commonmark/      the parser for REST descriptions
+    go_comments.py   the parser for Kubernetes and CRDs, made of the next two modules
     lines.py         normalization, HTML tags, and lists that a generator joined into one line
     parser.py        lines to blocks; code.py recognizes code
     blocks.py        the block records and their traversal
     inline.py        code spans, links, emphasis and sentence boundaries
     urls.py          the end of a bare URL
-    commonmark.py    rewrites CommonMark into what inline.py reads
+    replacing.py     puts translations into the description as written, at the positions of its texts
     translation.py   `read_translation`, which pages and checks share; emphasis.py and stand_ins.py serve it
     link_titles.py   the links of a translation, shown as in its English; summary.py does likewise
     inference.py     the status that the prose states, such as a deprecation

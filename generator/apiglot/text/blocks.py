@@ -70,7 +70,7 @@ class ListBlock(Record, frozen=True, kw_only=True, tag=True):
 
 
 class Table(Record, frozen=True, kw_only=True, tag=True):
-    """A table whose rows have equal length; the first row is the header."""
+    """A table whose rows have equal length; the first row is the header, which may be empty."""
 
     rows: tuple[tuple[Paragraph, ...], ...]
 
@@ -111,7 +111,24 @@ class EnumTable(Record, frozen=True, kw_only=True, tag=True):
     """Whether the description says that other values are allowed too."""
 
 
-Block = Paragraph | ListBlock | Table | CodeBlock | EnumTable
+class Quote(Record, frozen=True, kw_only=True, tag=True):
+    """A block quote with more than one paragraph."""
+
+    blocks: tuple[Block, ...]
+
+
+class Fold(Record, frozen=True, kw_only=True, tag=True):
+    """Blocks that a reader opens by their summary."""
+
+    summary: Paragraph
+    blocks: tuple[Block, ...]
+
+
+class Divider(Record, frozen=True, kw_only=True, tag=True):
+    """A horizontal line."""
+
+
+Block = Paragraph | ListBlock | Table | CodeBlock | EnumTable | Quote | Fold | Divider
 
 _CODE = re.compile(r"`[^`]*`")
 
@@ -119,6 +136,13 @@ _CODE = re.compile(r"`[^`]*`")
 def has_words(text: str) -> bool:
     """Return whether a text has a letter outside of code."""
     return any(map(str.isalpha, _CODE.sub("", text)))
+
+
+def unwrap(block: Quote | Fold | Divider) -> tuple[Block, ...]:
+    """Return the content of a block, for an output that cannot show the block itself."""
+    if isinstance(block, Divider):
+        return ()
+    return (block.summary, *block.blocks) if isinstance(block, Fold) else block.blocks
 
 
 def iter_translatable(blocks: tuple[Block, ...]) -> Iterator[tuple[str, Paragraph | Item | EnumValue]]:
@@ -132,16 +156,20 @@ def iter_translatable(blocks: tuple[Block, ...]) -> Iterator[tuple[str, Paragrap
                 yield "paragraph", block
             case ListBlock():
                 for item in block.items:
-                    if item.text:
-                        yield "list item", item
-                    yield from iter_translatable(item.blocks)
+                    yield from _iter_entry("list item", item)
             case Table():
                 yield from (("cell", cell) for cell in block.cells)
             case EnumTable():
                 for value in block.values:
-                    if value.text:
-                        yield f"value {value.value}", value
-                    yield from iter_translatable(value.blocks)
+                    yield from _iter_entry(f"value {value.value}", value)
+            case Quote() | Fold():
+                yield from iter_translatable(unwrap(block))
+
+
+def _iter_entry(label: str, entry: Item | EnumValue) -> Iterator[tuple[str, Paragraph | Item | EnumValue]]:
+    if entry.text:
+        yield label, entry
+    yield from iter_translatable(entry.blocks)
 
 
 def iter_texts(blocks: tuple[Block, ...]) -> Iterator[str]:
@@ -159,7 +187,7 @@ def map_texts(blocks: tuple[Block, ...], change: Callable[[Any], Any]) -> tuple[
     return tuple(_map_block(block, change) for block in blocks)
 
 
-def _map_block(block: Block, change: Callable[[Any], Any]) -> Block:
+def _map_block(block: Block, change: Callable[[Any], Any]) -> Block:  # noqa: PLR0911 - one for each kind of block
     match block:
         case Paragraph():
             return change(block)  # type: ignore[no-any-return]
@@ -172,6 +200,10 @@ def _map_block(block: Block, change: Callable[[Any], Any]) -> Block:
         case EnumTable():
             values = (replace(change(value), blocks=map_texts(value.blocks, change)) for value in block.values)
             return replace(block, values=tuple(values))
+        case Quote():
+            return Quote(blocks=map_texts(block.blocks, change))
+        case Fold():
+            return Fold(summary=change(block.summary), blocks=map_texts(block.blocks, change))
     return block
 
 

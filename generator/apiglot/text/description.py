@@ -6,19 +6,14 @@ import re
 from functools import lru_cache
 
 from apiglot.record import Record
-from apiglot.text.blocks import Block, EnumTable, Paragraph
-from apiglot.text.lines import Markup, convert_markup, normalize_text, split_internal_lines, split_joined_lists
-from apiglot.text.parser import Parser, join_lines
+from apiglot.text.blocks import Block
+from apiglot.text.commonmark import CommonMark
+from apiglot.text.go_comments import parse_go_comment
+from apiglot.text.lines import normalize_text, split_internal_lines
 
-_COMPLEX = ("\n", "- ", "* ", "• ", "1. ", "1) ", "0. ", "0) ", "```", "~~~")
-"""A description without any of these is a single paragraph."""
+_STRUCTURE = re.compile(r"\A(?:[\W_]|\d+[.)])|[<\n\r\v\f\x85\u2028\u2029](?!\Z)")
 # A line `---`, `+kubebuilder:validation:Required` or `TODO: rename`.
 _INTERNAL = re.compile(r"^[ \t]*(?:---|\+[a-z]|TODO\b)", re.MULTILINE)
-# `Custom values may be allowed`, but not `no other values are allowed`.
-_OPEN = re.compile(
-    r"(?<!no )\b(?:custom|other|arbitrary) values (?:(?:are|may be|can be) )?(?:also )?(?:allowed|accepted)\b",
-    re.IGNORECASE,
-)
 
 
 class Description(Record, frozen=True, kw_only=True):
@@ -27,6 +22,8 @@ class Description(Record, frozen=True, kw_only=True):
     blocks: tuple[Block, ...] = ()
     consumed: tuple[str, ...] = ()
     """The syntax that the parser consumed, in reading order: list markers, fences, the quotes of enum values."""
+    positions: tuple[tuple[int, int], ...] | None = None
+    """The range in the description of each text that `iter_texts` yields, if the parser knows them."""
 
 
 def strip_internal_notes(description: str) -> str:
@@ -35,33 +32,21 @@ def strip_internal_notes(description: str) -> str:
     return "\n".join(split_internal_lines(text.split("\n"))[0]) if _INTERNAL.search(text) else description
 
 
-@lru_cache(maxsize=32_768)
+@lru_cache(maxsize=32_768, typed=True)
 def parse_description(description: str) -> Description:
-    """Return the blocks of a description. The text of each block is a msgid."""
+    """Return the blocks of a description, by its syntax. The text of each block is a msgid."""
     text = normalize_text(description).strip(" \n")
     if not text:
         return Description()
-    blocks, consumed = _parse_blocks(convert_markup(text)) or _parse_blocks(Markup(text)) or ((), ())
+    if isinstance(description, CommonMark) and has_structure(description):
+        from apiglot.text.commonmark.structure import parse_commonmark  # noqa: PLC0415 - Kubernetes does not need it
+
+        blocks, positions = parse_commonmark(str(description))
+        return Description(blocks=blocks, positions=positions)
+    blocks, consumed = parse_go_comment(text)
     return Description(blocks=blocks, consumed=consumed)
 
 
-def _parse_blocks(markup: Markup) -> tuple[tuple[Block, ...], tuple[str, ...]] | None:
-    """Return the blocks and the consumed syntax; None if a list marker that replaced a tag would be shown as text."""
-    if not any(mark in markup.text for mark in _COMPLEX):
-        return (Paragraph(text=join_lines([markup.text])),), markup.consumed
-    consumed: list[str] = []
-    blocks = _mark_open_enums(Parser(list(split_joined_lists(markup.text.split("\n"))), consumed).parse())
-    for mark in markup.given:
-        if mark not in consumed:
-            return None
-        consumed.remove(mark)
-    return blocks, (*markup.consumed, *consumed)
-
-
-def _mark_open_enums(blocks: tuple[Block, ...]) -> tuple[Block, ...]:
-    """Mark enum tables as open if a paragraph allows other values."""
-    if not any(isinstance(block, Paragraph) and _OPEN.search(block.text) for block in blocks):
-        return blocks
-    return tuple(
-        EnumTable(values=block.values, open=True) if isinstance(block, EnumTable) else block for block in blocks
-    )
+def has_structure(description: str) -> bool:
+    """Return whether a description can be more than one plain line, which both parsers read alike."""
+    return bool(_STRUCTURE.search(description))

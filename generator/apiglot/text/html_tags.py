@@ -21,9 +21,6 @@ _TAG = re.compile(
 _BLOCK_TAGS = re.compile(rf"(?:\s*</?(?:div|center|details){_ATTRIBUTES}>)+\s*", re.IGNORECASE)
 _BEFORE_SUMMARY = re.compile(rf"\A<details{_ATTRIBUTES}>\s*(?=<summary\b)", re.IGNORECASE)
 """Starts a box that a later paragraph closes."""
-_LOCAL_LINK = re.compile(
-    rf"""{_CODE}|<a href=["'](?P<target>#[^"'\s()<>]+)["']{_ATTRIBUTES}>(?P<label>[^<>\[\]]+)</a>""", re.DOTALL
-)
 _HREF = re.compile(r"""\bhref=(["'])([^"'\s]+)\1""", re.IGNORECASE)
 _PLAIN_SCRIPT = "0123456789+-"
 _SCRIPTS = {"sup": ("⁰¹²³⁴⁵⁶⁷⁸⁹⁺⁻", "^"), "sub": ("₀₁₂₃₄₅₆₇₈₉₊₋", "_")}
@@ -59,11 +56,6 @@ def strip_harmless_tags(text: str) -> str:
     if box := _BEFORE_SUMMARY.match(text):
         stripped = stripped.removeprefix(box[0])
     return text if stripped == text else stripped.strip()
-
-
-def convert_local_links(text: str) -> str:
-    """Write the HTML links to places in the same document as Markdown links."""
-    return _LOCAL_LINK.sub(lambda link: f"[{link['label']}]({link['target']})" if link["target"] else link[0], text)
 
 
 def is_only_block_tags(text: str) -> bool:

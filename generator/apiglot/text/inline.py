@@ -15,24 +15,27 @@ from typing import Literal
 from apiglot.record import Record
 from apiglot.text import stand_ins
 from apiglot.text.html_tags import strip_harmless_tags
-from apiglot.text.stand_ins import CLOSING, OPENING, make_literal, restore_signs
+from apiglot.text.stand_ins import CLOSING, IMAGE, LINE_BREAK, OPENING, make_literal, restore_signs
 from apiglot.text.urls import BARE_URL, ENCLOSED_URL, strip_url_punctuation
 
 MASK = "\ufffc"
 """Takes the place of characters that a search must skip."""
 
 _TARGET = r"https?://[^\s()<>\"`\\]+(?:\([^\s()<>\"`\\]*\)[^\s()<>\"`\\]*)*"
-_PAGE_SCHEME = "apiglot:"
+IMAGE_URL = r"https://[A-Za-z0-9][A-Za-z0-9.-]*(?::[0-9]{1,5})?/[!#-;=?-Z_a-z~]*"
+"""Its host goes into the Content Security Policy."""
+PAGE_SCHEME = "apiglot:"
 _OUTSIDE = r"(?<![A-Za-z0-9_*/\\.'\"$%{-])"
 """Before the first mark of emphasis: neither a word nor a path, a quote or a variable."""
 _UNMARKED = f"[^{OPENING}{CLOSING}]"
 _SETTLED = rf"(?:{_UNMARKED}++|{OPENING[1]}{{1,2}}{_UNMARKED}++{CLOSING[1]}{{1,2}})++"
 """The words between two settled marks. A pair of underscores may be among them."""
 _MARKUP = re.compile(
-    rf"(?=[`\[hl<*_{OPENING}])(?:"
+    rf"(?=[`\[hl<*_{OPENING}{LINE_BREAK}{IMAGE[0]}])(?:"
+    rf"(?P<break>{LINE_BREAK})|{IMAGE[0]}(?P<alt>[^{IMAGE}]*){IMAGE[1]}(?P<image>{IMAGE_URL}){IMAGE[2]}|"
     # `` `code` ``, `[text](https://host/x)`, `https://host/a_(b)`; `[a](javascript:x)` is none.
     r"(?<!`)(?P<fence>`+)(?!`)(?P<code>.{1,1000}?)(?<!`)(?P=fence)(?!`)"
-    rf"|\[(?P<label>[^\[\]]*[^\[\]\s][^\[\]]*)\]\((?P<target>{_TARGET}|{_PAGE_SCHEME}[^\s()]+)\)"
+    rf"|\[(?P<label>[^\[\]]*[^\[\]\s][^\[\]]*)\]\((?P<target>{_TARGET}|{PAGE_SCHEME}[^\s()]+)\)"
     # `[text](<https://host/x>)`. With a language, which may be empty, it is the result of `titled_url`.
     rf"|\[(?P<title>[^\[\]]*[^\[\]\s][^\[\]]*)\]\(<(?P<titled>{ENCLOSED_URL})>\)(?:\{{lang=(?P<lang>[a-z]*)\}})?"
     rf"|(?<![A-Za-z0-9])(?P<address>{BARE_URL})"
@@ -99,6 +102,10 @@ class Span(Record, frozen=True, kw_only=True):
     """The source text of bold, emphasis or a bare URL."""
     lang: str = ""
     """The language of a link's title, if the text around it has another."""
+    is_image: bool = False
+    """Whether a link is shown as the image that it leads to, where the output has images."""
+    is_break: bool = False
+    """Whether a space is shown as a line break, where the output has them."""
 
     @property
     def is_bare_url(self) -> bool:
@@ -108,13 +115,13 @@ class Span(Record, frozen=True, kw_only=True):
     @property
     def page(self) -> tuple[str, str] | None:
         """The `src_uri` and the anchor of a link to a page of the reference."""
-        src_uri, _, anchor = self.href.removeprefix(_PAGE_SCHEME).partition("#")
-        return (src_uri, anchor) if self.href.startswith(_PAGE_SCHEME) else None
+        src_uri, _, anchor = self.href.removeprefix(PAGE_SCHEME).partition("#")
+        return (src_uri, anchor) if self.href.startswith(PAGE_SCHEME) else None
 
 
 def page_target(src_uri: str, anchor: str) -> str:
     """Return the target that makes `[label](target)` a link to a page. Each writer turns it into its own URL."""
-    return f"{_PAGE_SCHEME}{src_uri}#{anchor}"
+    return f"{PAGE_SCHEME}{src_uri}#{anchor}"
 
 
 def titled_url(title: str, url: str, lang: str = "") -> str:
@@ -243,7 +250,7 @@ def _make_text_span(text: str, *, is_escaped: bool) -> Span:
     return Span(kind="text", text=restore_signs(ESCAPED.sub(r"\1", text) if is_escaped else text))
 
 
-def _make_markup_span(match: re.Match[str], text: str) -> tuple[Span | None, int]:
+def _make_markup_span(match: re.Match[str], text: str) -> tuple[Span | None, int]:  # noqa: C901 - a flat match
     """Return the span for a match, or None if it is plain text after all, and its end offset."""
     last = match.lastgroup or ""
     found = match[last]
@@ -252,6 +259,10 @@ def _make_markup_span(match: re.Match[str], text: str) -> tuple[Span | None, int
     match last:
         case "code":
             span = Span(kind="code", text=restore_signs(found.strip())) if found.strip() else None
+        case "break":
+            span = Span(kind="text", text=" ", is_break=True)
+        case "image":
+            span = Span(kind="link", text=match["alt"] or found, href=found, is_image=True)
         case "address":
             return _make_url_span(match, text)
         case "lang":

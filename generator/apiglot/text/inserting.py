@@ -24,7 +24,7 @@ class Insertion(NamedTuple):
     """The indexes of the translations that were left out, because their markup cannot be escaped."""
 
 
-@lru_cache(maxsize=32_768)
+@lru_cache(maxsize=32_768, typed=True)
 def insert_translations(
     description: str, texts: tuple[str | None, ...], syntax: Syntax, languages: tuple[str, str]
 ) -> Insertion:

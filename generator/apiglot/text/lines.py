@@ -73,7 +73,7 @@ def split_internal_lines(lines: Iterable[str]) -> tuple[list[str], list[str]]:
     kept: list[str] = []
     dropped: list[str] = []
     ended = False
-    for line, fenced in _mark_fenced_lines(lines):
+    for line, fenced in mark_fenced_lines(lines):
         ended = ended or (line.rstrip() == "---" and not fenced)
         internal = ended or (not fenced and _INTERNAL.match(line.strip()))
         (dropped if internal else kept).append(line)
@@ -151,7 +151,7 @@ def _normalize_label(text: str) -> str:
 
 def split_joined_lists(lines: Sequence[str]) -> Iterator[str]:
     """Yield the lines, with one list item on each."""
-    for index, (line, fenced) in enumerate(_mark_fenced_lines(lines)):
+    for index, (line, fenced) in enumerate(mark_fenced_lines(lines)):
         if fenced or not _HINT.search(line) or (line.startswith("    ") and not MARKER.match(line)):
             yield line
         else:
@@ -161,7 +161,7 @@ def split_joined_lists(lines: Sequence[str]) -> Iterator[str]:
             )
 
 
-def _mark_fenced_lines(lines: Iterable[str]) -> Iterator[tuple[str, bool]]:
+def mark_fenced_lines(lines: Iterable[str]) -> Iterator[tuple[str, bool]]:
     """Yield lines, each with whether it is part of a fenced block."""
     fence = ""
     for line in lines:

@@ -3,20 +3,25 @@
 from __future__ import annotations
 
 import re
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterable, Sequence
 from functools import lru_cache
+from itertools import accumulate
 from typing import NamedTuple, Protocol
 
-from apiglot.text.blocks import Block, CodeBlock, EnumTable, ListBlock, Paragraph, Table, has_words
+from apiglot.text.blocks import Paragraph, iter_translatable
+from apiglot.text.commonmark import CommonMark
 from apiglot.text.description import parse_description
+from apiglot.text.inline import split_sentences
 from apiglot.text.lines import convert_markup, normalize_text
+from apiglot.text.positions import search_positions
 
-_IGNORED = re.compile(r"^[ \t]*>[> \t]*|\\(?=\|)|\s", re.MULTILINE)
-"""What the parser may drop inside a text: the markers of a wrapped quotation, the escape of a bar, and white space."""
 _PREFIX = re.compile(r"#{1,6} +|(?:> ?)+")
 _MARKUP_LINE = re.compile(r"\s*(?::{3,}.*|</?[A-Za-z][^<>]*>|\{[%{].*[%}]\})\s*")
 """A line that opens or closes a box, such as `:::note` or `<Note>`. It works only on a line of its own."""
 _BAR = re.compile(r"(?<!\\)((?:\\\\)*)\|")
+_HTML_CELL = re.compile(r"<(?:t[dh]|p)\b[^<>]*>\s*\Z", re.IGNORECASE)
+_COMMENT = re.compile(r"<!--.*?-->", re.DOTALL)
+_HARD_BREAK = re.compile(r"( {2,}\n[ >]*)")
 _MARKERS = re.compile(r"(?:[\s>]|[-+*] |\d+[.)] )*")
 """What can stand on a line before the start of a block."""
 
@@ -28,14 +33,9 @@ class Escape(Protocol):
         """Return what to write. `starts_line` says whether the first sign of the text could start a block."""
 
 
-class _Piece(NamedTuple):
-    text: str
-    is_message: bool = True
-    is_cell: bool = False
-
-
 class _Span(NamedTuple):
-    piece: _Piece
+    text: str
+    is_cell: bool
     start: int
     end: int
     """Equal to `start` if the text was not found."""
@@ -53,14 +53,20 @@ def replace_texts(description: str, texts: Sequence[str | None], escape: Escape 
     base, spans = _locate_texts(description)
     parts = []
     done = 0
-    for (piece, start, end), text in zip(spans, texts, strict=True):
-        if text is None or text == piece.text or start == end:
+    # The summary of a fold or the caption of a table can be written after what follows it on the page.
+    for (old, is_cell, start, end), text in sorted(zip(spans, texts, strict=True), key=lambda pair: pair[0].start):
+        if text is None or text == old or start == end:
             continue
-        head, line, tail = _fit(text, piece, base[start:end])
+        head, line, tail = _fit(text, old, base[start:end])
         if escape:
             before = (base[base.rfind("\n", 0, start) + 1 : start] + head).rpartition("\n")[2]
             line = escape(line, starts_line=bool(_MARKERS.fullmatch(before)))
-        parts += [base[done:start], head, _BAR.sub(r"\1\\|", line) if piece.is_cell else line, tail]
+        if is_cell and not _HTML_CELL.search(base[max(0, start - 200) : start]):
+            line = _BAR.sub(r"\1\\|", line)
+        if isinstance(description, CommonMark):
+            line = _keep_line_breaks(line, base[start:end])
+            tail = "".join(each for each in _COMMENT.findall(base[start:end]) if each not in old) + tail
+        parts += [base[done:start], head, line, tail]
         done = end
     return "".join([*parts, base[done:]]) if parts else description
 
@@ -71,66 +77,58 @@ def list_spellings(description: str) -> tuple[str, ...]:
     return (description,) if base == description else (description, base)
 
 
-@lru_cache(maxsize=32_768)
+@lru_cache(maxsize=32_768, typed=True)
 def _locate_texts(description: str) -> tuple[str, tuple[_Span, ...]]:
     """Return the text to edit, and the position of each message in it."""
-    pieces = list(_iter_pieces(parse_description(description).blocks))
-    if len(pieces) == 1 and pieces[0] == _Piece(description):
-        return description, (_Span(pieces[0], 0, len(description)),)
-    spans = tuple(_find_spans(description, pieces))
-    if all(span.start < span.end for span in spans if span.piece.text.strip("> ")):
+    parsed = parse_description(description)
+    nodes = list(iter_translatable(parsed.blocks))
+
+    def describe(positions: Iterable[tuple[int, int]]) -> tuple[_Span, ...]:
+        return tuple(_Span(node.text, label == "cell", *at) for (label, node), at in zip(nodes, positions, strict=True))
+
+    if parsed.positions is not None:
+        return description, describe(parsed.positions)
+    if parsed.blocks == (Paragraph(text=description),):
+        return description, describe([(0, len(description))])
+    spans = describe(search_positions(description, parsed.blocks))
+    if all(span.start < span.end for span in spans if span.text.strip("> ")):
         return description, spans
-    # The messages have reference links written as inline links.
+    # The messages of a Go comment have reference links written as inline links.
     converted = convert_markup(normalize_text(description)).text
-    return converted, tuple(_find_spans(converted, pieces))
+    return converted, describe(search_positions(converted, parsed.blocks))
 
 
-def _iter_pieces(blocks: tuple[Block, ...]) -> Iterator[_Piece]:
-    """Yield all content in reading order, so that a message is not mistaken for the same words in earlier code."""
-    for block in blocks:
-        match block:
-            case Paragraph():
-                yield _Piece(block.text)
-            case CodeBlock():
-                yield _Piece(block.text, is_message=False)
-            case Table():
-                for row in block.rows:
-                    yield from (_Piece(cell.text, has_words(cell.text), is_cell=True) for cell in row)
-            case ListBlock():
-                for item in block.items:
-                    yield _Piece(item.text, bool(item.text))
-                    yield from _iter_pieces(item.blocks)
-            case EnumTable():
-                for value in block.values:
-                    yield _Piece(f'`"{value.value}"`', is_message=False)
-                    yield _Piece(value.text, bool(value.text))
-                    yield from _iter_pieces(value.blocks)
+def _keep_line_breaks(line: str, original: str) -> str:
+    """Put the hard line breaks between the original's sentences into a translation that has as many sentences."""
+    if "  \n" not in original:
+        return line
+    pieces = _HARD_BREAK.split(original)
+    counts, sentences = [len(split_sentences(piece)) for piece in pieces[::2]], split_sentences(line)
+    if sum(counts) != len(sentences):
+        return line
+    parts: list[str] = []
+    done = 0
+    for end, line_break in zip(accumulate(counts), pieces[1::2], strict=False):
+        stop = done
+        for sentence in sentences[end - counts[len(parts) // 2] : end]:
+            stop = line.index(sentence, stop) + len(sentence)
+        # A line that starts with a sign or a digit could start a block.
+        is_safe = line[stop:].lstrip()[:1].isalpha()
+        parts += [line[done:stop], line_break if is_safe else ""]
+        done = len(line) - len(line[stop:].lstrip()) if is_safe else stop
+    return "".join(parts) + line[done:]
 
 
-def _find_spans(description: str, pieces: Sequence[_Piece]) -> Iterator[_Span]:
-    masked = _IGNORED.sub(lambda match: " " * len(match[0]), description)
-    positions = [index for index, character in enumerate(masked) if character != " "]
-    squeezed = masked.replace(" ", "")
-    cursor = 0
-    for piece in pieces:
-        wanted = _IGNORED.sub("", piece.text)
-        found = squeezed.find(wanted, cursor) if wanted else -1
-        if found >= 0:
-            cursor = found + len(wanted)
-        if piece.is_message:
-            yield _Span(piece, positions[found], positions[cursor - 1] + 1) if found >= 0 else _Span(piece, 0, 0)
-
-
-def _fit(translation: str, piece: _Piece, original: str) -> tuple[str, str, str]:
+def _fit(translation: str, old: str, original: str) -> tuple[str, str, str]:
     """Return a translation as one line, between the markup that gives it the role of the text that it replaces."""
     text = re.sub(r"\s*\n\s*", " ", normalize_text(translation).strip())
     head, tail = "", ""
-    if prefix := _PREFIX.match(piece.text):
+    if prefix := _PREFIX.match(old):
         own_prefix = _PREFIX.match(text)
-        if own_prefix and text[0] == piece.text[0]:
+        if own_prefix and text[0] == old[0]:
             text = text[own_prefix.end() :].lstrip()
-        # The markers of a quotation are before the replaced span.
-        head = "" if piece.text.startswith(">") else prefix[0]
+        # The markers of a quotation, and of an underlined or HTML heading, are outside the replaced span.
+        head = prefix[0] if old[0] == original[0] == "#" else ""
 
     lines = original.split("\n")
     while len(lines) > 1 and _MARKUP_LINE.fullmatch(lines[0]) and text.startswith(lines[0].strip()):

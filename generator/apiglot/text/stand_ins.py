@@ -14,13 +14,17 @@ CLOSING = "\ufde2\ufde3"
 """The `*` and `_` that close it."""
 URL_END = "\ufde4"
 """Separates a bare URL from a word that touches it. It shows nothing."""
-ANY = "[\ufdd0-\ufde4]"
+LINE_BREAK = "\ufde5"
+"""A line break inside a text. Most outputs show a space."""
+IMAGE = "\ufde6\ufde7\ufde8"
+"""The characters before the description of an image, before its URL, and after that."""
+ANY = "[\ufdd0-\ufde8]"
 """A regular expression for one of these characters."""
 
 _AS_LITERAL = str.maketrans(_SIGNS, _LITERAL)
 _AS_OPENING = str.maketrans("*_", OPENING)
 _AS_CLOSING = str.maketrans("*_", CLOSING)
-_AS_TYPED = str.maketrans(f"{_LITERAL}{OPENING}{CLOSING}", f"{_SIGNS}*_*_", URL_END)
+_AS_TYPED = str.maketrans(f"{_LITERAL}{OPENING}{CLOSING}{LINE_BREAK}{IMAGE}", f"{_SIGNS}*_*_    ", URL_END)
 _AS_TYPED_IN_PLACE = _AS_TYPED | {ord(URL_END): ord(URL_END)}
 
 

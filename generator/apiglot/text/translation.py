@@ -5,7 +5,7 @@ from __future__ import annotations
 import re
 from functools import lru_cache
 
-from apiglot.text.commonmark import LinkResolver, keep_target, simplify_markup
+from apiglot.text.commonmark.inline import LinkResolver, keep_target, list_images, read_inline
 from apiglot.text.emphasis import settle_marks, settle_unspaced_bold
 from apiglot.text.inline import ESCAPED, list_urls, mask_code_and_urls, resolves_escapes, show_prose
 from apiglot.text.stand_ins import make_literal
@@ -15,7 +15,12 @@ _HINT = re.compile(r"[*_\\]|://|^[#>]")
 
 
 def read_translation(
-    translation: str, english: str, *, is_markdown: bool = False, resolve: LinkResolver = keep_target
+    translation: str,
+    english: str,
+    *,
+    is_markdown: bool = False,
+    resolve: LinkResolver = keep_target,
+    shows_images: bool = True,
 ) -> str:
     """Return a translation in a form from which `parse_spans` gives the spans that its reader gets.
 
@@ -27,9 +32,11 @@ def read_translation(
         english: The msgid.
         is_markdown: Whether the English is known to be CommonMark.
         resolve: Finds the pages that the relative links of a CommonMark text lead to.
+        shows_images: Whether the images that the English has too are shown. Any other is a link.
     """
     if not is_markdown and not _HINT.search(translation):
         return translation
+    images = list_images(english) if is_markdown and shows_images else ()
     english = read_english(english, is_markdown=is_markdown)
     text = end_known_urls(translation, list_urls(english)) if "://" in translation else translation
     text = settle_marks(text, english, is_markdown=is_markdown)
@@ -37,7 +44,7 @@ def read_translation(
     if text.startswith(("#", ">")) and show_prose(english).startswith(text[0]):
         text = make_literal(text[0]) + text[1:]
     if is_markdown:
-        text = simplify_markup(text, resolve)
+        text = read_inline(text, resolve, images)
     if "\\" in text:
         text = _settle_escapes(text, is_escaped=resolves_escapes(english if "\\" in english else translation))
     return text
@@ -47,7 +54,7 @@ def read_translation(
 def read_english(english: str, *, is_markdown: bool = False) -> str:
     """Return a msgid in the form that `read_translation` gives to its translation."""
     english = settle_unspaced_bold(english)
-    return simplify_markup(english, keep_target) if is_markdown else english
+    return read_inline(english, keep_target) if is_markdown else english
 
 
 def _settle_escapes(text: str, *, is_escaped: bool) -> str:

@@ -30,4 +30,9 @@ def create_locale(project: ProjectState, locale: str) -> Locale:
     Raises:
         CatalogError: a catalog cannot be read.
     """
-    return Locale(project.languages.translations(locale), locale, project.config.address_links)
+    return Locale(
+        project.languages.translations(locale),
+        locale,
+        project.config.address_links,
+        shows_images=project.config.texts.images,
+    )

@@ -14,12 +14,14 @@ from typing import TYPE_CHECKING, NamedTuple
 from apiglot.i18n.entries import Catalog
 from apiglot.i18n.messages import FLAG, Message, extract_messages, find_context
 from apiglot.i18n.texts import COMMON, Described, Path, TextPlace, parse_reference
+from apiglot.model.syntax import list_rest_sources
 from apiglot.sources.documents import Document
 from apiglot.sources.keywords import INTERNAL
 from apiglot.sources.prose.files import FileSet
 from apiglot.sources.prose.places import REF, Place, ProseDocument, is_localized_path
 from apiglot.sources.prose.withholding import InternalParts
 from apiglot.text.blocks import iter_texts
+from apiglot.text.commonmark import CommonMark
 from apiglot.text.description import parse_description
 from apiglot.workspace.model_places import ModelPlaces, index_texts
 
@@ -104,17 +106,28 @@ class SourceProse:
     def _read(self, place: Place, document: ProseDocument) -> Prose:
         splits = self._project.config.splits
         if not splits and not self._corrections:
-            return Prose(place, place.text)
+            return Prose(place, self._mark_syntax(place.text, place, document))
 
         path = self._find_path(place, document)
-        prose = Prose(place, place.text)
+        english = place.text
         if path and path in self._corrections:
             self._applied.add(path)
-            prose = Prose(place, self._corrections[path])
+            english = self._corrections[path]
+        prose = Prose(place, self._mark_syntax(english, place, document))
         if path is None or not splits:
             return prose
         contexts = tuple(find_context(splits, path.at(number + 1)) for number in range(len(prose.list_blocks())))
         return prose._replace(contexts=contexts if any(contexts) else ())
+
+    def _mark_syntax(self, text: str, place: Place, document: ProseDocument) -> str:
+        """Give a text the syntax that the model gives it, so that both have the same messages."""
+        is_rest = place.file.document.source in self._rest_sources and document.find_syntax(place) == "commonmark"
+        is_embedded = any(step.startswith("io.k8s.") for step in place.owner.trail[:3])
+        return CommonMark(text) if is_rest and not is_embedded else text
+
+    @cached_property
+    def _rest_sources(self) -> frozenset[str]:
+        return list_rest_sources(self._project.imported)
 
     def _find_path(self, place: Place, document: ProseDocument) -> Path | None:
         """Return the text of the model that was imported from a place, or that an overlay adds there."""

@@ -7,6 +7,8 @@ from functools import cached_property
 from pathlib import Path
 from typing import TYPE_CHECKING
 
+from msgspec.structs import replace
+
 from apiglot.bundled import bundled_path, is_sample_project
 from apiglot.config import ConfigFile, load_config
 from apiglot.errors import ConfigError
@@ -19,6 +21,7 @@ from apiglot.model.files import load_model
 from apiglot.model.hiding import Visible
 from apiglot.model.idioms import resolve_idioms
 from apiglot.model.overlay import Overlay, apply_overlays, follow_renames, load_overlays
+from apiglot.model.syntax import list_rest_sources, mark_commonmark
 from apiglot.model.withholding import Withheld, withhold_internal
 from apiglot.workspace.abridging import abridge_model
 from apiglot.workspace.decoding import decode_yaml_files
@@ -144,7 +147,8 @@ class ProjectState:
 
     def visible_of(self, api: Api) -> Visible:
         """Return the part of a model that pages would show with this project's settings."""
-        return abridge_model(self.complete(api), self.config, self.edited_types)
+        visible = abridge_model(self.complete(api), self.config, self.edited_types)
+        return replace(visible, api=mark_commonmark(visible.api, list_rest_sources(api)))
 
     @cached_property
     def edited_types(self) -> frozenset[str]:

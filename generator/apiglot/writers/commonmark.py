@@ -32,13 +32,25 @@ from apiglot.document.nodes import (
 from apiglot.document.texts import draft_sources, first_sentence, title_draft_sources
 from apiglot.document.type_words import abbreviate
 from apiglot.record import Record
-from apiglot.text.blocks import Block, CodeBlock, EnumTable, EnumValue, Item, ListBlock, Paragraph, Table
+from apiglot.text.blocks import (
+    Block,
+    CodeBlock,
+    Divider,
+    EnumTable,
+    EnumValue,
+    Fold,
+    Item,
+    ListBlock,
+    Paragraph,
+    Quote,
+    Table,
+)
 from apiglot.text.inline import Span, iter_leaf_spans, parse_spans, plain_text
 from apiglot.text.lines import normalize_text
 from apiglot.text.punctuation import join_parts
 from apiglot.writers.export_context import ExportContext
 from apiglot.writers.export_titles import shorten_section_titles
-from apiglot.writers.markdown import safe_uri
+from apiglot.writers.markdown import safe_uri, write_image
 from apiglot.writers.plain_text import EMPTY_STRING
 from apiglot.writers.template_context import PageMarkdown
 from apiglot.writers.wrapping import split_at_break_points
@@ -52,7 +64,8 @@ _MARKDOWN_LINK = re.compile(r"\[([^\[\]]*)\]\([^()]*\)")
 _TAGS = {"strong": "strong", "emphasis": "em"}
 _BREAK = "<br/>"
 BREAK_POINT = "<wbr/>"
-_BLOCK_BEGINS, _BLOCK_ENDS = ("<ul", "<ol", "<pre", "<table"), ("</ul>", "</ol>", "</pre>", "</table>")
+_BLOCK_BEGINS = ("<ul", "<ol", "<pre", "<table", "<blockquote", "<details", "<hr")
+_BLOCK_ENDS = ("</ul>", "</ol>", "</pre>", "</table>", "</blockquote>", "</details>", "<hr />")
 
 
 def escape_text(text: str) -> str:
@@ -119,9 +132,11 @@ class CommonMarkPage(PageMarkdown):
         """Format one text with its code, links and emphasis."""
         return "".join(map(self._span, parse_spans(text))).strip()
 
-    def _span(self, span: Span) -> str:
+    def _span(self, span: Span) -> str:  # noqa: PLR0911 - one for each kind of span
         if span.kind == "code":
             return self.code(span.text)
+        if span.is_break or span.is_image:
+            return write_image(span) if span.is_image else _BREAK
         if span.page:
             return self.link(Link(text=plain_text(span.text), src_uri=span.page[0], anchor=span.page[1]))
         if span.kind == "link":
@@ -136,7 +151,10 @@ class CommonMarkPage(PageMarkdown):
 
     def _label(self, text: str) -> str:
         """Format the label of a link, which can have code but no other link."""
-        spans = (Span(kind="text", text=span.text) if span.kind == "link" else span for span in iter_leaf_spans(text))
+        spans = (
+            Span(kind="text", text=span.text) if span.kind == "link" and not span.is_image else span
+            for span in iter_leaf_spans(text)
+        )
         return "".join(map(self._span, spans)).strip()
 
     @staticmethod
@@ -160,11 +178,14 @@ class CommonMarkPage(PageMarkdown):
     def cell(self, blocks: Iterable[Block]) -> str:
         """Format a description on one line, for a table cell."""
         blocks = tuple(blocks)
+        return self._join_blocks(blocks) + self.draft_source(blocks)
+
+    def _join_blocks(self, blocks: Iterable[Block]) -> str:
         line = ""
         for part in filter(None, map(self._block, blocks)):
             apart = not line or line.endswith(_BLOCK_ENDS) or part.startswith(_BLOCK_BEGINS)
             line += part if apart else f"{_BREAK}{_BREAK}{part}"
-        return line + self.draft_source(blocks)
+        return line
 
     def paragraphs(self, blocks: Iterable[Block]) -> str:
         """Format a description as separate blocks."""
@@ -219,7 +240,7 @@ class CommonMarkPage(PageMarkdown):
     def _text_link(self, text: str, link: Link) -> str:
         return self.link(replace(link, text=text))
 
-    def _block(self, block: Block) -> str:
+    def _block(self, block: Block) -> str:  # noqa: PLR0911 - one for each kind of block
         match block:
             case Paragraph(text=text):
                 return self.html(text)
@@ -229,6 +250,12 @@ class CommonMarkPage(PageMarkdown):
                 tag = "ol" if ordered else "ul"
                 begins = f' start="{start}"' if ordered and start != 1 else ""
                 return f"<{tag}{begins}>{''.join(map(self._item, items))}</{tag}>"
+            case Quote(blocks=blocks):
+                return f"<blockquote>{self._join_blocks(blocks)}</blockquote>"
+            case Fold(summary=summary, blocks=blocks):
+                return f"<details><summary>{self.html(summary.text)}</summary>{self._join_blocks(blocks)}</details>"
+            case Divider():
+                return "<hr />"
             case EnumTable(values=values):
                 return f"<ul>{''.join(map(self._value, values))}</ul>"
             case Table(rows=rows):

@@ -20,8 +20,20 @@ from apiglot.document.anchors import escape_id
 from apiglot.document.mentions import Mentions
 from apiglot.document.nodes import Text
 from apiglot.model.yaml_writer import needs_quotes, quote
-from apiglot.text.blocks import Block, CodeBlock, EnumTable, EnumValue, Item, ListBlock, Paragraph, Table
-from apiglot.text.inline import Span, parse_spans
+from apiglot.text.blocks import (
+    Block,
+    CodeBlock,
+    Divider,
+    EnumTable,
+    EnumValue,
+    Fold,
+    Item,
+    ListBlock,
+    Paragraph,
+    Quote,
+    Table,
+)
+from apiglot.text.inline import Span, parse_spans, plain_text
 from apiglot.text.lines import normalize_text
 from apiglot.text.punctuation import ENGLISH_PUNCTUATION, Punctuation
 
@@ -247,6 +259,10 @@ def _inline(text: str, context: _Context = _IN_TEXT) -> str:
     for position, span in enumerate(spans, 1):
         if span.kind == "code":
             parts.append(_code(span.text))
+        elif span.is_break:
+            parts.append("<br>")
+        elif span.is_image:
+            parts.append(write_image(span))
         elif span.kind == "link":
             shown = _link(span, context)
             if shown.startswith("[") and parts and parts[-1].endswith("!"):
@@ -263,6 +279,13 @@ def _inline(text: str, context: _Context = _IN_TEXT) -> str:
             # Directly after code or a link, a brace would begin an attribute list.
             parts.append(f"\\{shown}" if parts and shown.startswith("{") else shown)
     return "".join(parts)
+
+
+def write_image(span: Span) -> str:
+    """Return an image that loads only when it comes into view, and does not tell its host which page shows it."""
+    description = "" if span.text == span.href else plain_text(span.text)
+    url, alt = (re.sub(r"[^\w :/.,-]|_", lambda sign: f"&#{ord(sign[0])};", each) for each in (span.href, description))
+    return f'<img src="{url}" alt="{alt}" loading="lazy" referrerpolicy="no-referrer">'
 
 
 def _emphasize(markup: str, kind: str, before: str, after: str) -> str:
@@ -366,9 +389,10 @@ def _write_blocks(of: tuple[Block, ...], prose: Prose) -> list[str]:
             continue
         if lines:
             lines.append("")
-            if {_list_marker(before), _list_marker(block)} in _MERGED:
+            are_quotes = isinstance(before, Quote) and isinstance(block, Quote)
+            if are_quotes or {_list_marker(before), _list_marker(block)} in _MERGED:
                 lines += [APART, ""]
-        elif isinstance(block, CodeBlock):
+        elif isinstance(block, CodeBlock | Quote | Fold | Divider):
             lines += [APART, ""]
         lines += shown
         before = block
@@ -392,7 +416,17 @@ def _write_block(block: Block, prose: Prose) -> list[str]:
         return _write_table(block, prose)
     if isinstance(block, EnumTable):
         return _write_enum_table(block, prose)
-    return _write_fence(block)
+    if isinstance(block, CodeBlock):
+        return _write_fence(block)
+    return ["***"] if isinstance(block, Divider) else _write_container(block, prose)
+
+
+def _write_container(block: Quote | Fold, prose: Prose) -> list[str]:
+    lines = _write_blocks(block.blocks, prose)
+    if isinstance(block, Quote):
+        return [f"> {line}".rstrip() for line in lines]
+    summary = _write_embedded(block.summary, _IN_LINE._replace(prose=prose))
+    return [f'??? fold "{summary}"', "", *(f"    {line}" if line else "" for line in lines)]
 
 
 def _write_heading(text: Paragraph, prose: Prose) -> list[str]:
@@ -481,7 +515,7 @@ def _write_fence(block: CodeBlock) -> list[str]:
 
 def _indent_item(mark: str, lines: list[str]) -> list[str]:
     """Return lines with a list mark before the first and four spaces before the others."""
-    return [f"{mark}{lines[0]}" if lines else mark.rstrip(), *(f"    {line}" if line else "" for line in lines[1:])]
+    return [f"{mark}{lines[0] if lines else APART}", *(f"    {line}" if line else "" for line in lines[1:])]
 
 
 def _attr_value(value: str) -> str:

@@ -9,6 +9,7 @@ from __future__ import annotations
 
 import posixpath
 import re
+from collections import deque
 from collections.abc import Callable
 from functools import cache, lru_cache, partial
 from itertools import takewhile
@@ -64,6 +65,7 @@ class _Converter:
     def __init__(self, src_uri: str, include: Callable[[Snippet], str], punctuation: Punctuation) -> None:
         self._punctuation = punctuation
         self._src_uri = src_uri
+        self._include = include
         self._lines: list[str] = []
         self._folds: list[int] = []
         """The indentation of the content of each open collapsible section."""
@@ -81,10 +83,15 @@ class _Converter:
 
     def _add_lines(self, markdown: str) -> None:
         lines, folds = self._lines, self._folds
-        for line in remove_original_slots(markdown).split("\n"):
+        pending = deque(remove_original_slots(markdown).split("\n"))
+        while pending:
+            line = pending.popleft()
             text = line.lstrip(" ")
             if self._fence:
                 self._add_code(line, text)
+            elif text.startswith(">"):
+                pending.appendleft(line)
+                self._add_quote(pending, len(line) - len(text))
             elif not text:
                 if lines and lines[-1]:
                     lines.append("")
@@ -99,10 +106,23 @@ class _Converter:
         if text.rstrip() == self._fence:
             self._fence = ""
 
-    def _add_syntax(self, indent: int, text: str) -> None:
+    def _add_quote(self, pending: deque[str], indent: int) -> None:
+        """Take the lines of a block quote, and convert its content like a page."""
+        marker, content = " " * indent + ">", []
+        while pending and pending[0].startswith(marker):
+            content.append(pending.popleft().removeprefix(marker).removeprefix(" "))
+        margin = self._leave_folds(indent)
+        converted = to_plain_markdown("\n".join(content), self._src_uri, self._include, self._punctuation)
+        self._lines += (f"{margin}> {line}".rstrip() for line in converted.splitlines())
+
+    def _leave_folds(self, indent: int) -> str:
+        """Close the collapsible sections that end before a line, and return the margin that the line keeps."""
         while self._folds and indent < self._folds[-1]:
             self._folds.pop()
-        margin = " " * (indent - len(_INDENT) * len(self._folds))
+        return " " * (indent - len(_INDENT) * len(self._folds))
+
+    def _add_syntax(self, indent: int, text: str) -> None:
+        margin = self._leave_folds(indent)
         follows_text = bool(self._lines and self._lines[-1])
         first = text[:1]
         if first == ":" and follows_text and f"{text}   ".startswith(_DEFINITION):

@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterable, Iterator
 from typing import NamedTuple
 
-from apiglot.text.blocks import Block, CodeBlock, EnumTable, Paragraph, Table
+from apiglot.text.blocks import Block, CodeBlock, Divider, EnumTable, Fold, Paragraph, Quote, Table, unwrap
 from apiglot.text.inline import Span, iter_leaf_spans, plain_text
 from apiglot.text.punctuation import ENGLISH_PUNCTUATION, Punctuation
 from apiglot.writers import markdown
@@ -65,7 +65,15 @@ def _layout_block(block: Block, punctuation: Punctuation) -> Iterator[Row]:
     elif isinstance(block, CodeBlock):
         yield from (Row("", "", line, literal=True) for line in block.text.split("\n"))
     elif isinstance(block, Table):
-        yield from (Row("", "", " | ".join(cell.text for cell in row)) for row in block.rows)
+        yield from (
+            Row("", "", " | ".join(cell.text for cell in row)) for row in block.rows if any(each.text for each in row)
+        )
+    elif isinstance(block, Divider):
+        yield Row("", "", "---", literal=True)
+    elif isinstance(block, Quote):
+        yield from layout_blocks(block.blocks, "> ", "> ", punctuation)
+    elif isinstance(block, Fold):
+        yield from layout_blocks(unwrap(block), "", "", punctuation)
     elif isinstance(block, EnumTable):
         for value in block.values:
             shown = markdown.code_span(value.value or EMPTY_STRING)

@@ -52,7 +52,18 @@ from apiglot.document.sitemap import folder_uri
 from apiglot.document.texts import draft_sources, first_sentence, original_id, source_of, title_draft_sources
 from apiglot.document.type_words import abbreviate, count_alternatives, spell_type
 from apiglot.i18n.locale_matching import language_tag
-from apiglot.text.blocks import Block, CodeBlock, EnumTable, ListBlock, Paragraph, Table, split_first_sentence
+from apiglot.text.blocks import (
+    Block,
+    CodeBlock,
+    EnumTable,
+    Fold,
+    ListBlock,
+    Paragraph,
+    Quote,
+    Table,
+    split_first_sentence,
+    unwrap,
+)
 from apiglot.text.direction import mark_direction
 from apiglot.text.inline import plain_text
 from apiglot.text.punctuation import join_parts
@@ -187,6 +198,8 @@ class PageMarkdown(ReleasedLayouts):
                     for item in items:
                         yield from filter(None, [self._with_source(item, **options)])
                         yield from self._flatten(item.blocks, **options)
+                case Quote() | Fold():
+                    yield from self._flatten(unwrap(block), **options)
                 case EnumTable(values=values):
                     for value in values:
                         yield f"{markdown.code_span(value.value)} {self._with_source(value, **options)}".strip()

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from functools import cache, partial
 from pathlib import Path
+from urllib.parse import urlsplit
 
 from msgspec.structs import replace
 
@@ -19,6 +20,8 @@ from apiglot.indexes.indexer import Indexer
 from apiglot.indexes.records import Indexes, encode_indexes
 from apiglot.site.old_packages import require_safe_theme
 from apiglot.site.records import Site
+from apiglot.text.commonmark.inline import list_images
+from apiglot.text.inline import rewrite_urls
 from apiglot.workspace.documents import build_document
 from apiglot.workspace.samples import sample_watch_paths
 from apiglot.workspace.state import ProjectState
@@ -39,6 +42,7 @@ def describe_site(project: ProjectState, site_dir: Path | None = None) -> Site:
     return replace(
         layout,
         redirects=list_redirects(project),
+        image_hosts=list_image_hosts(project),
         schemas=partial(schema_files, project) if project.config.schemas else None,
         indexes=lambda locale: encode_indexes(create_indexer(project, document(locale)).index_all()),
         reload_indexes=lambda locale: encode_indexes(index_project(project.root, locale)),
@@ -60,6 +64,13 @@ def describe_layout(project: ProjectState, site_dir: Path | None) -> Site:
         sources=list_inputs(project),
         root_redirects=tuple(map(folder_uri, project.adoption.pages)),
     )
+
+
+def list_image_hosts(project: ProjectState) -> tuple[str, ...]:
+    """Return the sorted origins of the images that descriptions show."""
+    texts = project.outline.commonmark if project.config.texts.images else ()
+    urls = (url for text in texts for url in list_images(rewrite_urls(text, project.config.address_links)))
+    return tuple(sorted({f"https://{urlsplit(url).netloc.lower()}" for url in urls}))
 
 
 def list_redirects(project: ProjectState) -> tuple[tuple[str, str], ...]:

@@ -16,7 +16,13 @@ from typing import TYPE_CHECKING, TypeVar
 import msgspec
 from msgspec.structs import replace
 
-from apiglot.commands.publishing.building import create_indexer, describe_layout, list_redirects, list_untranslated
+from apiglot.commands.publishing.building import (
+    create_indexer,
+    describe_layout,
+    list_image_hosts,
+    list_redirects,
+    list_untranslated,
+)
 from apiglot.commands.publishing.coverage import plan_progress_files, render_progress
 from apiglot.commands.publishing.generating import create_writer, plan_docs
 from apiglot.commands.publishing.page_keys import PageKeys
@@ -47,6 +53,7 @@ class _Entry(Record, frozen=True, kw_only=True):
 class _Summary(_Entry, frozen=True, kw_only=True):
     progress: dict[str, bytes]
     redirects: tuple[tuple[str, str], ...]
+    image_hosts: tuple[str, ...]
 
 
 class _Model(_Entry, frozen=True, kw_only=True):
@@ -133,6 +140,7 @@ class GeneratedFiles:
         return replace(
             describe_layout(project, site_dir),
             redirects=self._summary.redirects,
+            image_hosts=self._summary.image_hosts,
             schemas=self._list_schemas if project.config.schemas else None,
             indexes=self._encode_indexes,
             is_incremental=self._has_cache,
@@ -169,7 +177,11 @@ class GeneratedFiles:
             _Summary,
             "summary",
             project.languages.targets,
-            lambda _: _Summary(progress=render_progress(project), redirects=list_redirects(project)),
+            lambda _: _Summary(
+                progress=render_progress(project),
+                redirects=list_redirects(project),
+                image_hosts=list_image_hosts(project),
+            ),
         )
 
     def _list_untranslated(self, locale: str) -> tuple[str, ...]:

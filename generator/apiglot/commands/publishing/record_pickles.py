@@ -18,6 +18,7 @@ _OTHER_NAMES = frozenset(
         ("apiglot.i18n.texts", "Path"),
         ("apiglot.model.types", "Json"),
         ("apiglot.model.types", "parse_type"),
+        ("apiglot.text.commonmark", "CommonMark"),
         ("msgspec._core", "UNSET"),
         ("msgspec._utils", "rebuild"),
     }

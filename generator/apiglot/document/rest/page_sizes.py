@@ -19,7 +19,7 @@ from apiglot.document.nodes import (
     Phrase,
     Sample,
 )
-from apiglot.text.blocks import Block, CodeBlock, EnumTable, ListBlock, Paragraph
+from apiglot.text.blocks import Block, CodeBlock, Divider, EnumTable, Fold, ListBlock, Paragraph, Quote, unwrap
 
 _OPERATION, _GROUP, _ENTRY, _SAMPLE, _RESPONSE = 1_500, 300, 150, 500, 250
 _TEXT, _PHRASE, _VALUE, _LINK, _CODE_BLOCK, _TOKEN = 60, 60, 20, 60, 150, 27
@@ -108,6 +108,8 @@ def _measure_blocks(blocks: Iterable[Block]) -> int:
             size += _measure_code(block.text, is_highlighted=block.language not in {"", "text"})
         elif isinstance(block, ListBlock):
             size += sum(_measure_prose(item.text) + _measure_blocks(item.blocks) for item in block.items)
+        elif isinstance(block, Quote | Fold | Divider):
+            size += _VALUE + _measure_blocks(unwrap(block))
         elif isinstance(block, EnumTable):
             for row in block.values:
                 size += _VALUE + len(row.value) + _measure_prose(row.text) + _measure_blocks(row.blocks)

@@ -46,7 +46,7 @@ def find_msgid_changes(api: Api, splits: Splits, known: Collection[str]) -> Iter
     seen = set()
     for described in iter_descriptions(api):
         path = described.path
-        texts = iter_texts(parse_description(described.text).blocks)
+        texts = iter_texts(parse_description(str(described.text)).blocks)
         keys = tuple((find_context(splits, path.at(number)), text) for number, text in enumerate(texts, 1))
         had_badges = not (path.part or path.owner.startswith("operations/"))
         if (case := (described.text, keys, had_badges, untrimmed.get(path))) in seen:
@@ -64,7 +64,7 @@ def _find_cuts(described: Described, keys: Sequence[MessageKey], splits: Splits)
     # Its patterns take long to compile, and few projects have anything to migrate.
     from apiglot.i18n.migrations.msgid_cuts import find_cut_sentences, split_as_released  # noqa: PLC0415
 
-    blocks = parse_description(described.text).blocks
+    blocks = parse_description(str(described.text)).blocks
     paragraphs = [block.text for block in blocks if isinstance(block, Paragraph)]
     values = {each.value for block in blocks if isinstance(block, EnumTable) for each in block.values}
     cut = find_cut_sentences(paragraphs, values)
@@ -89,7 +89,7 @@ def _find_cuts(described: Described, keys: Sequence[MessageKey], splits: Splits)
 
 
 def _find_boilerplate(described: Described, keys: Sequence[MessageKey], untrimmed: str) -> Iterator[MsgidChange]:
-    old_texts = list(iter_texts(parse_description(untrimmed).blocks))
+    old_texts = list(iter_texts(parse_description(str(untrimmed)).blocks))
     for context, text in keys:
         words = set(text.split())
         if text not in old_texts and (old := next((each for each in old_texts if words <= set(each.split())), "")):

@@ -59,7 +59,7 @@ def find_joined_quotes(api: Api, splits: Splits) -> Iterator[JoinedQuote]:
                 (find_context(splits, described.path.at(number)), text)
                 for number, text in enumerate(iter_texts(parse_description(source).blocks), 1)
             ]
-            for source in (separated, described.text)
+            for source in (separated, str(described.text))
         )
         start = 0
         for key in new_keys:

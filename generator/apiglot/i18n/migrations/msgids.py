@@ -4,6 +4,7 @@ Catalogs are migrated in memory when they are read, so `build` publishes the sam
 only adds translations: the old entries stay, and `update` moves them to the archive.
 
     msgid_changes.py   which of today's messages had another msgid
+    msgid_commonmark.py  REST descriptions, which had another parser before format 6
     msgid_cuts.py      the sentences that 9a36c76 cut out
     msgid_quotes.py    block quotes, which had a message for each line before format 3
     msgid_rewrites.py  an old translation, adapted to the new msgid
@@ -24,6 +25,12 @@ from apiglot.i18n.glossary import Glossary
 from apiglot.i18n.grammar import fill_placeholders
 from apiglot.i18n.messages import FLAG, Splits, match_pattern
 from apiglot.i18n.migrations.msgid_changes import MsgidChange, find_msgid_changes
+from apiglot.i18n.migrations.msgid_commonmark import (
+    ReparsedDescription,
+    carry_translations,
+    find_reparsed_descriptions,
+    has_commonmark_messages,
+)
 from apiglot.i18n.migrations.msgid_quotes import (
     JoinedQuote,
     find_joined_quotes,
@@ -63,6 +70,10 @@ def migrate_catalogs(catalogs: Catalogs, load_api: Callable[[], Api], splits: Sp
     def find_quotes() -> list[JoinedQuote]:
         return list(find_joined_quotes(load_api(), splits))
 
+    @cache
+    def find_reparsed() -> list[ReparsedDescription]:
+        return list(find_reparsed_descriptions(load_api(), splits))
+
     is_late = any(map(has_joined_quotes, catalogs.pots))
     migrated: list[Catalog] = []
     for locale in dict.fromkeys(catalog.locale for catalog in catalogs.catalogs):
@@ -71,6 +82,9 @@ def migrate_catalogs(catalogs: Catalogs, load_api: Callable[[], Api], splits: Sp
             files = _LocaleMigration(files, catalogs.glossary(locale)).apply(find_changes())
         if has_quoted_lines(files, catalogs.pots):
             files = _LocaleMigration(files, catalogs.glossary(locale)).join_quotes(find_quotes(), is_late=is_late)
+        if _may_have_old_rest_messages(files, catalogs.pots):
+            is_upgraded = any(map(has_commonmark_messages, catalogs.pots))
+            files = _LocaleMigration(files, catalogs.glossary(locale)).reparse(find_reparsed(), is_late=is_upgraded)
         migrated += files
     return replace(catalogs, catalogs=tuple(migrated))
 
@@ -84,6 +98,16 @@ def _has_first_format(files: Iterable[Catalog], pots: Sequence[Catalog]) -> bool
         entry.msgstr and key not in current
         for catalog in files
         if catalog.domain not in {UI, ARCHIVE} and not read_format(catalog)
+        for key, entry in catalog.by_key.items()
+    )
+
+
+def _may_have_old_rest_messages(files: Iterable[Catalog], pots: Sequence[Catalog]) -> bool:
+    current = {key for pot in pots if has_commonmark_messages(pot) for key in pot.by_key}
+    return any(
+        entry.msgstr and key not in current
+        for catalog in files
+        if catalog.domain not in {UI, ARCHIVE} and not has_commonmark_messages(catalog)
         for key, entry in catalog.by_key.items()
     )
 
@@ -131,6 +155,15 @@ class _LocaleMigration:
             if entry and not (is_late and entry.has_note(ENGLISH_NOTE)):
                 candidates.append((entry, quote.old[0], quote.domain))
         return self._adopt(candidates)
+
+    def reparse(self, descriptions: Iterable[ReparsedDescription], *, is_late: bool) -> list[Catalog]:
+        """Return the files with entries for the messages that the CommonMark parser finds. See `join_quotes`."""
+        candidates = []
+        for description in descriptions:
+            for entry, old in carry_translations(description, self._live, ENGLISH_NOTE):
+                if not (is_late and entry.has_note(ENGLISH_NOTE)):
+                    candidates.append((entry, old, description.domain))
+        return self._adopt(candidates) if candidates else list(self._files)
 
     def _adopt(self, candidates: Iterable[tuple[Entry, MessageKey, str]]) -> list[Catalog]:
         """Add entries to the files. Each comes with its old key, and with the domain to use if no file has that key."""

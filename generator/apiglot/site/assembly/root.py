@@ -36,7 +36,7 @@ def write_root(staged: Path, locales: tuple[BuiltLocale, ...], site: Site) -> tu
     for name in HOST_FILES:
         if (path := site.project / site.docs / name).is_file():
             write_file(staged / name, path.read_bytes())
-    write_file(staged / POLICY_FILE, f"{format_policy(hashes)}\n")
+    write_file(staged / POLICY_FILE, f"{format_policy(hashes, site.image_hosts)}\n")
     for each in locales:
         # A kept locale has the redirects that fit its pages.
         if each.is_kept:

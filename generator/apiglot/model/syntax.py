@@ -1,0 +1,63 @@
+"""Mark the descriptions that are CommonMark: those of the sources that the import recognized as REST APIs."""
+
+from __future__ import annotations
+
+from functools import cache
+from typing import Any, TypeVar, get_args, get_type_hints
+
+from msgspec.structs import replace
+
+from apiglot.model.api import Api, CommonDefinition
+from apiglot.record import Record
+from apiglot.text.commonmark import CommonMark
+
+_T = TypeVar("_T")
+
+
+def list_rest_sources(api: Api) -> frozenset[str]:
+    """Return the sources that have REST operations and no kinds."""
+    with_operations = {operation.source for operation in api.discovery if operation.is_rest}
+    return frozenset(with_operations - {page.source for page in api.resources})
+
+
+def is_commonmark_page(page: CommonDefinition, rest_sources: frozenset[str]) -> bool:
+    """Return whether a type is described in CommonMark. A REST API can embed those of Kubernetes."""
+    return page.source in rest_sources and not page.definitions[0].name.startswith("io.k8s.")
+
+
+def mark_commonmark(api: Api, rest_sources: frozenset[str]) -> Api:
+    """Return an equal model whose REST descriptions are `CommonMark`. Titles and summaries stay plain text."""
+    keys = {key for operation in api.discovery if operation.is_rest for key in operation.parameters}
+    if not rest_sources and not any(operation.is_rest for operation in api.discovery):
+        return api
+    return replace(
+        api,
+        sources=_mark(api.sources),
+        common=tuple(_mark(page) if is_commonmark_page(page, rest_sources) else page for page in api.common),
+        discovery=tuple(_mark(operation) if operation.is_rest else operation for operation in api.discovery),
+        parameters=tuple(_mark(parameter) if parameter.key in keys else parameter for parameter in api.parameters),
+    )
+
+
+def _mark(node: _T) -> _T:
+    if isinstance(node, tuple):
+        return tuple(map(_mark, node))  # type: ignore[return-value]
+    changes = {}
+    cls: type = type(node)
+    for name in _list_described_attributes(cls):
+        if value := getattr(node, name):
+            changes[name] = CommonMark(value) if name == "description" else _mark(value)
+    return replace(node, **changes) if changes else node  # type: ignore[type-var]
+
+
+@cache
+def _list_described_attributes(cls: type) -> tuple[str, ...]:
+    hints = get_type_hints(cls) if issubclass(cls, Record) else {}
+    return tuple(name for name, hint in hints.items() if name == "description" or _has_description(hint, frozenset()))
+
+
+def _has_description(hint: Any, seen: frozenset[type]) -> bool:
+    if isinstance(hint, type) and issubclass(hint, Record) and hint not in seen:
+        hints = get_type_hints(hint)
+        return "description" in hints or any(_has_description(each, seen | {hint}) for each in hints.values())
+    return any(_has_description(each, seen) for each in get_args(hint))

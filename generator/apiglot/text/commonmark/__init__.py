@@ -1,0 +1,21 @@
+"""The parser for the descriptions of REST APIs, which are CommonMark with tables and HTML.
+
+    repairs.py    the few rewrites that come before the library's parser
+    events.py     the events of that parser
+    structure.py  events and HTML tags to blocks; boxes.py holds the open containers
+    tags.py       finds HTML tags, and tells them from placeholders
+    inline.py     one text, in any language, to the markup that `parse_spans` reads
+
+The library is pyromark, because it gives the position of every event.
+"""
+
+
+class CommonMark(str):
+    """A description that is known to be CommonMark. Any other string is read as a Go comment."""
+
+    __slots__ = ()
+
+
+def copy_syntax(original: str, text: str) -> str:
+    """Return a text, such as a translation, with the syntax of another."""
+    return CommonMark(text) if isinstance(original, CommonMark) else text

@@ -1,0 +1,127 @@
+"""The containers that are open while a description is parsed, and the blocks that each becomes."""
+
+from __future__ import annotations
+
+from dataclasses import dataclass, field
+from typing import Literal
+
+from apiglot.text.blocks import Block, Fold, Item, ListBlock, Paragraph, Quote, Table
+
+Kind = Literal["root", "quote", "list", "item", "table", "row", "cell", "fold", "summary", "heading"]
+MAX_COLUMNS = 64
+Position = tuple[int, int]
+
+
+class Positions:
+    """The range in the source of each text. Equal texts can be in several places, so they go by identity."""
+
+    def __init__(self) -> None:
+        self._by_id: dict[int, tuple[object, Position]] = {}
+
+    def __getitem__(self, node: object) -> Position:
+        return self._by_id[id(node)][1]
+
+    def __setitem__(self, node: object, position: Position) -> None:
+        # Holding the node keeps its id from being reused.
+        self._by_id[id(node)] = node, position
+
+
+@dataclass
+class Box:
+    """An open container."""
+
+    kind: Kind
+    start: int
+    """Where its content starts, or its marker if it is Markdown."""
+    tag: str = ""
+    """The element's name; empty for Markdown."""
+    attributes: dict[str, str] = field(default_factory=dict)
+    blocks: list[Block] = field(default_factory=list)
+    """Its content, apart from `parts`."""
+    parts: list[Box] = field(default_factory=list)
+    """The closed items, rows, cells or summary."""
+    has_markdown_blocks: bool = False
+
+    def read_number(self, attribute: str, default: int, limit: int) -> int:
+        """Return a numeric attribute."""
+        value = self.attributes.get(attribute, "")
+        return min(int(value[:10]), limit) if value.isascii() and value.isdecimal() else default
+
+
+def convert_box(box: Box, positions: Positions) -> list[Block]:
+    """Return the blocks of a closed container. Text that is outside its items or cells comes first."""
+    match box.kind:
+        case "list":
+            return [*box.blocks, *_convert_list(box, positions)]
+        case "table":
+            return [*box.blocks, *_convert_table(box)]
+        case "quote":
+            return [Quote(blocks=tuple(box.blocks))] if box.blocks else []
+        case "fold":
+            return _convert_fold(box)
+    return box.blocks
+
+
+def _convert_list(box: Box, positions: Positions) -> list[Block]:
+    items = []
+    for part in box.parts:
+        match part.blocks:
+            case [Paragraph() as first, *others]:
+                items.append(Item(text=first.text, blocks=tuple(others)))
+                positions[items[-1]] = positions[first]
+            case others:
+                items.append(Item(text="", blocks=tuple(others)))
+    if not items:
+        return []
+    if box.tag != "ol" and "start" not in box.attributes:
+        return [ListBlock(items=tuple(items))]
+    start, letters = box.read_number("start", 1, 999_999_999), box.attributes.get("type") == "a"
+    return [ListBlock(ordered=True, start=start, letters=letters, items=tuple(items))]
+
+
+def _convert_table(box: Box) -> list[Block]:
+    rows = [row for row in box.parts if row.parts]
+    stray = [block for row in box.parts for block in row.blocks]
+    if not rows:
+        return stray
+    if not all(_is_simple(cell) for row in rows for cell in row.parts):
+        # A cell of Markdown holds one line, so each row becomes an item.
+        items = (Item(text="", blocks=tuple(block for cell in row.parts for block in cell.blocks)) for row in rows)
+        return [*stray, ListBlock(items=tuple(items))]
+
+    grid = _lay_out_cells(rows)
+    if all(cell.tag == "td" for cell in rows[0].parts) or {cell.tag for cell in rows[0].parts} == {"th", "td"}:
+        grid.insert(0, {})
+    width = max(max(row, default=0) for row in grid) + 1
+    empty = Paragraph(text="")
+    return [*stray, Table(rows=tuple(tuple(row.get(column, empty) for column in range(width)) for row in grid))]
+
+
+def _is_simple(cell: Box) -> bool:
+    return len(cell.blocks) <= 1 and all(isinstance(block, Paragraph) for block in cell.blocks)
+
+
+def _lay_out_cells(rows: list[Box]) -> list[dict[int, Paragraph]]:
+    """Return the texts of each row by column. A cell that spans others leaves them empty."""
+    grid = []
+    taken_until: dict[int, int] = {}
+    for number, row in enumerate(rows):
+        texts, column = {}, 0
+        for cell in row.parts:
+            while taken_until.get(column, 0) > number:
+                column += 1
+            texts[column] = next((each for each in cell.blocks if isinstance(each, Paragraph)), Paragraph(text=""))
+            width = max(1, cell.read_number("colspan", 1, MAX_COLUMNS - column))
+            for spanned in range(column, column + width):
+                taken_until[spanned] = number + cell.read_number("rowspan", 1, len(rows))
+            column += width
+        grid.append(texts)
+    return grid
+
+
+def _convert_fold(box: Box) -> list[Block]:
+    match [*(block for summary in box.parts for block in summary.blocks)]:
+        case [Paragraph() as summary, *others] if others or box.blocks:
+            return [Fold(summary=summary, blocks=(*others, *box.blocks))]
+        case others:
+            return [*others, *box.blocks]

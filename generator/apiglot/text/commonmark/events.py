@@ -1,0 +1,36 @@
+"""The events of the CommonMark library, with positions in characters instead of bytes."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+from itertools import accumulate
+from typing import Any
+
+import pyromark
+
+
+def iter_events(text: str) -> Iterator[tuple[str, Any, int, int]]:
+    """Yield the name, the value and the range in characters of each event. A code block comes with its content."""
+    events: Any = iter(pyromark.events_with_range(text, options=pyromark.Options.ENABLE_TABLES))
+    if text.isascii():
+        indexes: Any = range(len(text) + 1)
+    else:
+        offsets = accumulate((len(character.encode()) for character in text), initial=0)
+        indexes = {offset: index for index, offset in enumerate(offsets)}
+
+    for event, span in events:
+        name, value = _unwrap(event)
+        if name == "End":
+            value, _ = _unwrap(value)
+        elif name == "Start":
+            name, value = _unwrap(value)
+        if name == "CodeBlock":
+            parts = []
+            while "Text" in (inner := next(events)[0]):
+                parts.append(inner["Text"])
+            value = value, "".join(parts)
+        yield name, value, indexes[span["start"]], indexes[span["end"]]
+
+
+def _unwrap(event: Any) -> tuple[str, Any]:
+    return (event, None) if isinstance(event, str) else next(iter(event.items()))

@@ -1,0 +1,291 @@
+"""Read one text of a CommonMark description, in any language, as the inline content of its block.
+
+The result has only the markup that `parse_spans` cannot misread, and stand-ins for the signs that are literal.
+"""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Callable, Container
+from dataclasses import dataclass, field
+from functools import lru_cache
+from typing import Any
+from urllib.parse import quote
+
+import pyromark
+
+from apiglot.text.commonmark.tags import BLOCK_ELEMENTS, Tag, list_closed_elements, parse_tag, read_code
+from apiglot.text.emphasis import protect_quoted_marks
+from apiglot.text.html_tags import strip_harmless_tags
+from apiglot.text.inline import IMAGE_URL, PAGE_SCHEME, iter_nested_spans, page_target
+from apiglot.text.lines import normalize_text
+from apiglot.text.stand_ins import (
+    CLOSING,
+    IMAGE,
+    LINE_BREAK,
+    OPENING,
+    URL_END,
+    make_closing,
+    make_literal,
+    make_opening,
+    restore_signs,
+)
+from apiglot.text.urls import BARE_URL, ENCLOSED_URL, strip_url_punctuation
+
+QUOTE = re.compile(r"\A(?:> ?)++(?![\d=]|\Z)")
+"""The markers of a block quote. "> 0" is a comparison, whatever CommonMark says."""
+_HEADING = re.compile(r"#{1,6} +(?!of )(\S.*?)(?: +#+)?")
+_LOCAL_TARGET = re.compile(r"mailto:|(?![\w\s+.-]+:)")
+_CODE_OR_BREAK = re.compile(
+    r"(?<!`)(`+)(?!`).{1,1000}?(?<!`)\1(?!`)|(?P<break>(?<!\\)</?br\s*/?>|(?<=[^\s\\])\\ (?=\S))", re.IGNORECASE
+)
+_SIGN = re.compile(r"[*`<\\]|(?<![^\W_])_|_(?![^\W_])|\](?=\()")
+_KINDS = {"b": "Strong", "strong": "Strong", "i": "Emphasis", "em": "Emphasis", "a": "Link"}
+_WRAPPERS = frozenset({"abbr", "big", "font", "ins", "mark", "nobr", "picture", "small", "source", "span", "u", "wbr"})
+"""Elements that `strip_harmless_tags` leaves if a text has only one of their tags."""
+_COMPONENT = re.compile(r"</?[A-Z][a-z]+(?:[A-Z][a-z]+)*\b")
+"""A tag of MDX, such as `<Note>`."""
+_MAX_NESTING = 20
+
+LinkResolver = Callable[[str], str]
+"""Maps a relative link target to the result of `page_target`, or to "" if the reference has no such page."""
+
+
+def keep_target(target: str) -> str:
+    """Resolve a relative link to a page named after its target, for comparing texts without the reference."""
+    path, _, anchor = target.partition("#")
+    return page_target(quote(path), quote(anchor)) if _LOCAL_TARGET.match(target) else ""
+
+
+def read_inline(text: str, resolve: LinkResolver = lambda _: "", images: Container[str] | None = None) -> str:
+    """Return one text in the form that `parse_spans` reads.
+
+    Args:
+        text: A msgid or its translation, with the markers of a quote or a heading if it has them.
+        resolve: Finds the pages that relative links lead to.
+        images: The URLs of the images to show; any other is a link. Default: all.
+    """
+    text = QUOTE.sub("", text)
+    heading = _HEADING.fullmatch(text)
+    text = _CODE_OR_BREAK.sub(lambda match: LINE_BREAK if match["break"] else match[0], heading[1] if heading else text)
+    text = re.sub(BARE_URL, _protect_url, protect_quoted_marks(text))
+    reader = _Reader(strip_harmless_tags(text) if "<" in text else text, resolve, images)
+    markup = re.sub(rf" ?{LINE_BREAK}[ {LINE_BREAK}]*", LINE_BREAK, reader.read(is_strong=bool(heading)))
+    markup = markup.strip(f" {LINE_BREAK}")
+    return make_literal("#") + markup[1:] if markup.startswith("#") else markup
+
+
+@lru_cache(maxsize=4096)
+def list_images(text: str) -> tuple[str, ...]:
+    """Return the URLs of the images in a text."""
+    if "![" not in text and "<img" not in text.lower():
+        return ()
+    return tuple(span.href for span in iter_nested_spans(read_inline(text)) if span.is_image)
+
+
+def _protect_url(match: re.Match[str]) -> str:
+    """An underscore or a star in a bare URL is part of it."""
+    url = strip_url_punctuation(match[0])
+    return re.sub(r"(?<!\\)[*_]", lambda sign: make_literal(sign[0]), url) + match[0][len(url) :]
+
+
+@dataclass
+class _Element:
+    """Emphasis, a link or an image whose end has not been read yet."""
+
+    kind: str
+    target: str = ""
+    typed: str = ""
+    tag: str = ""
+    parts: list[str] = field(default_factory=list)
+
+
+class _Reader:
+    def __init__(self, text: str, resolve: LinkResolver, images: Container[str] | None) -> None:
+        # After a word, no sign can start a block.
+        self._source = f"x {text}".encode()
+        self._closed = list_closed_elements(text)
+        self._resolve = resolve
+        self._images = images
+        self._open = [_Element("")]
+        self._pending: list[str] = []
+        self._list_numbers: list[int | None] = []
+        self._done = 0
+
+    def read(self, *, is_strong: bool) -> str:
+        events: Any = pyromark.events_with_range(self._source.decode())
+        for event, span in events:
+            if span["start"] >= self._done and isinstance(event, dict):
+                self._read_event(event, span["start"], span["end"])
+        while len(self._open) > 1:
+            self._close()
+        self._write("")
+        markup = "".join(self._open[0].parts).removeprefix("x").strip()
+        return _emphasize(markup, "Strong") if is_strong else markup
+
+    def _read_event(self, event: Any, start: int, end: int) -> None:
+        match event:
+            case {"Text": text}:
+                self._pending.append(normalize_text(text).replace("\n", " "))
+            case {"Code": code}:
+                self._write(_write_code(code))
+            case {"InlineHtml": markup}:
+                self._read_html(markup, end)
+            case {"Start": "Strong" | "Emphasis" as kind}:
+                self._start(_Element(kind))
+            case {"Start": {"Link": link} | {"Image": link} as tag}:
+                typed = self._source[start:end].decode()
+                target = "mailto:" * (link["link_type"] == "Email") + restore_signs(link["dest_url"])
+                self._start(_Element(next(iter(tag)), target, typed))
+            case {"End": "Strong" | "Emphasis" | "Link" | "Image" as kind}:
+                self._end(kind, "")
+
+    def _read_html(self, markup: str, end: int) -> None:
+        tag = parse_tag(markup)
+        # A handler shows that someone meant to run code, and readers should see that.
+        if tag is None or any(name.startswith("on") for name in tag.attributes):
+            self._pending.append(markup)
+        elif tag.name == "img" and "src" in tag.attributes:
+            image = _Element("Image", restore_signs(tag.attributes["src"]), markup)
+            self._write(self._write_link(image, _write_text(tag.attributes.get("alt", ""), is_label=True)))
+        elif not tag.is_markup(self._closed) and not self._opens_formatting(tag, end - len(markup), end):
+            self._pending.append(markup)
+        elif tag.name in ("code", "kbd", "pre", "samp", "tt"):
+            self._read_code(tag, end)
+        elif tag.name in _KINDS and tag.is_closing:
+            self._end(_KINDS[tag.name], tag.name)
+        elif tag.name in _KINDS:
+            self._start(_Element(_KINDS[tag.name], restore_signs(tag.attributes.get("href", "")), markup, tag.name))
+        elif tag.name in BLOCK_ELEMENTS:
+            self._write(self._write_block_tag(tag))
+        elif tag.name not in _WRAPPERS and not _COMPONENT.match(markup):
+            self._pending.append(markup)
+
+    def _opens_formatting(self, tag: Tag, start: int, end: int) -> bool:
+        """Return whether a text starts with bold or emphasis that a later paragraph closes: `<b>Note`, not `<b> is`."""
+        return (
+            tag.name in _KINDS
+            and start == len("x ")
+            and self._source[end : end + 4].decode(errors="ignore")[:1].isalpha()
+        )
+
+    def _read_code(self, tag: Tag, start: int) -> None:
+        closing = re.compile(rf"</{tag.name}\s*>".encode(), re.IGNORECASE).search(self._source, start)
+        if closing and not tag.is_closing:
+            code = read_code(self._source[start : closing.start()].decode()).strip("`")
+            # Only an author who doubles every backslash has escaped them.
+            self._write(_write_code(code if "\\" in code.replace("\\\\", "") else code.replace("\\\\", "\\")))
+            self._done = closing.end()
+
+    def _write_block_tag(self, tag: Tag) -> str:
+        """A cell has only lines, so an item in it is a line with a marker."""
+        if tag.name in ("ul", "ol"):
+            numbers = self._list_numbers
+            self._list_numbers = numbers[:-1] if tag.is_closing else [*numbers, 0 if tag.name == "ol" else None]
+        if tag.name != "li" or tag.is_closing:
+            return LINE_BREAK
+        if not self._list_numbers or (number := self._list_numbers[-1]) is None:
+            return f"{LINE_BREAK}• "
+        self._list_numbers[-1] = number + 1
+        return f"{LINE_BREAK}{number + 1}. "
+
+    def _start(self, element: _Element) -> None:
+        self._write("")
+        self._open.append(element)
+
+    def _end(self, kind: str, tag: str) -> None:
+        for index in reversed(range(max(1, len(self._open) - _MAX_NESTING), len(self._open))):
+            if (self._open[index].kind, self._open[index].tag) == (kind, tag):
+                while len(self._open) > index:
+                    self._close()
+                return
+
+    def _close(self) -> None:
+        self._write("")
+        element = self._open.pop()
+        content = "".join(element.parts)
+        is_link = element.kind in ("Link", "Image")
+        self._write(self._write_link(element, content) if is_link else _emphasize(content, element.kind))
+
+    def _write(self, markup: str) -> None:
+        """Add the pending text, then some markup."""
+        parts = self._open[-1].parts
+        if self._pending:
+            is_label = any(each.kind in ("Link", "Image") for each in self._open[-_MAX_NESTING:])
+            parts.append(_write_text("".join(self._pending), is_label=is_label))
+            self._pending = []
+        if markup:
+            # The backticks of two code spans must not touch.
+            parts.append(URL_END + markup if markup[0] == "`" and parts and parts[-1].endswith("`") else markup)
+
+    def _write_link(self, element: _Element, label: str) -> str:
+        """Return a link without its title. An unknown relative target would break on this site, so it is only shown."""
+        target = element.target
+        is_nested = any(each.kind in ("Link", "Image") for each in self._open[-_MAX_NESTING:])
+        url = quote(target, safe=":/?#@!$&()*+,;=%")
+        if element.kind == "Image" and re.fullmatch(IMAGE_URL, url) and (self._images is None or url in self._images):
+            description = re.sub(f"[`{OPENING}{CLOSING}]|{IMAGE[1]}[^{IMAGE}]*{IMAGE[2]}|{IMAGE[0]}", "", label)
+            return f"{IMAGE[0]}{description}{IMAGE[1]}{url}{IMAGE[2]}"
+        if is_nested or not target or target.startswith(PAGE_SCHEME):
+            return label
+        if target.startswith(("http://", "https://")):
+            return _write_web_link(label, target, url)
+        if label.strip() and (page := self._resolve(target)):
+            return f"[{label}]({page})"
+        if not _LOCAL_TARGET.match(target) and not element.typed.startswith(f"<{target}"):
+            return _write_text(element.typed) + (label + _write_text("</a>") if element.tag else "")
+        shown = target.removeprefix("mailto:")
+        return label if restore_signs(label) in (shown, target) else f"{label} ({_write_code(shown)})".lstrip()
+
+
+def _write_web_link(label: str, target: str, url: str) -> str:
+    if not re.fullmatch(r"[^()]*(?:\([^()]*\)[^()]*)*", url):
+        url = url.replace("(", "%28").replace(")", "%29")
+    if restore_signs(label).strip() not in ("", target):
+        return f"[{label}]({url})"
+    return next((f"<{each}>" for each in (target, url) if re.fullmatch(ENCLOSED_URL, each)), _escape_signs(target))
+
+
+def _write_text(text: str, *, is_label: bool = False) -> str:
+    """Make the signs of a text literal, except those of its URLs."""
+    if is_label:
+        return re.sub(r"[\[\]]", lambda sign: make_literal(sign[0]), _escape_signs(text))
+    text = re.sub(
+        r"https?://\S+", lambda url: url[0].replace(make_literal("_"), "_").replace(make_literal("*"), "*"), text
+    )
+    parts: list[str] = []
+    done = 0
+    for match in re.finditer(BARE_URL, text):
+        url = strip_url_punctuation(match[0])
+        parts += (_escape_signs(text[done : match.start()]), url)
+        done = match.start() + len(url)
+    return "".join(parts) + _escape_signs(text[done:])
+
+
+def _escape_signs(text: str) -> str:
+    return _SIGN.sub(lambda sign: make_literal(sign[0]), text)
+
+
+def _write_code(code: str) -> str:
+    code = " ".join(restore_signs(code).split("\n"))
+    return f"`{code.replace('`', make_literal('`'))}`" if code.strip() else code[:1]
+
+
+def _emphasize(content: str, kind: str) -> str:
+    """Return bold or emphasis. `parse_spans` reads one more level inside it, whose marks are underscores."""
+    words = content.strip()
+    if not words:
+        return content
+    inner, depth = [], 0
+    for piece in re.split(f"({OPENING[0]}+|{OPENING[1]}+|{CLOSING[0]}+|{CLOSING[1]}+)", words):
+        if piece and piece[0] in OPENING + CLOSING:
+            is_opening = piece[0] in OPENING
+            depth += is_opening
+            if depth == 1:
+                inner.append((make_opening if is_opening else make_closing)("_" * min(2, len(piece))))
+            depth -= not is_opening
+        else:
+            inner.append(piece)
+    mark = "**" if kind == "Strong" else "*"
+    before, _, after = content.partition(words)
+    return f"{before}{make_opening(mark)}{''.join(inner)}{make_closing(mark)}{after}"

@@ -1,0 +1,50 @@
+"""Parse a Go comment, as Kubernetes and CRDs have them: prose with only the markup that cannot be anything else."""
+
+from __future__ import annotations
+
+import re
+
+from apiglot.text.blocks import Block, EnumTable, Paragraph
+from apiglot.text.lines import Markup, convert_markup, split_joined_lists
+from apiglot.text.parser import Parser, join_lines
+
+_COMPLEX = ("\n", "- ", "* ", "• ", "1. ", "1) ", "0. ", "0) ", "```", "~~~")
+"""A description without any of these is a single paragraph."""
+# `Custom values may be allowed`, but not `no other values are allowed`.
+_OPEN = re.compile(
+    r"(?<!no )\b(?:custom|other|arbitrary) values (?:(?:are|may be|can be) )?(?:also )?(?:allowed|accepted)\b",
+    re.IGNORECASE,
+)
+
+
+def parse_go_comment(text: str) -> tuple[tuple[Block, ...], tuple[str, ...]]:
+    """Return the blocks of a normalized description, and the syntax that they consumed."""
+    return _parse_blocks(convert_markup(text)) or _parse_blocks(Markup(text)) or ((), ())
+
+
+def parse_lines(text: str) -> tuple[Block, ...]:
+    """Return the blocks of a normalized text whose HTML stays as it is."""
+    blocks, _ = _parse_blocks(Markup(text)) or ((), ())
+    return blocks
+
+
+def _parse_blocks(markup: Markup) -> tuple[tuple[Block, ...], tuple[str, ...]] | None:
+    """Return the blocks and the consumed syntax; None if a list marker that replaced a tag would be shown as text."""
+    if not any(mark in markup.text for mark in _COMPLEX):
+        return (Paragraph(text=join_lines([markup.text])),), markup.consumed
+    consumed: list[str] = []
+    blocks = _mark_open_enums(Parser(list(split_joined_lists(markup.text.split("\n"))), consumed).parse())
+    for mark in markup.given:
+        if mark not in consumed:
+            return None
+        consumed.remove(mark)
+    return blocks, (*markup.consumed, *consumed)
+
+
+def _mark_open_enums(blocks: tuple[Block, ...]) -> tuple[Block, ...]:
+    """Mark enum tables as open if a paragraph allows other values."""
+    if not any(isinstance(block, Paragraph) and _OPEN.search(block.text) for block in blocks):
+        return blocks
+    return tuple(
+        EnumTable(values=block.values, open=True) if isinstance(block, EnumTable) else block for block in blocks
+    )
