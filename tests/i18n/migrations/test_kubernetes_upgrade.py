@@ -1,30 +1,22 @@
 """Kubernetes 1.36, fully translated with an earlier release, keeps its translations. This also pins the msgids."""
 
-import os
 import re
-import subprocess
-import sys
 
 import polib
 import pytest
 from apiglot import Project
 from apiglot.i18n.texts import parse_reference
 
+from tests.i18n.migrations.old_release import unpack_release
+
 pytestmark = pytest.mark.slow
 
 
 def translate_with_release(root, commit, module, document, folder):
     """Create a project with a release from the git history, and return its POT entries by a unique marker."""
-    archive = subprocess.run(["git", "archive", commit], cwd=root, capture_output=True, check=False)
-    if archive.returncode:
-        pytest.skip(f"the git history lacks {commit}")
-    release = folder.with_name("release")
-    release.mkdir()
-    folder.mkdir()
-    subprocess.run(["tar", "-x"], cwd=release, input=archive.stdout, check=True)
-    env = os.environ | {"PYTHONPATH": str(release if module == "generator" else release / "generator")}
-    for command in (["init", ".", "--locales", "en,de"], ["import", str(document)], ["update"]):
-        subprocess.run([sys.executable, "-m", module, *command], cwd=folder, env=env, check=True)
+    run = unpack_release(root, commit, module, folder)
+    for command in (["init", ".", "--locales", "en,de"], ["import", document], ["update"]):
+        run(*command)
     marked = {}
     for pot in folder.glob("locales/*.pot"):
         po = polib.pofile(folder / f"locales/de/LC_MESSAGES/{pot.stem}.po")
