@@ -4,6 +4,7 @@ checks:
 commit_pages: false
 diff: {stability: stable, levels: {default-changed: warning}, unreleased: warning, embedded: error,
   deprecated: info, unstable_tags: [experimental]}
+download: false
 edit_uri: https://github.com/example/lamps/edit/main/{path}
 examples: [../config/samples]
 featured_kinds: [Lamp]

@@ -273,6 +273,8 @@ class ConfigFile(Record, frozen=True, kw_only=True):
     `{domain}` and `{text}` for Weblate."""
     schemas: bool = False
     """Publish JSON Schemas with each locale, for editors and manifest validation."""
+    download: bool = True
+    """Offer the OpenAPI document of a REST API for download in each language, without the parts that pages omit."""
     source_root: str = ""
     """The directory that a `$ref` or a symbolic link must stay inside. Default: the directory of the source."""
     strict: bool = False

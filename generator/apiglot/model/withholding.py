@@ -56,6 +56,11 @@ def withhold_requests(api: Api, is_hidden: Callable[[str], bool]) -> Withheld:
     return _Withholder(api, is_hidden, obeys_marks=False).withhold()
 
 
+def find_filtered_values(api: Api, names: Iterable[str], *, obeys_marks: bool) -> dict[Json, Json | UnsetType]:
+    """Return `Withheld.values` for the internal parts together with some types and fields, given by full names."""
+    return _Withholder(api, lambda _: False, obeys_marks=obeys_marks, other_names=names).withhold().values
+
+
 def iter_request_names(api: Api) -> Iterator[str]:
     """Yield every name by which `hide` knows a REST operation or parameter."""
     parameters = {each.key: each for each in api.parameters}
@@ -90,7 +95,9 @@ def _iter_markable(api: Api) -> Iterator[Facts | Operation | Response]:
 
 
 class _Withholder:
-    def __init__(self, api: Api, is_hidden: Callable[[str], bool], *, obeys_marks: bool) -> None:
+    def __init__(
+        self, api: Api, is_hidden: Callable[[str], bool], *, obeys_marks: bool, other_names: Iterable[str] = ()
+    ) -> None:
         self._api = api
         self._is_hidden = is_hidden
         self._obeys_marks = obeys_marks
@@ -103,7 +110,7 @@ class _Withholder:
             self._types |= new
         self._fields = {name: self._find_internal_fields(each) for name, each in self._definitions.items()}
         self._names = self._types | {f"{owner}.{name}" for owner, names in self._fields.items() for name in names}
-        self._values = ValueFilter(self._definitions, self._names)
+        self._values = ValueFilter(self._definitions, self._names.union(other_names))
 
     def withhold(self) -> Withheld:
         api = self._api

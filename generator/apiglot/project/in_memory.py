@@ -40,7 +40,7 @@ class MemoryProject(Project):
     def __init__(
         self, sources: Sequence[str | Path], settings: Mapping[str, object], adopted: str | Path = STANDALONE
     ) -> None:
-        from apiglot.commands.importing.in_memory import import_in_memory, resolve_settings
+        from apiglot.commands.importing.in_memory import import_in_memory, read_given_sources, resolve_settings
 
         text = resolve_settings(settings)
         root = Path(tempfile.mkdtemp(prefix="apiglot-"))
@@ -49,10 +49,14 @@ class MemoryProject(Project):
         super().__init__(root)
         self._sources, self._settings = tuple(map(str, sources)), settings
         self._adoption_name, self._adoption_file = str(adopted), Path(adopted).absolute()
-        self.imported, self.status_lines = import_in_memory(ProjectState(root), self._sources)
+        documents = read_given_sources(ProjectState(root), self._sources)
+        self.imported, self.status_lines = import_in_memory(ProjectState(root), documents)
         """The model, and one line for each input that the import skipped."""
         self.notices = tuple(line.text for line in self.status_lines)
         self.overlays = ()
+        # Standard input and pipes cannot be read again.
+        rest_sources = self.imported.rest_sources()
+        self._rest_documents = tuple(each for each in documents if each.source in rest_sources)
         self._is_model_written = False
 
     @property
@@ -84,6 +88,9 @@ class MemoryProject(Project):
         if "-" in self._sources:
             raise ConfigError("has no file name to export; save it to a file first", where="<stdin>")
         return tuple(read_sources(self, self._sources, "")) if self._sources else super().read_source_files()
+
+    def _read_imported_files(self, source: str) -> tuple[Document, ...]:
+        return tuple(each for each in self._rest_documents if each.source == source)
 
     def _forget_model(self) -> None:
         self._write_model()

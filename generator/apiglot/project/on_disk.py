@@ -209,6 +209,12 @@ class Project(ProjectState):
             raise ConfigError(f"cannot be translated as a document: {reason}", where=name)
         return tuple(read_tracked_sources(self, skip_missing=False))
 
+    def _read_imported_files(self, source: str) -> tuple[Document, ...]:
+        """Read the files of one source, or raise a ConfigError if they are unknown or missing."""
+        from apiglot.commands.importing.tracking import read_tracked_source
+
+        return read_tracked_source(self, source)
+
     def reload(self) -> None:
         """Read the settings, the model and the catalogs again."""
         self.config = load_config(self.root)
@@ -710,7 +716,7 @@ class Project(ProjectState):
             The number of `pages`, the `warnings`, whether the site was `published`, and a `source_warning` if
             the model is behind its sources.
         """
-        from apiglot.commands.checking.source_status import find_source_warning, was_never_imported
+        from apiglot.commands.checking.source_status import find_source_status, was_never_imported
         from apiglot.commands.publishing.generated import GeneratedFiles
         from apiglot.commands.publishing.layout_hint import recommend_layout
         from apiglot.site.assembly.build import build_site
@@ -720,12 +726,15 @@ class Project(ProjectState):
         self._require_site()
         generated = GeneratedFiles(self)
         plan = self._write_site_inputs(generated, selected)
-        source_warning = find_source_warning(self)
+        status = find_source_status(self)
+        source_warning = status.warning
         if strict and was_never_imported(self):
             return BuildReport(published=False, pages=0, source_warning=source_warning)
         whole = generated.describe_site(Path(site_dir) if site_dir else None)
         options = mkdocs or whole.options
         whole = replace(whole, options=replace(options, site_url=site_url or options.site_url))
+        downloads = generated.list_downloads(selected, self._read_imported_files, status.key, status.difference)
+        whole = replace(whole, downloads=downloads)
         if on_generated:
             on_generated(plan)
         wrong_examples = generated.check_model("wrong-examples", self._find_wrong_examples)

@@ -5,6 +5,9 @@ from __future__ import annotations
 from collections.abc import Callable, Iterable
 from pathlib import Path
 
+from msgspec import field
+from msgspec.structs import replace
+
 from apiglot.errors import ApiglotError
 from apiglot.record import Record
 
@@ -31,6 +34,45 @@ class MkDocsOptions(Record, frozen=True, kw_only=True):
     use_directory_urls: bool | None = None
 
 
+class Download(Record, frozen=True, kw_only=True):
+    """An OpenAPI document that readers of one locale can download."""
+
+    path: str
+    """Relative to the locale."""
+    name: str
+    """The name under which a browser saves it."""
+    title: str
+    page: str
+    """The `src_uri` of the page that links to it."""
+    content: bytes = b""
+
+    def omit_content(self) -> Download:
+        """Return the part that pages need."""
+        return replace(self, content=b"")
+
+
+class Downloads(Record, frozen=True, kw_only=True):
+    """The downloads of one locale."""
+
+    files: tuple[Download, ...] = ()
+    notices: tuple[str, ...] = ()
+    """Says why a source has none, or what one lacks."""
+
+    @staticmethod
+    def describe_refusal(source: str, reason: str) -> str:
+        """Return the notice for a source that has no download."""
+        return f"readers cannot download {source}: {reason}. `download: false` turns this off"
+
+    def yield_to(self, docs: Path) -> Downloads:
+        """Return the downloads without those whose path a file of the user's has, given the locale's docs folder."""
+        taken = [each for each in self.files if (docs / each.path).exists()]
+        reason = "the docs folder of a locale has a file of that name, which is published instead; rename it"
+        return Downloads(
+            files=tuple(each for each in self.files if each not in taken),
+            notices=(*self.notices, *(self.describe_refusal(f"the generated {each.path}", reason) for each in taken)),
+        )
+
+
 class Site(Record, frozen=True, kw_only=True):
     """A site to build, with one MkDocs build and one folder per locale."""
 
@@ -51,6 +93,8 @@ class Site(Record, frozen=True, kw_only=True):
     """URLs that a site without locales had. Each redirects to the same URL in the first locale."""
     schemas: Callable[[str], Iterable[tuple[str, bytes]]] | None = None
     """Yields the path and content of each file in a locale's `schemas/`."""
+    downloads: dict[str, Downloads] = field(default_factory=dict)
+    """By locale."""
     indexes: Callable[[str], bytes] | None = None
     """Returns a locale's encoded indexes."""
     reload_indexes: Callable[[str], bytes] | None = None

@@ -35,13 +35,14 @@ def abridge_model(api: Api, config: ConfigFile, edited: Collection[str] = ()) ->
 
     # Types are recognized by their fields, so this comes before any are hidden.
     api, replaced = link_copies(api, linkable, is_pinned) if linkable else (api, {})
-    shown = _hide(api, compile_globs(config.hide)) if config.hide else Visible(api=api)
+    shown = hide_parts(api, compile_globs(config.hide)) if config.hide else Visible(api=api)
     api = resolve_idioms(shown.api)
     shown = replace(shown, api=api if config.operations else strip_request_details(api), replaced=replaced)
     return _compact(shown, linkable.difference(edited), is_pinned) if is_compact else shown
 
 
-def _hide(api: Api, is_hidden: Callable[[str], bool]) -> Visible:
+def hide_parts(api: Api, is_hidden: Callable[[str], bool]) -> Visible:
+    """Apply the `hide` setting."""
     requests = withhold_requests(api, is_hidden)
     shown = apply_hide_rules(requests.api, is_hidden)
     return replace(

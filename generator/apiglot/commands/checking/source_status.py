@@ -25,10 +25,22 @@ _CHANGED = f"the sources have changed since the last import, so the reference is
 _FILE_REFERENCE = re.compile(rb"""\$ref["']?\s*:\s*["']?[\w./]""")
 
 
-class _Status(Record, frozen=True, kw_only=True):
-    key: str
-    """A digest of the sources, the model and the settings."""
+class SourceStatus(Record, frozen=True, kw_only=True):
+    """How the model relates to its sources."""
+
+    key: str = ""
+    """A digest of the sources, the model and the settings. Empty if only an import finds all files of the sources."""
     warning: str = ""
+    """Set if an import would change the model."""
+    is_edited: bool = False
+    """Whether a model file was edited by hand."""
+
+    @property
+    def difference(self) -> str:
+        """Why the sources may say something else than the pages, or ""."""
+        if self.warning:
+            return f"the model does not match the sources; {_ADVICE}"
+        return "the model has manual edits; `apiglot check` lists them" if self.is_edited else ""
 
 
 def was_never_imported(project: ProjectState) -> bool:
@@ -38,33 +50,41 @@ def was_never_imported(project: ProjectState) -> bool:
 
 def find_source_warning(project: ProjectState) -> str:
     """Return a warning if an import would change the model, and otherwise "". Missing sources are left to `check`."""
+    return find_source_status(project).warning
+
+
+def find_source_status(project: ProjectState) -> SourceStatus:
+    """Compare the model with those of its sources that exist."""
     if project.reads_sources_directly:
-        return ""
+        return SourceStatus()
     if was_never_imported(project):
-        return _NEVER_IMPORTED
+        return SourceStatus(warning=_NEVER_IMPORTED)
     try:
-        return _compare_with_sources(project) if _list_source_paths(project) else ""
+        return _compare_with_sources(project) if _list_source_paths(project) else SourceStatus()
     except ApiglotError as error:
-        return f"the reference may be out of date, because the sources cannot be imported: {error}"
+        return SourceStatus(
+            warning=f"the reference may be out of date, because the sources cannot be imported: {error}"
+        )
 
 
 def record_current_sources(project: ProjectState) -> None:
     """Note that all sources have just been imported, so that the next build need not import them to find that out."""
     if not project.reads_sources_directly:
         # A copy, because the project would keep the files that it reads, and its owner may go on to edit them.
-        write_entry(project.root, _ENTRY, _Status(key=_compute_key(ProjectState(project.root, project.config))))
+        write_entry(project.root, _ENTRY, SourceStatus(key=_compute_key(ProjectState(project.root, project.config))))
 
 
-def _compare_with_sources(project: ProjectState) -> str:
+def _compare_with_sources(project: ProjectState) -> SourceStatus:
     key = _compute_key(project)
-    status = read_entry(project.root, _ENTRY, _Status)
+    status = read_entry(project.root, _ENTRY, SourceStatus)
     if not key or status is None or status.key != key:
         from apiglot.commands.checking.model import check_sources  # noqa: PLC0415 - most builds do not need it
 
-        has_changed = any(finding.check == "source-changed" for finding in check_sources(project))
-        status = _Status(key=key, warning=_CHANGED if has_changed else "")
+        found = {finding.check for finding in check_sources(project)}
+        warning = _CHANGED if "source-changed" in found else ""
+        status = SourceStatus(key=key, warning=warning, is_edited="model-edited" in found)
         write_entry(project.root, _ENTRY, status)
-    return status.warning
+    return status
 
 
 def _list_source_paths(project: ProjectState) -> list[str]:

@@ -16,15 +16,19 @@ from apiglot.errors import ConfigError
 from apiglot.model.api import Api
 from apiglot.model.merging import merge_import
 from apiglot.output import StatusLine
-from apiglot.sources import ImportOptions, import_documents
+from apiglot.sources import Document, ImportOptions, import_documents
 from apiglot.workspace.source_files import read_sources
 from apiglot.workspace.state import ProjectState
 
 
-def import_in_memory(empty: ProjectState, sources: tuple[str, ...]) -> tuple[Api, tuple[StatusLine, ...]]:
+def read_given_sources(empty: ProjectState, sources: tuple[str, ...]) -> tuple[Document, ...]:
+    """Read the files that were given, or else those of the `sources` setting."""
+    return tuple(read_sources(empty, sources, "") if sources else read_tracked_sources(empty, skip_missing=False))
+
+
+def import_in_memory(empty: ProjectState, documents: tuple[Document, ...]) -> tuple[Api, tuple[StatusLine, ...]]:
     """Return the model and the notices of a first import, which has no files to plan and no edits to protect."""
     config = empty.config
-    documents = tuple(read_sources(empty, sources, "") if sources else read_tracked_sources(empty, skip_missing=False))
     options = ImportOptions(limits=config.limits, strict=config.strict, drop_internal=config.texts.drop_internal)
     result, names = import_documents(documents, options=options), frozenset(each.source for each in documents)
     api = merge_import(empty.imported, result.api, names, lambda _: False).api

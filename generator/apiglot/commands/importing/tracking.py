@@ -83,6 +83,19 @@ def read_tracked_sources(project: ProjectState, *, skip_missing: bool) -> Iterat
             yield from read_documents(str(root / path), config, root, "" if name in config.sources else name)
 
 
+def read_tracked_source(project: ProjectState, name: str) -> tuple[Document, ...]:
+    """Read the files of one source of the model.
+
+    Raises:
+        ConfigError: They are unknown or missing.
+        SourceError: A file is unreadable.
+    """
+    if reason := dict(iter_unchecked_sources(project)).get(name):
+        raise ConfigError(reason)
+    documents = keep_separate_sources(project, read_tracked_sources(project, skip_missing=True))
+    return tuple(each for each in documents if each.source == name)
+
+
 def keep_separate_sources(project: ProjectState, documents: Iterable[Document]) -> Iterator[Document]:
     """Give the files of a listed glob the source names that the model already has for them."""
     separate = _find_separate_sources(project)

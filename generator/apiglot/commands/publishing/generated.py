@@ -9,7 +9,7 @@ from __future__ import annotations
 
 import os
 from collections.abc import Callable, Iterable
-from functools import cached_property, partial
+from functools import cache, cached_property, partial
 from pathlib import Path
 from typing import TYPE_CHECKING, TypeVar
 
@@ -34,12 +34,14 @@ from apiglot.i18n.entries import MessageKey
 from apiglot.indexes.records import decode_indexes, encode_indexes
 from apiglot.record import Record
 from apiglot.site.cache import InputFiles, digest, digest_values, read_entry, write_entry
-from apiglot.site.records import Site
+from apiglot.site.records import Downloads, Site
 from apiglot.workspace.documents import build_document
 from apiglot.workspace.languages import Languages
 from apiglot.workspace.state import path_in_repository
 
 if TYPE_CHECKING:
+    from apiglot.commands.publishing.downloads import DownloadWriter
+    from apiglot.sources import Document
     from apiglot.workspace.state import ProjectState
 
 
@@ -83,6 +85,10 @@ class _Warnings(_Entry, frozen=True, kw_only=True):
 
 class _Schemas(_Entry, frozen=True, kw_only=True):
     schemas: Schemas
+
+
+class _Downloads(_Entry, frozen=True, kw_only=True):
+    downloads: Downloads
 
 
 _AnyEntry = TypeVar("_AnyEntry", bound=_Entry)
@@ -148,6 +154,47 @@ class GeneratedFiles:
                 (locale, url) for locale in project.languages.targets for url in self._list_untranslated(locale)
             ),
         )
+
+    def list_downloads(
+        self, locales: tuple[str, ...], read_files: Callable[[str], Iterable[Document]], key: str, difference: str
+    ) -> dict[str, Downloads]:
+        """Return the downloads of some locales.
+
+        Args:
+            locales: The locales.
+            read_files: Returns the files of a source.
+            key: A digest of those files. Without one, nothing is taken from the cache.
+            difference: Why they may say something else than the model. There are then no downloads.
+        """
+        project = self._project
+        if not project.config.download:
+            return {}
+        names = self.check_model(
+            "rest-sources", lambda: sorted(project.api.rest_sources() & project.visible.api.rest_sources())
+        )
+        if difference or not names:
+            notices = tuple(Downloads.describe_refusal(name, difference) for name in names)
+            return dict.fromkeys(locales, Downloads(notices=notices))
+
+        @cache
+        def load_writer() -> DownloadWriter:
+            from apiglot.commands.publishing.downloads import DownloadWriter  # noqa: PLC0415 - for REST APIs only
+
+            self.load_model()
+            return DownloadWriter(project, names, read_files)
+
+        def render(locale: str, _: object = None) -> _Downloads:
+            return _Downloads(downloads=load_writer().render(locale))
+
+        found = {}
+        for code in locales:
+            entry = (
+                self._load(_Downloads, f"downloads-{code}", (code,), partial(render, code), key)
+                if key
+                else render(code)
+            )
+            found[code] = entry.downloads.yield_to(project.root / project.config.paths.docs / code)
+        return found
 
     def _encode_indexes(self, locale: str) -> bytes:
         """Return the encoded indexes of a locale."""

@@ -27,6 +27,7 @@ from apiglot.site.records import (
     BuildReport,
     BuildWarning,
     BuiltLocale,
+    Downloads,
     ProgressCallback,
     Site,
     WorkerNeededError,
@@ -46,6 +47,7 @@ def _describe_locale(site: Site, locale: str, staged: Path) -> dict[str, Any]:
         "site_dir": staged / locale,
         "published": site.site_dir.resolve() / locale if site.is_incremental else None,
         "options": site.options,
+        "downloads": tuple(each.omit_content() for each in site.downloads.get(locale, Downloads()).files),
     }
 
 
@@ -148,11 +150,12 @@ def build_site(
         for locale in chosen if site.schemas else ():
             target = staged / locale / SCHEMAS
             shutil.copytree(folder / SCHEMAS / locale, target, copy_function=os.replace, dirs_exist_ok=True)
+        download_notices = _write_downloads(site, chosen, staged)
         skipped = [locale for locale in site.locales if locale not in built]
         kept = keep_locales(site_dir, staged, skipped, default_name=built[chosen[0]].site_name)
         by_locale = built | {each.locale: each for each in kept}
         present = tuple(by_locale[locale] for locale in site.locales if locale in by_locale)
-        notices = write_root(staged, present, site)
+        notices = download_notices + write_root(staged, present, site)
         notices += publish(staged, site_dir)
     details = tuple(dict.fromkeys(line for locale in chosen for line in built[locale].details))
     return BuildReport(
@@ -163,6 +166,17 @@ def build_site(
         details=details,
         rebuild_reasons=tuple(_explain_rebuilds(built[locale] for locale in chosen)),
     )
+
+
+def _write_downloads(site: Site, locales: tuple[str, ...], staged: Path) -> tuple[str, ...]:
+    """Add the downloads to the built locales, and return their notices, each once."""
+    notices: list[str] = []
+    for locale in locales:
+        downloads = site.downloads.get(locale, Downloads())
+        for file in downloads.files:
+            write_file(staged / locale / file.path, file.content)
+        notices += downloads.notices
+    return tuple(dict.fromkeys(notices))
 
 
 def _explain_rebuilds(locales: Iterable[BuiltLocale]) -> Iterator[str]:

@@ -25,6 +25,7 @@ from apiglot.indexes.urls import relative_url
 from apiglot.mkdocs_helpers import get_relative_url
 from apiglot.site.coverage import COVERAGE_PAGE
 from apiglot.site.files import write_file
+from apiglot.site.locale.downloads import list_downloads
 from apiglot.site.locale.former_urls import read_former_urls
 from apiglot.site.locale.navigation import iter_pages
 from apiglot.site.locale.printable import Article, PrintView, build_print_views, find_group, find_tag
@@ -124,7 +125,7 @@ class Extras:
         """Write llms.txt, with the lines about the origin of the translations, and the print views."""
         if not self._enabled:
             return
-        lines = [*_list_pages(config, self._nav, origin), *self._list_schemas(config), ""]
+        lines = [*_list_pages(config, self._nav, origin), *_list_downloads(config), *self._list_schemas(config), ""]
         write_file(self._site / LLMS, "\n".join(lines))
         positions = {page.url: number for number, page in enumerate(self._nav.pages)}
         articles = sorted(self._articles.values(), key=lambda each: (positions.get(each.url, len(positions)), each.url))
@@ -173,6 +174,13 @@ class Extras:
             if (self._docs / locale / group / "index.md").is_file():
                 href = relative_url(f"{locale}/{group}print/", f"{self._locale}/{view.url}")
                 yield {"href": href, "tag": each["lang"], "name": each["name"]}
+
+
+def _list_downloads(config: MkDocsConfig) -> Iterator[str]:
+    if downloads := list_downloads(config):
+        yield from ("", markdown.heading("OpenAPI", 2), "")
+    for each in downloads:
+        yield f"- {markdown.link(each.path, urljoin(config.site_url or '', each.path))}"
 
 
 def _list_pages(config: MkDocsConfig, nav: Navigation, origin: Sequence[str]) -> Iterator[str]:

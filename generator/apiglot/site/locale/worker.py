@@ -17,6 +17,7 @@ from apiglot.mkdocs_helpers import build
 from apiglot.site.cache import walk
 from apiglot.site.csp import hash_theme_scripts
 from apiglot.site.locale.config import read_locale_settings
+from apiglot.site.locale.downloads import announce_downloads
 from apiglot.site.locale.inputs import find_unknown_input, list_inputs, loads_other_code
 from apiglot.site.locale.private_api import skip_hidden_theme_folders
 from apiglot.site.locale.reuse import PreviousBuild
@@ -28,7 +29,7 @@ from apiglot.site.locale.runner import (
     get_plugin,
     load_locale_config,
 )
-from apiglot.site.records import SCHEMAS, BuiltLocale, MkDocsOptions, ProgressCallback, WorkerNeededError
+from apiglot.site.records import SCHEMAS, BuiltLocale, Download, MkDocsOptions, ProgressCallback, WorkerNeededError
 
 _START_SECONDS = 0.3
 _BYTES_PER_SECOND = 1_000_000
@@ -43,6 +44,7 @@ def build_locale(  # noqa: PLR0913 - all but three are optional
     published: Path | None = None,
     load_indexes: Callable[[], bytes] | None = None,
     options: MkDocsOptions | None = None,
+    downloads: tuple[Download, ...] = (),
     max_seconds: float | None = None,
 ) -> BuiltLocale:
     """Build a locale.
@@ -55,6 +57,7 @@ def build_locale(  # noqa: PLR0913 - all but three are optional
         published: The locale's directory in the current site. Its files are reused where their inputs are the same.
         load_indexes: Returns the encoded indexes of the locale. Default: none, as for a site without a reference.
         options: Overrides from the command line.
+        downloads: The files that pages link to. The caller writes them.
         max_seconds: Set if the process has other work. The locale is then declined if it would probably take longer, or
             if it has hooks or other plugins, which may change the process in any way.
 
@@ -69,6 +72,7 @@ def build_locale(  # noqa: PLR0913 - all but three are optional
             raise WorkerNeededError(locale)
         config = load_locale_config(project, locale, site_dir, options)
         config.extra[SCHEMAS] = load_config(project).schemas
+        announce_downloads(config, downloads)
         previous = None
         unknown_input = find_unknown_input(config)
         if not unknown_input:

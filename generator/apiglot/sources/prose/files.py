@@ -113,10 +113,25 @@ class FileSet:
     def resolve(self, ref: str, start: SourceFile) -> Located | None:
         """Return the target of a `$ref` in a file, or None if it is a URL, is missing or cannot be read."""
         if (start, ref) not in self._targets:
+            self._targets[start, ref] = None  # This ends a cycle.
             path, _, fragment = ref.partition("#")
-            file = self._open(path, start) if path else start
-            self._targets[start, ref] = _descend(file, fragment) if file else None
+            file = self.open(path, start) if path else start
+            self._targets[start, ref] = self._descend(file, fragment) if file else None
         return self._targets[start, ref]
+
+    def _descend(self, file: SourceFile, fragment: str) -> Located | None:
+        """Follow a pointer, also through a reference on its way, as in `schemas: {$ref: schemas.yaml}`."""
+        anchor, *steps = fragment.split("/")
+        try:
+            here = Located(file.values[0], file, (0,))
+            for step in map(unescape_segment, steps):
+                if isinstance(here.value, dict) and step not in here.value and isinstance(here.value.get("$ref"), str):
+                    here = self.resolve(here.value["$ref"], here.file) or here
+                key = int(step) if isinstance(here.value, list) else step
+                here = Located(here.value[key], here.file, (*here.pointer, key))
+        except (SourceError, LookupError, TypeError, ValueError):
+            return None
+        return None if anchor else here
 
     def list_files(self, root: Located) -> list[SourceFile]:
         """Return the file of a root, and every file that it needs, such as those of examples and code samples."""
@@ -128,12 +143,13 @@ class FileSet:
                 continue
             with suppress(SourceError):
                 for path in sorted(set(_iter_referenced_paths(file.values))):
-                    referenced = self._open(path, file)
+                    referenced = self.open(path, file)
                     if referenced and referenced not in files:
                         files.append(referenced)
         return files
 
-    def _open(self, relative: str, start: SourceFile) -> SourceFile | None:
+    def open(self, relative: str, start: SourceFile) -> SourceFile | None:
+        """Return the file at a path that another one names, or None if it is missing or may not be read."""
         referrer = start.document
         if _URL.match(relative) or referrer.path is None or referrer.is_redirected:
             return None
@@ -179,19 +195,6 @@ def _is_crd(value: dict[str, Any]) -> bool:
     spec = value.get("spec")
     has_versions = isinstance(spec, dict) and "versions" in spec
     return has_versions and (value.get("kind") in ("CustomResourceDefinition", None) or is_xrd(value))
-
-
-def _descend(file: SourceFile, fragment: str) -> Located | None:
-    anchor, *steps = fragment.split("/")
-    try:
-        value = file.values[0]
-        pointer: Pointer = (0,)
-        for step in map(unescape_segment, steps):
-            key = int(step) if isinstance(value, list) else step
-            value, pointer = value[key], (*pointer, key)
-    except (SourceError, LookupError, TypeError, ValueError):
-        return None
-    return None if anchor else Located(value, file, pointer)
 
 
 def _iter_referenced_paths(values: list[Any]) -> Iterator[str]:

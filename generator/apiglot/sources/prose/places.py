@@ -8,7 +8,9 @@ from __future__ import annotations
 
 from collections import deque
 from collections.abc import Callable, Iterator, Mapping, Sequence
+from pathlib import PurePath
 from typing import Any, NamedTuple
+from urllib.parse import unquote
 
 from apiglot.sources.prose.files import FileSet, Located, Pointer, SourceFile, is_openapi
 from apiglot.text.inserting import Syntax
@@ -191,6 +193,17 @@ class ProseDocument:
         """Return its own file, then those that it references."""
         return self._files.list_files(self._located)
 
+    def locate(self, ref: str, start: SourceFile) -> Located | None:
+        """Return the target of a `$ref` in one of its files, whatever its value is."""
+        if start is self.root.file and ref.startswith("#") and self.root.pointer != (0,):
+            return None  # The file has several documents, and a pointer would lead into the first.
+        return self._files.resolve(ref, start)
+
+    def open_code(self, ref: str, start: SourceFile) -> SourceFile | None:
+        """Return the file of a code sample. As in an import, a hidden one such as `.env` is never read."""
+        is_hidden = any(part.startswith(".") and part != ".." for part in PurePath(unquote(ref)).parts)
+        return None if is_hidden else self._files.open(ref, start)
+
     def iter_nodes(self) -> Iterator[Node]:
         """Yield each object and collection once, however often it is referenced."""
         waiting = deque([self.root])
@@ -332,6 +345,20 @@ def is_localized_path(place: Place, source: str) -> bool:
 def localize_path(path: str, source: str, locale: str) -> str:
     """Return `/zh/api` for `/en/api`, if `source` is `en`."""
     return path.replace(f"/{source}/", f"/{locale}/", 1)
+
+
+def find_child_kind(kind: str, key: str) -> str:
+    """Return the kind of a key's value in an object or mapping, or "" if it has no prose further down."""
+    if kind.startswith(MAP):
+        return kind.removeprefix(MAP)
+    if kind.startswith(_OPEN_MAP):
+        return "" if key.startswith("x-") else kind.removeprefix(_OPEN_MAP)
+    return _SHAPES[kind].children.get(key, "") if kind in _SHAPES else ""
+
+
+def list_prose_keys(kind: str) -> tuple[str, ...]:
+    """Return the standard keys whose values are prose in an object of a kind."""
+    return _SHAPES[kind].prose if kind in _SHAPES else ()
 
 
 def _iter_child_kinds(node: Node) -> Iterator[tuple[str | int, str]]:

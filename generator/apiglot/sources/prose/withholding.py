@@ -2,8 +2,10 @@
 
 from __future__ import annotations
 
+import json
 from collections import defaultdict
-from collections.abc import Iterable, Iterator, Mapping
+from collections.abc import Callable, Iterable, Iterator, Mapping
+from contextlib import suppress
 from typing import Any
 
 from msgspec import UNSET, UnsetType
@@ -15,6 +17,8 @@ from apiglot.sources.prose.places import LIST, MAP, METHODS, REF, Node, ProseDoc
 
 _Key = tuple[SourceFile, Pointer]
 _MARKABLE = frozenset({"path", "operation", "parameter", "response", "schema"})
+_RULES = ("not", "dependentRequired", "dependentSchemas", "dependencies", "discriminator")
+_CONDITION = ("if", "then", "else")
 _SECTIONS = (("definitions",), ("parameters",), ("responses",))
 
 
@@ -26,17 +30,33 @@ class InternalParts:
         unused_files: The files that only internal parts refer to.
     """
 
-    def __init__(self, document: ProseDocument, values: Mapping[Json, Json | UnsetType]) -> None:
-        """Take a document, and the examples that have internal fields, each with its replacement."""
+    def __init__(
+        self,
+        document: ProseDocument,
+        values: Mapping[Json, Json | UnsetType],
+        *,
+        is_hidden: Callable[[Node], bool] = lambda _: False,
+        obeys_marks: bool = True,
+    ) -> None:
+        """Find the changes.
+
+        Args:
+            document: The document.
+            values: The examples that have internal fields, each with its replacement.
+            is_hidden: Tells further parts to treat as internal.
+            obeys_marks: Whether `x-internal` counts.
+        """
         self.changes: defaultdict[SourceFile, dict[Pointer, Any]] = defaultdict(dict)
         self.unused_files: set[SourceFile] = set()
         self._document = document
         self._values = values
+        self._is_hidden = is_hidden
+        self._obeys_marks = obeys_marks
         self._verdicts: dict[_Key, bool] = {}
         nodes = list(document.iter_nodes())
-        self._marked_tags = {each.value.get("name") for each in nodes if each.kind == "tag" and _is_marked(each)}
+        self._marked_tags = {str(tag.value.get("name")) for tag in nodes if tag.kind == "tag" and self._is_marked(tag)}
         internal = [node for node in nodes if self._is_internal(node)]
-        if not internal:
+        if not internal and not values:
             return
 
         entries = {_identify(node): node for node in nodes if _is_entry(node, document)}
@@ -63,6 +83,18 @@ class InternalParts:
         changes = self.changes.get(file, {})
         return file in self.unused_files or any(changes.get(pointer[: end + 1]) is UNSET for end in range(len(pointer)))
 
+    def remove(self, node: Node) -> None:
+        """Leave out one more value, but not what refers to it."""
+        self.changes[node.file][node.pointer] = UNSET
+
+    def filter_value(self, value: Any) -> Any:
+        """Return an example without its internal fields, or UNSET if nothing of it may be shown."""
+        kept = self._values.get(Json(value))
+        return kept.value if isinstance(kept, Json) else value if kept is None else UNSET
+
+    def _is_marked(self, node: Node) -> bool:
+        return self._obeys_marks and isinstance(node.value, dict) and read_mark(node.value.get(INTERNAL))
+
     def _is_internal(self, node: Node) -> bool:
         key = _identify(node)
         if key not in self._verdicts:
@@ -72,7 +104,7 @@ class InternalParts:
 
     def _judge(self, node: Node) -> bool:
         target = self._document.follow(node)
-        if _is_marked(node) or (target and self._is_internal(target)):
+        if self._is_marked(node) or self._is_hidden(node) or (target and self._is_internal(target)):
             return True
         if tags := list_operation_tags(node):
             return self._marked_tags.issuperset(tags)
@@ -87,7 +119,7 @@ class InternalParts:
             if "allOf" in children:
                 parts = self._document.list_children(children["allOf"])
                 typed = [part for part in parts if REF in part.value or "properties" in part.value]
-                groups += [typed, [part for part in parts if _is_marked(part) and part not in typed]]
+                groups += [typed, [part for part in parts if self._is_marked(part) and part not in typed]]
         return any(group and all(map(self._is_internal, group)) for group in groups)
 
     def _reach(self, starts: Iterable[Node], entries: Mapping[_Key, Node], *, skips_internal: bool) -> list[Node]:
@@ -112,7 +144,7 @@ class InternalParts:
         old, new = ({tag for node in group for tag in list_operation_tags(node)} for group in (nodes, public))
         unused = (old | self._marked_tags) - new
         for node in (each for each in public if isinstance(each.value, dict)):
-            if node.kind == "tag" and node.value.get("name") in unused:
+            if node.kind == "tag" and str(node.value.get("name")) in unused:
                 self.changes[node.file][node.pointer] = UNSET
             elif node.kind == "tag group":
                 self._remove_names(node, "tags", unused)
@@ -134,10 +166,26 @@ class InternalParts:
             if subtype and self._is_internal(subtype):
                 self.changes[node.file][*node.pointer, "discriminator", "mapping", value] = UNSET
         if node.kind == "schema":
-            self._remove_required_names(node)
+            self._remove_field_names(node)
+        elif node.kind == "media type" and isinstance(node.value.get("encoding"), dict):
+            for schema in (each for each in self._document.list_children(node) if each.pointer[-1] == "schema"):
+                _, hidden = self._find_internal_fields(schema)
+                self.changes[node.file].update({(*node.pointer, "encoding", name): UNSET for name in hidden})
 
-    def _remove_required_names(self, node: Node) -> None:
-        """Remove the internal fields of a schema, and those that it inherits, from its `required` lists."""
+    def _remove_field_names(self, node: Node) -> None:
+        """Remove the internal fields of a schema from its `required` lists, and the other rules that name them."""
+        parts, hidden = self._find_internal_fields(node)
+        for part in parts if hidden else ():
+            if isinstance(part.value, dict) and part.pointer[: len(node.pointer)] == node.pointer:
+                self._remove_names(part, "required", hidden)
+                groups = [_CONDITION, *((key,) for key in _RULES)]
+                groups += [(key,) for key in ("oneOf", "anyOf") if _only_requires(part.value.get(key))]
+                for keys in groups:
+                    if _names_any([part.value.get(key) for key in keys], hidden):
+                        self.changes[part.file].update({(*part.pointer, key): UNSET for key in keys})
+
+    def _find_internal_fields(self, node: Node) -> tuple[list[Node], set[str | int]]:
+        """Return a schema with those that it inherits from, and the names of the internal fields in all of them."""
         parts, hidden = {_identify(node): node}, set()
         waiting = [node]
         for part in waiting:
@@ -150,9 +198,7 @@ class InternalParts:
                 elif child.pointer[-1] == "allOf" and child.kind.startswith(LIST):
                     inner += self._document.list_children(child)
             waiting += (each for each in inner if each and parts.setdefault(_identify(each), each) is each)
-        for part in waiting:
-            if isinstance(part.value, dict) and part.pointer[: len(node.pointer)] == node.pointer:
-                self._remove_names(part, "required", hidden)
+        return waiting, hidden
 
     def _replace_values(self, node: Node) -> None:
         keys = ("value", "dataValue") if node.kind == "example" else ("example", "default")
@@ -164,6 +210,12 @@ class InternalParts:
         for steps, value in stated.items():
             if (kept := self._values.get(Json(value))) is not None:
                 self.changes[node.file][*node.pointer, *steps] = UNSET if kept is UNSET else kept.value
+        if node.kind == "example" and isinstance(text := node.value.get("serializedValue"), str):
+            spellings = [text, *stated.values()]
+            with suppress(ValueError, RecursionError):
+                spellings.append(json.loads(text))
+            if any(Json(each) in self._values for each in spellings):
+                self.changes[node.file][*node.pointer, "serializedValue"] = UNSET
 
     def _inline_moved_target(self, node: Node) -> None:
         """Replace a reference to a list item that a removal would shift, such as `#/paths/~1a/get/parameters/2`."""
@@ -194,8 +246,15 @@ def _identify(node: Node) -> _Key:
     return node.file, node.pointer
 
 
-def _is_marked(node: Node) -> bool:
-    return isinstance(node.value, dict) and read_mark(node.value.get(INTERNAL))
+def _names_any(value: Any, fields: set[str | int]) -> bool:
+    """Return whether a rule has the name of one of some fields, as a key or a value."""
+    text = Json(value).text
+    return any(Json(name).text in text for name in fields)
+
+
+def _only_requires(options: Any) -> bool:
+    """Return whether alternatives only say which fields must be present."""
+    return isinstance(options, list) and all(isinstance(each, dict) and set(each) == {"required"} for each in options)
 
 
 def _is_entry(node: Node, document: ProseDocument) -> bool:

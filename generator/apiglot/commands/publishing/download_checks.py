@@ -1,0 +1,101 @@
+"""Decide whether a copy of a source says what the pages say. Each function raises a SourceError if it does not."""
+
+from __future__ import annotations
+
+from collections.abc import Collection, Iterator
+from typing import Any
+
+import msgspec
+
+from apiglot.errors import SourceError
+from apiglot.model.api import Api
+from apiglot.model.overlay import apply_overlays
+from apiglot.model.types import Json
+from apiglot.sources import Document, ImportOptions, import_documents
+from apiglot.workspace.model_places import index_texts
+from apiglot.workspace.source_prose import SourceProse
+from apiglot.workspace.state import ProjectState
+
+_NOT_FACTS = frozenset({"badges", "description", "label", "links", "summary", "title"})
+"""What an overlay may change: texts, which the copy gets too, and additions that only pages have."""
+
+
+def require_no_patches(project: ProjectState, source: str) -> None:
+    """Refuse a source if an overlay changes more than its texts, such as a type or an example."""
+    if not project.overlays:
+        return
+    imported = _describe_facts(project.imported, source)
+    if _describe_facts(project.api, source) == imported:
+        return
+    changing = (
+        each.where
+        for each in project.overlays
+        if _describe_facts(apply_overlays(project.imported, (each,)), source) != imported
+    )
+    message = "changes more than texts, so the pages differ from the source; make the change in the source"
+    raise SourceError(message, where=next(changing, f"{project.config.paths.model}/overlay"))
+
+
+def _describe_facts(api: Api, source: str) -> Any:
+    operations = tuple(each for each in api.discovery if each.source == source)
+    keys = {key for operation in operations for key in operation.parameters}
+    parameters = tuple(each for each in api.parameters if each.key in keys)
+    types = tuple(page.definitions for page in api.common if page.source == source)
+    return _omit_texts((operations, parameters, types, tuple(each for each in api.sources if each.name == source)))
+
+
+def _omit_texts(value: Any) -> Any:
+    if isinstance(value, tuple):
+        return [_omit_texts(each) for each in value]
+    if isinstance(value, msgspec.Struct):
+        names = (name for name in value.__struct_fields__ if name not in _NOT_FACTS)
+        return type(value), [_omit_texts(getattr(value, name)) for name in names]
+    return value.text if isinstance(value, Json) else value
+
+
+def require_placed_corrections(project: ProjectState, sources: SourceProse, shown: Api, source: str) -> None:
+    """Refuse a source if the copy would have a text that an overlay replaces on the pages."""
+    unplaced = sources.list_unplaced_corrections() if project.overlays else ()
+    if not unplaced:
+        return
+    originals, visible = index_texts(project.imported), index_texts(_select_source(shown, source))
+    for path in unplaced:
+        if originals.get(path) and path in visible:
+            where = str(path.at(1)).removesuffix(":1")
+            raise SourceError("an overlay corrects this text, but its place in the source is unknown", where=where)
+
+
+def _select_source(api: Api, source: str) -> Api:
+    operations = tuple(each for each in api.discovery if each.source == source)
+    keys = {key for operation in operations for key in operation.parameters}
+    return Api(
+        sources=tuple(each for each in api.sources if each.name == source),
+        common=tuple(page for page in api.common if page.source == source),
+        discovery=operations,
+        parameters=tuple(each for each in api.parameters if each.key in keys),
+    )
+
+
+def require_only_shown_parts(project: ProjectState, copy: Document, shown: Api) -> None:
+    """Import a copy from which parts were removed, and refuse it if it still differs from the pages' model.
+
+    The source and the model do not always correspond. A hidden field may be inherited from a type that shows it.
+    """
+    imported = import_documents([copy], options=ImportOptions(limits=project.config.limits)).api
+    known = {part for part, _ in _iter_parts(shown)}
+    for part, label in _iter_parts(imported):
+        if part not in known:
+            message = f"{label} cannot be copied as the pages show it, because it shares a hidden part with others"
+            raise SourceError(f"{message}; hide that part everywhere", where=copy.source)
+
+
+def _iter_parts(api: Api) -> Iterator[tuple[str | Collection[str], str]]:
+    """Yield each part with its name. A type is known by its fields, since one from another file may be renamed."""
+    parameters = {each.key: each for each in api.parameters}
+    for operation in api.discovery:
+        names = [each.name for key in operation.parameters if (each := parameters[key]).location != "path"]
+        for part in (operation.request, *(f"{operation.request} {name}" for name in names)):
+            yield part, part
+    for definition in api.definitions():
+        if definition.fields:
+            yield frozenset(field.name for field in definition.fields), definition.short_name

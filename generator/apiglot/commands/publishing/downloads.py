@@ -1,0 +1,143 @@
+"""Make the copies of a project's OpenAPI documents that readers download: one JSON file per document and language."""
+
+from __future__ import annotations
+
+import json
+import re
+from collections.abc import Callable, Collection, Iterable, Iterator
+from functools import cached_property, partial
+from itertools import chain, count
+from typing import Any
+
+import msgspec
+
+from apiglot.commands.publishing import download_checks
+from apiglot.commands.publishing.source_translation import SourceTranslation
+from apiglot.document.rest.overview import locate_overviews
+from apiglot.document.sitemap import INDEX
+from apiglot.errors import ConfigError, SourceError
+from apiglot.fragments.theme_strings import load_attributions
+from apiglot.site.records import Download, Downloads
+from apiglot.sources import Document
+from apiglot.sources.prose.bundling import Bundler
+from apiglot.sources.prose.places import ProseDocument
+from apiglot.text.inline import rewrite_urls
+from apiglot.workspace.public_prose import PublicProse
+from apiglot.workspace.state import ProjectState
+
+_OPERATIONS = ("paths", "webhooks", "x-webhooks")
+_MAX_NAME_LENGTH = 60
+
+
+class DownloadWriter:
+    """Renders the downloads of each locale. The sources are read and checked once."""
+
+    def __init__(
+        self, project: ProjectState, names: Collection[str], read_files: Callable[[str], Iterable[Document]]
+    ) -> None:
+        """Take the names of the REST sources, and a function that returns the files of one."""
+        self._project = project
+        self._sources = [_SourceCopier(project, name, partial(read_files, name)) for name in names]
+
+    def render(self, locale: str) -> Downloads:
+        """Return the files of a locale, and the reason for each source that has none."""
+        overviews = locate_overviews(self._project.visible.api)
+        files: list[Download] = []
+        notices = []
+        for source in self._sources:
+            try:
+                copies = source.render(locale)
+            except (ConfigError, SourceError) as error:
+                notices.append(Downloads.describe_refusal(source.name, str(error)))
+                continue
+            notices += source.warnings
+            for title, content in copies:
+                # A name does not change when another source loses its download.
+                is_only = len(self._sources) == len(copies) == 1
+                stem = _spell_name(title)
+                names = chain([stem], (f"{stem}-{number}" for number in count(2)))
+                paths = ["openapi.json"] if is_only else (f"openapi-{name}.json" for name in names)
+                path = next(each for each in paths if all(each != file.path for file in files))
+                page = overviews.get(source.name, INDEX)
+                files.append(Download(path=path, name=f"{stem}.{locale}.json", title=title, page=page, content=content))
+        return Downloads(files=tuple(files), notices=tuple(notices))
+
+
+class _SourceCopier:
+    """Copies the documents of one source.
+
+    Attributes:
+        warnings: The translations that the last copies lack.
+    """
+
+    def __init__(self, project: ProjectState, name: str, read_files: Callable[[], Iterable[Document]]) -> None:
+        self.name = name
+        self.warnings: list[str] = []
+        self._project = project
+        self._read_files = read_files
+        self._verified: set[ProseDocument] = set()
+
+    @cached_property
+    def _prose(self) -> PublicProse:
+        project = self._project
+        download_checks.require_no_patches(project, self.name)
+        prose = PublicProse(project, self._read_files())
+        if project.overlays:
+            download_checks.require_placed_corrections(project, prose, prose.shown.api, self.name)
+        return prose
+
+    def render(self, locale: str) -> list[tuple[str, bytes]]:
+        """Return the original title and the content of each document that has operations to show.
+
+        Raises:
+            ConfigError: The files of the source are unknown or missing.
+            SourceError: No faithful copy can be made.
+        """
+        project, prose = self._project, self._prose
+        translations = project.languages.translations(locale)
+        edits: dict[Any, Any] = {}
+        self.warnings = []
+        if translations.has_messages or project.overlays or project.config.texts.drop_internal:
+            translation = SourceTranslation(prose, translations, load_attributions(locale, project.root))
+            edits = translation.edits
+            self.warnings = [
+                f"the download of {self.name} in {locale}: {each}" for _, each in translation.iter_warnings()
+            ]
+
+        copies = []
+        rewrite_prose = partial(rewrite_urls, url_map=project.config.address_links)
+        for document in self._iter_rest_documents():
+            withheld = prose.internal_parts.get(document)
+            bundle = Bundler(document, edits, withheld, rewrite_prose).bundle()
+            if any(bundle.get(key) for key in _OPERATIONS):
+                content = _encode(bundle, self.name)
+                if withheld and document not in self._verified:
+                    copy = Document(name="openapi.json", source=self.name, data=content)
+                    download_checks.require_only_shown_parts(project, copy, prose.shown.api)
+                    self._verified.add(document)
+                copies.append((_read_title(document), content))
+        return copies
+
+    def _iter_rest_documents(self) -> Iterator[ProseDocument]:
+        for document in self._prose.documents:
+            if document.root.kind == "document" and any(map(document.root.value.get, _OPERATIONS)):
+                yield document
+
+
+def _encode(bundle: dict[str, Any], source: str) -> bytes:
+    try:
+        compact = json.dumps(bundle, ensure_ascii=False, allow_nan=False).encode()
+    except ValueError:
+        raise SourceError("has a value that JSON cannot hold, such as .inf; put it in quotes", where=source) from None
+    # The standard library indents in pure Python, which takes ten times as long.
+    return msgspec.json.format(compact, indent=2) + b"\n"
+
+
+def _read_title(document: ProseDocument) -> str:
+    info = document.root.value.get("info")
+    title = info.get("title") if isinstance(info, dict) else None
+    return " ".join(title.split()) if isinstance(title, str) else ""
+
+
+def _spell_name(title: str) -> str:
+    return "-".join(re.findall(r"[a-z0-9]+", title.lower()))[:_MAX_NAME_LENGTH].rstrip("-") or "api"

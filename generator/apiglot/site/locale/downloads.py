@@ -1,0 +1,47 @@
+"""Link to the OpenAPI documents that readers can download.
+
+The build decides whether there are any, from the sources, so the links are not part of the committed Markdown.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterable
+
+import jinja2
+import msgspec
+from mkdocs.config.defaults import MkDocsConfig
+from mkdocs.structure.pages import Page
+
+from apiglot.document.sitemap import INDEX
+from apiglot.indexes.urls import relative_url
+from apiglot.site.locale.home import INTRODUCTION
+from apiglot.site.records import Download
+
+_KEY = "apiglot_downloads"
+
+
+def announce_downloads(config: MkDocsConfig, downloads: Iterable[Download]) -> None:
+    """Put the downloads into a locale's settings, where the build cache notices a change of them."""
+    config.extra[_KEY] = [msgspec.to_builtins(each.omit_content()) for each in downloads]
+
+
+def list_downloads(config: MkDocsConfig) -> list[Download]:
+    """Return the downloads of a locale, without their content."""
+    return msgspec.convert(config.extra.get(_KEY, []), list[Download])
+
+
+def add_download_links(html: str, page: Page, env: jinja2.Environment, config: MkDocsConfig) -> str:
+    """Return a page's content with links below its title, if it is the overview of an API.
+
+    The index of the reference and the home page stand in for an API without an overview.
+    """
+    if not config.extra.get(_KEY):
+        return html
+    shown = page.meta.get(INTRODUCTION) or (INDEX if page.meta.get("groups") else page.file.src_uri)
+    downloads = [each for each in list_downloads(config) if each.page == shown]
+    if not downloads:
+        return html
+    urls = {each.path: relative_url(each.path, page.url) for each in downloads}
+    links = env.get_template("partials/downloads.html").render(downloads=downloads, urls=urls).strip()
+    title, end_tag, rest = html.partition("</h1>")
+    return f"{title}{end_tag}\n{links}{rest}" if end_tag else f"{links}\n{html}"

@@ -1,0 +1,312 @@
+"""Join an OpenAPI document and the files that it references into one document that can be published."""
+
+from __future__ import annotations
+
+import re
+from collections import deque
+from collections.abc import Callable, Mapping
+from contextlib import suppress
+from itertools import chain, count
+from typing import Any
+from urllib.parse import quote
+
+from msgspec import UNSET
+
+from apiglot.errors import SourceError
+from apiglot.model.yaml_reader import escape_pointer
+from apiglot.sources.prose.comments import remove_comments
+from apiglot.sources.prose.files import Located, Pointer, SourceFile
+from apiglot.sources.prose.places import LIST, MAP, REF, TEXTS, ProseDocument, find_child_kind
+from apiglot.sources.prose.public_keys import DATA, PROSE, classify_key
+from apiglot.sources.prose.rewriting import Edits, apply_edits
+from apiglot.sources.prose.withholding import InternalParts, apply_changes
+
+_SWAGGER_SECTIONS = ("definitions", "parameters", "responses")
+_EXAMPLES = ("example", "value", "dataValue")
+_REFERABLE_DATA = frozenset(
+    {*_EXAMPLES, "enum", "examples", "pattern", "required", "security", "tags", "termsOfService"}
+)
+"""The values that an import reads through a `$ref`. In any other, such as a default, that is an ordinary key."""
+_REQUIRED_SCHEMAS = ("schema", "items", "itemSchema")
+_MAX_HOPS = 16
+
+
+class Bundler:
+    """Makes one copy of a document, with only the keys of `public_keys.py` and without comments.
+
+    A schema from another file becomes a named one. Any other object from there takes the place of its reference. A
+    component that nothing uses is left out, unless pages show it all the same: a schema or a security scheme.
+    """
+
+    def __init__(
+        self,
+        document: ProseDocument,
+        edits: Mapping[SourceFile, Edits],
+        withheld: InternalParts | None,
+        rewrite_prose: Callable[[str], str],
+    ) -> None:
+        """Take a document, its translated values, the parts to leave out, and a last change to each text."""
+        self._document = document
+        self._root = root = Located(document.root.value, document.root.file, document.root.pointer)
+        self._values = {file: apply_edits(file.values, each) for file, each in edits.items() if each}
+        self._withheld = withheld
+        self._changes = withheld.changes if withheld else {}
+        self._rewrite_prose = rewrite_prose
+        self._schemas: tuple[str, ...] = ("definitions",) if "swagger" in root.value else ("components", "schemas")
+        self._addresses: dict[tuple[SourceFile, Pointer], tuple[str, ...]] = {}
+        """The place in the copy of each component, and of each schema that becomes one."""
+        self._declared: dict[tuple[str, ...], tuple[str, Located]] = {}
+        """The kind and the source of the component at each address."""
+        self._waiting: deque[tuple[str, ...]] = deque()
+        self._used: set[tuple[str, ...]] = set()
+        self._inlining: list[tuple[SourceFile, Pointer]] = []
+        self._links: list[tuple[dict[str, Any], str]] = []
+
+    def bundle(self) -> dict[str, Any]:
+        """Return the copy.
+
+        Raises:
+            SourceError: A reference cannot be resolved, or cannot be replaced by its target.
+        """
+        value, file, pointer = self._read(self._root)
+        self._declare_components(value)
+        rest = {key: each for key, each in value.items() if key not in ("components", *_SWAGGER_SECTIONS)}
+        bundle: dict[str, Any] = self._copy("document", rest, file, pointer)
+        components = {}
+        while self._waiting:
+            address = self._waiting.popleft()
+            kind, source = self._declared[address]
+            components[address] = self._copy_member(kind, *source)
+
+        for address in self._declared:
+            if address in components:
+                holder = bundle
+                for step in address[:-1]:
+                    holder = holder.setdefault(step, {})
+                holder[address[-1]] = {} if components[address] is UNSET else components[address]
+        self._remove_dead_links(bundle)
+        return bundle
+
+    def _declare_components(self, document: dict[str, Any]) -> None:
+        top = self._root._replace(value=document)
+        holders = [((), "document", top, _SWAGGER_SECTIONS)]
+        if isinstance(document.get("components"), dict):
+            components = self._follow(_enter(top, "components"))
+            holders.append((("components",), "components", components, tuple(components.value)))
+        for prefix, holder_kind, holder, sections in holders:
+            for section in sections:
+                kind = find_child_kind(holder_kind, section).removeprefix(MAP)
+                if kind and isinstance(holder.value.get(section), dict):
+                    entries = self._follow(_enter(holder, section))
+                    for name in entries.value:
+                        self._declare((*prefix, section, name), kind, _enter(entries, name))
+
+    def _declare(self, address: tuple[str, ...], kind: str, entry: Located) -> None:
+        self._addresses[entry.file, entry.pointer] = address
+        is_public = not self._is_removed(entry)
+        if is_public and _is_reference(entry.value) and len(entry.value) == 1 and not entry.value[REF].startswith("#"):
+            # As in an import, an entry that only points to another file gives its name to what is there.
+            target = self._resolve(entry.value[REF], entry.file)
+            if self._addresses.setdefault((target.file, target.pointer), address) == address:
+                entry = target
+        self._declared[address] = kind, entry
+        if is_public and kind in ("schema", "security scheme"):
+            self._use(address)
+
+    def _use(self, address: tuple[str, ...]) -> None:
+        if address not in self._used:
+            self._used.add(address)
+            self._waiting.append(address)
+
+    def _copy_member(self, kind: str, value: Any, file: SourceFile, pointer: Pointer) -> Any:
+        """Return the copy of a value in an object or list, or UNSET if it is withheld."""
+        if self._changes and self._changes.get(file, {}).get(pointer) is UNSET:
+            return UNSET
+        if kind == DATA:
+            return self._copy_data(Located(value, file, pointer))
+        if kind == PROSE:
+            text = self._follow(Located(value, file, pointer)).value if isinstance(value, dict) else value
+            return self._rewrite_prose(remove_comments(text)) if isinstance(text, str) else text
+        return self._copy(kind, value, file, pointer)
+
+    def _copy(self, kind: str, value: Any, file: SourceFile, pointer: Pointer) -> Any:
+        if isinstance(value, list):
+            return self._copy_list(kind, Located(value, file, pointer))
+        if not isinstance(value, dict):
+            return value
+
+        copy: dict[str, Any] = {}
+        has_reference = isinstance(value.get(REF), str)
+        if has_reference:
+            referenced = self._copy_reference(kind, value[REF], file)
+            if not isinstance(referenced, dict):
+                return referenced
+            copy = referenced
+        for key, inner in value.items():
+            inner_kind = PROSE if kind == TEXTS and not key.startswith("x-") else classify_key(kind, key)
+            if inner_kind and not (has_reference and key == REF):
+                member = self._copy_member(inner_kind, inner, file, (*pointer, key))
+                if member is UNSET and key in _REQUIRED_SCHEMAS and not kind.startswith(MAP):
+                    copy[key] = {}
+                elif member is not UNSET and (member != [] or inner == []):
+                    copy[key] = member
+        return self._finish(kind, copy, file)
+
+    def _copy_list(self, kind: str, source: Located) -> list[Any]:
+        inner_kind = PROSE if kind == TEXTS else kind.removeprefix(LIST)
+        items = []
+        for index in range(len(source.value)):
+            item = _enter(source, index)
+            copy = self._copy_member(inner_kind, *item)
+            if copy is UNSET and inner_kind == "parameter":
+                copy = self._replace_path_parameter(self._follow(item).value)
+            if copy is not UNSET:
+                items.append(copy)
+        return items
+
+    def _replace_path_parameter(self, parameter: dict[str, Any]) -> Any:
+        """Return what the path itself tells about a withheld parameter, which OpenAPI requires. Any other is UNSET."""
+        if parameter.get("in") != "path":
+            return UNSET
+        type_ = {"type": "string"} if "swagger" in self._root.value else {"schema": {"type": "string"}}
+        return {"name": parameter.get("name"), "in": "path", "required": True, **type_}
+
+    def _finish(self, kind: str, copy: dict[str, Any], file: SourceFile) -> Any:
+        """Correct the parts of an object that refer to others without a `$ref`."""
+        if kind == "discriminator":
+            if isinstance(copy.get("mapping"), dict):
+                copy["mapping"] = {name: self._refer_to_subtype(each, file) for name, each in copy["mapping"].items()}
+            if "defaultMapping" in copy:
+                copy["defaultMapping"] = self._refer_to_subtype(copy["defaultMapping"], file)
+        elif kind == "code sample" and _is_reference(copy.get("source")):
+            copy["source"] = self._read_code(copy["source"][REF], file)
+            if not isinstance(copy["source"], str):
+                return UNSET  # The import has reported it, and pages lack it too.
+        elif kind == "operation" and copy.get("responses") == {}:
+            copy["responses"] = {"default": {"description": ""}}  # OpenAPI requires one.
+        elif kind == MAP + "link":
+            self._links += ((copy, name) for name in copy)
+        return copy
+
+    def _copy_reference(self, kind: str, ref: str, file: SourceFile) -> Any:
+        """Return a reference within the copy, or else the target itself."""
+        target = self._resolve(ref, file)
+        if kind == "schema" and not isinstance(target.value, list):
+            return {REF: self._refer_to_schema(target)}
+        key = target.file, target.pointer
+        if (address := self._addresses.get(key)) and self._declared[address][0] == kind:
+            self._use(address)
+            return {REF: _format_reference(address)}
+        if key in self._inlining:
+            raise SourceError(f"$ref {ref!r} is circular; move its target to `components`", where=file.document.name)
+        self._inlining.append(key)
+        copy = self._copy_member(kind, *target)
+        self._inlining.pop()
+        return {} if copy is UNSET else copy
+
+    def _refer_to_schema(self, target: Located) -> str:
+        key = target.file, target.pointer
+        if key not in self._addresses:
+            steps = target.pointer[len(self._root.pointer) :]
+            owner = tuple(map(str, steps[: len(self._schemas) + 1]))
+            is_stable = all(isinstance(step, str) and not step.startswith("x-") for step in steps)
+            is_local = target.file is self._root.file and owner[:-1] == self._schemas
+            if is_local and is_stable and owner in self._used and not self._is_removed(target):
+                return _format_reference(steps)
+            self._name_schema(target)
+        self._use(self._addresses[key])
+        return _format_reference(self._addresses[key])
+
+    def _name_schema(self, target: Located) -> None:
+        """Name a schema after its key or its file, in the characters that OpenAPI allows."""
+        keys = [step for step in target.pointer[1:] if isinstance(step, str)]
+        name = re.sub(r"[^A-Za-z0-9._-]+", "_", keys[-1] if keys else target.file.path.stem)
+        names = chain([name], (f"{name}{number}" for number in count(2)))
+        address = next(address for each in names if (address := (*self._schemas, each)) not in self._declared)
+        self._addresses[target.file, target.pointer] = address
+        self._declared[address] = "schema", target
+
+    def _refer_to_subtype(self, ref: Any, file: SourceFile) -> Any:
+        """Return a value of a discriminator's mapping, which is a reference or the name of a schema."""
+        is_reference = isinstance(ref, str) and ("/" in ref or ref.endswith((".json", ".yaml", ".yml")))
+        if not is_reference or (ref.startswith("#") and self._document.locate(ref, file) is None):
+            return ref
+        return self._refer_to_schema(self._resolve(ref, file))
+
+    def _copy_data(self, source: Located) -> Any:
+        value, file, pointer = source
+        key = pointer[-1]
+        if key in _REFERABLE_DATA and _is_reference(value):
+            ref = value[REF]
+            is_schema = key in _EXAMPLES and (len(value) > 1 or (ref.startswith("#") and "/examples/" not in ref))
+            if not is_schema and (key not in _EXAMPLES or self._document.locate(ref, file)):
+                value, file, pointer = self._follow(source)
+                if self._withheld and (value := self._withheld.filter_value(value)) is UNSET:
+                    return UNSET
+        return apply_changes(value, self._changes[file], pointer) if self._changes.get(file) else value
+
+    def _read_code(self, ref: str, file: SourceFile) -> Any:
+        """Return the code that a sample refers to, or None if it cannot be read."""
+        if "#" in ref:
+            target = self._document.locate(ref, file)
+            return target.value if target else None
+        code = self._document.open_code(ref, file)
+        with suppress(SourceError):
+            return code.text if code else None
+        return None
+
+    def _remove_dead_links(self, bundle: dict[str, Any]) -> None:
+        """Remove the links to withheld operations that `InternalParts` does not find by their ids."""
+        paths = bundle.get("paths") or {}
+        operations = {f"#/paths/{escape_pointer(path)}/{key}" for path, item in paths.items() for key in item or ()}
+        for links, name in self._links:
+            link = links.get(name)
+            if _is_reference(link):
+                link = bundle.get("components", {}).get("links", {}).get(link[REF].rpartition("/")[2])
+            ref = str(link.get("operationRef", "")) if isinstance(link, dict) else ""
+            ref = ref.replace("%7B", "{").replace("%7D", "}")
+            if link == {} or (ref.startswith("#/paths/") and ref not in operations):
+                link.clear()
+                del links[name]
+        shared = bundle.get("components", {}).get("links", {})
+        for name in [name for name, link in shared.items() if not link]:
+            del shared[name]
+
+    def _is_removed(self, source: Located) -> bool:
+        return self._withheld is not None and self._withheld.is_removed(source.file, source.pointer)
+
+    def _follow(self, source: Located) -> Located:
+        """Return the end of a chain of references."""
+        for _ in range(_MAX_HOPS):
+            if not _is_reference(source.value):
+                return source
+            source = self._resolve(source.value[REF], source.file)
+        raise SourceError("a $ref is circular; write the value there instead", where=source.file.document.name)
+
+    def _resolve(self, ref: str, file: SourceFile) -> Located:
+        target = self._document.locate(ref, file)
+        if target is None:
+            message = f"$ref {ref!r} is not a path to a value in the source's files; correct it"
+            raise SourceError(message, where=file.document.name)
+        return self._read(target)
+
+    def _read(self, source: Located) -> Located:
+        """Return a value with its translations."""
+        if source.file not in self._values:
+            return source
+        value: Any = self._values[source.file]
+        for step in source.pointer:
+            value = value[step]
+        return source._replace(value=value)
+
+
+def _enter(parent: Located, key: str | int) -> Located:
+    return Located(parent.value[key], parent.file, (*parent.pointer, key))
+
+
+def _is_reference(value: Any) -> bool:
+    return isinstance(value, dict) and isinstance(value.get(REF), str)
+
+
+def _format_reference(steps: Pointer) -> str:
+    return "#/" + "/".join(quote(escape_pointer(str(step)), safe="$") for step in steps)

@@ -1,0 +1,41 @@
+"""Remove the comments from a description. Renderers do not show them, so authors use them for private notes."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Iterator
+from typing import Any
+
+import pyromark
+
+_COMMENT = re.compile(
+    rb"(?<!\\)<!--(?:-?>|.*?-->)"
+    rb"|^ {0,3}<!--.*"  # At the start of a line, a comment without an end takes the rest.
+    rb"""|^ {0,3}\[[^\]\n]+\]: *(?:#|<>) +["'(][^\n]*""",  # `[//]: # (note)` defines a link that nothing uses.
+    re.DOTALL | re.MULTILINE,
+)
+_SIGN = re.compile(r"<!--|\]: *(?:#|<>) ")
+
+
+def remove_comments(text: str) -> str:
+    """Return CommonMark without its comments. Those in code spans and fenced blocks are text, and stay."""
+    if not _SIGN.search(text):
+        return text
+    content = text.encode()
+    masked = bytearray(content)
+    for start, end in _iter_code_ranges(text):
+        masked[start:end] = content[start:end].replace(b"<!--", b"____").replace(b"]:", b"__")
+    parts, done = [], 0
+    for comment in _COMMENT.finditer(masked):
+        parts.append(content[done : comment.start()])
+        done = comment.end()
+    return b"".join((*parts, content[done:])).decode().strip("\n") if parts else text
+
+
+def _iter_code_ranges(text: str) -> Iterator[tuple[int, int]]:
+    """Yield ranges of bytes. An indented block is not among them, because it may be the prose of a docstring."""
+    event: Any
+    for event, span in pyromark.events_with_range(text):
+        match event:
+            case {"Code": _} | {"Start": {"CodeBlock": {"Fenced": _}}}:
+                yield span["start"], span["end"]

@@ -1,0 +1,65 @@
+"""The keys of an OpenAPI document that a published copy keeps: the standard ones, and extensions that pages show."""
+
+from __future__ import annotations
+
+from functools import cache
+from typing import Literal
+
+from apiglot.sources.prose.places import MAP, find_child_kind, list_prose_keys
+
+PROSE = "prose"
+DATA = "data"
+"""A value that is copied whole, such as an example. Its keys are the author's, whatever they look like."""
+
+_SERIALIZATION = "style explode allowReserved"
+_SWAGGER_VALUE = (
+    "type format collectionFormat default enum maximum exclusiveMaximum minimum exclusiveMinimum multipleOf "
+    "maxLength minLength pattern maxItems minItems uniqueItems x-nullable"
+)
+_URLS = "authorizationUrl deviceAuthorizationUrl tokenUrl refreshUrl"
+_DATA_KEYS = {
+    "document": "openapi swagger jsonSchemaDialect host basePath schemes consumes produces security",
+    "info": "version termsOfService",
+    "contact": "name url email",
+    "license": "name url identifier",
+    "link": "url operationId operationRef parameters requestBody",
+    "server": "url name",
+    "variable": "default enum",
+    "tag": "name parent kind",
+    "tag group": "tags",
+    "security scheme": f"type name in scheme bearerFormat openIdConnectUrl oauth2MetadataUrl deprecated flow {_URLS}",
+    "flow": _URLS,
+    "operation": "operationId tags deprecated security consumes produces schemes",
+    "code sample": "lang source",
+    "parameter": f"name in required deprecated allowEmptyValue example {_SERIALIZATION} {_SWAGGER_VALUE}",
+    "body": "required",
+    "response": "examples",
+    "media type": "example",
+    "encoding": f"contentType {_SERIALIZATION}",
+    "example": "value dataValue serializedValue externalValue",
+    "discriminator": "propertyName mapping defaultMapping",
+    "xml": "name namespace prefix attribute wrapped nodeType",
+}
+_WITHOUT_PROSE = {
+    "info": {"contact": "contact", "license": "license"},
+    "schema": {"discriminator": "discriminator", "xml": "xml", "dependencies": MAP + "schema"},
+}
+"""The objects that `places.py` does not enter."""
+_SCHEMA_EXTENSIONS = ("x-nullable", "x-kubernetes-")
+_UNSHOWN_KEYWORDS = frozenset({"$comment", "id", "name", "summary"})
+_IDENTIFIERS = frozenset({"$id", "$anchor", "$schema"})
+"""In one file, they would change what the references below them point to."""
+
+
+@cache
+def classify_key(kind: str, key: str) -> str | Literal[False]:
+    """Return `PROSE`, `DATA` or the kind of a key's value, or False if a published copy omits the key."""
+    if child := _WITHOUT_PROSE.get(kind, {}).get(key) or find_child_kind(kind, key):
+        return child
+    if key in list_prose_keys(kind):
+        return PROSE
+    if kind == "schema":
+        # Pages show any other keyword as a rule.
+        is_keyword = not key.startswith("x-") and key not in _UNSHOWN_KEYWORDS | _IDENTIFIERS
+        return (is_keyword or key.startswith(_SCHEMA_EXTENSIONS)) and DATA
+    return key in _DATA_KEYS.get(kind, "").split() and DATA
