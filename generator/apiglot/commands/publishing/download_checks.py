@@ -85,8 +85,8 @@ def require_only_shown_parts(project: ProjectState, copy: Document, shown: Api) 
     known = {part for part, _ in _iter_parts(shown)}
     for part, label in _iter_parts(imported):
         if part not in known:
-            message = f"{label} cannot be copied as the pages show it, because it shares a hidden part with others"
-            raise SourceError(f"{message}; hide that part everywhere", where=copy.source)
+            message = f"{label} cannot be copied as the pages show it, because it shares a withheld part with others"
+            raise SourceError(f"{message}; hide or mark that part where it is defined")
 
 
 def _iter_parts(api: Api) -> Iterator[tuple[str | Collection[str], str]]:

@@ -48,7 +48,7 @@ class DownloadWriter:
             try:
                 copies = source.render(locale)
             except (ConfigError, SourceError) as error:
-                notices.append(Downloads.describe_refusal(source.name, str(error)))
+                notices.append(Downloads.describe_refusal(source.name, str(error).removeprefix(f"{source.name}: ")))
                 continue
             notices += source.warnings
             for title, content in copies:

@@ -8,7 +8,7 @@ from collections.abc import Callable, Mapping
 from contextlib import suppress
 from itertools import chain, count
 from typing import Any
-from urllib.parse import quote
+from urllib.parse import quote, unquote
 
 from msgspec import UNSET
 
@@ -60,7 +60,7 @@ class Bundler:
         self._waiting: deque[tuple[str, ...]] = deque()
         self._used: set[tuple[str, ...]] = set()
         self._inlining: list[tuple[SourceFile, Pointer]] = []
-        self._links: list[tuple[dict[str, Any], str]] = []
+        self._links: list[dict[str, Any]] = []
 
     def bundle(self) -> dict[str, Any]:
         """Return the copy.
@@ -89,7 +89,9 @@ class Bundler:
 
     def _declare_components(self, document: dict[str, Any]) -> None:
         top = self._root._replace(value=document)
-        holders = [((), "document", top, _SWAGGER_SECTIONS)]
+        holders: list[tuple[tuple[str, ...], str, Located, tuple[str, ...]]] = [
+            ((), "document", top, _SWAGGER_SECTIONS)
+        ]
         if isinstance(document.get("components"), dict):
             components = self._follow(_enter(top, "components"))
             holders.append((("components",), "components", components, tuple(components.value)))
@@ -185,7 +187,7 @@ class Bundler:
         elif kind == "operation" and copy.get("responses") == {}:
             copy["responses"] = {"default": {"description": ""}}  # OpenAPI requires one.
         elif kind == MAP + "link":
-            self._links += ((copy, name) for name in copy)
+            self._links.append(copy)
         return copy
 
     def _copy_reference(self, kind: str, ref: str, file: SourceFile) -> Any:
@@ -259,18 +261,13 @@ class Bundler:
         """Remove the links to withheld operations that `InternalParts` does not find by their ids."""
         paths = bundle.get("paths") or {}
         operations = {f"#/paths/{escape_pointer(path)}/{key}" for path, item in paths.items() for key in item or ()}
-        for links, name in self._links:
-            link = links.get(name)
-            if _is_reference(link):
-                link = bundle.get("components", {}).get("links", {}).get(link[REF].rpartition("/")[2])
-            ref = str(link.get("operationRef", "")) if isinstance(link, dict) else ""
-            ref = ref.replace("%7B", "{").replace("%7D", "}")
-            if link == {} or (ref.startswith("#/paths/") and ref not in operations):
-                link.clear()
-                del links[name]
         shared = bundle.get("components", {}).get("links", {})
-        for name in [name for name, link in shared.items() if not link]:
-            del shared[name]
+        for links in (*self._links, shared):
+            for name, stated in list(links.items()):
+                link = shared.get(unquote(stated[REF].rpartition("/")[2])) if _is_reference(stated) else stated
+                ref = unquote(str(link.get("operationRef", ""))) if isinstance(link, dict) else ""
+                if not link or (ref.startswith("#/paths/") and ref not in operations):
+                    del links[name]
 
     def _is_removed(self, source: Located) -> bool:
         return self._withheld is not None and self._withheld.is_removed(source.file, source.pointer)
