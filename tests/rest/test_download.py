@@ -10,6 +10,7 @@ import pytest
 import yaml
 from apiglot.cli import main
 from apiglot.commands.publishing.downloads import DownloadWriter
+from apiglot.model.syntax import list_rest_sources
 from apiglot.project import Project
 from apiglot.sources.prose.comments import remove_comments
 from click.testing import CliRunner
@@ -43,7 +44,7 @@ def read_files(project, source):
 
 
 def render(project, locale="en"):
-    return DownloadWriter(project, sorted(project.api.rest_sources()), partial(read_files, project)).render(locale)
+    return DownloadWriter(project, sorted(list_rest_sources(project.api)), partial(read_files, project)).render(locale)
 
 
 def read_copy(project, locale="en"):

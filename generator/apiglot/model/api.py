@@ -730,11 +730,6 @@ class Api(Record, frozen=True, kw_only=True):
         for page in self.pages():
             yield from page.definitions
 
-    def rest_sources(self) -> frozenset[str]:
-        """Return the sources that have REST operations and no kinds."""
-        with_operations = {operation.source for operation in self.discovery if operation.is_rest}
-        return frozenset(with_operations - {page.source for page in self.resources})
-
     def operations(self) -> Iterator[Operation]:
         """Every operation, in the order of the pages."""
         for resource in self.resources:

@@ -21,6 +21,7 @@ from apiglot.file_stamps import stamp_files
 from apiglot.file_writing import apply_plan
 from apiglot.model.adoption import IN_MODEL, STANDALONE
 from apiglot.model.encoding import decode_unicode
+from apiglot.model.syntax import list_rest_sources
 from apiglot.project.on_disk import Project
 from apiglot.workspace.state import ProjectState
 
@@ -55,7 +56,7 @@ class MemoryProject(Project):
         self.notices = tuple(line.text for line in self.status_lines)
         self.overlays = ()
         # Standard input and pipes cannot be read again.
-        rest_sources = self.imported.rest_sources()
+        rest_sources = list_rest_sources(self.imported)
         self._rest_documents = tuple(each for each in documents if each.source in rest_sources)
         self._is_model_written = False
 

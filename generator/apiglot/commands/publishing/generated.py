@@ -32,6 +32,7 @@ from apiglot.commands.publishing.site_url import describe_site_url
 from apiglot.file_plan import Plan
 from apiglot.i18n.entries import MessageKey
 from apiglot.indexes.records import decode_indexes, encode_indexes
+from apiglot.model.syntax import list_rest_sources
 from apiglot.record import Record
 from apiglot.site.cache import InputFiles, digest, digest_values, read_entry, write_entry
 from apiglot.site.records import Downloads, Site
@@ -170,7 +171,7 @@ class GeneratedFiles:
         if not project.config.download:
             return {}
         names = self.check_model(
-            "rest-sources", lambda: sorted(project.api.rest_sources() & project.visible.api.rest_sources())
+            "rest-sources", lambda: sorted(list_rest_sources(project.api) & list_rest_sources(project.visible.api))
         )
         if difference or not names:
             notices = tuple(Downloads.describe_refusal(name, difference) for name in names)
