@@ -81,7 +81,7 @@ NO_MEANING: dict[type[Record], set[str]] = {
     | {"code_samples", "internal"},
     Resource: {"source", "go_import", "since", "example", "links", "samples", "path_badges", "unserved_versions"},
     Response: {"content", "internal"},
-    Body: {"content", "encoding"},
+    Body: {"content", "encoding", "internal"},
 }
 """Where a page came from and what it is on, what was written for it by hand, versions without a page: no difference.
 

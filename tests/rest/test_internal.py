@@ -32,6 +32,7 @@ SCHEMAS = {
     "Shared": {"properties": {"kind": STRING}},
     "Standalone": {"properties": {"kept": STRING}},
     "ZqMarked": MARK | {"properties": {"zq": STRING}},
+    "ZqOfBody": {"properties": {"zq": STRING}},
     "ZqOfField": {"properties": {"zq": STRING}},
     "ZqOfOperation": {"properties": {"zq": ref("Shared")}},
 }
@@ -49,10 +50,22 @@ PATHS = {
         "put": MARK
         | {"summary": "zq", "tags": ["Zq"], "requestBody": json_body(ref("ZqOfOperation")), "responses": OK},
     },
+    "/rain": {
+        "post": {
+            "requestBody": MARK | json_body(ref("ZqOfBody")),
+            "responses": {"200": json_body(STRING, examples={"a": {"value": "a"}, "zq": MARK | {"value": "zq"}})},
+        }
+    },
     "/zq-path": MARK | {"get": {"responses": {"200": json_body({"oneOf": [{"properties": {"zq": STRING}}, STRING]})}}},
     "/zq-tagged": {"get": {"tags": ["ZqMarked"], "responses": OK}},
 }
 DOCUMENT = describe_api(PATHS, SCHEMAS, tags=[{"name": "Zq", "description": "zq"}, MARK | {"name": "ZqMarked"}])
+DOCUMENT["servers"] = [MARK | {"url": "https://zq.example"}, {"url": "https://orchard.example"}]
+DOCUMENT["security"] = [{"zqKey": []}, {"password": []}]
+DOCUMENT["components"]["securitySchemes"] = {
+    "zqKey": MARK | {"type": "apiKey", "in": "header", "name": "zq"},
+    "password": {"type": "http", "scheme": "basic"},
+}
 SECRET = re.compile(r"\bzq|Zq[A-Z-]")
 
 
@@ -89,6 +102,35 @@ def test_a_setting_shows_internal_parts(tmp_path):
     pages = read_pages(create_project(tmp_path, settings="show_internal: true\n"))
 
     assert all(word in pages for word in ("zqField", "zqFlag", "ZqOfOperation", "/zq-path", "Zq-Trace"))
+    assert all(word in pages for word in ("zq.example", "zqKey", "ZqOfBody"))
+
+
+def test_the_only_credential_of_a_published_operation_stays(apiglot, tmp_path):
+    project = create_project(tmp_path, DOCUMENT | {"security": [{"zqKey": []}]})
+
+    result = apiglot("--project", project, "import")
+    apiglot("--project", project, "generate", "--format", "source", "--output", project / "out/{locale}.yaml")
+
+    exported = yaml.safe_load((project / "out/uk.yaml").read_text())
+    assert "the security scheme zqKey is published despite x-internal" in result.output
+    assert "zqKey" in read_pages(project)
+    assert (exported["security"], "zqKey" in exported["components"]["securitySchemes"]) == ([{"zqKey": []}], True)
+
+
+@pytest.mark.parametrize("command", ["history {0}/old.yaml {0}/api.yaml", "diff {0}/old.yaml --record 2"])
+def test_a_recorded_release_does_not_name_a_removed_internal_part(apiglot, tmp_path, command):
+    paths = {"/plots": {"post": {"requestBody": json_body(ref("Plot")), "responses": OK}}}
+    plot = {"properties": {"name": STRING, "owner": ref("Shared")}}
+    project = create_project(
+        tmp_path, describe_api(paths, {"Plot": plot, "Shared": SCHEMAS["Shared"]}, info={"version": "2"})
+    )
+    (tmp_path / "old.yaml").write_text(yaml.safe_dump(DOCUMENT))
+
+    apiglot("--project", project, *(word.format(tmp_path) for word in command.split()))
+
+    pages = read_pages(project)
+    assert ("Plot.trees" in pages, "POST /rain" in pages) == (True, True)
+    assert not SECRET.search(pages)
 
 
 def test_the_import_says_what_is_not_published(apiglot, project):

@@ -78,6 +78,8 @@ class Example(Record, frozen=True, kw_only=True):
     """For a parameter or header, the text that is sent: `color=blue,black`."""
     url: str = ""
     """The location of an example that is not part of the document."""
+    internal: bool = False
+    """Whether it is marked `x-internal`."""
 
 
 class DocumentedValue(Record, frozen=True, kw_only=True):
@@ -305,6 +307,8 @@ class Body(Record, frozen=True, kw_only=True):
     encoding: tuple[Encoding, ...] = ()
     examples: tuple[Example, ...] = ()
     """Those of each format are in the author's order."""
+    internal: bool = False
+    """Whether it is marked `x-internal`."""
 
 
 class Response(Record, frozen=True, kw_only=True):
@@ -624,6 +628,8 @@ class Server(Record, frozen=True, kw_only=True):
     url: str
     description: str = ""
     variables: tuple[ServerVariable, ...] = ()
+    internal: bool = False
+    """Whether it is marked `x-internal`."""
 
 
 class OAuthFlow(Record, frozen=True, kw_only=True):
@@ -654,6 +660,8 @@ class SecurityScheme(Record, frozen=True, kw_only=True):
     discovery_url: str = ""
     """The OpenID Connect discovery document."""
     flows: tuple[OAuthFlow, ...] = ()
+    internal: bool = False
+    """Whether it is marked `x-internal`. It is published all the same if a published operation has no alternative."""
 
 
 class Source(Record, frozen=True, kw_only=True):

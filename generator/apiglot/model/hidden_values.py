@@ -24,8 +24,9 @@ class ValueFilter:
         changes: Each value that had something hidden, with the rest of it. That is UNSET if nothing may be shown.
     """
 
-    def __init__(self, definitions: Mapping[str, Definition], hidden: Container[str]) -> None:
-        """Take all definitions, and the full names of the hidden types and fields."""
+    def __init__(self, definitions: Mapping[str, Definition], hidden: Container[str], *, obeys_marks: bool) -> None:
+        """Take all definitions, the full names of the hidden types and fields, and whether to drop marked examples."""
+        self._obeys_marks = obeys_marks
         self._definitions = definitions
         self._hidden = hidden
         self.changes: dict[Json, Json | UnsetType] = {}
@@ -47,7 +48,7 @@ class ValueFilter:
     def filter_examples(self, type_: Type, examples: tuple[Example, ...]) -> tuple[Example, ...]:
         """Return the examples that can be shown."""
         kept = []
-        for example in examples:
+        for example in (each for each in examples if not (each.internal and self._obeys_marks)):
             value = self._filter_json(type_, example.value)
             if value == example.value:
                 kept.append(example)

@@ -7,15 +7,31 @@ from __future__ import annotations
 
 import re
 from collections.abc import Callable, Iterable, Iterator
+from itertools import chain
 from typing import TypeVar
 
 import msgspec
 from msgspec import UnsetType
 from msgspec.structs import replace
 
-from apiglot.model.api import Api, Body, Definition, Facts, Field, MediaType, Operation, Parameter, Response, Source
+from apiglot.model.api import (
+    Api,
+    Body,
+    Definition,
+    Example,
+    Facts,
+    Field,
+    MediaType,
+    Operation,
+    Parameter,
+    Response,
+    SecurityScheme,
+    Server,
+    Source,
+)
 from apiglot.model.hidden_values import ValueFilter
 from apiglot.model.hiding import filter_changes, remove_fields
+from apiglot.model.internal_access import withhold_access
 from apiglot.model.order import used_types
 from apiglot.model.retargeting import rewrite_definitions
 from apiglot.model.types import AnyType, Array, Json, Map, Object, OneOf, Ref, Type, iter_references
@@ -26,6 +42,8 @@ _Facts = TypeVar("_Facts", bound=Facts)
 _Payload = TypeVar("_Payload", Body, Response, MediaType)
 
 _INLINE = "operations."
+_PARAMETER_LABEL = re.compile(r"(?:^| )(?:query|header|path|cookie) (?=(\S+))(?=([\w-]*))")
+"""Finds the name in `GET /plots query filter.size`: all of it, and its first word."""
 _RAW_REFERENCE = re.compile(r'"\$ref": "[^"]*/([^"/]+)"')
 
 
@@ -42,9 +60,14 @@ class Withheld(Record, frozen=True, kw_only=True):
     """The examples and defaults that had hidden fields, each with what is left of it."""
 
 
+def has_internal_parts(api: Api) -> bool:
+    """Return whether anything in a model is marked as internal."""
+    return any(each.internal for each in _iter_markable(api))
+
+
 def withhold_internal(api: Api) -> Withheld:
     """Return a model without the parts that are marked as internal."""
-    if not any(each.internal for each in _iter_markable(api)):
+    if not has_internal_parts(api):
         return Withheld(api=api)
     return _Withholder(api, lambda _: False, obeys_marks=True).withhold()
 
@@ -74,22 +97,27 @@ def _name_parameter(operation: Operation, parameter: Parameter) -> tuple[str, ..
     return f"{operation.request} {parameter.name}", f"{operation.id} {parameter.name}", f"parameters/{parameter.name}"
 
 
-def _iter_markable(api: Api) -> Iterator[Facts | Operation | Response]:
+def _iter_markable(api: Api) -> Iterator[Facts | Operation | Body | Response | Example | Server | SecurityScheme]:
+    for source in api.sources:
+        yield from source.servers
+        yield from source.security_schemes
     values: list[Facts | None] = [*api.parameters]
     for definition in api.definitions():
         values += (definition, *definition.documented_fields)
     for operation in api.operations():
         yield operation
-        yield from operation.responses
         values += (header for response in operation.responses for header in response.headers)
         payloads: list[Body | Response] = [*operation.responses]
         if operation.body:
             payloads.append(operation.body)
         for payload in payloads:
+            yield payload
+            yield from payload.examples
             values += (payload.facts, *(media.facts for media in payload.content))
     for facts in values:
         if facts:
             yield facts
+            yield from facts.examples
             if facts.items:
                 values.append(facts.items)
 
@@ -110,7 +138,7 @@ class _Withholder:
             self._types |= new
         self._fields = {name: self._find_internal_fields(each) for name, each in self._definitions.items()}
         self._names = self._types | {f"{owner}.{name}" for owner, names in self._fields.items() for name in names}
-        self._values = ValueFilter(self._definitions, self._names.union(other_names))
+        self._values = ValueFilter(self._definitions, self._names.union(other_names), obeys_marks=obeys_marks)
 
     def withhold(self) -> Withheld:
         api = self._api
@@ -132,8 +160,9 @@ class _Withholder:
         kept = {each.name for each in api.definitions()}
         types = self._definitions.keys() - kept
         sources = tuple(_filter_source(source, self._api, api, gone) for source in api.sources)
+        api = replace(api, sources=sources)
         return Withheld(
-            api=self._filter_releases(replace(api, sources=sources), self._names | types, gone),
+            api=self._filter_releases(withhold_access(api) if self._obeys_marks else api, self._names | types, gone),
             operations=tuple(sorted(gone)),
             parameters=tuple(sorted(self._hidden_parameters)),
             types=tuple(sorted(types)),
@@ -234,6 +263,8 @@ class _Withholder:
                 )
                 responses.append(replace(self._filter_payload(response), headers=tuple(headers)))
 
+        if operation.body and operation.body.internal and self._obeys_marks:
+            operation = replace(operation, body=None, consumes=())
         body = operation.body and self._filter_payload(operation.body)
         if body and isinstance(body.type, Ref):
             hidden = self._fields.get(body.type.name, frozenset())
@@ -242,6 +273,8 @@ class _Withholder:
 
     def _filter_payload(self, payload: _Payload) -> _Payload:
         type_, facts = payload.type, payload.facts
+        if type_ is None and not isinstance(payload, MediaType):
+            return replace(payload, examples=self._values.filter_examples(AnyType(), payload.examples))
         if type_ is None:
             return payload
         is_internal = self._is_internal(type_, facts)
@@ -262,11 +295,13 @@ class _Withholder:
         """Remove the recorded changes to hidden parts. That of a parameter is labelled with its name."""
         prefixes = tuple(f"{request} " for request in requests)
         parameters = {each.rpartition(" ")[2] for each in self._hidden_parameters}
+        parameters |= set(map(str.lower, parameters))  # As the diff spells a header.
         releases = []
         for release in api.releases:
             changes = []
             for change in filter_changes(release.changes, names.__contains__):
-                is_parameter = not change.type and not parameters.isdisjoint(re.findall(r"[\w-]+", change.label))
+                named = chain.from_iterable(_PARAMETER_LABEL.findall(change.label))
+                is_parameter = not change.type and not parameters.isdisjoint(named)
                 if not (is_parameter or f"{change.label} ".startswith(prefixes)):
                     changes.append(change)
             releases.append(replace(release, changes=tuple(changes)))

@@ -656,17 +656,16 @@ class Project(ProjectState):
 
     def record_release(self, name: str, report: Report) -> Release:
         """Save a report of `diff` in the model for the "What changed" page, like `apiglot diff --record NAME`."""
-        from apiglot.commands.comparing.api.releases import record_release, shorten_base_name
+        from apiglot.commands.comparing.api.releases import record_report, shorten_base_name
         from apiglot.workspace.model_writing import plan_model
 
         if not name.strip():
             raise ConfigError("is empty; name the release, such as 1.36", where="name")
         if fault := next((notice for notice in report.notices if notice.reason == "base-fault"), None):
             raise ModelError(f"{fault.detail}. A release needs a base without faults.", where=fault.what)
-        # Readers need to know about an acknowledged change as much as about any other.
-        changes = (*report.changes, *(each.change for each in report.acknowledged))
+        base = shorten_base_name(report.base)
         with self.writing():
-            api = record_release(self.imported, changes, name, shorten_base_name(report.base))
+            api = record_report(self.imported, report, name, base, show_internal=self.config.show_internal)
             apply_plan(plan_model(self, api), self.root, self.config.paths.model)
         self._forget_model()
         return next(release for release in api.releases if release.name == name)

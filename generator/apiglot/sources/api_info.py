@@ -139,7 +139,7 @@ class InfoReader:
         return tuple(TagGroup(name=name, tags=members) for name, members in groups.items())
 
     def _read_server(self, server: dict[str, Any], at: Position) -> Server:
-        self._context.omit_keys(server.keys() - {"url", "description", "variables"}, at)
+        self._context.omit_keys(server.keys() - {"url", "description", "variables", INTERNAL}, at)
         variables = tuple(
             ServerVariable(
                 name=name,
@@ -149,7 +149,12 @@ class InfoReader:
             )
             for name, each, here in _read_entries(server, "variables", at)
         )
-        return Server(url=_string(server, "url") or "/", description=at.read_text(server), variables=variables)
+        return Server(
+            url=_string(server, "url") or "/",
+            description=at.read_text(server),
+            variables=variables,
+            internal=read_mark(server.get(INTERNAL)),
+        )
 
     def _read_schemes(self, resolver: Resolver) -> None:
         components = self._at.read_mapping(self._data, "components")
@@ -169,7 +174,7 @@ class InfoReader:
         self.source = replace(self.source, security_schemes=tuple(schemes.values()))
 
     def _read_scheme(self, name: str, data: dict[str, Any], at: Position) -> SecurityScheme:
-        self._context.omit_keys(data.keys() - _SCHEME_KEYS - _FLOW_KEYS, at)
+        self._context.omit_keys(data.keys() - _SCHEME_KEYS - _FLOW_KEYS - {INTERNAL}, at)
         flows = []
         for flow, stated, here in _read_entries(data, "flows", at):
             self._context.omit_keys(stated.keys() - _FLOW_KEYS, here)
@@ -191,6 +196,7 @@ class InfoReader:
             bearer_format=_string(data, "bearerFormat"),
             discovery_url=_string(data, "openIdConnectUrl"),
             flows=tuple(flows),
+            internal=read_mark(data.get(INTERNAL)),
         )
 
 

@@ -11,10 +11,10 @@ from msgspec import UNSET
 from apiglot.model.api import Example
 from apiglot.model.media_types import find_syntax
 from apiglot.model.types import Json
-from apiglot.sources.keywords import join_paragraphs
+from apiglot.sources.keywords import INTERNAL, join_paragraphs, read_mark
 from apiglot.sources.position import Position
 
-EXAMPLE_KEYS = frozenset({"summary", "description", "value", "dataValue", "serializedValue", "externalValue"})
+EXAMPLE_KEYS = frozenset({"summary", "description", "value", "dataValue", "serializedValue", "externalValue", INTERNAL})
 
 
 def read_example(name: str, data: dict[str, Any], at: Position, media_type: str) -> Example:
@@ -37,6 +37,7 @@ def read_example(name: str, data: dict[str, Any], at: Position, media_type: str)
         value=UNSET if value is UNSET else Json(value, keep_order=True),
         serialized="" if serialized == value else serialized,
         url=at.read_text(data, "externalValue"),
+        internal=read_mark(data.get(INTERNAL)),
     )
 
 

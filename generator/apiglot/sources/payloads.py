@@ -112,7 +112,9 @@ class PayloadReader:
 
     def read_body(self, data: dict[str, Any], at: Position, owner: str) -> Body:
         """Return a `requestBody`, or a body parameter of Swagger 2."""
-        self._context.omit_keys(data.keys() - {"description", "required", "content", "schema", "name", "in"}, at)
+        self._context.omit_keys(
+            data.keys() - {"description", "required", "content", "schema", "name", "in", INTERNAL}, at
+        )
         type_, facts, text, examples, media_types = self._read_content(data, at, f"{owner}.body", _REQUEST_KEYS)
         return Body(
             type=type_ or AnyType(),
@@ -122,6 +124,7 @@ class PayloadReader:
             content=media_types,
             encoding=tuple(self._read_encodings(data, at)),
             examples=examples,
+            internal=read_mark(data.get(INTERNAL)),
         )
 
     def _read_encodings(self, data: dict[str, Any], at: Position) -> Iterator[Encoding]:

@@ -18,6 +18,8 @@ from apiglot.changes.rules import ADJUSTMENTS, TEXT_RULES, get_rule
 from apiglot.changes.shared_changes import get_part
 from apiglot.changes.verdicts.acknowledgements import Ack, Acknowledged
 from apiglot.changes.wording import format_name, format_placeholders
+from apiglot.config import Diff
+from apiglot.model.api import Api
 from apiglot.model.types import version_priority
 from apiglot.output import format_count, format_list
 from apiglot.record import Record
@@ -99,6 +101,14 @@ class ReleaseCheck(Record, frozen=True, kw_only=True):
     """If a change keeps its level because its subject has been unreleased for too long, that limit."""
 
 
+class MarkedSides(Record, frozen=True, kw_only=True):
+    """Two compared models of which at least one has internal parts. A recorded release must not name those."""
+
+    base: Api
+    revision: Api
+    policy: Diff
+
+
 class Report(Record, frozen=True, kw_only=True):
     """The result of `apiglot diff`."""
 
@@ -134,6 +144,7 @@ class Report(Record, frozen=True, kw_only=True):
     release: ReleaseCheck | None = None
     lacks_stable_version: bool = False
     """Whether the API has only versions whose breaking changes do not fail the run."""
+    marked_sides: MarkedSides | None = None
 
     @property
     def all_changes(self) -> tuple[Change, ...]:

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import shlex
-from collections.abc import Iterator
+from collections.abc import Collection, Iterator
 
 from msgspec.structs import replace
 
@@ -45,14 +45,27 @@ def _describe_effects(project: ProjectState, result: ImportResult, api: Api, sou
 
 def _describe_internal_parts(api: Api) -> Iterator[str]:
     withheld = withhold_internal(api)
-    parts = {
+    parts: dict[str, Collection[str]] = {
         "operation": withheld.operations,
         "parameter": withheld.parameters,
         "type": withheld.types,
         "field": withheld.fields,
+        "server": _list_servers(api) - _list_servers(withheld.api),
+        "security scheme": _list_schemes(api) - _list_schemes(withheld.api),
     }
     if counts := [format_count(len(names), noun) for noun, names in parts.items() if names]:
         yield f"not published because of x-internal: {', '.join(counts)}; to publish them, set `show_internal: true`"
+    for source in withheld.api.sources:
+        for scheme in (each for each in source.security_schemes if each.internal):
+            yield f"the security scheme {scheme.name} is published despite x-internal, since an operation has no other"
+
+
+def _list_servers(api: Api) -> set[str]:
+    return {each.url for source in api.sources for each in source.servers}
+
+
+def _list_schemes(api: Api) -> set[str]:
+    return {each.name for source in api.sources for each in source.security_schemes}
 
 
 def describe_unlisted_sources(api: Api, config: ConfigFile, imported: frozenset[str]) -> Iterator[str]:

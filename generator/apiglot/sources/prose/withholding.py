@@ -16,7 +16,7 @@ from apiglot.sources.prose.files import Pointer, SourceFile
 from apiglot.sources.prose.places import LIST, MAP, METHODS, REF, Node, ProseDocument, list_operation_tags
 
 _Key = tuple[SourceFile, Pointer]
-_MARKABLE = frozenset({"path", "operation", "parameter", "response", "schema"})
+_MARKABLE = frozenset({"path", "operation", "parameter", "body", "response", "schema", "example", "server"})
 _RULES = ("not", "dependentRequired", "dependentSchemas", "dependencies", "discriminator")
 _CONDITION = ("if", "then", "else")
 _SECTIONS = (("definitions",), ("parameters",), ("responses",))
@@ -56,7 +56,8 @@ class InternalParts:
         nodes = list(document.iter_nodes())
         self._marked_tags = {str(tag.value.get("name")) for tag in nodes if tag.kind == "tag" and self._is_marked(tag)}
         internal = [node for node in nodes if self._is_internal(node)]
-        if not internal and not values:
+        schemes = [node for node in nodes if node.kind == "security scheme" and self._is_marked(document.resolve(node))]
+        if not (internal or values or schemes):
             return
 
         entries = {_identify(node): node for node in nodes if _is_entry(node, document)}
@@ -69,6 +70,7 @@ class InternalParts:
                 self.changes[node.file][node.pointer] = UNSET
         self.unused_files = {node.file for node in nodes} - {node.file for node in public}
         self._remove_unused_tags(nodes, public)
+        self._remove_schemes([node for node in schemes if node.trail[-1] != REF], public)
         operations = (node for node in internal if node.kind == "operation")
         self._operation_ids = {str(node.value.get("operationId")) for node in operations} - {"None"}
         for node in public:
@@ -111,7 +113,11 @@ class InternalParts:
         children = {child.pointer[-1]: child for child in self._document.list_children(node)}
         if node.kind == "path":
             groups = [[child for key, child in children.items() if key in METHODS]]
-        elif node.kind == "response" or "properties" in node.value or node.value.get("in") == "body":
+        elif (
+            node.kind in ("response", "body", "example", "server")
+            or "properties" in node.value
+            or node.value.get("in") == "body"
+        ):
             groups = []
         else:
             groups = [[children[key]] for key in ("schema", "items", "additionalProperties") if key in children]
@@ -150,6 +156,30 @@ class InternalParts:
                 self._remove_names(node, "tags", unused)
                 if node.value.get("tags") and (*node.pointer, "tags") in self.changes[node.file]:
                     self.changes[node.file][node.pointer] = UNSET
+
+    def _remove_schemes(self, marked: list[Node], public: list[Node]) -> None:
+        """Remove security schemes and their requirements, but as in the model, no operation's only credential."""
+        root, names = self._document.root, {node.trail[-1] for node in marked}
+        operations = [node for node in public if node.kind == "operation"] if marked else []
+        needed: set[str] = set()
+        for operation in operations:
+            is_inheriting = (
+                "security" not in operation.value
+                and operation.trail[0] == "paths"
+                and "callbacks" not in operation.trail
+            )
+            alternatives = [
+                names.intersection(each) for each in _list_requirements(root if is_inheriting else operation)
+            ]
+            if all(alternatives):
+                needed.update(*alternatives)
+        names -= needed
+        for node in (each for each in marked if each.trail[-1] in names):
+            self.remove(node)
+        for owner in (root, *operations):
+            for index, requirement in enumerate(_list_requirements(owner)):
+                if not names.isdisjoint(requirement):
+                    self.changes[owner.file][*owner.pointer, "security", index] = UNSET
 
     def _remove_names(self, node: Node, key: str, names: set[Any]) -> None:
         listed = node.value.get(key)
@@ -244,6 +274,12 @@ def apply_changes(value: Any, changes: Mapping[Pointer, Any], pointer: Pointer =
 
 def _identify(node: Node) -> _Key:
     return node.file, node.pointer
+
+
+def _list_requirements(owner: Node) -> list[list[str]]:
+    """Return the schemes of each alternative in the `security` of a document or an operation."""
+    stated = owner.value.get("security")
+    return [list(each) if isinstance(each, dict) else [] for each in stated] if isinstance(stated, list) else []
 
 
 def _names_any(value: Any, fields: set[str | int]) -> bool:

@@ -11,7 +11,7 @@ from msgspec.structs import replace
 
 from apiglot.changes.change import Change, change_order
 from apiglot.changes.diff import find_changes
-from apiglot.changes.reports.content import NotCompared, Report
+from apiglot.changes.reports.content import MarkedSides, NotCompared, Report
 from apiglot.changes.rules import TEXT_RULES
 from apiglot.changes.verdicts.acknowledgements import Ack, apply_acknowledgements, parse_acks
 from apiglot.changes.verdicts.policy import apply_policy
@@ -22,6 +22,7 @@ from apiglot.commands.comparing.sides.trees import CommitTree
 from apiglot.config import Diff
 from apiglot.errors import ApiglotError, ConfigError
 from apiglot.model.api import Api, Omission
+from apiglot.model.withholding import has_internal_parts
 from apiglot.model.yaml_reader import parse_yaml
 from apiglot.schema.cel_support import watch_demand
 from apiglot.workspace.samples import read_samples
@@ -82,7 +83,9 @@ def build_report(
     """
     base, revision = sides
     result = apply_acknowledgements(sorted(apply_policy(changes, policy), key=change_order), acks, spent)
+    is_marked = has_internal_parts(base.api) or has_internal_parts(revision.api)
     return Report(
+        marked_sides=MarkedSides(base=base.api, revision=revision.api, policy=policy) if is_marked else None,
         base=base.name,
         revision=revision.name,
         changes=result.remaining,

@@ -13,7 +13,7 @@ from msgspec.structs import replace
 
 from apiglot.changes.reports.content import Report
 from apiglot.commands.comparing.api.compare import compare_sides
-from apiglot.commands.comparing.api.releases import record_release, shorten_base_name
+from apiglot.commands.comparing.api.releases import record_report, shorten_base_name
 from apiglot.commands.comparing.sides.git import GitRevision
 from apiglot.commands.comparing.sides.loading import Side, load_git_revision, load_side
 from apiglot.commands.comparing.sides.tags import VERSION_TAG, load_sources_at_tag, parse_version
@@ -64,7 +64,9 @@ def collect_history(project: ProjectState, tags: Sequence[str], match: str) -> H
             before, after = (next(side for load in shared if (side := load(name))) for name in (previous, tag))
             report = compare_sides(before, after, project)
             name = next((each.name for each in project.imported.releases if each.name == tag), _name_release(tag))
-            api = record_release(replace(api, releases=()), report.changes, name, previous)
+            api = record_report(
+                replace(api, releases=()), report, name, previous, show_internal=project.config.show_internal
+            )
             releases += api.releases
             if _is_unchecked(report):
                 unchecked.append(name)
@@ -106,7 +108,7 @@ def _collect_from_documents(project: ProjectState, paths: Sequence[str]) -> Hist
                 f"Release {name} is older than {base}. List the documents oldest first.", where=after.name
             )
         report = compare_sides(before, after, project)
-        api = record_release(replace(api, releases=()), report.changes, name, base)
+        api = record_report(replace(api, releases=()), report, name, base, show_internal=project.config.show_internal)
         releases += api.releases
         if _is_unchecked(report):
             unchecked.append(name)

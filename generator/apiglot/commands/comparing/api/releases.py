@@ -7,13 +7,33 @@ from pathlib import Path
 
 from msgspec.structs import replace
 
-from apiglot.changes.change import Change
-from apiglot.changes.reports.content import extract_changed_sentences, group_sections
+from apiglot.changes.change import Change, change_order
+from apiglot.changes.diff import find_changes
+from apiglot.changes.reports.content import Report, extract_changed_sentences, group_sections
+from apiglot.changes.verdicts.policy import apply_policy
 from apiglot.errors import ConfigError
 from apiglot.model.api import Api, Release, ReleaseChange
 from apiglot.model.merging import set_since
+from apiglot.model.withholding import withhold_internal
 
 _ADDED = frozenset({"field-added", "definition-added"})
+
+
+def record_report(api: Api, report: Report, name: str, base: str, *, show_internal: bool) -> Api:
+    """Record the changes that readers may know about, as `record_release` does.
+
+    Pages cannot filter out an internal part once it has left the API, so it is never recorded. Its name can be in the
+    type or the example of a public part, so the sides are compared again without it.
+    """
+    sides = report.marked_sides
+    if sides is None or show_internal:
+        # Readers need to know about an acknowledged change as much as about any other.
+        return record_release(api, report.all_changes, name, base)
+    public = find_changes(withhold_internal(sides.base).api, withhold_internal(sides.revision).api)
+    recorded = record_release(api, sorted(apply_policy(public, sides.policy), key=change_order), name, base)
+    # A part that has just got its mark would appear as removed.
+    newest = withhold_internal(replace(sides.revision, releases=recorded.releases[:1])).api.releases
+    return replace(recorded, releases=newest + recorded.releases[1:])
 
 
 def record_release(api: Api, changes: Iterable[Change], name: str, base: str) -> Api:
