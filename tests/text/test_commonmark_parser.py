@@ -61,6 +61,9 @@ def test_structure(description, expected):
         ("<!-- theme: warning -->\n\nOne.", ["One."]),
         ("One <!-- private -->word.", ["One word."]),
         ("One. <!-- private\n\nand long -->", ["One."]),
+        ("<!-- private <!-- nested --> One <!-- a <!-- b -->word.", ["One word."]),
+        ("Open with <!-- this.\n\nOne. <!-- private -->", ["Open with <!-- this.", "One."]),
+        ("| a |\n|---|\n| b |\n<!-- | c | -->\n| d |", [{"table": [["a"], ["b"], ["d"]]}]),
         ("Write `<!-- this -->`.", ["Write `<!-- this -->`."]),
         ("```\n<!-- this -->\n```", [{"code": "<!-- this -->"}]),
     ],
@@ -75,6 +78,12 @@ def test_a_comment_is_dropped_unless_it_is_code(description, expected):
         ("Hot, but not cooling,<br/>loading or off.", ["Hot, but not cooling,<br/>loading or off."]),
         ("One sentence.<br/>Another one.", ["One sentence.", "Another one."]),
         ("One  \nline.", ["One line."]),
+        ("A clay, e.g.<br/>porcelain.", ["A clay, e.g.<br/>porcelain."]),
+        ("Modes:<br/>- a: one that<br/>wraps.<br/>- b: two", ["Modes:", {"ul": ["a: one that<br/>wraps.", "b: two"]}]),
+        ("Steps:<br>1. Load.<br>2. Fire.", ["Steps:", {"ol": ["Load.", "Fire."]}]),
+        ("1. Load<br>2. Fire<br>3. Cool", [{"ol": ["Load", "Fire", "Cool"]}]),
+        ("- One<br>- Two<br>- Three\n- Four", [{"ul": ["One", "Two", "Three", "Four"]}]),
+        ("- Clays:<br>- Red<br>- White", [{"ul": [["Clays:", {"ul": ["Red", "White"]}]]}]),
     ],
 )
 def test_a_line_break_ends_a_message_only_after_a_sentence(description, expected):
@@ -102,12 +111,58 @@ def test_a_repair_reads_what_the_author_meant(description, expected):
 @pytest.mark.parametrize(
     ("description", "expected"),
     [
+        (
+            "Note:\n    Run:\n\n        fire -a\n          -b\n\n    Wait.",
+            ["Note:", "Run:", {"code": "fire -a\n  -b"}, "Wait."],
+        ),
+        (
+            "Returns:\n    A map:\n    ```\n    a:\n\n      b\n    ```\n    or nothing",
+            ["Returns:", "A map:", {"code": "a:\n\n  b"}, "or nothing"],
+        ),
+        ("Note:\n  Run:\n```\n  a\nb\n```", ["Note:", "Run:", {"code": "  a\nb"}]),
+        ("Returns:\n\n    HTTP/1.1 200 OK\n    Age: 1", ["Returns:", {"code": "HTTP/1.1 200 OK\nAge: 1"}]),
+        ("Args:\n\n    kiln: a kiln", ["Args:", "kiln: a kiln"]),
+        ("Files:\n\n    ├── a\n    └── b", ["Files:", {"code": "├── a\n└── b"}]),
+        ("設定:\n\n    温度 = 1\n    x = 2", ["設定:", {"code": "温度 = 1\nx = 2"}]),
+        ("<details>\n<summary>More</summary>\n```\na\n  b\n```\n</details>", [{"fold": ["More", {"code": "a\n  b"}]}]),
+    ],
+)
+def test_no_repair_makes_prose_of_code(description, expected):
+    assert outline(parse(description)) == expected
+
+
+@pytest.mark.parametrize(
+    ("description", "expected"),
+    [
+        ("[Beta]: Experimental.", ["[Beta]: Experimental."]),
+        ("Old[^1].\n\n[^1]: Deprecated", ["Old[^1].", "[^1]: Deprecated"]),
+        ("See [it].\n\n[it]: guide\n[//]: # (private)", ["See [it](guide)."]),
+        ("| a | b |\n|---|---|\n| `x|y` | z |", [{"table": [["a", "b"], ["`x|y`", "z"]]}]),
+        ("a | b\n--|--\nsort | up | down\nc | d | |", [{"table": [["a", "b"], ["sort", "up | down"], ["c", "d"]]}]),
+        ("```json\n[1]```\nOne.\n```json\n[2]```\nTwo.", [{"code": "[1]"}, "One.", {"code": "[2]"}, "Two."]),
+        ("```\nfire\n\nThe kiln is now too hot to open.", [{"code": "fire"}, "The kiln is now too hot to open."]),
+        ('```{\n  "a": 1\n}\n```', [{"code": '{\n  "a": 1\n}'}]),
+        ("```curl -X POST\n  /kilns\n```", [{"code": "curl -X POST\n  /kilns"}]),
+        ('```json title="A kiln"\nsay ```\n```', [{"code": "say ```"}]),
+    ],
+)  # fmt: skip
+def test_a_slip_in_the_markup_loses_no_words(description, expected):
+    texts = [text.replace("e", "a") for text in iter_texts(parse(description))]
+
+    assert outline(parse(description)) == expected
+    assert list(iter_texts(parse(replace_texts(CommonMark(description), texts)))) == texts
+
+
+@pytest.mark.parametrize(
+    ("description", "expected"),
+    [
         ("> Ärger:\r\n>\r\n> 1. one\r\n>    two\r\n", "> ÄRGER:\r\n>\r\n> 1. ONE TWO\r\n"),
         ("<!-- note -->\nsize\n\n<pre>\n  size\n</pre>", "<!-- note -->\nSIZE\n\n<pre>\n  size\n</pre>"),
         ("<table>\n <tr><td>a | b</td></tr>\n</table>", "<table>\n <tr><td>A | B</td></tr>\n</table>"),
         ("| a |\n|---|\n| b \\| c |", "| A |\n|---|\n| B \\| C |"),
         ("title\n---\n\n<h2 id=x>other</h2>", "TITLE\n---\n\n<h2 id=x>OTHER</h2>"),
         ("One.  \nTwo.", "ONE.  \nTWO."),
+        ("> one\\\n> two `a\\ b`\\\n> *three*", "> ONE\\\n> TWO `A\\ B`<br>*THREE*"),
         ("Add.\n\n    Args:\n        kiln: A kiln.\n    ", "ADD.\n\n    ARGS:\n        KILN: A KILN.\n    "),
         ("see [it][1]\n\n[1]: /x", "SEE [IT](/X)\n\n[1]: /x"),
     ],

@@ -11,7 +11,7 @@ from typing import NamedTuple, Protocol
 from apiglot.text.blocks import Paragraph, iter_translatable
 from apiglot.text.commonmark import CommonMark
 from apiglot.text.description import parse_description
-from apiglot.text.inline import split_sentences
+from apiglot.text.inline import mask_code_and_urls, split_sentences
 from apiglot.text.lines import convert_markup, normalize_text
 from apiglot.text.positions import search_positions
 
@@ -22,6 +22,7 @@ _BAR = re.compile(r"(?<!\\)((?:\\\\)*)\|")
 _HTML_CELL = re.compile(r"<(?:t[dh]|p)\b[^<>]*>\s*\Z", re.IGNORECASE)
 _COMMENT = re.compile(r"<!--.*?-->", re.DOTALL)
 _HARD_BREAK = re.compile(r"( {2,}\n[ >]*)")
+_BACKSLASH_BREAK = re.compile(r"\\\r?\n[ >]*")
 _MARKERS = re.compile(r"(?:[\s>]|[-+*] |\d+[.)] )*")
 """What can stand on a line before the start of a block."""
 
@@ -64,7 +65,7 @@ def replace_texts(description: str, texts: Sequence[str | None], escape: Escape 
         if is_cell and not _HTML_CELL.search(base[max(0, start - 200) : start]):
             line = _BAR.sub(r"\1\\|", line)
         if isinstance(description, CommonMark):
-            line = _keep_line_breaks(line, base[start:end])
+            line = _keep_line_breaks(_restore_backslash_breaks(line, base[start:end]), base[start:end])
             tail = "".join(each for each in _COMMENT.findall(base[start:end]) if each not in old) + tail
         parts += [base[done:start], head, line, tail]
         done = end
@@ -96,6 +97,20 @@ def _locate_texts(description: str) -> tuple[str, tuple[_Span, ...]]:
     # The messages of a Go comment have reference links written as inline links.
     converted = convert_markup(normalize_text(description)).text
     return converted, describe(search_positions(converted, parsed.blocks))
+
+
+def _restore_backslash_breaks(line: str, original: str) -> str:
+    """A backslash at the end of a line is a line break. In a message a space follows it, which would show it."""
+    line_break = _BACKSLASH_BREAK.search(original)
+    if line_break is None:
+        return line
+    parts: list[str] = []
+    done = 0
+    for match in re.finditer(r"(?<=[^\s\\])\\ (?=\S)", mask_code_and_urls(line)):
+        # A line that starts with a sign or a digit could start a block.
+        parts += (line[done : match.start()], line_break[0] if line[match.end()].isalpha() else "<br>")
+        done = match.end()
+    return "".join(parts) + line[done:]
 
 
 def _keep_line_breaks(line: str, original: str) -> str:

@@ -33,6 +33,7 @@ def migrate(file, *pots):
         BROKEN,
         "> Before you start:\n>\n> 1. Renew the key.\n> 2. Drop the page.",
         "<table><tr><th>Field</th><th>Scope</th></tr><tr><td>The owner</td><td>People</td></tr></table>",
+        "> 1. Renew the key.\n>    ```sh\n>    renew --all\n>    ```\n> 2. Drop the page.",
         "<details><summary>More</summary>The hidden part.</details>",
         "The first.<!-- private -->\n\n<hr />\n\n<h2>The title</h2>\n\nThe last.",
     ],

@@ -24,7 +24,9 @@ from apiglot.text.commonmark.tags import BLOCK_ELEMENTS, TAG
 from apiglot.text.description import has_structure, parse_description
 
 _SINCE = 6
-_BORDER = re.compile(rf"(<!--.*?-->|</?(?:{'|'.join(sorted(BLOCK_ELEMENTS))})(?:\s[^<>]*)?/?>)", re.IGNORECASE)
+_BORDER = re.compile(
+    rf"(<!--.*?-->|```.*?```|</?(?:{'|'.join(sorted(BLOCK_ELEMENTS))})(?:\s[^<>]*)?/?>)", re.IGNORECASE
+)
 _CELL_BORDER = re.compile(r"((?<!\\)\|)")
 _MARKERS = re.compile(r"\A(?:> ?)*(?:(?:[-*+]|\d{1,9}[.)]|#{1,6}) +)*")
 

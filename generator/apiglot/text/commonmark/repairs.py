@@ -6,16 +6,22 @@ Two more repairs need the parsed text: `structure.py` splits folded lists, and `
 from __future__ import annotations
 
 import re
-from collections.abc import Iterable, Iterator, Sequence
+from collections.abc import Container, Iterable, Iterator, Sequence
 from typing import NamedTuple
 
 from apiglot.text.code import is_prose
 from apiglot.text.commonmark.events import iter_events
+from apiglot.text.commonmark.slips import (
+    Edit,
+    close_fences,
+    move_code_below_fences,
+    protect_labels,
+    protect_surplus_bars,
+)
 from apiglot.text.lines import MARKER, mark_fenced_lines, normalize_text
 from apiglot.text.stand_ins import make_literal
 
-COMPARISON = make_literal(">")
-"""Takes the place of a `>` that starts no quotation."""
+_PROTECTED = str.maketrans({make_literal(sign): sign for sign in ">[|"})
 _COMPARISON = re.compile(r" *(?:[-*+] +|\d+[.)] +)*(>) ?(?:=|\d++(?![.)] ))")
 _SECTION = re.compile(
     r"(?:Args|Arguments|Attributes|(?:Keyword|Other) (?:Args|Arguments|Parameters)|Parameters|Params|Raises|Returns?"
@@ -23,12 +29,12 @@ _SECTION = re.compile(
 )
 _ENTRY = re.compile(r"\*{0,2}[\w.\[\], |]+(?: \([^)]*\))?:(?: |$)")
 """The start of `limit (int): The size of a page.`"""
-_SHORT_SENTENCE = re.compile(r"[A-Z][a-z]*(?: [\w,'-]+)+[.!?]|[^\x00-\x7f].*")
+_SHORT_SENTENCE = re.compile(r"[A-Z][a-z]*(?: [\w,'-]+)+[.!?]|[^\x00-\x7f\u2500-\u259f][^={}]*")
+"""In Latin letters, or in another script if it is no drawing and has no signs of code."""
 _EXAMPLE = re.compile(r"\b(?:examples?|output|e\.g\.)[:;]\s*\Z", re.IGNORECASE)
 """Announces that the indented lines after it are literal, even if they are sentences."""
+_COMMENT = re.compile(r"<!--(?!-?>)(.*?)-->", re.DOTALL)
 _CODE_INDENTATION = 4
-
-_Edit = tuple[int, int, str]
 
 
 class Repaired(NamedTuple):
@@ -38,7 +44,7 @@ class Repaired(NamedTuple):
     offsets: Sequence[int]
     """The position in the source of each character."""
 
-    def apply(self, edits: Iterable[_Edit]) -> Repaired:
+    def apply(self, edits: Iterable[Edit]) -> Repaired:
         """Return the text with some ranges replaced. They must be in order."""
         parts: list[str] = []
         offsets: list[int] = []
@@ -74,11 +80,25 @@ def repair(description: str) -> Repaired:
         _dedent_docstring,
         _remove_comments,
         _open_docstring_sections,
+        move_code_below_fences,
+        close_fences,
         _protect_comparisons,
+        protect_labels,
+        protect_surplus_bars,
         _inline_reference_links,
     ):
         result = result.apply(step(result.text))
     return result
+
+
+def restore_protected(text: str) -> str:
+    """Return a part of a repaired text with the signs that were hidden from the parser."""
+    return text.translate(_PROTECTED)
+
+
+def remove_comments(description: str) -> str:
+    """Return a description without its HTML comments, for an output that shows its source."""
+    return Repaired(description, range(len(description))).apply(_remove_comments(description)).text
 
 
 def looks_like_prose(lines: Sequence[str], *, after: str) -> bool:
@@ -89,7 +109,7 @@ def looks_like_prose(lines: Sequence[str], *, after: str) -> bool:
     return is_prose(lines) or bool(_SHORT_SENTENCE.fullmatch(first) or _SECTION.fullmatch(first))
 
 
-def _normalize(text: str) -> Iterator[_Edit]:
+def _normalize(text: str) -> Iterator[Edit]:
     if normalize_text(text) == text:
         return
     column = 0
@@ -100,7 +120,7 @@ def _normalize(text: str) -> Iterator[_Edit]:
             yield match.start(), match.end(), new
 
 
-def _dedent_docstring(text: str) -> Iterator[_Edit]:
+def _dedent_docstring(text: str) -> Iterator[Edit]:
     """A docstring keeps the indentation of its function, except in the line of its opening quotes."""
     first, *others = _split_lines(text)
     indented = [line for line in (first, *others) if line.text.strip() and (line is not first or line.indentation)]
@@ -116,7 +136,7 @@ def _dedent_docstring(text: str) -> Iterator[_Edit]:
         yield from ((line.start, line.start + margin, "") for line in indented)
 
 
-def _remove_comments(text: str) -> Iterator[_Edit]:
+def _remove_comments(text: str) -> Iterator[Edit]:
     """Unlike the specification, also remove a comment that starts inside a line and has a blank line."""
     if "<!--" not in text:
         return
@@ -124,44 +144,74 @@ def _remove_comments(text: str) -> Iterator[_Edit]:
     for name, _, start, end in iter_events(text):
         if name in ("Code", "CodeBlock"):
             masked[start:end] = text[start:end].replace("<!--", "    ")
+        elif name in ("InlineHtml", "HtmlBlock"):
+            # A second opening inside a comment is part of it.
+            closed, mark, rest = text[start:end].rpartition("-->")
+            masked[start:end] = _COMMENT.sub(lambda each: f"<!--{' ' * len(each[1])}-->", closed + mark) + rest
     for match in re.finditer(r"(?<!\\)<!--(?:-?>|(?:(?!<!--).)*?-->)", "".join(masked), re.DOTALL):
-        yield match.start(), match.end(), ""
+        # An empty line in place of a row would end its table.
+        is_row = text.endswith("|\n", 0, match.start()) and text.startswith("\n|", match.end())
+        yield match.start(), match.end() + is_row, ""
 
 
-def _open_docstring_sections(text: str) -> Iterator[_Edit]:
+def _open_docstring_sections(text: str) -> Iterator[Edit]:
     """The lines under `Args:` or `Note:` are prose, and a list if they are several entries."""
-    lines = _list_unfenced_lines(text) if ":\n" in text else []
+    lines = _split_lines(text) if ":\n" in text else []
+    fenced = _find_fenced_lines(lines)
     for index, heading in enumerate(lines):
-        if not _SECTION.fullmatch(heading.text.rstrip()):
+        if heading in fenced or not _SECTION.fullmatch(heading.text.rstrip()):
             continue
         end = next((i for i in range(index + 1, len(lines)) if lines[i].text[:1].strip()), len(lines))
         body = [line for line in lines[index + 1 : end] if line.text.strip()]
-        margin = min((line.indentation for line in body), default=0)
-        if not body or body[0].text.lstrip().startswith(("{", "[", "<", "```")):
+        if not body or not _starts_prose(body[0].text.strip(), is_apart=body[0] is not lines[index + 1]):
             continue
-        entries = [line for line in body if line.indentation == margin and _ENTRY.match(line.text, margin)]
-        is_list = len(entries) > 1 and entries[0] is body[0]
         if index and lines[index - 1].text.strip():
             yield heading.start, heading.start, "\n"
-        for line in body:
-            is_nested = MARKER.match(line.text) or line.text.lstrip().startswith(("```", "~~~"))
-            kept = " " * (line.indentation - margin) if is_nested else ""
-            mark = "- " if is_list and line in entries else "  " * is_list + kept
-            yield line.start, line.start + line.indentation, "\n" * (line is body[0]) + mark
-        yield body[-1].start + len(body[-1].text), body[-1].start + len(body[-1].text), "\n"
+        yield from _dedent_section(lines[index + 1 : end], fenced)
+        if body[-1] not in fenced:
+            yield body[-1].start + len(body[-1].text), body[-1].start + len(body[-1].text), "\n"
 
 
-def _protect_comparisons(text: str) -> Iterator[_Edit]:
+def _starts_prose(line: str, *, is_apart: bool) -> bool:
+    """After an empty line, indentation can also mean code."""
+    if line.startswith(("{", "[", "<", "```")):
+        return False
+    return not is_apart or bool(_ENTRY.match(line) or MARKER.match(line)) or looks_like_prose([line], after="")
+
+
+def _dedent_section(lines: Sequence[_Line], fenced: Container[_Line]) -> Iterator[Edit]:
+    """Lists and code keep their indentation within the section."""
+    body = [line for line in lines if line.text.strip()]
+    margin = min(line.indentation for line in body)
+    entries = {
+        line for line in body if line not in fenced and line.indentation == margin and _ENTRY.match(line.text, margin)
+    }
+    is_list = len(entries) > 1 and body[0] in entries
+    may_be_code = False
+    for line in lines:
+        if not line.text.strip():
+            may_be_code = True
+            continue
+        may_be_code = may_be_code and line.indentation >= margin + _CODE_INDENTATION
+        is_nested = may_be_code or line in fenced or MARKER.match(line.text)
+        kept = " " * (line.indentation - margin) if is_nested else ""
+        mark = "- " if is_list and line in entries else "  " * is_list + kept
+        yield line.start, line.start + line.indentation, "\n" * (line is body[0]) + mark
+
+
+def _protect_comparisons(text: str) -> Iterator[Edit]:
     """`> 0` and `>= 5` are not quotations, unless they continue one."""
     is_quoted = False
-    for line in _list_unfenced_lines(text) if ">" in text else ():
-        match = None if is_quoted else _COMPARISON.match(line.text)
+    lines = _split_lines(text) if ">" in text else []
+    fenced = _find_fenced_lines(lines)
+    for line in lines:
+        match = None if is_quoted or line in fenced else _COMPARISON.match(line.text)
         if match:
-            yield line.start + match.start(1), line.start + match.end(1), COMPARISON
-        is_quoted = not match and line.text.lstrip().startswith(">")
+            yield line.start + match.start(1), line.start + match.end(1), make_literal(">")
+        is_quoted = not match and line not in fenced and line.text.lstrip().startswith(">")
 
 
-def _inline_reference_links(text: str) -> list[_Edit]:
+def _inline_reference_links(text: str) -> list[Edit]:
     """A message is read and translated alone, without the definitions of its links."""
     edits = []
     for name, link, start, end in iter_events(text) if "]:" in text else ():
@@ -182,8 +232,6 @@ def _split_lines(text: str) -> list[_Line]:
     return [_Line(match.start(), match[0]) for match in re.finditer(r"^.*$", text, re.MULTILINE)]
 
 
-def _list_unfenced_lines(text: str) -> list[_Line]:
-    """Return the lines, with a placeholder for each line of a fenced block at the margin."""
-    lines = _split_lines(text)
-    fenced = (is_fenced for _, is_fenced in mark_fenced_lines(line.text for line in lines))
-    return [line._replace(text="~") if is_fenced else line for line, is_fenced in zip(lines, fenced, strict=True)]
+def _find_fenced_lines(lines: Sequence[_Line]) -> set[_Line]:
+    marked = mark_fenced_lines(line.text for line in lines)
+    return {line for line, (_, is_fenced) in zip(lines, marked, strict=True) if is_fenced}

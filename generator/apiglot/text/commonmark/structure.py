@@ -15,7 +15,7 @@ from apiglot.text.blocks import Block, CodeBlock, Divider, ListBlock, Paragraph,
 from apiglot.text.code import join_code_lines
 from apiglot.text.commonmark.boxes import Box, Kind, Position, Positions, convert_box
 from apiglot.text.commonmark.events import iter_events
-from apiglot.text.commonmark.repairs import COMPARISON, Repaired, looks_like_prose, repair
+from apiglot.text.commonmark.repairs import Repaired, looks_like_prose, repair, restore_protected
 from apiglot.text.commonmark.tags import (
     BLOCK_ELEMENTS,
     HEADINGS,
@@ -26,7 +26,7 @@ from apiglot.text.commonmark.tags import (
     read_code,
 )
 from apiglot.text.go_comments import parse_lines
-from apiglot.text.lines import MARKER, split_joined_lists
+from apiglot.text.lines import MARKER, mark_fenced_lines, split_joined_lists
 from apiglot.text.parser import join_lines
 from apiglot.text.positions import search_positions
 
@@ -44,6 +44,8 @@ _PARENTS: dict[Kind, Kind] = {"item": "list", "row": "table", "cell": "row", "su
 _INLINE_CONTAINERS = frozenset({"Emphasis", "Strong", "Link", "Image"})
 _FORMATTING = frozenset({"a", "b", "code", "em", "font", "i", "span", "strong"})
 _SENTENCE_END = re.compile(r"(?:[.!?:;。！？：；][)\"'”’）」*_]*|</(?:b|strong)>|\*\*)\s*\Z")  # noqa: RUF001
+_ABBREVIATION = re.compile(r"\b(?:e\.g|i\.e)\.\s*\Z")
+_BREAK = re.compile(r"<br\s*/?>\s*\Z", re.IGNORECASE)
 _AFTER_BREAK = re.compile(r"\s*(?:<br\s*/?>|[-*+•・] |\d{1,2}[.)] |\Z)", re.IGNORECASE)
 """What makes a line break end a text, whatever precedes it."""
 _ALERT = re.compile(r"\[!\w+\](?= *\n)")
@@ -55,6 +57,16 @@ def parse_commonmark(description: str) -> tuple[tuple[Block, ...], tuple[Positio
     positions = Positions()
     blocks = tuple(_Reader(repair(description), positions).read())
     return blocks, tuple(positions[node] for _, node in iter_translatable(blocks))
+
+
+def _parse_after_break(lines: str) -> tuple[Block, ...]:
+    """After a `<br>`, any number starts an item. The line parser starts a list only at 1."""
+    number = re.match(r"\d{1,2}(?=[.)] )", lines)
+    if number and int(number[0]) > 1 and "\n" not in lines:
+        match parse_lines("1" + lines[number.end() :]):
+            case [ListBlock() as found]:
+                return (replace(found, start=int(number[0])),)
+    return parse_lines(lines)
 
 
 class _Reader:
@@ -136,7 +148,7 @@ class _Reader:
     def _read_code(self, value: Any, start: int, end: int) -> None:
         kind, content = value
         self._done = end
-        lines = content.replace(COMPARISON, ">").split("\n")
+        lines = restore_protected(content).split("\n")
         if kind == "Indented" and content.strip():
             is_in_html = any(box.tag for box in self._boxes)
             if is_in_html and TAG.match(content.lstrip()):
@@ -199,7 +211,7 @@ class _Reader:
         before = self._text[max(self._run[0], start - 40) : start] if self._run else ""
         is_after_sentence = not before.strip() or bool(_SENTENCE_END.search(before))
         if tag.name == "br":
-            is_apart = is_after_sentence or _AFTER_BREAK.match(self._text, end)
+            is_apart = (is_after_sentence and not _ABBREVIATION.search(before)) or _AFTER_BREAK.match(self._text, end)
             return bool(is_apart) and not self._formatting_depth and self._boxes[-1].kind not in ("cell", "summary")
         # `<host>:<p>` is a port.
         is_paragraph = tag.name == "p" and (before.endswith("\n") or (is_after_sentence and not before.endswith(":")))
@@ -333,12 +345,14 @@ class _Reader:
         column = start - self._text.rfind("\n", 0, start) - 1
         lines = re.sub(rf"\n {{1,{column}}}", "\n", text) if column else text
         if box.tag:
-            lines = re.sub(r"\n +", "\n", lines)
+            marked = mark_fenced_lines(lines.split("\n"))
+            lines = "\n".join(line if is_fenced else line.lstrip(" ") for line, is_fenced in marked)
         marker = self._text[box.start : start].lstrip() if box.kind == "item" and not (box.tag or box.blocks) else ""
         first_line = marker + lines.partition("\n")[0]
         has_siblings = bool(marker and MARKER.match(first_line)) and len(list(split_joined_lists([first_line]))) > 1
 
-        blocks = parse_lines(marker + lines if has_siblings else lines)
+        follows_break = bool(_BREAK.search(self._text[max(0, start - 40) : start]))
+        blocks = _parse_after_break(lines) if follows_break else parse_lines(marker + lines if has_siblings else lines)
         if len(blocks) == 1 and isinstance(blocks[0], Paragraph) and not text.startswith(">"):
             self._add_text(text, start, start + len(text))
             return
@@ -347,7 +361,29 @@ class _Reader:
         if has_siblings and isinstance(blocks[0], ListBlock):
             self._add_siblings(blocks[0])
             blocks = blocks[1:]
+        elif follows_break and blocks and isinstance(blocks[0], ListBlock) and self._continue_list(blocks[0]):
+            blocks = blocks[1:]
         box.blocks += blocks
+
+    def _continue_list(self, found: ListBlock) -> bool:
+        """Add items that follow a `<br>` to the list before it. Return whether there is such a list."""
+        box = self._boxes[-1]
+        if not box.blocks:
+            return False
+        previous = box.blocks[-1]
+        if isinstance(previous, ListBlock):
+            has_next_number = found.start == previous.start + len(previous.items)
+            is_next = previous.ordered == found.ordered and (has_next_number or not found.ordered)
+            if is_next:
+                box.blocks[-1] = replace(previous, items=previous.items + found.items)
+            return is_next
+
+        is_announced = isinstance(previous, Paragraph) and previous.text.endswith(":")
+        if box.kind != "item" or box.tag or is_announced or found.ordered != ("start" in self._boxes[-2].attributes):
+            return False
+        self._boxes[-2].parts.append(Box("item", box.start, blocks=box.blocks))
+        self._add_siblings(found)
+        return True
 
     def _add_siblings(self, found: ListBlock) -> None:
         """Add the items that were folded into the open one. It continues as the last of them."""
@@ -375,4 +411,4 @@ class _Reader:
         text = self._text[start:end]
         if depth := sum(box.kind == "quote" and not box.tag for box in self._boxes[: 4 * _MAX_DEPTH]):
             text = re.sub(rf"(?<=\n)(?: *>){{1,{depth}}}", lambda markers: " " * len(markers[0]), text)
-        return text.replace(COMPARISON, ">")
+        return restore_protected(text)

@@ -1,0 +1,101 @@
+"""Find the slips in an author's markup for which the specification drops words, or takes prose for code.
+
+Each function yields the edits that keep the words. `repairs.py` applies them.
+"""
+
+from __future__ import annotations
+
+import re
+from collections import Counter
+from collections.abc import Iterator
+from itertools import accumulate
+
+from apiglot.text.code import find_fenced_code
+from apiglot.text.commonmark.events import iter_events
+from apiglot.text.inline import mask_code_and_urls
+from apiglot.text.lines import FENCE
+from apiglot.text.stand_ins import make_literal
+
+Edit = tuple[int, int, str]
+"""The start and the end of a range, and its new text."""
+
+_LABEL = re.compile(r"""^ {0,3}(\[[^\[\]\n]+\]): *[^\s/#:<.]+\.?(?: +["'(].*| *)$""", re.MULTILINE)
+"""`[Beta]: Experimental.` has the form of a link's definition, but its target is a word."""
+_BRACKETS = re.compile(r"\[[^\[\]\n]+\]")
+_BAR = re.compile(r"(?<!\\)\|")
+_CODE_AFTER_FENCE = re.compile(
+    r"""( *)(?:`{3,}|~{3,}) *(?:(?:[a-z]+ +)?(?=[{\[]+ *(?:"|$))|(?=\w+ +(?:-|/|https?:)))"""
+)
+"""A fence and its language, if JSON or a command follows them on the same line."""
+
+
+def protect_labels(text: str) -> Iterator[Edit]:
+    """A footnote, or a word in brackets that nothing refers to, defines no link."""
+    if "]:" not in text:
+        return
+    uses = Counter(label.casefold() for label in _BRACKETS.findall(text))
+    for match in _LABEL.finditer(text):
+        if match[1].startswith("[^") or uses[match[1].casefold()] == 1:
+            yield match.start(1), match.start(1) + 1, make_literal("[")
+
+
+def protect_surplus_bars(text: str) -> Iterator[Edit]:
+    """In a row with too many cells, the bars in code are text, and then the last bars."""
+    columns = 0
+    for name, value, start, end in iter_events(text) if "|" in text else ():
+        if name == "Table":
+            columns = len(value)
+        elif name == "TableRow":
+            row = text[start:end].rstrip("| \n")
+            bars = [bar.start() for bar in _BAR.finditer(row) if bar.start()]
+            if len(bars) >= columns:
+                prose = mask_code_and_urls(row)
+                borders = set([bar for bar in bars if prose[bar] == "|"][: columns - 1])
+                yield from ((start + bar, start + bar + 1, make_literal("|")) for bar in bars if bar not in borders)
+
+
+def close_fences(text: str) -> Iterator[Edit]:
+    """A block without a closing fence ends at a fence that follows its code on one line, or else before prose."""
+    for start, end in _iter_fenced_blocks(text):
+        lines = text[start:end].rstrip().split("\n")
+        fence = FENCE.match(lines[0])
+        if fence and len(lines) > 1 and not lines[-1].lstrip().startswith(fence[1]):
+            yield from _close_each_block(lines, start)
+
+
+def _close_each_block(lines: list[str], start: int) -> Iterator[Edit]:
+    starts = list(accumulate((len(line) + 1 for line in lines), initial=start))
+    index = 0
+    while index < len(lines):
+        fence = FENCE.match(lines[index])
+        if fence is None:
+            index += 1
+            continue
+        code = find_fenced_code(lines, index)
+        if code is None:
+            return
+        index, last = code.end, lines[code.end - 1].rstrip()
+        before_mark = last.rstrip(fence[1][0])
+        indentation = fence[0][: fence.start(1)]
+        if not last.endswith(fence[1]):
+            # No later block is closed either.
+            if index < len(lines):
+                yield starts[index], starts[index], f"{indentation}{fence[1]}\n"
+            return
+        if before_mark.strip():
+            position = starts[index - 1] + len(before_mark)
+            yield position, position, f"\n{indentation}"
+
+
+def move_code_below_fences(text: str) -> Iterator[Edit]:
+    """Code on the line of the opening fence is not the name of a language."""
+    for start, end in _iter_fenced_blocks(text):
+        if match := _CODE_AFTER_FENCE.match(text[start:end].partition("\n")[0]):
+            yield start + match.end(), start + match.end(), f"\n{match[1]}"
+
+
+def _iter_fenced_blocks(text: str) -> Iterator[tuple[int, int]]:
+    """Yield the range of each fenced block, from the start of its first line."""
+    for name, value, start, end in iter_events(text) if "```" in text or "~~~" in text else ():
+        if name == "CodeBlock" and value[0] != "Indented":
+            yield text.rfind("\n", 0, start) + 1, end
