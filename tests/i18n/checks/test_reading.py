@@ -81,3 +81,12 @@ def test_an_asterisk_that_may_be_a_value_or_a_mark_is_reported():
         "put the literal one in quotes" in list_advice(english, "用*表示全部，*也*不是*正则。", "markup-raw", "zh")[0]
     )
     assert list_advice(english, "用“*”表示全部，“*”也*不是*正则。", "markup-raw", "zh") == []
+
+
+def test_a_translation_need_not_break_its_lines_where_the_english_does():
+    english = "Lists the hot kilns,<br/>but no <name>."
+
+    assert list_advice(english, "Listet heiße Öfen, aber kein <name>.", "tag-different", "de") == []
+    assert list_advice(english, "Listet heiße<br>Öfen,<br />aber kein <name>.", "tag-different", "de") == []
+    assert list_advice(english, "Listet heiße Öfen,<br/>aber kein.", "tag-different", "de") != []
+    assert list_advice("Lists the kilns.", "Listet die<br/>Öfen.", "tag-different", "de") != []

@@ -5,6 +5,7 @@ from __future__ import annotations
 import re
 from collections.abc import Iterable, Iterator
 from difflib import get_close_matches
+from itertools import filterfalse
 from urllib.parse import unquote
 
 from babel import localedata
@@ -28,6 +29,7 @@ _FIRST_WORD = re.compile(r"\w*", re.ASCII)
 _ABOUT_TRANSLATION = re.compile("translat|перекла[дс]|번역|翻[訳译譯]")
 _LANGUAGE_IN_URL = re.compile(r"/([a-z]{2})(?:-[A-Za-z]+)?(?:/|\.wikipedia\.org/)")
 _ANGLE_BRACKETS = re.compile(r"<(?!https?://[^\s<>]*>)/?[^\W\d][^<>\n]*>")
+_LINE_BREAK = re.compile(r"</?br\s*/?>", re.IGNORECASE)
 _TYPO_SIMILARITY = 0.9
 _WIKIPEDIA = "wikipedia"
 
@@ -164,6 +166,9 @@ def _check_angle_brackets(pair: Pair, context: Context) -> Iterator[Hit]:
     """Compare texts such as `<name>`. Without the house style they may be translated, so only their number counts."""
     english = set(_ANGLE_BRACKETS.findall(pair.english.raw))
     translated = set(_ANGLE_BRACKETS.findall(pair.translation.raw))
+    if any(map(_LINE_BREAK.fullmatch, english)):
+        # Where a line wraps depends on the language.
+        english, translated = (set(filterfalse(_LINE_BREAK.fullmatch, tags)) for tags in (english, translated))
     if context.house_style or len(english) != len(translated):
         yield from _report_difference("tag-different", sorted(english - translated), sorted(translated - english), pair)
 
