@@ -2,6 +2,9 @@
 
 from __future__ import annotations
 
+from collections.abc import Iterator
+from itertools import dropwhile
+
 from apiglot.config import ENGLISH, language_of
 from apiglot.document import phrases
 from apiglot.document.localize import message_id
@@ -9,11 +12,28 @@ from apiglot.document.nodes import Phrase, Text
 from apiglot.i18n.locale_matching import language_tag
 from apiglot.i18n.source_language import SourceLanguage
 from apiglot.text.blocks import Block, Paragraph, iter_translatable, split_first_sentence
+from apiglot.text.inline import Span, iter_leaf_spans, parse_spans, plain_text
 
 
 def first_sentence(blocks: tuple[Block, ...], default: str = "") -> Paragraph:
     """Return the first sentence of a description, or `default` if it does not start with a paragraph."""
     return split_first_sentence(blocks[:1])[0] or Paragraph(text=default)
+
+
+def describe_page(blocks: tuple[Block, ...]) -> str:
+    """Return the plain first sentence of a page, for its metadata. A logo or a badge before it says nothing."""
+    return plain_text(first_sentence(tuple(dropwhile(_has_only_images, blocks))).text)
+
+
+def _has_only_images(block: Block) -> bool:
+    if not isinstance(block, Paragraph):
+        return False
+    return all(span.is_image or not span.text.strip() for span in _iter_innermost_spans(block.text))
+
+
+def _iter_innermost_spans(text: str) -> Iterator[Span]:
+    for span in iter_leaf_spans(text):
+        yield from parse_spans(span.text) if span.kind == "link" and not span.is_image else (span,)
 
 
 def source_of(text: Text, source: SourceLanguage) -> Paragraph:

@@ -180,8 +180,8 @@ class CommonMarkPage(PageMarkdown):
         blocks = tuple(blocks)
         return self._join_blocks(blocks) + self.draft_source(blocks)
 
-    def _join_blocks(self, blocks: Iterable[Block]) -> str:
-        line = ""
+    def _join_blocks(self, blocks: Iterable[Block], line: str = "") -> str:
+        """Format blocks as the continuation of a line."""
         for part in filter(None, map(self._block, blocks)):
             apart = not line or line.endswith(_BLOCK_ENDS) or part.startswith(_BLOCK_BEGINS)
             line += part if apart else f"{_BREAK}{_BREAK}{part}"
@@ -259,16 +259,18 @@ class CommonMarkPage(PageMarkdown):
             case EnumTable(values=values):
                 return f"<ul>{''.join(map(self._value, values))}</ul>"
             case Table(rows=rows):
-                cells = ("".join(f"<td>{self.html(each.text)}</td>" for each in row) for row in rows)
-                return f"<table>{''.join(f'<tr>{row}</tr>' for row in cells)}</table>"
+                header = self._row(rows[0], "th") if any(cell.text for cell in rows[0]) else ""
+                return f"<table>{header}{''.join(self._row(row, 'td') for row in rows[1:])}</table>"
+
+    def _row(self, cells: Iterable[Paragraph], tag: str) -> str:
+        return f"<tr>{''.join(f'<{tag}>{self.html(cell.text)}</{tag}>' for cell in cells)}</tr>"
 
     def _item(self, item: Item) -> str:
-        return f"<li>{self.html(item.text)}{''.join(map(self._block, item.blocks))}</li>"
+        return f"<li>{self._join_blocks(item.blocks, self.html(item.text))}</li>"
 
     def _value(self, value: EnumValue) -> str:
         meaning = self.punctuation.colon + self.html(value.text) if value.text else ""
-        rest = "".join(map(self._block, value.blocks))
-        return f"<li>{self.code(value.value or EMPTY_STRING)}{meaning}{rest}</li>"
+        return f"<li>{self._join_blocks(value.blocks, self.code(value.value or EMPTY_STRING) + meaning)}</li>"
 
     def sentence(self, blocks: tuple[Block, ...]) -> str:
         """Format the first sentence of a description."""

@@ -7,9 +7,8 @@ from collections.abc import Iterable
 from functools import cached_property
 
 from apiglot.document.nodes import Link, Page, Phrase
-from apiglot.document.texts import first_sentence
+from apiglot.document.texts import describe_page
 from apiglot.model.yaml_writer import quote
-from apiglot.text.inline import plain_text
 from apiglot.writers.commonmark import CommonMarkPage, escape_text
 from apiglot.writers.hugo_layout import HugoLocation
 
@@ -66,7 +65,7 @@ class HugoPage(CommonMarkPage):
         values = {
             "api_metadata": {key: value for key, value in kind.items() if value} if self.of(page, "sections") else None,
             "content_type": "api_reference",
-            "description": plain_text(first_sentence(page.blocks).text),
+            "description": describe_page(page.blocks),
             "title": title,
             "linkTitle": place.link_title or (page.title if self.of(page, "gvk") and title != page.title else None),
             "weight": weight,

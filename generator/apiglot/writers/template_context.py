@@ -49,7 +49,14 @@ from apiglot.document.nodes import (
 from apiglot.document.phrases import SEPARATOR
 from apiglot.document.relative_paths import relate_path
 from apiglot.document.sitemap import folder_uri
-from apiglot.document.texts import draft_sources, first_sentence, original_id, source_of, title_draft_sources
+from apiglot.document.texts import (
+    describe_page,
+    draft_sources,
+    first_sentence,
+    original_id,
+    source_of,
+    title_draft_sources,
+)
 from apiglot.document.type_words import abbreviate, count_alternatives, spell_type
 from apiglot.i18n.locale_matching import language_tag
 from apiglot.text.blocks import (
@@ -169,8 +176,7 @@ class PageMarkdown(ReleasedLayouts):
 
     def front_matter(self, title: str, blocks: tuple[Block, ...], **more: str) -> str:
         """Format a page's front matter, including the key that marks the file as generated."""
-        summary = plain_text(first_sentence(blocks).text)
-        values = {"title": unescaped(title), "description": summary, "generated_by": "apiglot", **more}
+        values = {"title": unescaped(title), "description": describe_page(blocks), "generated_by": "apiglot", **more}
         return markdown.front_matter({name: value for name, value in values.items() if value})
 
     def _prose(self) -> markdown.Prose:

@@ -59,6 +59,7 @@ def _list_values(server: Server) -> list[dict[str, str]]:
 
 def _read_title(server: Server) -> str:
     """Return the description of a server, if it is short enough for a menu."""
-    blocks = parse_description(server.description).blocks
-    is_short = len(blocks) == 1 and isinstance(blocks[0], Paragraph) and read_short_title(server.description)
-    return server.description if is_short else ""
+    match parse_description(server.description).blocks:
+        case [Paragraph(text=text)] if read_short_title(text) and "<br" not in text.lower():
+            return text
+    return ""

@@ -14,7 +14,9 @@ from apiglot.changes.verdicts.policy import apply_policy
 from apiglot.errors import ConfigError
 from apiglot.model.api import Api, Release, ReleaseChange
 from apiglot.model.merging import set_since
+from apiglot.model.syntax import list_rest_sources
 from apiglot.model.withholding import withhold_internal
+from apiglot.text.commonmark.repairs import remove_comments
 
 _ADDED = frozenset({"field-added", "definition-added"})
 
@@ -43,6 +45,8 @@ def record_release(api: Api, changes: Iterable[Change], name: str, base: str) ->
         ConfigError: The previous release already contains these changes.
     """
     changes = tuple(map(_restore_level, changes))
+    if list_rest_sources(api):
+        changes = tuple(_remove_comments(changes))
     release = Release(name=name, base=base, changes=tuple(_convert_changes(changes)))
     others = tuple(each for each in api.releases if each.name != name)
     if others and others[0].changes and _differences(others[0]) <= _differences(release):
@@ -67,6 +71,17 @@ def shorten_base_name(name: str) -> str:
 def _restore_level(change: Change) -> Change:
     """Undo what the gate allows an author. For readers, a change matters whoever made it."""
     return replace(change, level=change.lowered_from or change.level, embedded="")
+
+
+def _remove_comments(changes: Iterable[Change]) -> Iterator[Change]:
+    """Readers never see the HTML comments of a description, so an edit to one is no change for them."""
+    for change in changes:
+        if change.rule != "description-changed" or "<!--" not in change.base + change.revision:
+            yield change
+            continue
+        base, revision = (remove_comments(text).strip() for text in (change.base, change.revision))
+        if base.split() != revision.split():
+            yield replace(change, base=base, revision=revision)
 
 
 def _differences(release: Release) -> set[ReleaseChange]:

@@ -177,6 +177,6 @@ def _describe_start(element: Any) -> str:
 
 
 def _describe_target(element: Any) -> str:
-    """Return the URL of a link to another site, which a translation can change without changing a word."""
-    url = element.get("href", "")
+    """Return the URL of a link to another site or of an image there. It can change although no word does."""
+    url = element.get("src" if element.tag == "img" else "href", "")
     return f" <{url}>" if "//" in url and url != element.text_content() else ""
