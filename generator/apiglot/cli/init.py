@@ -16,6 +16,7 @@ from apiglot.output import format_count
 
 if TYPE_CHECKING:
     from apiglot.commands.intake import Intake
+    from apiglot.commands.starting.scaffold import NewProject
 
 
 @click.command()
@@ -59,14 +60,10 @@ def init(
     if no_site and commit_pages is not None:
         flag = "--commit-pages" if commit_pages else "--no-commit-pages"
         warn_of_no_effect(flag, "with --no-site: it applies only to the pages of a site")
-    from apiglot.commands.starting import occupied_folders
     from apiglot.commands.starting.scaffold import NewProject
     from apiglot.project import Project
 
-    if not (folder / "apiglot.yml").exists() and occupied_folders.is_source(folder, sources):
-        new = NewProject(locales=codes, title=_decode_title(title), site=not no_site)
-        command = occupied_folders.format_command(occupied_folders.suggest_folder(Path()), (str(folder), *sources), new)
-        raise click.UsageError(f"{folder} is a source, but the first argument is the project's folder; run `{command}`")
+    _require_folder(folder, sources, NewProject(locales=codes, title=_decode_title(title), site=not no_site))
 
     def print_files(written: Sequence[str], steps: Sequence[str]) -> None:
         for line in (*(f"added {path}" for path in written), *steps):
@@ -92,6 +89,22 @@ def init(
         on_created=print_files,
         on_imported=partial(_print_intake, run),
     )
+
+
+def _require_folder(folder: Path, sources: Sequence[str], new: NewProject) -> None:
+    """Refuse a URL or a source in place of DIR."""
+    from apiglot.commands.starting import occupied_folders
+
+    suggested = occupied_folders.suggest_folder(Path())
+    if download := occupied_folders.find_download_command(folder):
+        command = occupied_folders.format_command(suggested, ("SOURCE", *sources), new)
+        raise click.UsageError(
+            "the first argument is the project's folder, and URLs are not fetched; "
+            f"run `{download}`, then `{command}` with the path of the downloaded API as SOURCE"
+        )
+    if not (folder / "apiglot.yml").exists() and occupied_folders.is_source(folder, sources):
+        command = occupied_folders.format_command(suggested, (str(folder), *sources), new)
+        raise click.UsageError(f"{folder} is a source, but the first argument is the project's folder; run `{command}`")
 
 
 def _print_intake(run: Run, intake: Intake) -> None:

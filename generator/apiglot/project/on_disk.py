@@ -127,6 +127,7 @@ class Project(ProjectState):
             # The API gives its names to further catalogs.
             occupied_folders.refuse_foreign_files(folder, patterns, new, imported.api)
             new = replace(new, title=title or imported.api.title)
+        new = replace(new, neighbors=occupied_folders.find_neighbors(folder, imported.api if imported else None))
         intakes: list[Intake] = []
 
         def import_sources() -> None:

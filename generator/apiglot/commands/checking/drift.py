@@ -46,12 +46,14 @@ def report_drift(plan: Plan, project: ProjectState, folder: str, noun: str) -> I
 def check_line_endings(project: ProjectState) -> Iterator[Finding]:
     """Report CRLF line endings, once per project."""
     paths = project.config.paths
-    folders = (paths.model, paths.locales, *([paths.docs] if project.config.site else []))
+    locales = project.config.locale_codes if project.config.site else ()
+    pages = [f"{paths.docs}/{locale}/{name}" for locale in locales for name in ("reference", "_partials")]
+    folders = (paths.model, paths.locales, *pages)
     files = read_tree(project.root, *folders, suffixes=(".yaml", ".po", ".pot", ".md"))
     windows_files = {path: content for path, content in files.items() if b"\r\n" in content}
     foreign = find_foreign_catalogs(project, windows_files) if windows_files else set()
     if found := [path for path in windows_files if path not in foreign]:
-        advice = "add `* text=auto eol=lf` to .gitattributes, then run `git add --renormalize .`"
+        advice = "give them `text=auto eol=lf` in .gitattributes, then run `git add --renormalize .`"
         what = f"line endings are CRLF in {format_count(len(found), 'file')}; {advice}"
         yield create_finding("lines-windows", found[0], what)
 

@@ -7,27 +7,38 @@ import shlex
 from collections.abc import Iterator, Sequence
 from pathlib import Path, PurePosixPath
 
-from apiglot.commands.starting.scaffold import NewProject
+from apiglot.commands.starting.scaffold import Neighbors, NewProject
 from apiglot.errors import OutputError
 from apiglot.file_plan import is_leftover, read_tree
 from apiglot.i18n.catalogs import Layout, read_catalogs
 from apiglot.i18n.messages import extract_api_messages
 from apiglot.i18n.texts import ARCHIVE, COMMON, UI
 from apiglot.model.api import Api
-from apiglot.workspace.source_files import SUFFIXES
+from apiglot.workspace.source_files import STDIN, SUFFIXES
 
 _API = re.compile(
     rb"""^\s*["']?kind["']?\s*:\s*["']?(?:CustomResource|CompositeResource)Definition|"""
     rb"""^["']?(?:openapi|swagger)["']?\s*:|"(?:openapi|swagger)"\s*:\s*"\d|"kind"\s*:\s*"CustomResourceDefinition""",
     re.MULTILINE,
 )
+_ADDRESS = re.compile(r"[a-z][a-z0-9+.-]+://|[\w.-]+@[\w.-]+:", re.IGNORECASE)
 _FOLDER_NAMES = ("api", "api-reference", "apiglot")
+
+
+def find_download_command(path: Path) -> str:
+    """Return the command that fetches the DIR argument if it is a URL or a git remote, and otherwise ""."""
+    # A path has lost the second slash after the scheme.
+    address = path.as_posix().replace(":/", "://", 1)
+    if not _ADDRESS.match(address) or path.exists():
+        return ""
+    is_file = address.lower().startswith(("http", "ftp")) and not address.endswith(".git")
+    return f"{'curl -fLO' if is_file else 'git clone'} {shlex.quote(address)}"
 
 
 def is_source(path: Path, sources: Sequence[str]) -> bool:
     """Return whether the DIR argument names a document, or a folder of them, in place of the project's folder."""
     if not path.is_dir():
-        return path.suffix.lower() in SUFFIXES or "*" in path.name
+        return path.suffix.lower() in SUFFIXES or "*" in path.name or str(path) == STDIN
     if path.resolve() == Path.cwd() or any(Path(each).resolve().is_relative_to(path.resolve()) for each in sources):
         return False
     files = [file for file in path.rglob("*") if _is_visible(file.relative_to(path)) and file.is_file()]
@@ -66,7 +77,18 @@ def _iter_collisions(folder: Path, new: NewProject, api: Api | None) -> Iterator
 
     targets = new.locales[1:]
     foreign = read_catalogs(folder, Layout(locales=targets)).foreign if targets else ()
-    domains = {UI, COMMON, ARCHIVE}
-    if foreign and api:
-        domains.update(message.domain for message in extract_api_messages(api))
+    domains = _list_domains(api) if foreign else ()
     yield from (path for path in foreign if PurePosixPath(path).stem in domains)
+
+
+def find_neighbors(folder: Path, api: Api | None) -> Neighbors | None:
+    """Describe the folder of a new project, or return None if it does not exist yet."""
+    if not folder.is_dir():
+        return None
+    folders = frozenset(name for name in ("model", "locales", "docs", "site") if (folder / name).is_dir())
+    return Neighbors(folders=folders, domains=_list_domains(api) if "locales" in folders else ())
+
+
+def _list_domains(api: Api | None) -> tuple[str, ...]:
+    messages = extract_api_messages(api) if api else ()
+    return tuple(sorted({UI, COMMON, ARCHIVE, *(message.domain for message in messages)}))

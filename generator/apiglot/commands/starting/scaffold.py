@@ -21,6 +21,15 @@ from apiglot.writers import markdown
 from apiglot.writers.bytecode import get_bytecode_cache
 
 
+class Neighbors(Record, frozen=True, kw_only=True):
+    """What a new project needs to keep its git settings off the other files in its folder."""
+
+    folders: frozenset[str]
+    """The subfolders that exist already."""
+    domains: tuple[str, ...]
+    """The names of the project's own catalogs, if `locales` is among those folders."""
+
+
 class NewProject(Record, frozen=True, kw_only=True):
     """The options of a new project."""
 
@@ -44,6 +53,8 @@ class NewProject(Record, frozen=True, kw_only=True):
     """The `sources` setting, as pairs of a name and a path."""
     layout: str = "compact"
     """The `layout` setting."""
+    neighbors: Neighbors | None = None
+    """None if the folder is created for the project."""
 
 
 OF_THE_REPOSITORY = (".github/workflows/apiglot.yml", ".pre-commit-config.yaml")
@@ -92,6 +103,7 @@ def _render(template: str, new: NewProject, locale: str = "") -> str:
             title=_choose_title(new, locale or new.locales[0], words),
             custom_dir=new.custom_dir,
             below=new.below,
+            neighbors=new.neighbors,
             site=new.site,
             commit_pages=new.commit_pages,
             layout=new.layout,
