@@ -2,9 +2,11 @@
 
 import re
 import shlex
+import subprocess
 
 import pytest
 
+from tests.commands.conftest import git
 from tests.small_sources import LAMP, rest_document, snapshot, write
 
 pytestmark = pytest.mark.slow
@@ -121,3 +123,91 @@ def test_a_project_can_start_in_the_folder_of_its_source(run, tmp_path):
     run("init spec spec/openapi.json --locales en,de")
 
     assert (tmp_path / "spec/model/api.yaml").is_file()
+
+
+@pytest.mark.parametrize(
+    ("address", "download"),
+    [
+        ("https://example.com/api/v3", "curl -fLO https://example.com/api/v3"),
+        ("https://example.com/openapi.yaml", "curl -fLO https://example.com/openapi.yaml"),
+        ("https://example.com/api.git", "git clone https://example.com/api.git"),
+        ("git@example.com:team/api.git", "git clone git@example.com:team/api.git"),
+    ],
+)
+def test_a_url_in_place_of_the_folder_is_refused(run, tmp_path, address, download):
+    message = " ".join(run(f"init {address} --locales en,de", exit_code=2).stderr.split())
+
+    assert [path.name for path in tmp_path.iterdir()] == ["lamp.yaml"]
+    assert f"`{download}`" in message
+    assert "`apiglot init api SOURCE --locales en,de`" in message
+
+
+def test_standard_input_in_place_of_the_folder_is_refused(run):
+    assert find_command(run("init - --locales en,de", exit_code=2)) == "init api - --locales en,de"
+
+
+@pytest.mark.parametrize("has_folders", [True, False])
+def test_init_gives_git_attributes_only_to_its_own_files(run, tmp_path, has_folders):
+    theirs = ["run.bat", "lamp.yaml"]
+    if has_folders:
+        theirs += [*APPLICATION, "model/user.py", "docs/notes.md", "docs/v1/reference/intro.md"]
+    write(tmp_path, {path: APPLICATION.get(path, "text\r\n") for path in theirs if path != "lamp.yaml"})
+    git(tmp_path, "init", "-q")
+
+    run("init . lamp.yaml --locales en,de --commit-pages")
+
+    ours = ["apiglot.yml", "model/api.yaml", "locales/light.pot", f"{CATALOGS}/light.po", "docs/de/reference/index.md"]
+    report = subprocess.check_output(["git", "check-attr", "--all", *theirs, *ours], text=True).splitlines()
+    assert {line.partition(":")[0] for line in report} == set(ours)
+    assert {f"{path}: eol: lf" for path in ours} <= set(report)
+    assert "line endings" not in run("check").output
+
+
+COPIES = {
+    f"{CATALOGS}/light.po": [
+        f"{CATALOGS}/{name}.po" for name in ("light.backup", "light (1)", "light-old", "messages")
+    ],
+    f"{CATALOGS}/ui.po": [f"{CATALOGS}/ui-2026.po"],
+    "locales/light.pot": ["locales/light.backup.pot", "locales/light-old.pot"],
+}
+
+
+def test_copies_of_catalogs_are_left_alone_also_after_their_group_is_gone(run, tmp_path):
+    run(INIT)
+    copies = {copy: (tmp_path / path).read_bytes() for path, names in COPIES.items() for copy in names}
+    for path, content in copies.items():
+        (tmp_path / path).write_bytes(content)
+
+    run("update")
+    assert "locale-unread" not in run("check").output
+    write(tmp_path, {"lamp.yaml": LAMP.replace("light.example", "air.example")})
+    run("import --update")
+    run("update")
+
+    assert snapshot(tmp_path).items() >= copies.items()
+    assert list(tmp_path.glob("locales/**/light.po*")) == []
+
+
+def test_a_translation_that_only_a_copy_has_is_reported(run, tmp_path):
+    run(INIT)
+    text = (tmp_path / CATALOGS / "light.po").read_text(encoding="utf-8")
+    copy = {f"{CATALOGS}/light (1).po": text.replace('light."\nmsgstr ""', 'light."\nmsgstr "Sie leuchtet."')}
+    before = snapshot(write(tmp_path, copy) / "locales")
+
+    for command in ("update", "check"):
+        assert re.search(r"light \(1\)\.po.*not read.*LC_MESSAGES/light\.po", run(command).output)
+
+    assert snapshot(tmp_path / "locales") == before
+
+
+def test_a_late_catalog_of_a_renamed_group_is_merged(run, tmp_path):
+    run(INIT)
+    text = (tmp_path / CATALOGS / "light.po").read_text(encoding="utf-8")
+    write(tmp_path, {"lamp.yaml": LAMP.replace("light.example", "air.example")})
+    run("import --update")
+    write(tmp_path, {f"{CATALOGS}/light.po": text.replace('light."\nmsgstr ""', 'light."\nmsgstr "Sie leuchtet."')})
+
+    run("update")
+
+    assert "Sie leuchtet." in (tmp_path / CATALOGS / "air.po").read_text(encoding="utf-8")
+    assert not (tmp_path / CATALOGS / "light.po").exists()

@@ -11,6 +11,7 @@ from pathlib import Path as FilePath
 from apiglot.config import ENGLISH
 from apiglot.errors import CatalogError
 from apiglot.file_plan import is_leftover
+from apiglot.i18n.catalog_copies import find_copies
 from apiglot.i18n.entries import Header
 from apiglot.i18n.glossary import Glossary, parse_glossary
 from apiglot.i18n.headers import make_header, merge_header
@@ -45,6 +46,8 @@ class Catalogs(Record, frozen=True, kw_only=True):
     """The path and bytes of each POT and PO file, as they were parsed."""
     foreign: tuple[str, ...] = ()
     """The POT and PO files of another program. They are in none of the other attributes."""
+    copies: tuple[Catalog, ...] = ()
+    """The readable copies that people made of PO files. They are in none of the other attributes."""
 
     def of(self, locale: str) -> tuple[Catalog, ...]:
         """Return the PO files of one locale."""
@@ -80,7 +83,9 @@ def read_catalogs(project: FilePath, layout: Layout, domain: str = "*", find_key
     for locale in layout.locales:
         translations = _list_files((project / layout.po_path(locale, ARCHIVE)).parent, f"{domain}.po")
         files += [_open_catalog(file, layout.po_path(locale, file.stem), locale) for file in translations]
-    own = select_own_files(files, find_keys)
+    recognized = select_own_files(files, find_keys)
+    copies = find_copies(recognized, find_keys)
+    own = [file for file in recognized if file not in copies]
     readable = [file.parsed for file in own if isinstance(file.parsed, Catalog)]
 
     errors = [file.parsed for file in own if isinstance(file.parsed, CatalogError)]
@@ -94,7 +99,8 @@ def read_catalogs(project: FilePath, layout: Layout, domain: str = "*", find_key
         glossaries=tuple(glossaries),
         errors=tuple(errors),
         contents=tuple((file.where, file.content) for file in own if isinstance(file.content, bytes)),
-        foreign=tuple(file.where for file in files if file not in own),
+        foreign=tuple(file.where for file in files if file not in recognized),
+        copies=tuple(file.parsed for file in copies if file.locale and isinstance(file.parsed, Catalog)),
     )
 
 

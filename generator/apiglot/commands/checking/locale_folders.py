@@ -7,6 +7,7 @@ from collections.abc import Iterator, Mapping
 from apiglot.config import FILE_NAME
 from apiglot.file_plan import read_tree
 from apiglot.i18n.checks.finding import Finding, create_finding
+from apiglot.i18n.checks.unread_copies import check_unread_copies
 from apiglot.i18n.entries import MessageKey
 from apiglot.i18n.headers import primary_language
 from apiglot.i18n.own_catalogs import CatalogFile, select_own_files
@@ -18,6 +19,7 @@ _ANY_LOCALE = "und"
 
 def check_locale_folders(project: ProjectState) -> Iterator[Finding]:
     """Report the folders of unlisted locales, and PO files and glossaries in the wrong place."""
+    yield from check_unread_copies(project.languages.catalogs)
     layout = project.languages.layout
     reported = set()
     for path in _list_own_files(project):

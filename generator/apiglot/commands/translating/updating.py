@@ -29,6 +29,7 @@ from apiglot.i18n.built_in_review import annotate_inherited
 from apiglot.i18n.catalogs import Layout, read_catalogs
 from apiglot.i18n.checks.finding import Context
 from apiglot.i18n.checks.formatting import apply_safe_fixes
+from apiglot.i18n.checks.unread_copies import check_unread_copies
 from apiglot.i18n.displacement import find_former_file
 from apiglot.i18n.drafts import Skipped, accept_drafts
 from apiglot.i18n.glossary_export import export_tbx
@@ -85,7 +86,7 @@ class Update(Record, frozen=True, kw_only=True):
     term_uses: tuple[TermUse, ...] = ()
     """The reviewed and shared translations that have a term in `review`."""
     warnings: tuple[str, ...] = ()
-    """About fuzzy flags that were lost, and values of `accept` that approved several languages unasked."""
+    """About unread copies, lost fuzzy flags, and values of `accept` that approved several languages unasked."""
 
 
 def plan_update(project: ProjectState, options: UpdateOptions | None = None) -> Update:
@@ -125,11 +126,12 @@ def plan_update(project: ProjectState, options: UpdateOptions | None = None) -> 
         built_in=tuple((locale, len(languages.built_in(locale))) for locale in languages.targets),
         skipped=skipped,
         term_uses=tuple(_add_line_numbers(term_uses, project, plan)),
-        warnings=(*_warn_of_lost_flags(project), *warnings),
+        warnings=(*_warn_of_catalogs(project), *warnings),
     )
 
 
-def _warn_of_lost_flags(project: ProjectState) -> Iterator[str]:
+def _warn_of_catalogs(project: ProjectState) -> Iterator[str]:
+    yield from (f"{each.file}: {each.advice}" for each in check_unread_copies(project.languages.catalogs))
     for locale in project.languages.targets:
         if finding := check_lost_flags(project.languages.catalogs.of(locale)):
             yield f"{finding.file}:{finding.line}: {finding.advice}"

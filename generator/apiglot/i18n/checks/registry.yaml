@@ -106,7 +106,7 @@ Catalogs:
   locale-unread:
     severity: warning
     trigger: Nothing reads a folder or PO file under `locales/`, such as `pt_BR` when the configured locale is
-      `pt-BR`.
+      `pt-BR`, or a renamed copy of a catalog that has other translations.
     fix: Move the translations to the configured locale's `LC_MESSAGES` folder, or add the locale to apiglot.yml.
   header-wrong:
     severity: error
@@ -196,7 +196,7 @@ Links and site settings:
     severity: warning
     name: crlf-line-endings
     trigger: Files have CRLF line endings. Apiglot reads them, but other tools may report changes on every line.
-    fix: Add `* text=auto eol=lf` to `.gitattributes` and run `git add --renormalize .`.
+    fix: Add lines such as `/model/** text=auto eol=lf` to `.gitattributes` and run `git add --renormalize .`.
 Meaning:
   language-wrong:
     severity: warning
