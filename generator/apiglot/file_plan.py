@@ -70,7 +70,8 @@ class Plan(Record, frozen=True, kw_only=True):
     outputs: tuple[str, ...] = ()
     """The added, changed and removed files that are generated, but that someone may have edited all the same."""
     taken_in: tuple[str, ...] = ()
-    """The files that people edit, and whose whole content Apiglot has parsed and keeps, so they may be rewritten."""
+    """The files that people edit, and whose whole content Apiglot has parsed and keeps, or has found to be
+    its own earlier output. They may be rewritten."""
     edited: tuple[tuple[str, str], ...] = ()
     """The path of each translated document with edits that are in no catalog, and the remedy. They block the plan."""
 

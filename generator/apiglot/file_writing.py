@@ -66,6 +66,7 @@ def apply_plan(plan: Plan, root: Path, folder: str = "") -> None:
         copies = [File(path=name_copy(path, content), content=content) for path, content in edited.items()]
         written.remember(plan, except_for=edited)
         _apply(replace(plan, first=(*copies, *plan.first)), top)
+        written.remember_documents(plan)
     if copies:
         names = format_list([relative_path(top / copy.path) for copy in copies], _MAX_LISTED_COPIES)
         _LOG.warning(

@@ -164,9 +164,7 @@ def test_init_gives_git_attributes_only_to_its_own_files(run, tmp_path, has_fold
 
 
 COPIES = {
-    f"{CATALOGS}/light.po": [
-        f"{CATALOGS}/{name}.po" for name in ("light.backup", "light (1)", "light-old", "messages")
-    ],
+    f"{CATALOGS}/light.po": [f"{CATALOGS}/{name}.po" for name in ("light.backup", "light (1)", "messages")],
     f"{CATALOGS}/ui.po": [f"{CATALOGS}/ui-2026.po"],
     "locales/light.pot": ["locales/light.backup.pot", "locales/light-old.pot"],
 }

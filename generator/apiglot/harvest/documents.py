@@ -13,8 +13,9 @@ from typing import NamedTuple, Protocol
 from msgspec.structs import replace
 
 from apiglot.errors import ConfigError
-from apiglot.harvest.alignment import split_blocks
+from apiglot.harvest.alignment import Block, split_blocks
 from apiglot.harvest.api_index import PageText
+from apiglot.harvest.corrections import match_corrections
 from apiglot.harvest.matching import Match, fingerprint
 from apiglot.harvest.outcomes import Harvester
 from apiglot.harvest.results import Candidate, Drift, Outcome
@@ -52,6 +53,12 @@ class Edits(Protocol):
 
     def read(self, place: Place) -> str:
         """Return the text of a place of that document if it was edited, and otherwise ""."""
+
+    def read_original(self, place: Place) -> str:
+        """Return the text that Apiglot wrote at a place of that document, or "" if that is unknown."""
+
+    def list_published(self, english: English) -> list[str]:
+        """Return the text that Apiglot would now write for each block."""
 
     def knows_english(self, english: English) -> bool:
         """Return whether the document may have been generated from a text of the current source."""
@@ -112,6 +119,8 @@ class DocumentHarvester(Harvester):
         self._is_reading_document = False
         self._edits: Edits | None = None
         self._commonmark_paths: set[MessagePath] = set()
+        self._written: dict[MessagePath | None, list[Block]] = {}
+        """The blocks that Apiglot wrote at each edited place of the current document."""
 
     def add_document(
         self,
@@ -150,6 +159,9 @@ class DocumentHarvester(Harvester):
             paths: list[MessagePath | None] = [
                 self._register(place, english[_position(place)], current.find_syntax(place)) for place in places
             ]
+            if edits and places:
+                written = _list_written(edits, translation, english[_position(places[0])])
+                self._written |= dict.fromkeys(paths, written)
             known = source.text if original else ""
             if edits and not original and edits.knows_english(english[_position(source)]):
                 known = english[_position(source)].text
@@ -168,7 +180,7 @@ class DocumentHarvester(Harvester):
 
         self._is_reading_document, self._edits = True, edits
         self.add_page(twin.root.file.document.name, texts)
-        self._is_reading_document = False
+        self._is_reading_document, self._written = False, {}
         self._pages[-1] = replace(self._pages[-1], missing=tuple(missing), drift=tuple(drift), is_document=True)
 
     def _register(self, place: Place, english: English, syntax: Syntax) -> MessagePath:
@@ -205,11 +217,44 @@ class DocumentHarvester(Harvester):
             candidates = list(filter(self._edits.is_new, candidates))
         return replace(outcome, found=tuple(candidates))
 
+    def _select_new_text(self, description: PageText) -> str:
+        written = {block.text for block in self._written.get(description.path, ())}
+        new = [block.text for block in split_blocks(description.text) if block.text not in written] if written else []
+        return "\n\n".join(new) or description.text
+
+    def _match_blocks(self, description: PageText, path: MessagePath) -> list[Match]:
+        """Compare an edited text with the one that Apiglot wrote, which has the blocks of its English."""
+        written = self._written.get(path)
+        if not written:
+            return super()._match_blocks(description, path)
+
+        english, kinds = self._full_english[path], [block.kind for block in written]
+        if description.english == english and kinds == _list_kinds(english) != _list_kinds(description.text):
+            pairs = zip(split_blocks(english), match_corrections(written, split_blocks(description.text)), strict=True)
+            matches = [Match(block.text, each.text, block.text, each.doubt) for block, each in pairs]
+        else:
+            matches = super()._match_blocks(description, path)
+
+        # If the English has gained or lost blocks since, their positions say nothing.
+        is_parallel = len(written) == len(matches)
+        marked = []
+        for index, match in enumerate(matches):
+            blocks = written[index : index + 1] if is_parallel else written
+            marked.append(match._replace(is_unedited=any(block.text == match.translation for block in blocks)))
+        return marked
+
     def _create_candidate(self, message: Message, match: Match) -> Candidate:
         """Keep the markup and links of a document. Unlike a rendered page, it has them as its translator wrote them."""
         candidate = super()._create_candidate(message, match)
         is_verbatim = self._is_reading_document and FLAG not in message.flags
         return replace(candidate, msgstr=match.translation) if is_verbatim else candidate
+
+
+def _list_written(edits: Edits, place: Place, english: English) -> list[Block]:
+    """Return the blocks that Apiglot wrote at a place or, if those are unknown, the ones that it would write now."""
+    if original := edits.read_original(place):
+        return split_blocks(original)
+    return list(map(Block, _list_kinds(english.text), edits.list_published(english)))
 
 
 def _list_kinds(description: str) -> list[str]:

@@ -38,6 +38,8 @@ class Match(NamedTuple):
     doubt: str
     is_too_long: bool = False
     """Whether the doubt is that the description was too long to align."""
+    is_unedited: bool = False
+    """Whether it is a block of an edited document that is still as Apiglot wrote it."""
 
 
 def fingerprint(text: str) -> str:

@@ -159,16 +159,16 @@ class Harvester:
             is_native = path.at(1) in self._messages
             why = _NATIVE if is_native else "Apiglot's pages omit this boilerplate"
             return replace(outcome, state="kept", why=why, needed=False, is_native=is_native)
-        if _is_english(description.text, f"{english} {description.english}"):
+        if _is_english(self._select_new_text(description), f"{english} {description.english}"):
             return outcome
 
         placement_doubt = self._check_placement(description.text, path, paths_with_same_text)
-        matches = match_description(description.text, description.english, english, self._shown_english[path])
+        matches = self._match_blocks(description, path)
         candidates = []
         message_count = 0
         for block_number, match in enumerate(matches, 1):
             message = self._messages.get(path.at(block_number))
-            if message is None or self._is_native(message):
+            if message is None or self._is_native(message) or match.is_unedited:
                 continue
             message_count += 1
             if match.translation and not _is_english_prose(match.translation, match.english):
@@ -180,6 +180,15 @@ class Harvester:
             why = f"the page has no translation for {untranslated} of {message_count} messages"
             return replace(outcome, state="doubtful", why=why, found=tuple(candidates))
         return replace(outcome, state="taken", found=tuple(candidates))
+
+    def _select_new_text(self, description: PageText) -> str:
+        """Return the part of a description that a translator may have written."""
+        return description.text
+
+    def _match_blocks(self, description: PageText, path: Path) -> list[Match]:
+        """Return a match for each block of the English."""
+        full, shown = self._full_english[path], self._shown_english[path]
+        return match_description(description.text, description.english, full, shown)
 
     def _create_candidate(self, message: Message, match: Match) -> Candidate:
         msgstr = match_markup(match.english, match.translation, self._context.names)

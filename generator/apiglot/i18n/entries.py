@@ -161,6 +161,12 @@ class Entry(Record, frozen=True, kw_only=True, gc=False):
         others = (text for text in texts if text and text not in self.forms)
         return self.with_remarks(*(ALTERNATIVE + " ".join(text.split()) for text in others))
 
+    def without_alternatives(self, *texts: str) -> Entry:
+        """Return a copy whose comment does not quote these translations, however an editor wrapped them."""
+        quotes = {"".join((ALTERNATIVE + text).split()) for text in texts}
+        parts = re.split(rf"\n(?={ALTERNATIVE.strip()})", self.notes)
+        return replace(self, notes="\n".join(part for part in parts if "".join(part.split()) not in quotes))
+
     def without_notes(self, *prefixes: str) -> Entry:
         """Return a copy without the comment lines that start with one of the prefixes."""
         return replace(self, notes="\n".join(line for line in self.notes.split("\n") if not line.startswith(prefixes)))

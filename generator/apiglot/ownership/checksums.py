@@ -8,6 +8,7 @@ from __future__ import annotations
 
 import re
 import zlib
+from collections import Counter
 from collections.abc import Sequence
 from difflib import SequenceMatcher
 from pathlib import Path
@@ -30,7 +31,12 @@ def name_checksums(path: str) -> str:
 
 def format_checksums(content: bytes) -> bytes:
     """Return the content of the checksum file for a document."""
-    return (_HEADER + "".join(f"{_compute_checksum(line)}\n" for line in _split_lines(content))).encode()
+    return (_HEADER + "".join(f"{checksum}\n" for checksum in list_checksums(content))).encode()
+
+
+def list_checksums(content: bytes) -> list[str]:
+    """Return the checksum of each line of a document."""
+    return list(map(_compute_checksum, _split_lines(content)))
 
 
 def read_checksums(folder: Path, path: str) -> list[str] | None:
@@ -42,12 +48,17 @@ def read_checksums(folder: Path, path: str) -> list[str] | None:
         OutputError: They cannot be read, or have a newer format.
     """
     name = name_checksums(path)
-    text = read_files(folder, [name]).get(name, b"").decode("utf-8-sig", errors="replace")
+    return parse_checksums(read_files(folder, [name]).get(name, b""), str(folder.absolute() / name))
+
+
+def parse_checksums(content: bytes, where: str) -> list[str] | None:
+    """Return the checksums in the content of such a file, as `read_checksums` does."""
+    text = content.decode("utf-8-sig", errors="replace")
     header = _FORMAT.search(text)
     if header is None:
         return None
     if int(header[1]) > FORMAT:
-        raise OutputError("was written by a newer release; upgrade Apiglot", where=str(folder.absolute() / name))
+        raise OutputError("was written by a newer release; upgrade Apiglot", where=where)
     return _CHECKSUM.findall(text)
 
 
@@ -65,9 +76,15 @@ def is_unedited(content: bytes, checksums: Sequence[str]) -> bool:
     return list(map(_compute_checksum, lines)) == list(checksums)
 
 
+def count_differences(content: bytes, checksums: Sequence[str]) -> int:
+    """Count the lines that only a document has, or only the version with some checksums."""
+    current, written = Counter(list_checksums(content)), Counter(checksums)
+    return (current - written).total() + (written - current).total()
+
+
 def find_new_lines(content: bytes, checksums: Sequence[str]) -> set[int]:
     """Return the numbers, from 0, of the lines of a document that Apiglot did not write, or wrote elsewhere in it."""
-    current = list(map(_compute_checksum, _split_lines(content)))
+    current = list_checksums(content)
     new_lines = set(range(len(current)))
     for _, start, size in SequenceMatcher(None, checksums, current).get_matching_blocks():
         new_lines.difference_update(range(start, start + size))

@@ -17,8 +17,9 @@ import msgspec
 
 from apiglot.config import FILE_NAME
 from apiglot.errors import OutputError
-from apiglot.file_plan import Plan, relative_path
+from apiglot.file_plan import Plan, list_paths, relative_path
 from apiglot.git_process import list_changed_files, list_committed_files
+from apiglot.ownership.checksums import name_checksums
 from apiglot.state_folder import CACHE_DIR, locate_state, write_cache_file
 
 
@@ -26,6 +27,19 @@ def name_copy(path: str, content: bytes) -> str:
     """Return the path at which to keep an edited file. Site generators skip hidden files, and `git status` does not."""
     folder, name = posixpath.split(path)
     return posixpath.join(folder, f".edited-{name}.{_compute_checksum(content):08x}")
+
+
+def recall_document(project: Path, file: Path) -> bytes:
+    """Return the content that Apiglot last wrote to a translated document on this machine, or nothing."""
+    try:
+        return locate_state(project, f"{CACHE_DIR}/{_name_cache_file('document', project, file)}").read_bytes()
+    except (OSError, OutputError):
+        return b""
+
+
+def _name_cache_file(prefix: str, project: Path, path: Path) -> str:
+    relative = relative_path(path.resolve(), project.resolve())
+    return f"{prefix}-{_compute_checksum(relative.encode(errors='replace')):08x}"
 
 
 class WrittenOutputs:
@@ -62,13 +76,21 @@ class WrittenOutputs:
         with suppress(OSError, OutputError, UnicodeError):
             write_cache_file(self._project, self._name, msgspec.msgpack.encode(self._checksums))
 
+    def remember_documents(self, plan: Plan) -> None:
+        """Store the translated documents of a plan, so that `harvest` can compare an edited one with its original."""
+        records = set(list_paths(plan.last))
+        for file in (*plan.added, *plan.changed) if (self._project / FILE_NAME).is_file() else ():
+            if name_checksums(file.path) in records:
+                name = _name_cache_file("document", self._project, self._top / file.path)
+                with suppress(OSError, OutputError):
+                    write_cache_file(self._project, name, file.content)
+
     def _wrote(self, path: str, content: bytes) -> bool:
         return _compute_checksum(content) in self._checksums.get(path, ())
 
     @cached_property
     def _name(self) -> str:
-        folder = relative_path(self._top, self._project.resolve())
-        return f"written-{_compute_checksum(folder.encode(errors='replace')):08x}"
+        return _name_cache_file("written", self._project, self._top)
 
     @cached_property
     def _checksums(self) -> dict[str, list[int]]:

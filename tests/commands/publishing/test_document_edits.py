@@ -294,6 +294,153 @@ def test_checksums_that_were_not_committed_with_their_document_are_reported(harb
     harbour("check --only pages")
 
 
+def publish(run, msgstr):
+    translate("Book a berth", msgstr)
+    run("generate")
+
+
+def part_from_checksums(run, mishap):
+    """Leave a document that says "mieten", checksums of another version, and a catalog that says "buchen"."""
+    git(Path(), "init", "-q")
+    commit()
+    publish(run, "Liegeplatz mieten")
+    if mishap == "committed alone":
+        git(Path(), "checkout", ".apiglot-checksums")
+        commit()
+        translate("Book a berth", "Liegeplatz buchen")
+        edit("openapi.yaml", 'version: "1"', 'version: "2"')
+    else:
+        commit()
+        publish(run, "Liegeplatz buchen")
+        if mishap != "restored":
+            commit()
+        git(Path(), "checkout", "HEAD" if mishap == "restored" else "HEAD~", DOCUMENT)
+        if mishap == "reverted in a commit":
+            commit()
+    shutil.rmtree(".apiglot")
+
+
+MISHAPS = ["committed alone", "restored", "reverted", "reverted in a commit"]
+
+
+@pytest.mark.parametrize("mishap", MISHAPS)
+def test_a_generated_version_without_its_checksums_is_outdated_and_not_edited(harbour, mishap):
+    part_from_checksums(harbour, mishap)
+
+    assert "document-edited" not in harbour("check", exit_code=1).output
+    harbour(f"harvest --locale de {DOCUMENT} --accept")
+    assert "is an earlier generated version" in harbour(HOOK).stderr
+
+    assert list_translations() == {"Book a berth": "Liegeplatz buchen"}
+    assert "Liegeplatz buchen" in read(DOCUMENT)
+
+
+@pytest.mark.parametrize("mishap", ["committed alone", "restored", "reverted in a commit"])
+def test_an_edit_of_such_a_version_does_not_bring_its_old_translations_back(harbour, mishap):
+    part_from_checksums(harbour, mishap)
+    edit(DOCUMENT, "List the boats", "Boote auflisten")
+    commit()
+
+    follow_advice(harbour)
+
+    assert list_translations() == {"Book a berth": "Liegeplatz buchen", "List the boats": "Boote auflisten"}
+
+
+SORTED, FREE = "The list is sorted by name.", "It has only free berths."
+
+
+@pytest.mark.parametrize("is_clone", [False, True], ids=["without git", "new clone"])
+@pytest.mark.parametrize("indent", [None, 2], ids=["one line", "indented"])
+def test_an_outdated_text_on_the_line_of_an_edit_is_not_harvested(run, indent, is_clone):
+    start(run, {"api.json": json.dumps(yaml.safe_load(ENGLISH), indent=indent)}, "api.{locale}.json")
+    translate(SORTED, "Die Liste ist nach Namen geordnet.")
+    publish(run, "Liegeplatz mieten")
+    if is_clone:
+        git(Path(), "init", "-q")
+        shutil.rmtree(".apiglot")
+        commit()
+    newer = {SORTED: "Die Liste ist nach Namen sortiert.", "Book a berth": "Liegeplatz buchen"}
+    for msgid, msgstr in newer.items():
+        translate(msgid, msgstr)
+    edit("api.de.json", FREE, "Sie enthält nur freie Liegeplätze.")
+
+    follow_advice(run)
+
+    assert list_translations() == {**newer, FREE: "Sie enthält nur freie Liegeplätze."}
+
+
+@pytest.mark.parametrize("added", ["Im Winter ist der Hafen geschlossen.", "- Im Winter geschlossen"])
+@pytest.mark.parametrize("before", ["Die Liste ist", "Sie enthält"])
+def test_corrections_beside_an_added_paragraph_are_accepted(harbour, before, added):
+    translate(SORTED, "Die Liste ist nach Namen geordnet.")
+    translate(FREE, "Sie enthält nur leere Liegeplätze.")
+    harbour("generate")
+    edit(DOCUMENT, "geordnet", "sortiert")
+    edit(DOCUMENT, "leere", "freie")
+    edit(DOCUMENT, before, f"{added}\n\n        {before}")
+
+    follow_advice(harbour)
+
+    assert list_translations() == {
+        SORTED: "Die Liste ist nach Namen sortiert.",
+        FREE: "Sie enthält nur freie Liegeplätze.",
+    }
+    assert not find_entry(SORTED).fuzzy
+    assert "Im Winter" in read("locales/de/LC_MESSAGES/archive.po")
+
+
+def test_a_correction_beside_a_removed_paragraph_is_accepted(harbour):
+    translate(SORTED, "Die Liste ist nach Namen geordnet.")
+    translate(FREE, "Sie enthält nur leere Liegeplätze.")
+    harbour("generate")
+    edit(DOCUMENT, "Die Liste ist nach Namen geordnet.\n\n        Sie enthält nur leere", "Sie enthält nur freie")
+
+    follow_advice(harbour)
+
+    assert list_translations() == {
+        SORTED: "Die Liste ist nach Namen geordnet.",
+        FREE: "Sie enthält nur freie Liegeplätze.",
+    }
+
+
+def test_a_split_paragraph_is_not_cut_short(harbour):
+    translate(SORTED, "Die Liste ist nach dem Namen des Platzes sortiert. Von A bis Z.")
+    harbour("generate")
+    edit(DOCUMENT, " Von A", "\n\n        Von A")
+
+    follow_advice(harbour)
+
+    assert list_translations() == {SORTED: "Die Liste ist nach dem Namen des Platzes sortiert. Von A bis Z."}
+
+
+def test_different_edits_of_a_shared_text_are_each_quoted_once(run):
+    start(run, {"openapi.yaml": ENGLISH.replace("The boats were", "The berths were")}, "openapi.{locale}.yaml")
+    translate("The berths were found.", "Die Plätze wurden gefunden.")
+    run("generate")
+    write(Path(), {DOCUMENT: read(DOCUMENT).replace("Plätze", "Liegeplätze", 1).replace("Plätze", "Stege", 1)})
+
+    follow_advice(run)
+
+    entry = find_entry("The berths were found.")
+    assert entry.msgstr == "Die Liegeplätze wurden gefunden."
+    assert sorted(entry.tcomment.splitlines()) == [
+        "Also translated as: Die Plätze wurden gefunden.",
+        "Also translated as: Die Stege wurden gefunden.",
+    ]
+
+
+def test_a_correction_keeps_a_quoted_text_that_starts_like_it(harbour):
+    publish(harbour, "Liegeplatz buchen lassen")
+    for old, new in (("buchen lassen", "mieten"), ("mieten", "buchen")):
+        edit(DOCUMENT, old, new)
+        follow_advice(harbour)
+
+    assert find_entry("Book a berth").tcomment.splitlines() == [
+        "Also translated as: Liegeplatz buchen lassen",
+        "Also translated as: Liegeplatz mieten",
+    ]
+
+
 @pytest.mark.usefixtures("harbour")
 def test_yaml_says_that_it_is_generated_and_where_to_translate():
     notice, _, rest = read(DOCUMENT).partition("\n")
@@ -390,3 +537,18 @@ def test_an_outdated_document_without_checksums_is_replaced(harbour, has_git):
     assert "Liegeplatz buchen" in read(DOCUMENT)
     copies = list(Path().glob(f".edited-{DOCUMENT}.*"))
     assert ["mieten" in read(copy) for copy in copies] == ([] if has_git else [True])
+
+
+def test_an_edit_of_a_document_without_checksums_does_not_bring_its_old_translations_back(harbour):
+    publish(harbour, "Liegeplatz mieten")
+    remove_checksums()
+    git(Path(), "init", "-q")
+    commit()
+    translate("Book a berth", "Liegeplatz buchen")
+    commit()
+    edit(DOCUMENT, "List the boats", "Boote auflisten")
+    commit()
+
+    follow_advice(harbour)
+
+    assert list_translations() == {"Book a berth": "Liegeplatz buchen", "List the boats": "Boote auflisten"}

@@ -10,6 +10,7 @@ from typing import Literal
 
 from msgspec.structs import replace
 
+from apiglot.commands.publishing.document_history import DocumentHistory
 from apiglot.commands.publishing.source_translation import list_possible_notices
 from apiglot.errors import CatalogError
 from apiglot.file_plan import File, Plan, list_paths, read_files, refuse_to_overwrite, relative_path
@@ -21,6 +22,7 @@ from apiglot.i18n.po import read_po
 from apiglot.ownership import plan_output, read_record
 from apiglot.ownership.checksums import format_checksums, is_unedited, name_checksums, read_checksums
 from apiglot.ownership.edited_outputs import name_copy
+from apiglot.ownership.records import Listing
 from apiglot.sources.prose.files import SourceFile
 from apiglot.workspace.state import ProjectState
 
@@ -35,8 +37,9 @@ class DocumentFolder:
         replacements: The harvested files that the plan replaces, each with its locale.
     """
 
-    def __init__(self, project: ProjectState, folder: str) -> None:
+    def __init__(self, project: ProjectState, folder: str, history: DocumentHistory) -> None:
         self._project = project
+        self._history = history
         self._folder = folder
         self._root = project.root / folder
         self.recorded = read_record(self._root, "source") or frozenset()
@@ -49,6 +52,8 @@ class DocumentFolder:
         self._harvested: list[str] = []
         self._foreign: list[str] = []
         self._copies: dict[str, File] = {}
+        self._earlier: dict[str, str] = {}
+        """The generated files that have the checksums of another version, each with a commit that has it."""
 
     def keep(self, name: str) -> None:
         """Leave a recorded file as it is."""
@@ -88,7 +93,7 @@ class DocumentFolder:
         if checksums is None:
             if digest_page(old) != digest_page(read_committed_file(self._root / name, "HEAD")):
                 self._copies[name] = File(path=name_copy(name, old), content=old)
-        elif not is_unedited(old, checksums):
+        elif not (is_unedited(old, checksums) or self._recognize_earlier_version(name, locale)):
             self._block(name, f"was edited, and is no longer among the documents in {locale}; move or delete it")
 
     def plan(self, *, given_up: set[str], replace_harvested: bool) -> Plan:
@@ -111,12 +116,17 @@ class DocumentFolder:
             "source",
             self._desired | self._kept,
             recognize=lambda: self._unlisted,
-            taken_in=self._harvested,
+            taken_in=[*self._harvested, *self._earlier],
             given_up=given_up,
         )
         warnings = [
             f"{name} may have had edits, which an earlier release did not track; its old version is in {copy.path}"
             for name, copy in self._copies.items()
+        ]
+        warnings += [
+            f"{name} is an earlier generated version (commit {commit[:8]}), which does not count as an edit; "
+            "to bring back a translation, change its PO file"
+            for name, commit in self._earlier.items()
         ]
         plan = replace(
             plan,
@@ -160,9 +170,15 @@ class DocumentFolder:
 
     def _find_state(self, name: str, locale: str, replacement: Replacement) -> _State:
         checksums = read_checksums(self._root, name)
-        if checksums is not None:
-            return "generated" if is_unedited(replacement.old, checksums) else "edited"
-        return _judge_without_checksums(self._project, self._root / name, locale, replacement)
+        if checksums is None:
+            return _judge_without_checksums(self._project, self._root / name, locale, replacement)
+        is_generated = is_unedited(replacement.old, checksums) or self._recognize_earlier_version(name, locale)
+        return "generated" if is_generated else "edited"
+
+    def _recognize_earlier_version(self, name: str, locale: str) -> bool:
+        if commit := self._history.find_commit(Listing("source", self._root, name), locale):
+            self._earlier[name] = commit
+        return bool(commit)
 
 
 def _judge_without_checksums(project: ProjectState, file: Path, locale: str, replacement: Replacement) -> _State:

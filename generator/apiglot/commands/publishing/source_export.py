@@ -7,21 +7,20 @@ import posixpath
 from collections.abc import Iterator, Mapping, Sequence
 from functools import cached_property
 from pathlib import Path
-from typing import Any
 
 from msgspec.structs import replace
 
 from apiglot.commands.publishing.document_edits import DocumentFolder
+from apiglot.commands.publishing.document_history import DocumentHistory
+from apiglot.commands.publishing.source_rendering import SourceRenderer
 from apiglot.commands.publishing.source_translation import SourceTranslation
 from apiglot.config import FILE_NAME, Output
 from apiglot.errors import ConfigError
 from apiglot.file_plan import Plan, locate_errors_in, relative_path
-from apiglot.fragments.theme_strings import load_attributions
 from apiglot.harvest.document_leftovers import Replacement
 from apiglot.output import format_count, format_list
-from apiglot.sources.prose.files import Pointer, SourceFile
-from apiglot.sources.prose.rewriting import Rewriter, apply_edits, is_json, mark_as_generated
-from apiglot.sources.prose.withholding import apply_changes
+from apiglot.sources.prose.files import SourceFile
+from apiglot.sources.prose.rewriting import is_json
 from apiglot.workspace.document_outputs import WrittenDocument, iter_written_documents
 from apiglot.workspace.languages import Languages
 from apiglot.workspace.state import ProjectState
@@ -49,15 +48,9 @@ class SourceExport:
         is_configured = project.config.exports_sources
         self._languages = project.languages if is_configured else Languages(project, with_source_texts=True)
         self._sources = self._languages.source_prose
-        files: list[SourceFile] = []
-        self._withheld: dict[SourceFile, dict[Pointer, Any]] = {}
-        for document in self._sources.documents:
-            internal = self._sources.internal_parts.get(document)
-            files += (file for file in document.list_files() if not (internal and file in internal.unused_files))
-            for file, changes in internal.changes.items() if internal else ():
-                # A file that is internal as a whole is not among the files.
-                self._withheld.setdefault(file, {}).update({key: each for key, each in changes.items() if key[1:]})
-        self._rewriters = {file: Rewriter(file) for file in files}
+        self._renderer = SourceRenderer(project, self._languages)
+        self._rewriters = self._renderer.rewriters
+        self._history = DocumentHistory(project)
 
     def plan(self, outputs: Sequence[Output], locales: Sequence[str]) -> Iterator[tuple[str, Plan]]:
         """Yield each folder of some outputs with its changes. With a file name, languages share a folder.
@@ -84,7 +77,7 @@ class SourceExport:
                 shared_folders.add(document.folder)
 
         needed = {locale for files in folders.values() for locale, _ in files.values()}
-        translations = {locale: self._translate(locale) for locale in locales if locale in needed}
+        translations = {locale: self._renderer.translate(locale) for locale in locales if locale in needed}
         warnings = list(self._warn_of_omissions())
         for folder, files in folders.items():
             removed = {document.name: document.locale for document in orphans if document.folder == folder}
@@ -104,10 +97,6 @@ class SourceExport:
             (each.folder, each.name) for each in written if each.locale in config.select_locales(each.output.locales)
         }
         return [each for each in written if each.output in outputs and (each.folder, each.name) not in current]
-
-    def _translate(self, locale: str) -> SourceTranslation:
-        attributions = load_attributions(locale, self._project.root)
-        return SourceTranslation(self._sources, self._languages.translations(locale), attributions)
 
     def _name_files(self, output: Output, locale: str) -> tuple[str, dict[SourceFile, str]]:
         """Return the folder of an output in one locale, and the path of each file in it."""
@@ -162,10 +151,10 @@ class SourceExport:
 
         In a folder that languages share, other recorded files stay, since they may be those of another export.
         """
-        documents = DocumentFolder(self._project, folder)
+        documents = DocumentFolder(self._project, folder, self._history)
         desired = {}
         for name, (locale, file) in files.items():
-            desired[name] = self._render(file, locale, translations[locale])
+            desired[name] = self._renderer.render(file, locale, translations[locale])
             documents.write(name, desired[name], locale, file)
 
         root, source_paths = (self._project.root / folder).resolve(), {file.path for file in self._rewriters}
@@ -184,34 +173,11 @@ class SourceExport:
             found = translations[locale].iter_warnings()
             warnings += [f"{self._relative_paths[file]} in {locale}: {warning}" for file, warning in found]
         for name, (_, file) in files.items():
-            if not self._withheld.get(file) and (lost := self._rewriters[file].count_lost_comments(desired[name])):
+            if self._renderer.withheld.get(file):
+                continue
+            if lost := self._rewriters[file].count_lost_comments(desired[name]):
                 warnings.append(f"{name} lacks {format_count(lost, 'comment')} of its source, whose YAML is unusual")
         return replace(plan, warnings=tuple(warnings))
-
-    def _render(self, file: SourceFile, locale: str, translation: SourceTranslation) -> bytes:
-        rewriter, edits = self._rewriters[file], translation.edits.get(file, {})
-        if changes := self._withheld.get(file):
-            # Its comments go too, since they may be about the internal parts.
-            content = rewriter.dump(apply_changes(apply_edits(file.values, edits), changes))
-        else:
-            content = rewriter.rewrite(edits)
-        if file not in self._yaml_with_prose:
-            return content
-        if self._project.reads_sources_directly or locale not in self._languages.targets:
-            return mark_as_generated(content, "Do not edit this file: change its source.")
-        folder = posixpath.dirname(self._languages.layout.po_path(locale, ""))
-        return mark_as_generated(
-            content, f"Do not edit this file: translate in {folder}/, then run `apiglot generate`."
-        )
-
-    @cached_property
-    def _yaml_with_prose(self) -> set[SourceFile]:
-        """The files that can have a comment. Renderers would show it in a referenced example."""
-        files = set()
-        for document in self._sources.documents:
-            files.add(document.root.file)
-            files.update(prose.place.file for prose in self._sources.list_prose(document))
-        return {file for file in files if file.is_data and not is_json(file)}
 
     def _warn_of_omissions(self) -> Iterator[str]:
         if paths := self._sources.list_unplaced_corrections():

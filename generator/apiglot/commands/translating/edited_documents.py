@@ -5,14 +5,20 @@ from __future__ import annotations
 import html
 import re
 from collections.abc import Iterable, Iterator, Sequence
+from contextlib import suppress
 from functools import cached_property
 from pathlib import Path
+from typing import Any
 
+from msgspec.structs import replace
+
+from apiglot.commands.publishing.document_history import DocumentHistory
 from apiglot.commands.publishing.source_translation import list_possible_notices
-from apiglot.errors import ConfigError
+from apiglot.errors import ConfigError, SourceError
 from apiglot.file_plan import read_files, relative_path
 from apiglot.harvest.documents import English
 from apiglot.harvest.results import Candidate
+from apiglot.i18n.entries import MessageKey
 from apiglot.ownership import read_record
 from apiglot.ownership.checksums import find_new_lines, is_unedited, read_checksums
 from apiglot.ownership.records import Listing, Records
@@ -45,14 +51,26 @@ class EditedDocuments:
         self.edited: dict[Path, bytes] = {}
         self._new_lines: dict[Path, set[int]] = {}
         self._rewriters: dict[SourceFile, Rewriter] = {}
+        self._originals: dict[Path, bytes | None] = {}
+        self._original_values: dict[SourceFile, list[Any]] = {}
+        self._former: set[tuple[MessageKey, str]] = set()
+        """The translations that Apiglot may have written into a document whose original is unknown."""
 
+        history = DocumentHistory(project)
         for file, listing in self.generated.items():
             content = read_files(listing.folder, [listing.path])[listing.path]
             checksums = read_checksums(listing.folder, listing.path)
-            if checksums is None or not is_unedited(content, checksums):
-                self._require_locale(file)
-                self.edited[file] = content
-                self._new_lines[file] = find_new_lines(content, checksums or ())
+            if checksums is not None and is_unedited(content, checksums):
+                continue
+            self._require_locale(file)
+            if checksums is not None:
+                if history.find_commit(listing, locale):
+                    continue
+                checksums, self._originals[file] = history.find_original(listing, locale, content, checksums)
+            if not self._originals.get(file):
+                self._former |= history.collect_translations(file, locale)
+            self.edited[file] = content
+            self._new_lines[file] = find_new_lines(content, checksums or ())
 
     def _require_locale(self, file: Path) -> None:
         for document in iter_written_documents(self._project):
@@ -97,14 +115,45 @@ class EditedDocuments:
         rewriter = self._rewriters.setdefault(place.file, Rewriter(place.file))
         if new_lines.isdisjoint(rewriter.find_lines(place.pointer)):
             return ""
-        return "\n\n".join(each for each in place.text.split("\n\n") if _keep_words(each) not in self._notices)
+        text = self._drop_notices(place.text)
+        return "" if text == self.read_original(place) else text
+
+    def read_original(self, place: Place) -> str:
+        """Return the text that Apiglot wrote at a place, without its notices, or "" if that is unknown."""
+        value: Any = self._parse_original(place.file)
+        try:
+            for key in place.pointer:
+                value = value[key]
+        except (LookupError, TypeError):
+            return ""
+        return self._drop_notices(value) if isinstance(value, str) else ""
+
+    def _parse_original(self, file: SourceFile) -> list[Any]:
+        if file not in self._original_values:
+            self._original_values[file] = []
+            if content := self._originals.get(file.path):
+                document = replace(file.document, data=content)
+                with suppress(SourceError):
+                    original = SourceFile(document, self._project.config.limits, yaml_1_2=file.yaml_1_2)
+                    self._original_values[file] = original.values
+        return self._original_values[file]
+
+    def _drop_notices(self, text: str) -> str:
+        return "\n\n".join(each for each in text.split("\n\n") if _keep_words(each) not in self._notices)
+
+    def list_published(self, english: English) -> list[str]:
+        """Return the current translation of each block of a text, or else its English."""
+        translations = self._project.languages.translations(self._locale)
+        return [translations.lookup(text, context).text for context, text in english.blocks]
 
     def knows_english(self, english: English) -> bool:
         """Return whether the catalogs have a text. If not, the edit may translate the text that it has replaced."""
         return all(text in self._english for _, text in english.blocks)
 
     def is_new(self, candidate: Candidate) -> bool:
-        """Return whether a translation is neither the published one nor an untranslated text."""
+        """Return whether a translation is not the published one, a former one or an untranslated text."""
+        if (candidate.key, candidate.msgstr) in self._former:
+            return False
         context, msgid = candidate.key
         published = self._project.languages.translations(self._locale).lookup(msgid, context).text
         return candidate.msgstr != published and candidate.msgstr not in self._english

@@ -21,7 +21,7 @@ from apiglot.harvest.storing import is_stored, mark_kept, rank_candidates, store
 from apiglot.i18n.attribution import Attribution, add_attribution, attribution_path, find_license_url, read_attributions
 from apiglot.i18n.checks.finding import Context
 from apiglot.i18n.drafts import accept_drafts, selector_names
-from apiglot.i18n.entries import ALTERNATIVE, Catalog, Entry, MessageKey
+from apiglot.i18n.entries import Catalog, Entry, MessageKey
 from apiglot.i18n.texts import ARCHIVE
 from apiglot.workspace.state import ProjectState
 
@@ -119,9 +119,8 @@ def _apply_edits(
         candidates = edits.get(entry.key, ())
         if entry.obsolete or not candidates or entry.msgstr == candidates[0].msgstr:
             return entry
-        # The edit has just been quoted as an alternative.
-        quoted = ALTERNATIVE + " ".join(candidates[0].msgstr.split())
-        emptied = entry.without_notes(quoted).without_text()
+        # The edits have just been quoted as alternatives.
+        emptied = entry.without_text().without_alternatives(*(each.msgstr for each in candidates))
         return store_candidates(emptied, candidates).with_alternatives(*entry.forms)
 
     def choose(old: Catalog, drafts: Catalog, accepted: Catalog) -> Catalog:
