@@ -13,6 +13,7 @@ from __future__ import annotations
 import contextlib
 import hashlib
 import os
+import re
 import shutil
 import stat
 from collections.abc import Callable, Iterable, Iterator, Sequence
@@ -271,6 +272,11 @@ def _digest(content: bytes) -> str:
 
 def _digest_file(path: Path) -> str:
     return _digest(path.read_bytes()) if path.is_file() else ""
+
+
+def is_catalog_copy(name: str) -> bool:
+    """Return whether a file name is one under which the journal keeps the old version of a PO file."""
+    return re.fullmatch(r".+\.before-[0-9a-f]{8}\.po", name) is not None
 
 
 def _name_copy(catalog: Path, version: Path) -> Path:

@@ -11,11 +11,14 @@ from collections.abc import Sequence
 from apiglot.i18n.entries import Catalog
 from apiglot.i18n.own_catalogs import CatalogFile, FindKeys
 from apiglot.i18n.texts import ARCHIVE, COMMON, CORE, UI
+from apiglot.journal import is_catalog_copy
 
 
 def find_copies(files: Sequence[CatalogFile], find_keys: FindKeys) -> list[CatalogFile]:
     """Return those of some signed or recognized catalogs that have the name of no present or former domain."""
     domains = {UI, COMMON, CORE, ARCHIVE}
+    # Those that a killed command left are Apiglot's own.
+    domains.update(file.domain for file in files if is_catalog_copy(f"{file.domain}.po"))
     for file in files:
         if file.domain not in domains and file.locale and _refers_to_its_domain(file):
             domains.add(file.domain)
