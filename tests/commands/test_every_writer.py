@@ -12,6 +12,7 @@ from pathlib import Path
 
 import pytest
 from apiglot.cli import main
+from apiglot.ownership import read_record
 from click.testing import CliRunner
 
 from tests.commands.conftest import git
@@ -109,8 +110,11 @@ def find_touched_paths(project, command):
     succeed(trial, command)
     before, after = read_files(project), read_files(trial)
 
+    # A file that the last build listed is no foreign one, but an edit of a disposable output.
+    built = {f"site/{path}" for path in read_record(project / "site", "site") or ()}
+
     by_kind = {}
-    for path in sorted(before.keys() | after.keys()):
+    for path in sorted((before.keys() | after.keys()) - built):
         if before.get(path) != after.get(path) and ".apiglot/cache/" not in path:
             folder, name = posixpath.split(path)
             is_page = path.startswith("site/") or "/.schema/" in path or path.endswith(".md")
