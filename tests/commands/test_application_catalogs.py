@@ -209,3 +209,13 @@ def test_a_late_catalog_of_a_renamed_group_is_merged(run, tmp_path):
 
     assert "Sie leuchtet." in (tmp_path / CATALOGS / "air.po").read_text(encoding="utf-8")
     assert not (tmp_path / CATALOGS / "light.po").exists()
+
+
+def test_the_catalog_of_a_renamed_group_is_merged_even_without_its_references(run, tmp_path):
+    run(INIT)
+    write(tmp_path, {f"{CATALOGS}/light.po": 'msgid "A lamp gives light."\nmsgstr "Sie leuchtet."\n'})
+    write(tmp_path, {"lamp.yaml": LAMP.replace("light.example", "air.example")})
+
+    run("import --update")
+
+    assert "Sie leuchtet." in (tmp_path / CATALOGS / "air.po").read_text(encoding="utf-8")

@@ -27,7 +27,8 @@ def upgraded(tmp_path_factory):
 
 def read_documents(project, pattern):
     """Return the data of each document. A release may add comments."""
-    return {path.relative_to(project): yaml.safe_load(path.read_bytes()) for path in project.glob(pattern)}
+    paths = (path for path in project.glob(pattern) if ".apiglot-checksums" not in path.parts)
+    return {path.relative_to(project): yaml.safe_load(path.read_bytes()) for path in paths}
 
 
 @pytest.mark.parametrize(("name", "count"), [("documents", 6), ("japanese", 1)])

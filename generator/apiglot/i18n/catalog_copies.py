@@ -6,7 +6,7 @@ A copy has the signature of its original, but not the name that Apiglot gives to
 from __future__ import annotations
 
 import re
-from collections.abc import Sequence
+from collections.abc import Container, Sequence
 
 from apiglot.i18n.entries import Catalog
 from apiglot.i18n.own_catalogs import CatalogFile, FindKeys
@@ -24,11 +24,27 @@ def find_copies(files: Sequence[CatalogFile], find_keys: FindKeys) -> list[Catal
             domains.add(file.domain)
     domains.update(filter(find_keys, {file.domain for file in files} - domains))
 
-    pots = [file for file in files if not file.locale]
-    originals = [pot for pot in pots if pot.domain in domains]
-    domains.update([pot.domain for pot in pots if pot not in originals and _is_former_pot(pot, originals)])
+    if any(file.domain not in domains for file in files):
+        domains.update(_find_former_domains(files, domains))
     # A broken file cannot be judged. It is reported, and nothing is written until it is fixed.
     return [file for file in files if file.domain not in domains and isinstance(file.parsed, Catalog)]
+
+
+def _find_former_domains(files: Sequence[CatalogFile], known: Container[str]) -> list[str]:
+    """Judge the other POT files. Their PO files may be gone, or have the references that `msgmerge` gave them."""
+    pots = [file.parsed for file in files if not file.locale and isinstance(file.parsed, Catalog)]
+    translated = {file.domain for file in files if file.locale}
+    candidates = [pot for pot in pots if pot.domain not in known]
+    candidates = [pot for pot in candidates if pot.domain in translated or _is_named_in_comments(pot)]
+
+    # No message is in two domains, so a file that repeats one is a copy.
+    taken = {key for pot in pots if pot.domain in known for key in pot.by_key}
+    former = []
+    for pot in sorted(candidates, key=lambda pot: (not _is_named_in_comments(pot), len(pot.domain))):
+        if taken.isdisjoint(pot.by_key):
+            taken.update(pot.by_key)
+            former.append(pot.domain)
+    return former
 
 
 def _refers_to_its_domain(file: CatalogFile) -> bool:
@@ -41,14 +57,9 @@ def _refers_to_its_domain(file: CatalogFile) -> bool:
     return any(path.encode(errors="replace") in file.content for path in paths)
 
 
-def _is_former_pot(file: CatalogFile, originals: Sequence[CatalogFile]) -> bool:
-    """Judge a POT file that has no PO file. Its comments start with its group, and no message is in two domains."""
-    if not isinstance(pot := file.parsed, Catalog):
-        return False
-    others = [each.parsed for each in originals if isinstance(each.parsed, Catalog)]
-    if any(not pot.by_key.keys().isdisjoint(other.by_key) for other in others):
-        return False
+def _is_named_in_comments(pot: Catalog) -> bool:
+    """Return whether the comments of a POT file start with the group that it is named after."""
     labels = {entry.comment.partition(" ")[0] for entry in pot.entries}
-    if file.domain.startswith(f"{CORE}-"):
+    if pot.domain.startswith(f"{CORE}-"):
         return any(re.fullmatch(r"v\d\w*", label) for label in labels)
-    return any(label.startswith(f"{file.domain.removesuffix('~')}/") for label in labels)
+    return any(label.startswith(f"{pot.domain.removesuffix('~')}/") for label in labels)

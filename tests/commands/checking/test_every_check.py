@@ -83,7 +83,8 @@ def faulty(repository: Path) -> Path:
     catalogs = repository / "locales/uk/LC_MESSAGES"
     (repository / "locales/light.pot").unlink()
     shutil.copytree(catalogs, repository / "locales/uk_UA/LC_MESSAGES")
-    (catalogs / "old.po").write_text((catalogs / "common.po").read_text(encoding="utf-8"), encoding="utf-8")
+    former = (catalogs / "light.po").read_text(encoding="utf-8").replace("model/light/", "model/old/")
+    (catalogs / "old.po").write_text(former, encoding="utf-8")
     edit(catalogs / "light.po", "nplurals=3", "nplurals=1")
     edit(catalogs / "common.po", 'msgid "Whether the answer', 'msgid "If the answer')
     edit(catalogs / "light.po", 'msgid "The colour of the glass."', '#, fuzzy\nmsgid "The colour of the glass."')

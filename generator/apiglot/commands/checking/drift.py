@@ -47,7 +47,7 @@ def check_line_endings(project: ProjectState) -> Iterator[Finding]:
     """Report CRLF line endings, once per project."""
     paths = project.config.paths
     locales = project.config.locale_codes if project.config.site else ()
-    pages = [f"{paths.docs}/{locale}/{name}" for locale in locales for name in ("reference", "_partials")]
+    pages = [f"{paths.docs}/{locale}" for locale in locales]
     folders = (paths.model, paths.locales, *pages)
     files = read_tree(project.root, *folders, suffixes=(".yaml", ".po", ".pot", ".md"))
     windows_files = {path: content for path, content in files.items() if b"\r\n" in content}
