@@ -145,3 +145,9 @@ def test_the_words_of_a_text_are_compared_and_code_is_one_word():
         ("beta", "removed"),
         ("lamp.", ""),
     ] == [(part.text, part.state) for part in parts]
+
+
+def test_code_that_touches_a_bracket_is_one_word():
+    parts = word_diff("Set it (`a b`).", "Set it (`a c`).")
+
+    assert [part.text for part in parts] == ["Set it", "(`a b`).", "(`a c`)."]

@@ -19,6 +19,10 @@ def test_placeholders_code_and_addresses_stay():
     assert "Use" not in result
 
 
+def test_code_in_double_backticks_stays():
+    assert "``TCP``" in pseudo("Use ``TCP``.")
+
+
 def test_every_text_and_word_is_translated():
     found = PseudoTranslations()
 

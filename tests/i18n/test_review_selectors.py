@@ -218,3 +218,19 @@ def test_copied_labels_are_not_offered_as_proposals(tmp_path):
 
     assert "proposed for review" in output
     assert "can propose" not in output
+
+
+def test_a_term_is_listed_if_no_space_separates_it_from_a_url(tmp_path):
+    translations = {
+        "See https://example.org/labels. The label identifies the shelf.": (
+            "参见 https://example.org/labels。标签用于标识货架。"
+        ),
+        "The weight on the shelf.": "货架上的重量。",
+    }
+    project = make_project(tmp_path, "en,zh-Hans", dict(zip(("code", "weight"), translations, strict=True)))
+    for msgid, msgstr in translations.items():
+        edit_entry(project, "zh-Hans", msgid, msgstr=msgstr)
+
+    output = run(project, "update", "--review", "term:货架")
+
+    assert [msgid for msgid in translations if msgid[:24] not in output] == []

@@ -52,3 +52,19 @@ def test_any_other_term_is_found_in_the_translation(locale, term, text, is_found
     search = TermSearch(term, shipped_catalogs((locale,)).glossary(locale), ["A lamp."])
 
     assert search.matches("A lamp.", [text]) == is_found
+
+
+@pytest.mark.parametrize(
+    ("translation", "is_found"),
+    [
+        ("参见 https://example.org/labels/。标签用于标识货架。", True),
+        ("参见 https://example.org/labels/了解货架。", True),
+        ("参见[标签](https://example.org/labels/)和货架。", True),
+        ("参见 https://example.org/wiki/货架 。", False),
+        ("参见 ``货架``。", False),
+    ],
+)
+def test_a_term_is_found_after_a_url_without_a_space(translation, is_found):
+    msgid = "See https://example.org/labels/. The label identifies the shelf."
+
+    assert TermSearch("货架", Glossary(), [msgid]).matches(msgid, [translation]) == is_found

@@ -26,6 +26,7 @@ from apiglot.document.nodes import (
 from apiglot.document.sitemap import OPERATIONS_ANCHOR, SiteMap
 from apiglot.model.api import Api, Release, ReleaseChange
 from apiglot.model.types import parse_type
+from apiglot.text.literals import find_literals, mask_literals
 
 CHANGES = "reference/changes.md"
 NOTHING = "—"
@@ -43,7 +44,7 @@ _CATEGORIES = (
     phrases.COUNT_TEXTS,
 )
 """The labels of the counts, in page order."""
-_WORD = re.compile(r"`[^`]+`\S*|\S+")
+_WORD = re.compile(r"\S+")
 _RECENT_RELEASES = 3
 """How many releases the header of a kind lists."""
 
@@ -207,7 +208,7 @@ def _segment(key: str) -> str:
 
 def word_diff(base: str, revision: str) -> Iterator[TextPart]:
     """Yield the unchanged, removed and added words of two texts. A code span counts as one word."""
-    old, new = _WORD.findall(base), _WORD.findall(revision)
+    old, new = _split_words(base), _split_words(revision)
     for what, start, end, new_start, new_end in SequenceMatcher(None, old, new, autojunk=False).get_opcodes():
         if what == "equal":
             yield TextPart(text=" ".join(old[start:end]))
@@ -216,6 +217,11 @@ def word_diff(base: str, revision: str) -> Iterator[TextPart]:
             yield TextPart(text=" ".join(old[start:end]), state="removed")
         if new_start < new_end:
             yield TextPart(text=" ".join(new[new_start:new_end]), state="added")
+
+
+def _split_words(text: str) -> list[str]:
+    masked = mask_literals(text, find_literals(text, ("code",)))
+    return [text[word.start() : word.end()] for word in _WORD.finditer(masked)]
 
 
 def find_changed_fields(api: Api) -> Mapping[tuple[str, str], tuple[Phrase, ...]]:

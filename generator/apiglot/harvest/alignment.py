@@ -17,6 +17,7 @@ from apiglot.i18n.checks.length import weighted_length
 from apiglot.text.blocks import iter_translatable
 from apiglot.text.description import parse_description
 from apiglot.text.inline import split_sentences
+from apiglot.text.literals import find_literals
 
 PARAGRAPH = "paragraph"
 ITEM = "list item"
@@ -34,7 +35,7 @@ _QUOTED_END = re.compile(r"(?<=[\"'”»]\.) +(?=\S)")
 _CLAUSE_END = re.compile(r"(?<=[:;]) +|(?<=[：；])| (?=[-•] )")
 _BULLET = re.compile(r"\A(?:[-*•]|\d[.)]) +")
 _NON_LATIN_LETTER = re.compile(r"[^\W\x00-\u024f\u1e00-\u1eff]")
-_CODE_LIKE = re.compile(r'`[^`]*`|"[^"]*"|\b\w+[A-Z]\w*|\d+')
+_CODE_LIKE = re.compile(r'"[^"]*"|\b\w+[A-Z]\w*|\d+')
 
 _MAX_SPANS = 100_000
 """The most pairs of a block and a run of fragments that are priced for one description."""
@@ -254,7 +255,7 @@ def _find_names(text: str) -> set[str]:
 def _find_untranslated_names(text: str, *, is_latin: bool) -> set[str]:
     """Return all ASCII words or, in a language with Latin script, only those that look like code."""
     if is_latin:
-        text = " ".join(_CODE_LIKE.findall(text))
+        text = " ".join(literal.text for literal in find_literals(text, ("code",), also=_CODE_LIKE))
     return _find_names(text)
 
 

@@ -12,6 +12,7 @@ from collections.abc import Iterable, Iterator
 from itertools import pairwise
 
 from apiglot.i18n.entries import Catalog, Entry
+from apiglot.text.literals import find_literals, replace_literals
 
 CONTEXT = "replaced page"
 """The msgctxt of the archive's entry for a page. Its msgid is the page's path."""
@@ -22,12 +23,11 @@ _CAPTION = re.compile(r"""\b(?:alt|caption|text|title)=(["'])(.*?)\1""")
 _NOT_TEXT = re.compile(
     r"\]\([^()\s]*\)"  # the target of a link
     r"|\{#[^{}\s]*\}"  # an anchor
-    r"|https?://[!-~]+"
     r"|^\s*[a-z][A-Za-z_]*:(?=\s|$)"  # a key of the front matter
     r"|(?<![\w./-])[A-Za-z][A-Za-z0-9]*(?:[./_][A-Za-z0-9]+)+"  # a field path, an API version or a package
 )
-_ADDRESS = re.compile(r"""(?:(?=https?://)|\]\((?=/)|href=["'](?=/)|!\[[^\]]*\]\(|src=["'])([^\s"'<>()\[\]`]+)""")
-"""A URL, a link from the site's root, or an image. The links between reference pages are relative."""
+_LOCAL_ADDRESS = re.compile(r"""(?:\]\((?=/)|href=["'](?=/)|!\[[^\]]*\]\(|src=["'])([^\s"'<>()\[\]`]+)""")
+"""A link from the site's root, or an image. The links between reference pages are relative."""
 _SENTENCE_END = re.compile(r"[.:;!?](?=\s|$)|[。：；！？]")
 _MARKUP = re.compile(r"[|()\[\]*`\n（）]")
 _EDGE = "|"
@@ -69,7 +69,8 @@ class StoredText:
             if not (is_label or phrase in self._phrases or phrase in self._letters):
                 return False
             self._phrases.add(phrase)
-        return all(address.rstrip(".,:;") in self._typed for address in _ADDRESS.findall(line))
+        urls = [url.text for url in find_literals(line, ("url",))]
+        return all(address.rstrip(".,:;") in self._typed for address in (*urls, *_LOCAL_ADDRESS.findall(line)))
 
 
 def collect_leftovers(path: str, page: str, stored: StoredText) -> Entry | None:
@@ -92,7 +93,8 @@ def _split_sentences(text: str) -> list[str]:
         return "\n" + "".join(f"{caption}\n" for _, caption in _CAPTION.findall(tag[0]))
 
     text = _TAG.sub(keep_captions, _SHORTCODE.sub(lambda found: keep_captions(found).replace("\n", " "), text))
-    return _SENTENCE_END.split(html.unescape(_NOT_TEXT.sub("\n", text)))
+    text = replace_literals(text, find_literals(text, ("url",), also=_NOT_TEXT), "\n")
+    return _SENTENCE_END.split(html.unescape(text))
 
 
 def _split_phrases(text: str, *, starts_sentence: bool) -> Iterator[tuple[str, list[str]]]:

@@ -11,12 +11,12 @@ from collections.abc import Iterable, Mapping
 from apiglot.i18n.checks.pair import MaskedText, Names, mask_english, singular_candidates
 from apiglot.i18n.grammar import PAIR_BY_PARTICLE
 from apiglot.text.inline import parse_spans
+from apiglot.text.literals import Kind, find_literals, replace_literals
 
 _EMPHASIS = re.compile(r"\*([^\s*\"'`/.][^*]*)(?<!\s)\*")
 _ESCAPED = re.compile(r"\\([*<>_|\[\]`\"'#])")
 _LOCALE = re.compile(r"\A/[a-z]{2}(?:-[a-z]{2})?(?=/)")
 _LINK = re.compile(r"\[([^\[\]]*)\]\(([^()\s]*)\)")
-_CODE = re.compile(r"`([^`]+)`")
 _PARTICLE = re.compile(r"\{(\w+)\}(으로|로|을|를|은|는|이|가|과|와)(?![가-힣(])")
 
 
@@ -29,7 +29,7 @@ def match_markup(msgid: str, translation: str, names: Names) -> str:
         translation = translation.replace("**", "")
     if "*" not in msgid:
         translation = _EMPHASIS.sub(r"\1", translation).strip("* ")
-    translation = _CODE.sub(lambda match: match[0] if match[1] in source.codes else match[1], translation)
+    translation = _drop_added_backticks(translation, source)
     translation = _restore_urls(translation, (*source.urls, *(target for _, target in _LINK.findall(msgid))))
     for name in _longest_first((*source.urls, *source.tags, *source.codes, *names.find_in_english(msgid))):
         # The English may spell a name in two ways, such as readOnly and ReadOnly. Either one is right.
@@ -40,11 +40,8 @@ def match_markup(msgid: str, translation: str, names: Names) -> str:
             translation = _replace_literal(_loose_pattern(name), other[0], translation)
     for code in _longest_first(source.codes):
         if f"`{code}`" not in translation:
-            translation = _replace_literal(
-                re.compile(rf"(?<![A-Za-z0-9_`./#-]){re.escape(code)}(?![A-Za-z0-9_`])(?=(?:[^`]*+`[^`]*+`)*+[^`]*+$)"),
-                f"`{code}`",
-                translation,
-            )
+            unquoted = re.compile(rf"(?<![A-Za-z0-9_`./#-]){re.escape(code)}(?![A-Za-z0-9_`])")
+            translation = _replace_literal(unquoted, f"`{code}`", translation, outside=("code", "url"))
     return translation
 
 
@@ -52,10 +49,22 @@ def _longest_first(names: Iterable[str]) -> list[str]:
     return sorted(names, key=lambda name: (-len(name), name))
 
 
-def _replace_literal(pattern: re.Pattern[str], text: str, translation: str) -> str:
-    """Replace matches, except inside a URL, where letter case matters."""
-    urls = [match.span() for match in re.finditer(r"https?://[!-~]+", translation)]
-    return pattern.sub(lambda m: m[0] if any(start < m.start() < end for start, end in urls) else text, translation)
+def _drop_added_backticks(translation: str, source: MaskedText) -> str:
+    codes = find_literals(translation, ("code",))
+    added = [code for code in codes if code.content not in source.codes and code.text not in source.raw]
+    return replace_literals(translation, added, lambda code: code.content)
+
+
+def _replace_literal(
+    pattern: re.Pattern[str], text: str, translation: str, *, outside: tuple[Kind, ...] = ("url",)
+) -> str:
+    """Replace matches, except inside the literals of some kinds. In a URL, letter case matters."""
+    kept = find_literals(translation, outside)
+
+    def replace(match: re.Match[str]) -> str:
+        return match[0] if any(literal.start < match.start() < literal.end for literal in kept) else text
+
+    return pattern.sub(replace, translation)
 
 
 def _loose_pattern(name: str) -> re.Pattern[str]:

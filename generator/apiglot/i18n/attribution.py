@@ -10,8 +10,8 @@ import yaml
 
 from apiglot.errors import CatalogError
 from apiglot.model.comments import copy_comments
+from apiglot.text.literals import is_url
 
-_URL = re.compile(r"https?://[^\s<>\"]+")
 _CREATIVE_COMMONS = re.compile(r"cc-(by(?:-nc)?(?:-sa|-nd)?)-([34]\.0)")
 _HEADER = "# Sources of imported translations. The site credits them in its footer.\n"
 
@@ -29,7 +29,7 @@ class Attribution(msgspec.Struct, frozen=True, kw_only=True, omit_defaults=True,
         if not self.credit.strip():
             raise ValueError("the credit is empty")
         for url in filter(None, (self.url, self.license_url)):
-            if not _URL.fullmatch(url):
+            if not is_url(url):
                 raise ValueError(f"{url!r} is not an http or https URL")
 
 

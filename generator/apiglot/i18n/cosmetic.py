@@ -4,10 +4,12 @@ from __future__ import annotations
 
 import re
 
+from apiglot.text.literals import find_literals
+
 _FINAL = re.compile(r"(?<![\s.,;:!?])[.,;:!?]+\s*\Z")
 """Punctuation after a space is a value, as in `The separator is ;`."""
 _WORD = re.compile(r"[A-Za-z0-9_]+")
-_LITERAL = re.compile(r"`[^`]+`|\"[^\"]*\"|“[^“”]*”|(?<!\w)'[^']*'(?!\w)|https?://\S+")
+_QUOTATION = re.compile(r"\"[^\"]*\"|“[^“”]*”|(?<!\w)'[^']*'(?!\w)")
 _NOT_LATIN = re.compile(r"[^\W\x00-\u024f\u1e00-\u1eff\u02bc]")
 
 
@@ -18,7 +20,15 @@ def is_cosmetic_change(old: str, new: str, field: str = "") -> bool:
 
 def changes_literal(old: str, new: str) -> bool:
     """Return whether two texts differ in what they quote: code, a value or a URL."""
-    return _LITERAL.findall(old) != _LITERAL.findall(new)
+    return _list_literals(old) != _list_literals(new)
+
+
+def _list_literals(text: str) -> list[str]:
+    return [literal.text for literal in find_literals(text, also=_QUOTATION)]
+
+
+def _starts_with_literal(text: str) -> bool:
+    return any(literal.start == 0 for literal in find_literals(text, also=_QUOTATION))
 
 
 def _normalize(text: str, field: str) -> str:
@@ -62,8 +72,8 @@ def _respell(msgstr: str, old: str, new: str, field: str) -> str | None:
         return None
     copied = set(_WORD.findall(msgstr))
     unquoted = _unquote_field(old, field)
-    quoted = set(_WORD.findall(" ".join(_LITERAL.findall(unquoted))))
-    if _respells_only_first_use(before, after) and not _LITERAL.match(unquoted):
+    quoted = set(_WORD.findall(" ".join(_list_literals(unquoted))))
+    if _respells_only_first_use(before, after) and not _starts_with_literal(unquoted):
         # As in "Verbs is a list of Verbs": the first word names the field, whatever the later one means.
         msgstr = _respell_opening(msgstr, before[0], after[0])
         before, after = before[1:], after[1:]
@@ -97,7 +107,7 @@ def _respell_opening(msgstr: str, word: str, spelling: str) -> str:
 
 
 def _find_literal_spaces(text: str) -> list[str]:
-    return re.findall(r"\s+", "_".join(_LITERAL.findall(text)))
+    return re.findall(r"\s+", "_".join(_list_literals(text)))
 
 
 def _is_identifier(word: str) -> bool:

@@ -14,6 +14,7 @@ from functools import partial
 from apiglot.config import language_of
 from apiglot.i18n.glossary import Glossary
 from apiglot.i18n.kind_names import KindNames
+from apiglot.text.literals import find_literals
 
 CASES = ("nom", "gen", "dat", "acc", "ins", "loc", "voc")
 FORMS = (*CASES, *(f"{case}_pl" for case in CASES))
@@ -121,8 +122,7 @@ def _fill_placeholder(
     if name not in values:
         return match[0]
     value = str(values[name])
-    is_code = match.string.count("`", 0, match.start(2)) % 2 == 1
-    if kind_names and not is_code:
+    if kind_names and not _is_in_code(match.string, match.start(2)):
         value = kind_names.in_prose(value)
     if sign and modifier in MODIFIERS.get(language_of(locale), {}).get(sign, ()):
         if sign == ":":
@@ -130,6 +130,10 @@ def _fill_placeholder(
         # A particle belongs to the sentence, so it goes outside the code span.
         return before + value + after + choose_particle(find_reading(value, glossary), modifier)
     return before + value + after
+
+
+def _is_in_code(text: str, position: int) -> bool:
+    return any(code.start < position < code.end for code in find_literals(text, ("code",)))
 
 
 def find_missing_forms(locale: str, glossary: Glossary, names: tuple[str, ...]) -> tuple[str, ...]:

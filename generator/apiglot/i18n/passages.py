@@ -14,9 +14,11 @@ from collections.abc import Callable, Sequence
 
 from apiglot.i18n.cosmetic import carry_translation, changes_literal
 from apiglot.record import Record
+from apiglot.text.inline import MASK
+from apiglot.text.literals import find_literals, mask_literals
 
-_BREAK = re.compile(r"""(?<=[.!?:])\s+|(?<=[.!?]["')])\s+|(?<=://)\S+\s+""")
-"""Where a paragraph may have ended: after a stop, or after a URL."""
+_BREAK = re.compile(rf"""(?<=[.!?:])\s+|(?<=[.!?]["')])\s+|{MASK}[^\s{MASK}]*\s+""")
+"""Where a paragraph may have ended: after a stop, or after a masked URL."""
 _MAX_BREAKS = 64
 """No Kubernetes comment has this many sentences; the limit keeps the search linear in the size of a text."""
 _QUOTED_NAME = re.compile(r"`(\w+)`(?= )")
@@ -104,7 +106,8 @@ def find_translation(english: str, find: Finder) -> str:
 
 def _split_first_passage(english: str, find: Finder) -> tuple[str, str]:
     """Return the translation of the longest whole passage that starts a text, and the English that follows it."""
-    ends = [found.end() for found in _BREAK.finditer(english)]
+    masked = mask_literals(english, find_literals(english, ("url", "uri")))
+    ends = [found.end() for found in _BREAK.finditer(masked)]
     if len(ends) > _MAX_BREAKS:
         return "", english
     for end in reversed(ends):

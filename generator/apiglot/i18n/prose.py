@@ -8,6 +8,7 @@ from http import HTTPStatus
 
 from apiglot.config import language_of
 from apiglot.i18n.locale_matching import have_same_script, uses_latin_script
+from apiglot.text.literals import find_literals, replace_literals
 
 _ONLY_ENGLISH = frozenset(
     "about after and any been cannot could does each from here how if into its only other please "  # noqa: SIM905 - words in a row
@@ -40,7 +41,7 @@ _VERBS = frozenset(
     "Replace Retrieve Run Search Send Set Show Start Stop Update Upload".split()
 )
 """The title of an operation starts with such a verb, and a name does not."""
-_LITERAL = re.compile(r"`[^`]*`|\"[^\"]*\"|(?<!\w)'[^']*'(?!\w)|\w+://\S+|<[^<>]*>|\{[^{}]*\}|\([^()]*\)")
+_QUOTED_OR_BRACKETED = re.compile(r"\"[^\"]*\"|(?<!\w)'[^']*'(?!\w)|<[^<>]*>|\{[^{}]*\}|\([^()]*\)")
 _PLAIN_WORD = re.compile(r"(?<![\w./=$-])(?:[A-Z]?[a-z]{2,}|[Aa])(?![\w/=-]|\.\w)")
 _SHELL_SYNTAX = re.compile(
     r"\A(?:\$|\./\S+|apt|brew|curl|docker|echo|git|go|helm|kubectl|make|npm|pip|sudo) "  # a prompt or a program
@@ -67,7 +68,7 @@ def is_prose(english: str, locale: str) -> bool:
     is_sentence = text.endswith(_SENTENCE_ENDS) and not text.endswith(" .")
     if not words or text in HTTP_REASONS:
         return False
-    is_shell_line = _SHELL_SYNTAX.search(_LITERAL.sub(" ", text)) and not text[0].isupper()
+    is_shell_line = _SHELL_SYNTAX.search(_drop_literals(text)) and not text[0].isupper()
     if is_shell_line and not is_sentence:
         return False
 
@@ -122,14 +123,18 @@ def collect_vocabulary(texts: Iterable[str]) -> frozenset[str]:
 
 def list_plain_words(english: str) -> list[str]:
     """Return the ordinary words of a text, without code, quotations, identifiers and the names of products."""
-    return [word for word in _PLAIN_WORD.findall(_LITERAL.sub(" ", english)) if word not in PRODUCTS]
+    return [word for word in _PLAIN_WORD.findall(_drop_literals(english)) if word not in PRODUCTS]
+
+
+def _drop_literals(text: str) -> str:
+    return replace_literals(text, find_literals(text, ("code", "url", "uri"), also=_QUOTED_OR_BRACKETED), " ")
 
 
 def is_prose_of(text: str, written_in: str, locale: str) -> bool:
     """Return whether a text that is not English certainly reads differently in a locale."""
     if language_of(written_in) == language_of(locale):
         return False
-    bare = _LITERAL.sub(" ", text)
+    bare = _drop_literals(text)
     if _UNSPACED.search(bare) and language_of(locale) in {"ja", "zh"}:
         # The two languages share many terms, but no kana and no sentences.
         return bool(_KANA.search(bare)) or text.rstrip().endswith("。")
@@ -145,7 +150,7 @@ def has_other_script(text: str) -> bool:
 
 def is_plainly_english(text: str) -> bool:
     """Return whether the function words of a text, outside code, names and quotations, show that it is English."""
-    words = list_prose_words(_LITERAL.sub(" ", text))
+    words = list_prose_words(_drop_literals(text))
     evidence = _ONLY_ENGLISH.intersection(words)
     if not evidence:
         return False

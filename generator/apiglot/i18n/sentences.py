@@ -5,9 +5,10 @@ from __future__ import annotations
 import re
 
 from apiglot.text.inline import split_sentences
+from apiglot.text.literals import find_literals
 
-_LITERAL = re.compile(r"https?://[\w./#-]*\w|\d+|[A-Za-z][a-z]+[A-Z][A-Za-z]*[^\Ws]", re.ASCII)
-"""What a translation copies: a URL, a number or a CamelCase name."""
+_NUMBER_OR_NAME = re.compile(r"\d+|[A-Za-z][a-z]+[A-Z][A-Za-z]*[^\Ws]", re.ASCII)
+"""What a translation copies, besides URLs: a number or a CamelCase name."""
 _LENGTH_TOLERANCE = 2.0
 """How much a sentence's share of the translation may differ from its share of the English."""
 _SHORT_SENTENCE = 20
@@ -35,8 +36,8 @@ def _sentences_correspond(sources: list[str], targets: list[str]) -> bool:
         ratio = (len(target) / scale + _SHORT_SENTENCE) / (len(source) + _SHORT_SENTENCE)
         if not 1 / _LENGTH_TOLERANCE < ratio < _LENGTH_TOLERANCE:
             return False
-        for literal in _LITERAL.findall(source):
-            if literal not in target and _has_moved(literal, position, sources, targets):
+        for literal in find_literals(source, ("url",), also=_NUMBER_OR_NAME):
+            if literal.text not in target and _has_moved(literal.text, position, sources, targets):
                 return False
     return True
 

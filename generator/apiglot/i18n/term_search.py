@@ -7,8 +7,10 @@ import unicodedata
 from collections.abc import Iterable
 
 from apiglot.i18n.glossary import WORD_START, Glossary, Term, compile_stems, derive_stems
+from apiglot.text.inline import list_urls
+from apiglot.text.literals import find_literals, replace_literals
+from apiglot.text.urls import end_known_urls
 
-_CODE_OR_URL = re.compile(r"`[^`]*`|https?://\S+")
 _REMARK = re.compile(r"\([^()]*\)")
 _APOSTROPHES = str.maketrans("'\N{RIGHT SINGLE QUOTATION MARK}", "\N{MODIFIER LETTER APOSTROPHE}" * 2)
 
@@ -31,18 +33,24 @@ class TermSearch:
         """Return whether a message has the term outside code and URLs."""
         if self.is_english:
             return self._is_in_english(msgid)
-        return any(map(self._is_in_translation, translations))
+        return any(self._is_in_translation(translation, msgid) for translation in translations)
 
     def _is_in_english(self, msgid: str) -> bool:
-        return bool(self._english.search(_CODE_OR_URL.sub(" ", msgid)))
+        return bool(self._english.search(_drop_literals(msgid)))
 
-    def _is_in_translation(self, translation: str) -> bool:
+    def _is_in_translation(self, translation: str, msgid: str) -> bool:
+        if "://" in translation:
+            translation = end_known_urls(translation, list_urls(msgid))
+        prose = _drop_literals(translation).translate(_APOSTROPHES)
         # Neither pattern is enough: «под» also starts «подія», and a row's stems match all its synonyms.
-        prose = _CODE_OR_URL.sub(" ", translation).translate(_APOSTROPHES)
         for match in self._spellings.finditer(prose):
             if not self._stems or any(stems.match(prose, match.start()) for stems in self._stems):
                 return True
         return False
+
+
+def _drop_literals(text: str) -> str:
+    return replace_literals(text, find_literals(text), " ")
 
 
 def _normalize(term: str) -> str:

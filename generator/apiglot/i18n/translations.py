@@ -25,6 +25,7 @@ from apiglot.i18n.supplied import is_unedited_copy, is_unedited_sentence_draft
 from apiglot.i18n.texts import ARCHIVE, UI
 from apiglot.record import Record
 from apiglot.text.blocks import TextOrigin
+from apiglot.text.literals import find_literals
 
 TextState = Literal["translated", "draft", "fallback"]
 
@@ -265,9 +266,7 @@ class Translations:
         return PoPosition(where=found[0].where, lineno=found[1].lineno) if found else None
 
 
-_KEPT = re.compile(
-    rf"(?:{PLACEHOLDER.pattern})|`[^`]*`|https?://[^\s)]+|\]\([^)\s]*\)|<[^<>\s]*>|&[a-z]+;|%(?:\(\w+\))?[a-z]"
-)
+_KEPT = re.compile(rf"(?:{PLACEHOLDER.pattern})|\]\([^)\s]*\)|<[^<>\s]*>|&[a-z]+;|%(?:\(\w+\))?[a-z]")
 _ACCENTED = str.maketrans(
     "AaBCcDdEeGgHhIiJjKkLlNnOoRrSsTtUuWwYyZz",
     "\u00c1\u00e1\u0181\u00c7\u00e7\u00d0\u0111\u00c9\u00e9\u011c\u011d\u0124\u0125\u00cd\u00ed\u0134\u0135"
@@ -287,10 +286,10 @@ def pseudo(text: str) -> str:
     parts: list[str] = []
     end = 0
     letters = 0
-    for match in _KEPT.finditer(text):
-        parts += [text[end : match.start()].translate(_ACCENTED), match[0]]
-        letters += match.start() - end
-        end = match.end()
+    for literal in find_literals(text, also=_KEPT):
+        parts += [text[end : literal.start].translate(_ACCENTED), literal.text]
+        letters += literal.start - end
+        end = literal.end
     parts.append(text[end:].translate(_ACCENTED))
     letters += len(text) - end
     padding = _PADDING * max(1, letters // 3) if letters > 1 else ""

@@ -11,6 +11,7 @@
     replacing.py     puts translations into the description as written, at the positions of its texts
     translation.py   `read_translation`, which pages and checks share; emphasis.py and stand_ins.py serve it
     link_titles.py   the links of a translation, shown as in its English; summary.py does likewise
+    literals.py      where code spans, URLs and fenced blocks are, for the other packages
     inference.py     the status that the prose states, such as a deprecation
     defaults.py      the default that the prose states
 

@@ -128,3 +128,8 @@ def test_a_repeated_command_is_a_doubtful_draft_and_is_not_sent_again(ferry, ser
 
     assert "nothing to translate" in translate(ferry, server)
     assert {read_german(ferry)[command].state for command in COMMANDS} == {"doubtful"}
+
+
+@pytest.mark.parametrize("reply", ["```\n{}\n```", "```text\n{}\n```", '```json\n"{}"\n```', "~~~\n{}\n~~~"])
+def test_a_fence_around_a_whole_reply_is_removed(reply):
+    assert parse_answer(reply.format("Der `Steg`."), Entry(msgid="The `Steg`.")) == "Der `Steg`."

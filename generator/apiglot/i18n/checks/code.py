@@ -15,6 +15,7 @@ from apiglot.i18n.checks.pair import Pair, singular_candidates
 from apiglot.i18n.grammar import PLACEHOLDER
 from apiglot.i18n.texts import parse_reference
 from apiglot.text.inline import Span
+from apiglot.text.literals import is_url
 from apiglot.text.urls import has_unclear_end
 
 _TOOL_MARKER = re.compile(
@@ -28,7 +29,7 @@ _ASSIGNMENT = re.compile(r"([\w.-]+)(?:: | ?= ?)(\S+)")
 _FIRST_WORD = re.compile(r"\w*", re.ASCII)
 _ABOUT_TRANSLATION = re.compile("translat|перекла[дс]|번역|翻[訳译譯]")
 _LANGUAGE_IN_URL = re.compile(r"/([a-z]{2})(?:-[A-Za-z]+)?(?:/|\.wikipedia\.org/)")
-_ANGLE_BRACKETS = re.compile(r"<(?!https?://[^\s<>]*>)/?[^\W\d][^<>\n]*>")
+_ANGLE_BRACKETS = re.compile(r"</?[^\W\d][^<>\n]*>")
 _LINE_BREAK = re.compile(r"</?br\s*/?>", re.IGNORECASE)
 _TYPO_SIMILARITY = 0.9
 _WIKIPEDIA = "wikipedia"
@@ -103,7 +104,15 @@ def _normalize_code(text: str, pair: Pair) -> str:
     """Remove what a translator may change in code: modifiers, outer quotes and the words in angle brackets."""
     if pair.has_placeholders:
         text = PLACEHOLDER.sub(r"{\2}", text)
-    return _ANGLE_BRACKETS.sub("<>", text).strip("\"'") or text
+    blanked = text
+    for placeholder in _find_angle_brackets(text):
+        blanked = blanked.replace(placeholder, "<>")
+    return blanked.strip("\"'") or text
+
+
+def _find_angle_brackets(text: str) -> list[str]:
+    """Return the texts such as `<name>`, without the URLs in angle brackets."""
+    return [found for found in _ANGLE_BRACKETS.findall(text) if not is_url(found[1:-1])]
 
 
 def _find_word(word: str, text: str) -> re.Match[str] | None:
@@ -164,8 +173,8 @@ def _show_urls(urls: list[str]) -> list[str]:
 
 def _check_angle_brackets(pair: Pair, context: Context) -> Iterator[Hit]:
     """Compare texts such as `<name>`. Without the house style they may be translated, so only their number counts."""
-    english = set(_ANGLE_BRACKETS.findall(pair.english.raw))
-    translated = set(_ANGLE_BRACKETS.findall(pair.translation.raw))
+    english = set(_find_angle_brackets(pair.english.raw))
+    translated = set(_find_angle_brackets(pair.translation.raw))
     if any(map(_LINE_BREAK.fullmatch, english)):
         # Where a line wraps depends on the language.
         english, translated = (set(filterfalse(_LINE_BREAK.fullmatch, tags)) for tags in (english, translated))

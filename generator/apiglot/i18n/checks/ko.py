@@ -7,8 +7,9 @@ from collections.abc import Iterator
 
 from apiglot.i18n import grammar
 from apiglot.i18n.checks.finding import Context, Hit, hit
-from apiglot.i18n.checks.pair import MASK, Pair
+from apiglot.i18n.checks.pair import Pair
 from apiglot.i18n.glossary import Glossary
+from apiglot.text.inline import MASK
 
 _DOUBLE = re.compile(
     r"은\(는\)|는\(은\)|을\(를\)|를\(을\)|이\(가\)|가\(이\)|과\(와\)|와\(과\)|\(으\)로|\(이\)라|\(이\)나|은/는|을/를|이/가|과/와"

@@ -8,7 +8,8 @@ from collections.abc import Iterable, Iterator
 from statistics import median
 
 from apiglot.i18n.checks.finding import Hit, hit
-from apiglot.i18n.checks.pair import MASK, Pair
+from apiglot.i18n.checks.pair import Pair
+from apiglot.text.inline import MASK
 
 _SCRIPT_WEIGHTS = (
     (re.compile("[\u3400-\u9fff]+"), 3.2),

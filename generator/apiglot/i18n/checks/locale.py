@@ -41,6 +41,7 @@ from apiglot.i18n.supplied import is_supplied
 from apiglot.i18n.texts import ARCHIVE, UI
 from apiglot.record import Record
 from apiglot.text.inline import split_sentences
+from apiglot.text.literals import find_fenced_blocks, mask_literals
 
 _PairCheck = Callable[[Pair, Context], Iterator[Hit]]
 _COMMON_CHECKS: tuple[_PairCheck, ...] = (
@@ -313,7 +314,6 @@ def _letters(text: str) -> str:
 
 _NOT_PROSE = re.compile(
     r"\A---\n.*?^---$"  # front matter
-    r"|^( *)(`{3,}|~{3,}).*?^\1\2[ \t]*$"  # a code block
     r"|<[^<>\n]+>"  # an HTML tag
     r"|\]\([^()\n]*\)"  # the target of a link
     r"|\{ ?[.#:][^{}\n]*\}",  # an attribute list
@@ -337,8 +337,8 @@ def check_written_page(page: WrittenPage, context: Context, translate: Callable[
 
     Each paragraph is compared with the whole English page, because a guide need not follow it sentence by sentence.
     """
-    prose = _NOT_PROSE.sub(_blank, page.text)
-    english = _NOT_PROSE.sub(_blank, page.english)
+    prose = _keep_prose(page.text)
+    english = _keep_prose(page.english)
     for offset, problem in chain(_check_paragraphs(prose, english, context), _check_labels(prose, english, translate)):
         start, end = offset + problem.start, offset + problem.end
         for finding in _locate([problem], page.where, None, context):
@@ -375,6 +375,10 @@ def _translate_label(label: str, translate: Callable[[str], str]) -> str:
         if translation != msgid:
             return translation.rstrip(":")
     return label
+
+
+def _keep_prose(page: str) -> str:
+    return _NOT_PROSE.sub(_blank, mask_literals(page, find_fenced_blocks(page), " "))
 
 
 def _blank(match: re.Match[str]) -> str:

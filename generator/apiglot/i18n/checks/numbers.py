@@ -23,9 +23,10 @@ from apiglot.i18n.checks.number_words import (
     format_decimal,
     read_numeral,
 )
-from apiglot.i18n.checks.pair import MASK, MaskedText, Pair, to_ascii_digits
+from apiglot.i18n.checks.pair import MaskedText, Pair, to_ascii_digits
 from apiglot.i18n.checks.quantities import find_unit_after
 from apiglot.i18n.checks.vocabulary import WORDS
+from apiglot.text.inline import MASK
 
 _DIGIT = re.compile("[0-9]")
 _NUMBER = re.compile(

@@ -18,14 +18,10 @@ from apiglot.i18n.messages import FLAG
 from apiglot.i18n.po import Entry
 from apiglot.model.api import Api
 from apiglot.record import Record
-from apiglot.text.inline import iter_nested_spans
+from apiglot.text.inline import MASK, iter_nested_spans
+from apiglot.text.literals import LiteralText, find_literals, mask_literals
 from apiglot.text.translation import read_english, read_translation
 
-MASK = "\ufffc"
-"""Replaces each character of code, URLs and placeholders, so positions in the prose match the original text."""
-
-_CODE = re.compile(r"(?<!`)(`+)(?!`)(.+?)(?<!`)\1(?!`)", re.DOTALL)
-_URL = re.compile(r"https?://[^\s<>\"`\u3000-\uffef]*[^\s<>\"`.,;:!?)\]}\u3000-\uffef]")
 _SPAN_HINT = re.compile(r"[`<\]]|://")
 _LOCAL_DIGIT = re.compile(r"(?![0-9])\d|[\u066b\u066c\uff05]|(?<=\d)\uff0e(?=\d)|(?<=[\uff10-\uff19])\uff0c(?=\d)")
 _LOCAL_SIGNS = {"\u066b": ".", "\u066c": ",", "\uff05": "%", "\uff0e": ".", "\uff0c": ","}
@@ -45,7 +41,7 @@ class MaskedText:
     shown: str
     """The text as pages get it, for `parse_spans`. The code and URLs below come from it."""
     prose: str
-    """The text with code, URLs and placeholders masked, and with ASCII digits."""
+    """The text with code, URLs and placeholders masked, and with ASCII digits. Positions match `raw`."""
     lower: str
     """The prose in lower case, as long as the prose."""
     codes: frozenset[str]
@@ -63,10 +59,8 @@ class MaskedText:
             spans = list(iter_nested_spans(self.shown))
             self.codes = frozenset(span.text for span in spans if span.kind == "code")
             self.urls = frozenset(span.href for span in spans if span.kind == "link")
-        if "`" in raw:
-            prose = _CODE.sub(_mask, prose)
-        if "://" in raw:
-            prose = _mask_urls(prose, self.urls)
+        if "`" in raw or "://" in raw:
+            prose = mask_literals(raw, [_end_as_linked(literal, self.urls) for literal in find_literals(raw)])
         if "{" in raw or "%(" in raw:
             prose = _PLACEHOLDER.sub(_mask, prose)
         if "<" in prose:
@@ -157,13 +151,11 @@ def _lower(letter: str) -> str:
     return lower if len(lower) == 1 else letter
 
 
-def _mask_urls(prose: str, urls: Iterable[str]) -> str:
-    """Mask what looks like a URL, and the letters outside ASCII that belong to one of `urls`."""
-    characters = list(_URL.sub(_mask, prose))
-    for url in urls:
-        for match in () if url.isascii() else re.finditer(re.escape(url), prose):
-            characters[match.start() : match.end()] = _mask(match)
-    return "".join(characters)
+def _end_as_linked(literal: LiteralText, urls: Iterable[str]) -> LiteralText:
+    """Shorten a URL to the link that pages make of it, which may leave out a word that touches it."""
+    if literal.kind != "url" or literal.text.isascii():
+        return literal
+    return literal._replace(text=max(filter(literal.text.startswith, urls), key=len, default=literal.text))
 
 
 def _mask(match: re.Match[str]) -> str:

@@ -16,10 +16,12 @@ from typing import NamedTuple
 from apiglot.i18n.checks.finding import Hit, hit
 from apiglot.i18n.checks.length import measure_dropped_subject, weighted_length
 from apiglot.i18n.checks.pair import MaskedText, Pair
-from apiglot.text.inline import split_sentences
+from apiglot.text.inline import MASK, split_sentences
+from apiglot.text.literals import find_literals, mask_literals
 
 _ANCHOR = re.compile(r"[a-z0-9]{3,}|[0-9]+")
-_LINK = re.compile(r"\[[^][]*\]\(https?://\S*\)|https?://\S*")
+_LINK = re.compile(rf"\[[^][]*\]\({MASK}+\)|{MASK}+")
+"""A masked URL, with its label if it has one."""
 _LETTER = re.compile(r"[^\W\d_]")
 _MISSING_STOP = re.compile(r"(?<=[a-z])(?<!\bthe)(?<!\band) (?=Defaults? (?:to|is) |More info:)")
 _PAUSE = re.compile(r"[;:；：(（]| [-—–] |(?<=[^.!?]) (?=(?:Defaults?|Note|This|The|If|Must|See|For|When)\b)")
@@ -147,8 +149,9 @@ def _split(text: MaskedText) -> tuple[_Sentence, ...]:
         start = text.raw.index(sentence, end)
         end = start + len(sentence)
         prose = text.prose[start:end]
+        unlinked = _LINK.sub("", mask_literals(sentence, find_literals(sentence, ("url",))))
         # Code counts in full, because only one of the texts may have it in backticks.
-        length = weighted_length(_LINK.sub("", sentence).replace("`", ""))
+        length = weighted_length(unlinked.replace("`", ""))
         anchors = frozenset(_ANCHOR.findall(sentence.lower()))
         pauses, commas = len(_PAUSE.findall(prose)), prose.count(", ")
         sentences.append(_Sentence(start, end, max(length, 1), anchors, pauses, commas, "。" in prose))

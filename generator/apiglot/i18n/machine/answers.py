@@ -31,10 +31,10 @@ from apiglot.i18n.prose import (
     list_prose_words,
 )
 from apiglot.i18n.source_language import name_language, reword_for_source
+from apiglot.text.literals import find_fenced_blocks
 
 SAME_AS_ENGLISH = "the text is the same as the English, which is right only for a name or command"
 
-_FENCE = re.compile(r"```\w*\n(.*)\n```", re.DOTALL)
 _CONTROL = re.compile(r"[\x00-\x08\x0b-\x1f\x7f\ud800-\udfff]")
 _REQUEST_FIELD = re.compile(
     r"""["“„«'](?:api|context|english|glossary|messages|similar|text|translation)["”“»'] ?[:\uff1a]"""
@@ -73,8 +73,9 @@ def describe_problems(problems: list[Doubt] | list[Finding]) -> str:
 
 def parse_answer(text: str, entry: Entry) -> Any:
     """Return the translation in a reply, without the code fence or the JSON that models like to wrap it in."""
-    fenced = _FENCE.fullmatch(text)
-    text = fenced[1].strip() if fenced else text
+    blocks = find_fenced_blocks(text)
+    if blocks and blocks[0].text == text:
+        text = blocks[0].content.strip()
     value: Any = text
     if entry.msgid_plural or (text.startswith(('"', "{", "[")) and text[0] != entry.msgid[0]) or '"text":' in text:
         with suppress(msgspec.DecodeError):

@@ -13,6 +13,7 @@ from apiglot.fragments.theme_strings import Translator
 from apiglot.indexes.records import Indexes
 from apiglot.mkdocs_helpers import get_data
 from apiglot.site.languages import DEFAULT_TITLE
+from apiglot.text.literals import find_page_code, mask_literals
 
 INTRODUCTION = "included_overview"
 """A key in the home page's `meta`: the `src_uri` of the overview that the page includes."""
@@ -21,8 +22,7 @@ _PLACEHOLDERS = ("The resources, fields and operations of this API.", "Every gro
 """The sentences that `apiglot init` has written on a home page."""
 _TITLE = re.compile(r"\A\s*# (.*)\n")
 _INTRODUCTION_START = "<!-- introduction -->"
-_CODE = r"^[ >]*(?P<fence>`{3,})[^`\n]*\n.*?^[ >]*(?P=fence)$|(?<![\\`])(?P<ticks>`+)[^\n]+?(?<!`)(?P=ticks)(?!`)"
-_PAGE_LINK = re.compile(rf"{_CODE}|(?<!\\)\]\((?P<target>[^\s():#]+\.md)(?=[#)])", re.MULTILINE | re.DOTALL)
+_PAGE_LINK = re.compile(r"(?<!\\)\]\((?P<target>[^\s():#]+\.md)(?=[#)])")
 
 
 def home_variables(indexes: Indexes, files: Files) -> dict[str, object]:
@@ -94,9 +94,10 @@ def _drop_placeholder(markdown: str, translate: Translator) -> str:
 
 def _rebase_links(markdown: str, source: File, files: Files) -> str:
     """Make the links from a page to other pages relative to the top folder."""
+    prose = mask_literals(markdown, find_page_code(markdown))
 
     def rebase(link: re.Match[str]) -> str:
-        if not link["target"]:
+        if not prose.startswith(link[0], link.start()):
             return link[0]
         target = posixpath.normpath(posixpath.join(posixpath.dirname(source.src_uri), link["target"]))
         return f"]({target}" if files.get_file_from_path(target) else link[0]

@@ -215,3 +215,22 @@ def test_reported_pages_are_those_whose_text_differs_without_a_project(way, root
         seen |= differing
         before = after
     assert any("reference/" not in url and "api/" not in url for url in seen)
+
+
+def test_inline_code_in_triple_backticks_hides_no_directive(root, tmp_path, apiglot, monkeypatch):
+    source = (root / "tests/guest/lights.yaml").read_text(encoding="utf-8")
+    write(tmp_path, "crds/lights.yaml", source)
+    write(tmp_path, "mkdocs.yml", "site_name: Host\nplugins:\n  - apiglot: {sources: [crds/]}\n")
+    write(tmp_path, "docs/lamps.md", "# Lamps\n\n```get lamps``` lists them.\n\n::: apiglot Lamp\n\n```sh\nls\n```\n")
+    write(tmp_path, "docs/syntax.md", HOST_PAGES["syntax.md"])
+    git(tmp_path, "init", "-q")
+    commit(tmp_path)
+    crds = list(yaml.safe_load_all(source))
+    for version in (version for crd in crds for version in crd["spec"]["versions"]):
+        version["schema"]["openAPIV3Schema"]["properties"]["colour"] = {"type": "string"}
+    write(tmp_path, "crds/lights.yaml", yaml.safe_dump_all(crds))
+    monkeypatch.chdir(tmp_path)
+
+    pages = json.loads(apiglot("diff", "HEAD", "--format", "json").stdout)["page_diff"]["pages"]
+
+    assert {page["url"] for page in pages} & {"lamps/", "syntax/"} == {"lamps/"}

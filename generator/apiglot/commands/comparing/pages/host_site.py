@@ -29,9 +29,9 @@ from apiglot.file_plan import read_tree
 from apiglot.hosting.directive import DIRECTIVE, is_stub, parse_options
 from apiglot.hosting.excerpt import ExcerptBuilder
 from apiglot.hosting.settings import match_locales
+from apiglot.text.literals import find_fenced_blocks, replace_literals
 from apiglot.writers.forwarding import is_forwarding_page
 
-_FENCED_CODE = re.compile(r"^ *(`{3,}|~{3,}).*?^ *\1", re.MULTILINE | re.DOTALL)
 _NESTED_DIRECTIVE = re.compile(r"^( +)::: *apiglot.*(?:\n\1 +\S.*)*", re.MULTILINE)
 """A directive inside an admonition, a tab or a list."""
 
@@ -163,6 +163,7 @@ class HostSite:
 
 def _find_directives(content: bytes) -> list[tuple[str, str]]:
     """Return the target and the option lines of each directive on a page, except those in code blocks."""
-    text = _FENCED_CODE.sub("", content.decode("utf-8-sig", errors="replace").replace("\r\n", "\n"))
+    text = content.decode("utf-8-sig", errors="replace").replace("\r\n", "\n")
+    text = replace_literals(text, find_fenced_blocks(text), "")
     text = _NESTED_DIRECTIVE.sub(lambda match: textwrap.dedent(match[0]), text)
     return [((match["target"] or "").strip(), match["options"]) for match in DIRECTIVE.finditer(text)]

@@ -5,7 +5,6 @@ Either side can be a stranger's branch, and MkDocs' own loader would run its Pyt
 
 from __future__ import annotations
 
-import re
 import tomllib
 from collections.abc import Mapping
 from pathlib import Path
@@ -15,6 +14,7 @@ import yaml
 
 from apiglot.commands.comparing.sides.trees import Tree
 from apiglot.errors import ConfigError
+from apiglot.text.literals import is_url
 
 _MAX_PARENTS = 8
 
@@ -58,7 +58,7 @@ def find_options(entries: object, name: str) -> dict[str, Any] | None:
 def read_site_url(settings: Mapping[str, Any]) -> str:
     """Return the public URL of a site with a final slash, or an empty string."""
     url = settings.get("site_url")
-    return f"{url.rstrip('/')}/" if isinstance(url, str) and re.fullmatch(r"https?://\S+", url) else ""
+    return f"{url.rstrip('/')}/" if isinstance(url, str) and is_url(url) else ""
 
 
 def list_redirected_pages(settings: Mapping[str, Any]) -> list[str]:
