@@ -10,7 +10,7 @@ from msgspec.structs import replace
 from apiglot.changes.change import Change
 from apiglot.changes.location import Location
 from apiglot.changes.models import ModelPair
-from apiglot.changes.operation_urls import DEFAULT_SERVER, join_url, list_servers, strip_origin
+from apiglot.changes.operation_urls import DEFAULT_SERVER, join_url, list_servers, may_be_same_url, strip_origin
 from apiglot.model.api import Credential, Operation, Source
 
 _MAX_EXPANSIONS = 1_000
@@ -19,7 +19,8 @@ _NO_SOURCE = Source(name="", format="openapi-v3")
 
 def compare_access(base: Operation, revision: Operation, location: Location, models: ModelPair) -> Iterator[Change]:
     """Yield the changes to servers and security. Renaming a scheme or a server variable is not a change."""
-    if not (base.servers or revision.servers or base.security or revision.security):
+    has_servers = base.servers or revision.servers or base.request in models.base.further_servers
+    if not (has_servers or base.security or revision.security):
         return
     yield from _compare_servers(base, revision, location.extend(" servers"), models)
 
@@ -48,8 +49,10 @@ def _compare_servers(base: Operation, revision: Operation, location: Location, m
 
     only_names_host = not old and (base.webhook or old_urls.keys() <= set(map(strip_origin, new_urls)))
     for url in () if only_names_host else sorted(old_urls.keys() - new_urls.keys()):
-        # A relative server URL depends on where the document is hosted.
-        is_known = len(set(map(_describe_origin, (url, *new_urls)))) == 1 and bool(new or not base.webhook)
+        if old and new:
+            is_known = not any(may_be_same_url(url, other) for other in new_urls)
+        else:  # Often, a side without servers just does not say where the API is.
+            is_known = len(set(map(_describe_origin, (url, *new_urls)))) == 1 and bool(new or not base.webhook)
         yield location.compare_optional("server", old_urls[url], None, adjustment="" if is_known else "undecided")
     for url in sorted(new_urls.keys() - old_urls.keys()) if new else ():
         yield location.compare_optional("server", None, new_urls[url])

@@ -17,6 +17,7 @@ from apiglot.kubernetes.metadata import is_custom_resource
 from apiglot.kubernetes.stages.lookup import StageLookup
 from apiglot.kubernetes.stages.release import add_recognized_release
 from apiglot.model.api import (
+    SECOND_SERVER,
     Api,
     Body,
     Definition,
@@ -27,6 +28,7 @@ from apiglot.model.api import (
     Parameter,
     Resource,
     Response,
+    Server,
 )
 from apiglot.model.order import claim_reachable
 from apiglot.model.types import GroupVersionKind, Ref, Type, iter_references, stability
@@ -102,6 +104,18 @@ class Index:
     def get_root(self, gvk: GroupVersionKind) -> Node:
         """Return the resolved schema of a kind."""
         return self.get_node(self.resources[gvk].definitions[0].name)
+
+    @cached_property
+    def further_servers(self) -> Mapping[str, list[Server]]:
+        """By request, the servers of the documents that repeat an operation. The operation has those of the first."""
+        servers = defaultdict(list)
+        for source in self.sources.values():
+            declared = {server.url: server for server in source.servers}
+            for omission in source.left_out:
+                if omission.reason == SECOND_SERVER:
+                    request, _, url = omission.what.rpartition(" on ")
+                    servers[request].append(declared.get(url) or Server(url=url))
+        return servers
 
     @cached_property
     def sources_without_enums(self) -> set[str]:

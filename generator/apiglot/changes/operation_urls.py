@@ -96,10 +96,25 @@ def strip_origin(url: str) -> str:
     return _ORIGIN.sub("", url)
 
 
+def may_be_same_url(one: str, other: str) -> bool:
+    """Return whether two URLs can be equal. A relative one takes its missing parts from the URL of the document."""
+    pairs = zip(_split_url(one), _split_url(other), strict=True)
+    return all(first == second or not (first and second) for first, second in pairs)
+
+
+def _split_url(url: str) -> tuple[str, str, str]:
+    """Return the scheme, the host and the absolute path. A part that the URL does not determine is empty."""
+    path = strip_origin(url)
+    scheme, _, host = url.removesuffix(path).lower().partition("//")
+    return scheme, host, path if path.startswith("/") else ""
+
+
 def list_servers(operation: Operation, index: Index) -> set[str]:
-    """Return the base URLs that an operation states, with each listed value of their variables."""
+    """Return the base URLs of an operation in any document, with each listed value of their variables."""
     source = index.sources.get(operation.source)
     urls: set[str] = set()
+    for server in index.further_servers.get(operation.request, ()):
+        urls |= _expand_variables(server)
     for position, template in enumerate(operation.servers):
         servers = [server for server in (source.servers if source else ()) if server.url == template]
         if position == 0 and operation.server_defaults:

@@ -579,6 +579,10 @@ class Release(Record, frozen=True, kw_only=True):
     """In the order of the report."""
 
 
+SECOND_SERVER = "second-server"
+"""The reason for omitting an operation that another document has too. `what` is `GET /health on URL`."""
+
+
 class Omission(Record, frozen=True, kw_only=True):
     """A part of a source that the import left out, so that no page shows it and `diff` cannot compare it."""
 

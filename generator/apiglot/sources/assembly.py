@@ -9,7 +9,17 @@ from collections.abc import Iterable, Mapping
 from msgspec.structs import replace
 
 from apiglot.errors import SourceConflictError
-from apiglot.model.api import Api, CommonDefinition, Definition, Operation, Parameter, Resource, Source, Tag
+from apiglot.model.api import (
+    SECOND_SERVER,
+    Api,
+    CommonDefinition,
+    Definition,
+    Operation,
+    Parameter,
+    Resource,
+    Source,
+    Tag,
+)
 from apiglot.model.files import sort_model
 from apiglot.model.types import GroupVersionKind, version_priority
 from apiglot.sources.api_types import classify_operation, find_independent_sources, find_kubernetes_sources
@@ -101,6 +111,10 @@ class Parts:
             raise SourceConflictError(message, where=document.where, pointer=document.pointer, other=other_document)
 
         shown, dropped = first.operation.servers, found.operation.servers
+        for url in dropped if not found.operation.action else ():
+            if url not in shown:
+                what = f"{found.operation.request} on {url}"
+                self._notes.add(SECOND_SERVER, what, "already defined for another server", where=document.where)
         if shown and dropped and set(shown).isdisjoint(dropped) and not found.operation.action:
             self._notes.warn(
                 f"{document.where} repeats operations of {origin.where} for another server, but they are shown only "

@@ -2,10 +2,13 @@
 
 from __future__ import annotations
 
+import json
+
 import pytest
 
-from tests.commands.comparing.bakery import list_rules
+from tests.commands.comparing.bakery import list_rules, read_report
 from tests.commands.comparing.farm import HOST, check_edit, get, list_errors, save_api, write_api
+from tests.commands.comparing.pages.lamps import commit, write
 
 pytestmark = pytest.mark.slow
 
@@ -105,3 +108,39 @@ def test_operation_has_its_own_default_for_a_server_variable(empty):
     write_api(empty, {"/fields": get(**serve(HOST + "/{root}", root={"default": "v2"}))}, **shared)
 
     assert [("server-removed", "GET /fields")] == list_errors(check_edit())
+
+
+@pytest.mark.parametrize(
+    ("before", "after", "level"),
+    [
+        ([f"{HOST}/v1"], ["/v2"], "error"),
+        (["/v1"], [f"{HOST}/v2"], "error"),
+        ([f"{HOST}/v1", "/v1"], [f"{HOST}/v2", "/v2"], "error"),
+        (["//farm.example.org/v1"], ["https://ranch.example.org/v1"], "error"),
+        ([f"{HOST}/v1"], ["/v1"], "warning"),
+        (["//farm.example.org/v1"], [f"{HOST}/v1"], "warning"),
+        ([f"{HOST}/v1"], ["./"], "warning"),
+        ([f"{HOST}/v1"], [], "warning"),
+    ],
+)
+def test_removed_server_is_undecided_only_if_another_one_may_be_the_same(empty, before, after, level):
+    save_api(empty, {"/fields": get()}, **serve(*before))
+    write_api(empty, {"/fields": get()}, **serve(*after))
+
+    assert {level} == {change["level"] for change in check_edit()["changes"] if change["rule"] == "server-removed"}
+
+
+@pytest.mark.parametrize("service", ["barn", "mill"])
+def test_operation_that_two_documents_have_counts_on_both_servers(empty, service):
+    def write_service(name, *paths):
+        document = {"openapi": "3.0.3", "info": {"title": name, "version": "1"}, **serve(f"{HOST}/{name}")}
+        write(empty, f"api/{name}.json", json.dumps(document | {"paths": dict.fromkeys(paths, get())}))
+
+    for name in ("barn", "mill"):
+        write_service(name, "/health", f"/{name}s")
+    commit(empty)
+    write_service(service, f"/{service}s")
+
+    (change,) = read_report("HEAD", "api", "--api-only")["changes"]
+
+    assert ("server-removed", f"{HOST}/{service}", "error") == (change["rule"], change["base"], change["level"])
