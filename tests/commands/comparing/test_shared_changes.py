@@ -159,3 +159,13 @@ def test_entry_of_0_5_passes_between_two_files(empty):
     write_entries(empty, ENTRY_OF_0_5)
 
     assert read_report("old.json", "api.json", "--api-only", "--ack", "acks.yml")["verdict"]["passed"]
+
+
+def test_merged_entry_without_operations_stays_spent_when_its_file_moves(empty):
+    write_entries(empty, ENTRY_OF_0_5)
+    (empty / "acks.yml").rename(empty / "accepted changes.yml")
+    save_api(empty, break_paths("fields", "harvests"))
+    (empty / "accepted changes.yml").rename(empty / "acks.yml")
+    write_api(empty, break_paths(*NAMES))
+
+    assert {"GET /tractors", "GET /barns"} == list_failing()

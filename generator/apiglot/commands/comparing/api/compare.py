@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import re
 from collections.abc import Iterator
 from contextlib import suppress
 from pathlib import Path
@@ -28,6 +29,7 @@ from apiglot.schema.cel_support import watch_demand
 from apiglot.workspace.samples import read_samples
 from apiglot.workspace.state import ProjectState
 
+_ACK_LIST = re.compile(rb"""acknowledgements["']?\s*:""")
 _OLD_IMPORT = Omission(
     reason="old-import",
     what="servers, security, parameter encodings, response headers, body constraints",
@@ -170,12 +172,25 @@ def read_acknowledgements(path: Path | None) -> tuple[Ack, ...]:
 
 
 def read_former_acknowledgements(path: Path | None, base: Side) -> tuple[Ack, ...]:
-    """Return the entries that an acknowledgement file had at the base, if that is a commit."""
+    """Return the entries that an acknowledgement file had at the base, if that is a commit.
+
+    A file that the base lacks may have been renamed, or joined from others, so then all such files of the base count.
+    """
     tree = base.inputs.tree if base.inputs else None
-    if path and isinstance(tree, CommitTree) and tree.working.contains(path.resolve()):
+    if not (path and isinstance(tree, CommitTree)):
+        return ()
+    own = tree.read(tree.locate(path.resolve())) if tree.working.contains(path.resolve()) else None
+    if own is None:
+        files = tree.revision.read_files(".", suffixes=(".yml", ".yaml", ".json"))
+        contents = [content for content in files.values() if _ACK_LIST.search(content)]
+    else:
+        contents = [own]
+
+    entries: list[Ack] = []
+    for content in contents:
         with suppress(ConfigError):
-            return _decode_acknowledgements(tree.read(tree.locate(path.resolve())) or b"", str(path))
-    return ()
+            entries += _decode_acknowledgements(content, str(path))
+    return tuple(entries)
 
 
 def _decode_acknowledgements(data: bytes, where: str) -> tuple[Ack, ...]:
