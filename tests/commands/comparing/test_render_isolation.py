@@ -132,6 +132,10 @@ def test_module_that_the_base_lacks_is_not_taken_from_the_checkout(empty, packag
     [
         (f"PYTHONPATH=. {SCRIPT}", "read src/farm/__init__.py from the working tree"),
         ("python -I -c 'import farm.api; print(farm.api.CRD)' > oven.yaml", "same output without"),
+        (SCRIPT.replace("python", "python -I"), "remove `-I`"),
+        (SCRIPT.replace("python", "python3 -W ignore -sE"), "remove `-sE`"),
+        (SCRIPT.replace("python", "PYTHONPATH=. python -B"), "remove `-B`"),
+        (f'env -i PATH="$PATH" {SCRIPT}', "remove `-i`"),
     ],
 )
 def test_python_that_escapes_the_redirection_is_refused(empty, packages, monkeypatch, command, reason):
@@ -140,6 +144,13 @@ def test_python_that_escapes_the_redirection_is_refused(empty, packages, monkeyp
     monkeypatch.setenv("PYTHONDONTWRITEBYTECODE", "1")
 
     assert reason in explain_refusal(command)
+
+
+def test_options_that_keep_the_redirection_are_allowed(empty, packages):
+    remove_door(empty)
+    write(packages, "farm.pth", str(empty / "src"))
+
+    assert DOOR == list_breaks(run_gate("oven.yaml", "--render", "python -B scripts/export.py -I > oven.yaml"))
 
 
 @pytest.fixture

@@ -16,6 +16,19 @@ from apiglot.git_process import copy_environment, read_git_output
 
 _MACHINE_VARIABLES = ("HOME", "TMPDIR")
 """Some CI jobs put these folders into the checkout. They have no sources, and tools need them to exist."""
+_PYTHON = r"\bpython[\d.]*(?:\s+(?:-[WX]\s*\S+|-[abd-ln-zA-Z]+))*?\s+"
+_ESCAPES = (
+    re.compile(rf"{_PYTHON}(-[bdiqsuvBOPS]*[IE][a-zA-Z]*)"),
+    re.compile(rf"(?s)\bPYTHONPATH=(?!\S*\$\{{?PYTHONPATH).*?{_PYTHON}(-[bdiqsuvOPS]*B[a-zA-Z]*)"),
+    re.compile(r"\benv\s+(-i|--ignore-environment)\s"),
+)
+"""Options with which Python neither loads the guard nor leaves bytecode that shows what it imported."""
+
+
+def find_escape(command: str) -> str:
+    """Return the option that hides from `Isolation` what a command reads, or an empty string."""
+    matches = (pattern.search(command) for pattern in _ESCAPES)
+    return next((match[1] for match in matches if match), "")
 
 
 class Isolation:

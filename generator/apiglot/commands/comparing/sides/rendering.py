@@ -10,7 +10,7 @@ from collections.abc import Mapping, Sequence
 from pathlib import Path
 
 from apiglot.changes.notices import report_unchecked_api
-from apiglot.commands.comparing.sides.isolation import Isolation
+from apiglot.commands.comparing.sides.isolation import Isolation, find_escape
 from apiglot.commands.comparing.sides.loading import Side
 from apiglot.commands.comparing.sides.trees import CommitTree, Tree
 from apiglot.errors import ConfigError, SourceError
@@ -54,6 +54,9 @@ class RenderedTree(CommitTree):
                 "--render writes the same output without this commit's files, so it reads them from elsewhere; "
                 "make the command build and start the program that it uses"
             )
+            raise RenderFailedError(message, where=name)
+        if option := find_escape(command):
+            message = f"--render may import the working tree unnoticed; remove `{option}` from the command"
             raise RenderFailedError(message, where=name)
 
     def _renders_without_files(self, command: str, directory: Path, committed: Mapping[Path, int]) -> bool:
