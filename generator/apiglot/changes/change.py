@@ -89,7 +89,7 @@ class Change(Record, frozen=True, kw_only=True):
     embedded: str = ""
     """If Kubernetes made the change: the full name of its type that the CRD embeds."""
     group: str = ""
-    """The fingerprint of all changes that have the same `embedded`."""
+    """The fingerprint of all changes with the same `embedded`, or else of all that a newer generator may have made."""
     lowered_from: Level | None = None
     """The level that it would have without the limits `unreleased`, `embedded` and `deprecated`, if that is higher."""
     deprecated: bool = False

@@ -40,8 +40,8 @@ def format_fields(container, *others):
 
 @pytest.fixture
 def container(empty):
-    """A Container of 1.30 with one field of the author, which the base embeds twice."""
-    schema = copy_type(CONTAINER, 30)
+    """A Container of 1.29 with one field of the author, which the base embeds twice."""
+    schema = copy_type(CONTAINER, 29)
     schema["properties"]["flavour"] = {"type": "string"}
     save_oven(empty, *format_fields(schema, "heat"))
     start_branch(empty)
@@ -49,8 +49,8 @@ def container(empty):
 
 
 def bump(container):
-    """Add a field and two defaults of 1.31."""
-    reach(container, "resources.claims")["properties"]["request"] = {"type": "string"}
+    """Add a field and two defaults of 1.30."""
+    reach(container, "volumeMounts")["properties"]["recursiveReadOnly"] = {"type": "string"}
     for reference in ("configMapRef", "secretRef"):
         reach(container, f"envFrom.{reference}.name")["default"] = ""
 
@@ -165,9 +165,9 @@ def test_list_key_is_kubernetes_only_in_the_update_that_added_it(empty, releases
 
 
 def test_lost_patch_fails_also_beside_an_update(empty):
-    save_oven(empty, f"pod: {json.dumps(copy_type(POD, 30))}")
+    save_oven(empty, f"pod: {json.dumps(copy_type(POD, 29))}")
     start_branch(empty)
-    pod = copy_type(POD, 31) | {"required": ["containers"]}
+    pod = copy_type(POD, 30) | {"required": ["containers"]}
     reach(pod, "hostAliases")["required"] = ["ip"]
     save_oven(empty, f"pod: {json.dumps(pod)}")
 
@@ -175,6 +175,73 @@ def test_lost_patch_fails_also_beside_an_update(empty):
 
     assert ("Oven.spec.pod.containers", "error", "") in breaks
     assert ("Oven.spec.pod.hostAliases.ip", "warning", POD) in breaks
+
+
+@pytest.mark.parametrize(
+    "patch",
+    [
+        {"x-kubernetes-list-type": "atomic"},
+        {"x-kubernetes-list-type": "map", "x-kubernetes-list-map-keys": ["name", "value"]},
+    ],
+)
+def test_own_list_type_that_an_update_overwrites_is_a_lost_patch(empty, patch):
+    before, after = copy_type(CONTAINER, 29), copy_type(CONTAINER, 30)
+    variable = reach(before, "env") | {"required": ["name", "value"]}
+    before["properties"]["env"] = {"type": "array", "items": variable, **patch}
+    save_oven(empty, *format_fields(before))
+    start_branch(empty)
+    after["properties"]["env"] = as_list(variable, "name")
+    save_oven(empty, *format_fields(after))
+
+    assert {("error", "")} == {each[1:] for each in list_breaks(run_gate(), "embedded")}
+
+
+def test_marker_that_a_patch_release_of_the_base_had_may_be_a_lost_patch(empty):
+    save_oven(empty, f"pod: {json.dumps(copy_type(POD, 30))}")
+    start_branch(empty)
+    pod = copy_type(POD, 31)
+    reach(pod, "hostAliases")["required"] = ["ip"]  # Since 1.30.1.
+    save_oven(empty, f"pod: {json.dumps(pod)}")
+
+    assert ("Oven.spec.pod.hostAliases.ip", "error", "") in list_breaks(run_gate(), "embedded")
+
+
+def test_newly_embedded_type_is_no_evidence_of_an_update(empty):
+    name = {"type": "string", "description": "Name of the referent. This field is effectively required."}
+    save_oven(empty, f"secret: {json.dumps({'type': 'object', 'properties': {'name': name}})}")
+    start_branch(empty)
+    unpatched = {"type": "object", "properties": {"name": name | {"default": ""}}}
+    save_with_release(empty, 33, f"secret: {json.dumps(unpatched)}")
+
+    assert [("Oven.spec.secret.name", "error")] == list_breaks(run_gate())
+
+
+@pytest.mark.parametrize("releases", [(30, 30), (31, 33)])
+def test_field_that_kubernetes_removed_in_another_update_is_the_authors(empty, releases):
+    before, after = (copy_type(POD, release) for release in releases)
+    reach(before, "resourceClaims")["properties"]["source"] = {"type": "string"}
+    reach(after, "resourceClaims")["properties"].pop("source", None)
+    save_oven(empty, f"pod: {json.dumps(before)}")
+    start_branch(empty)
+    save_oven(empty, f"pod: {json.dumps(after)}")
+
+    assert [("Oven.spec.pod.resourceClaims.source", "error", "")] == list_breaks(run_gate(), "embedded")
+
+
+def test_markers_of_a_newer_generator_are_explained_and_need_one_entry(empty, container):
+    for path in ("envFrom.secretRef", "envFrom.configMapRef", "env.valueFrom.fieldRef"):
+        reach(container, path)["x-kubernetes-map-type"] = "atomic"
+    reach(container, "livenessProbe.grpc.service")["default"] = ""
+    save_oven(empty, *format_fields(container, "heat"))
+
+    assert "A newer generator, such as controller-gen" in " ".join(run_gate()["advice"])
+    assert 1 == paste_offer(empty).count("fingerprint")
+    assert run_gate("crds", "--ack", "acks.yml")["verdict"]["passed"]
+
+    reach(container, "imagePullPolicy")["default"] = "Always"
+    save_oven(empty, *format_fields(container, "heat"))
+    failing = {label for label, _ in list_breaks(run_gate("crds", "--ack", "acks.yml"))}
+    assert {"Oven.spec.main.imagePullPolicy", "Oven.spec.sidecar.imagePullPolicy"} == failing
 
 
 @pytest.mark.parametrize(
@@ -232,8 +299,8 @@ def test_trimmed_copy_gets_the_defaults_of_an_update(empty, description, owner):
 
 def test_field_that_left_with_a_replaced_type_is_grouped(empty):
     claim = copy_type("io.k8s.api.core.v1.PersistentVolumeClaimSpec")
-    former = copy_type("io.k8s.api.core.v1.PersistentVolumeClaimSpec")
-    former["properties"]["resources"] = copy_type("io.k8s.api.core.v1.ResourceRequirements")
+    former = copy_type("io.k8s.api.core.v1.PersistentVolumeClaimSpec", 28)
+    former["properties"]["resources"] = copy_type("io.k8s.api.core.v1.ResourceRequirements", 28)
     save_oven(empty, f"disk: {json.dumps({'type': 'object', 'properties': {'spec': former}})}")
     start_branch(empty)
     save_oven(empty, f"disk: {json.dumps({'type': 'object', 'properties': {'spec': claim}})}")
@@ -245,7 +312,7 @@ def test_field_that_left_with_a_replaced_type_is_grouped(empty):
 def test_small_type_is_recognized_by_its_description(empty, description, level):
     original = "Name of the referent. This field is effectively required."
     name = {"type": "string", "description": description or original}
-    save_with_release(empty, 30, f"secret: {json.dumps({'type': 'object', 'properties': {'name': name}})}")
+    save_with_release(empty, 29, f"secret: {json.dumps({'type': 'object', 'properties': {'name': name}})}")
     start_branch(empty)
     bumped = {"type": "object", "properties": {"name": name | {"default": ""}}}
     save_with_release(empty, 31, f"secret: {json.dumps(bumped)}")

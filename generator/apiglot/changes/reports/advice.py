@@ -54,7 +54,26 @@ def list_advice(report: Report) -> list[str]:
     advice = []
     if report.lacks_stable_version:
         advice.append(advise_on_stability(report))
-    return [*advice, *_advise_on_release(report)]
+    return [*advice, *_advise_on_generator(report), *_advise_on_announcements(report), *_advise_on_release(report)]
+
+
+def _advise_on_generator(report: Report) -> Iterator[str]:
+    failing = list_failing_levels(report.fail_on)
+    if any(change.group and not change.embedded and change.level in failing for change in report.changes):
+        yield (
+            "Embedded Kubernetes types now have the defaults, list types or map types that Kubernetes has, but their "
+            "fields do not show the update that brought them. A newer generator, such as controller-gen, has this "
+            "effect, and so does a lost patch. If you lost no patch, one acknowledgement accepts all of these changes."
+        )
+
+
+def _advise_on_announcements(report: Report) -> Iterator[str]:
+    failing = list_failing_levels(report.fail_on)
+    if report.unannounced and any(change.level in failing for change in report.changes):
+        yield (
+            f"A deprecation, a sunset date or an unstable tag counts only once it is released, and "
+            f"{report.unannounced}. If users get the API before it is released, {_KEEP_LEVELS[report.caller]}."
+        )
 
 
 def _advise_on_release(report: Report) -> Iterator[str]:
@@ -110,14 +129,14 @@ def advise_on_acknowledgements(report: Report) -> str:
 def format_acknowledgements(report: Report) -> list[str]:
     """Return the YAML lines that acknowledge every failing change.
 
-    An embedded type gets one entry, and so does a subtree with many changes. If the run already read an
+    A `Change.group` gets one entry, and so does a subtree with many changes. If the run already read an
     acknowledgement file with entries, the lines continue its list.
     """
     failing = list_failing_levels(report.fail_on)
     changes = [change for change in report.changes if change.level in failing]
-    subjects = {change.group: f"Kubernetes changed {change.embedded}" for change in changes if change.embedded}
+    subjects = {change.group: _name_group(change) for change in changes if change.group}
     lines: list[str] = []
-    for subtree, members in _group_by_subtree([change for change in changes if not change.embedded]):
+    for subtree, members in _group_by_subtree([change for change in changes if not change.group]):
         if subtree:
             fingerprint = fingerprint_subtree(subtree, report.all_changes)
             lines += format_entry(fingerprint, f"{format_count(len(members), 'change')} in {subtree}", subtree)
@@ -130,6 +149,10 @@ def format_acknowledgements(report: Report) -> list[str]:
     for fingerprint, subject in subjects.items():
         lines += format_entry(fingerprint, subject)
     return ["acknowledgements:", *lines] if lines and not _has_entries(report) else lines
+
+
+def _name_group(change: Change) -> str:
+    return f"Kubernetes changed {change.embedded}" if change.embedded else "a newer generator changed embedded types"
 
 
 def _name_changes(changes: Sequence[Change]) -> Iterator[tuple[str, str]]:

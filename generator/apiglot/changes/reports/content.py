@@ -142,6 +142,8 @@ class Report(Record, frozen=True, kw_only=True):
     is_clone_incomplete: bool = False
     """Whether a full clone may put an end to `unknown_release`."""
     release: ReleaseCheck | None = None
+    unannounced: str = ""
+    """Why a deprecation or an unstable tag of the base does not count. It is Apiglot's own text, and follows "and"."""
     lacks_stable_version: bool = False
     """Whether the API has only versions whose breaking changes do not fail the run."""
     marked_sides: MarkedSides | None = None

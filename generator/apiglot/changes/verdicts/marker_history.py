@@ -1,6 +1,7 @@
-"""Decide whether a marker that a copy of a Kubernetes type gains, such as `required`, came with an update.
+"""Find the releases of Kubernetes that an update crossed, to date a marker such as `required` that a copy gains.
 
 That Kubernetes has the marker proves nothing: the project may have removed it with a patch, and lost the patch.
+Nor does a base without any marker of the kind: an older generator looks like a patch that strips them all.
 """
 
 from __future__ import annotations
@@ -9,7 +10,7 @@ from collections.abc import Mapping
 from functools import cached_property
 
 from apiglot.changes.verdicts.copies import Copy, find_copies
-from apiglot.kubernetes.stages.tables import UNDATED, Marker, load_tables
+from apiglot.kubernetes.stages.tables import UNDATED
 from apiglot.model.api import Api
 
 
@@ -21,23 +22,30 @@ class Embedding:
         self.copies: Mapping[str, Copy] = find_copies(api)
 
     @cached_property
-    def release(self) -> int:
-        """The oldest Kubernetes release that has all the copied fields."""
-        release = UNDATED
+    def dated_fields(self) -> Mapping[str, Mapping[str, int]]:
+        """For each certain copy, the first release of each of its fields."""
+        dated = {}
         for definition in self._api.definitions():
             copy = self.copies.get(definition.name)
-            if copy is None or not copy.is_certain:
-                continue
-            for field in definition.fields:
-                if lifetime := copy.original.fields.get(field.name):
-                    release = max(release, lifetime.first_at_path)
-        return release
+            if copy and copy.is_certain:
+                names = {field.name for field in definition.fields} & copy.original.fields.keys()
+                dated[definition.name] = {name: copy.original.fields[name].first_at_path for name in names}
+        return dated
+
+    @cached_property
+    def release(self) -> int:
+        """The oldest Kubernetes release that has all the copied fields. The libraries may be newer."""
+        return max((first for fields in self.dated_fields.values() for first in fields.values()), default=UNDATED)
 
 
-def came_with_update(marker: Marker, base: Embedding, revision: Embedding) -> bool:
-    """Return whether Kubernetes added a marker between the releases of two models.
+def list_crossed_releases(base: Embedding, revision: Embedding) -> range:
+    """Return the releases that the revision's libraries have reached, and that the base's had not.
 
-    A base without any marker of the kind is no evidence: an older generator looks like a patch that strips them all.
+    Only a field that a copy gains shows that the base was older. A type that is newly embedded does not.
     """
-    since = load_tables().markers.get(marker)
-    return since is not None and base.release < since <= revision.release
+    gained: set[int] = set()
+    for name in base.dated_fields.keys() & revision.dated_fields.keys():
+        fields = revision.dated_fields[name]
+        gained.update(fields[field] for field in fields.keys() - base.dated_fields[name].keys())
+    newer = [release for release in gained if release > base.release]
+    return range(min(newer), revision.release + 1) if newer else range(0)

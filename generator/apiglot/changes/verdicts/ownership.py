@@ -13,19 +13,19 @@ from msgspec.structs import replace
 
 from apiglot.changes.change import Change, fingerprint_changes
 from apiglot.changes.rules import TEXT_RULES
-from apiglot.changes.verdicts.marker_history import Embedding, came_with_update
-from apiglot.kubernetes.stages.tables import KnownType, Marker, load_tables
+from apiglot.changes.verdicts.copies import Copy
+from apiglot.changes.verdicts.marker_history import Embedding, list_crossed_releases
+from apiglot.kubernetes.stages.tables import Marker, load_tables
 from apiglot.model.api import Api
 
 _MARKERS = {
     "default-added": "default",
     "field-became-required": "required",
-    "list-type-changed": "list-type",
     "list-type-stated": "list-type",
-    "map-keys-changed": "list-type",
     "map-type-changed": "map-type",
 }
-"""What a generator takes from Kubernetes' Go types, by rule. New limits, enums and CEL rules come from patches."""
+"""What a generator takes from Kubernetes' Go types, by rule. New limits, enums and CEL rules come from patches, and
+so did a marker that is replaced."""
 _IN_ANY_COPY = frozenset({"default-added", "map-type-changed"})
 """Those that count also in a type that the author may have written or trimmed."""
 _ROUTINE = frozenset({"field-added", *TEXT_RULES})
@@ -33,68 +33,92 @@ _ROUTINE = frozenset({"field-added", *TEXT_RULES})
 
 
 def mark_embedded_changes(changes: Sequence[Change], base: Api, revision: Api) -> list[Change]:
-    """Return the changes. Those that Kubernetes made name the embedded type, and share a fingerprint for each type."""
+    """Return the changes. Those that Kubernetes made name the embedded type, and share a fingerprint for each type.
+
+    Those that a newer generator may have made keep their level, and share one fingerprint too.
+    """
     if not any(change.gvk and change.type for change in changes):
         return list(changes)
-    old, new = Embedding(base), Embedding(revision)
+    update = _Update(Embedding(base), Embedding(revision))
     groups: defaultdict[str, list[Change]] = defaultdict(list)
-    owners = []
     for change in changes:
-        owner = _find_owner(change, old, new) or _find_atomic_type(change, old, new)
-        groups[owner].append(change)
-        owners.append(owner)
+        if owner := update.find_owner(change):
+            groups[owner].append(change)
+        elif update.may_come_from_generator(change):
+            groups[""].append(change)
 
-    fingerprints = {owner: fingerprint_changes(members) for owner, members in groups.items() if owner}
-    marked = []
-    for change, owner in zip(changes, owners, strict=True):
-        marked.append(replace(change, embedded=owner, group=fingerprints[owner]) if owner else change)
-    return marked
-
-
-def _find_owner(change: Change, base: Embedding, revision: Embedding) -> str:
-    """Return the embedded type that a change belongs to, or "" if the CRD's author answers for it."""
-    old, new = base.copies.get(change.type), revision.copies.get(change.type)
-    if change.cause or old is None or new is None:
-        return ""
-    if not change.field:
-        # What is stated beside the outermost type, such as a default, is stated by the author.
-        is_kubernetes = new.is_nested
-    elif change.rule == "field-removed":
-        is_dropped = change.field not in new.original.list_fields(load_tables().releases[-1])
-        return new.outermost if change.field in old.original.fields and is_dropped and new.is_certain else ""
-    else:
-        is_kubernetes = change.field in new.original.fields
-
-    if not is_kubernetes:
-        return ""
-    is_routine = change.rule in _ROUTINE or change.adjustment == "equivalent"
-    if new.is_certain and change.effect == "compatible" and is_routine:
-        return new.outermost
-    if change.rule not in (_MARKERS if new.is_certain else _IN_ANY_COPY):
-        return ""
-    markers = _list_gained_markers(new.original, change)
-    return new.outermost if any(came_with_update(marker, base, revision) for marker in markers) else ""
+    marked: dict[Change, Change] = {}
+    for owner, members in groups.items():
+        fingerprint = fingerprint_changes(members)
+        marked |= {change: replace(change, embedded=owner, group=fingerprint) for change in members}
+    return [marked.get(change, change) for change in changes]
 
 
-def _list_gained_markers(original: KnownType, change: Change) -> list[Marker]:
-    """Return the markers of Kubernetes that would each explain a change."""
-    kind = _MARKERS[change.rule]
-    if kind == "map-type":
-        places = [(original.name, change.field), (original.targets.get(change.field, ""), "")]
-        return [Marker(*place, kind, "atomic") for place in places if _becomes_atomic(change)]
-    value = f"map ({change.revision})" if change.rule == "map-keys-changed" else change.revision
-    return [Marker(original.name, change.field, kind, "" if kind == "required" else value)]
+class _Update:
+    """The copies of Kubernetes types on both sides of a comparison."""
+
+    def __init__(self, base: Embedding, revision: Embedding) -> None:
+        self._base, self._revision = base, revision
+        self._releases = list_crossed_releases(base, revision)
+
+    def find_owner(self, change: Change) -> str:
+        """Return the embedded type that a change belongs to, or "" if the CRD's author answers for it."""
+        if change.cause:
+            return ""
+        if copy := self._find_copy(change):
+            is_routine = change.rule in _ROUTINE or change.adjustment == "equivalent"
+            is_harmless = change.effect == "compatible" and is_routine
+            if copy.is_certain and (is_harmless or self._is_dropped_field(change, copy)):
+                return copy.outermost
+        markers = load_tables().markers
+        return next((owner for marker, owner in self._list_markers(change) if markers[marker] in self._releases), "")
+
+    def may_come_from_generator(self, change: Change) -> bool:
+        """Return whether a change gives a copy the default, list type or map type that Kubernetes has."""
+        if change.cause or change.effect == "compatible" or change.rule == "field-became-required":
+            return False
+        target = self._revision.copies.get(f"{change.type}.{change.field}")
+        if target and (change.rule, change.base, change.revision) == ("map-type-changed", "atomic", ""):
+            return _mark_atomic(target.original.name) not in load_tables().markers
+        return bool(self._list_markers(change))
+
+    def _find_copy(self, change: Change) -> Copy | None:
+        """Return the revision's copy that a change is in, unless it is at something that the author added."""
+        old, new = self._base.copies.get(change.type), self._revision.copies.get(change.type)
+        if old is None or new is None:
+            return None
+        if not change.field:
+            # What is stated beside the outermost type, such as a default, is stated by the author.
+            return new if new.is_nested else None
+        having = old if change.rule == "field-removed" else new
+        return new if change.field in having.original.fields else None
+
+    def _is_dropped_field(self, change: Change, copy: Copy) -> bool:
+        """Return whether the update removed a field, or replaced its type by one without it."""
+        if change.rule != "field-removed":
+            return False
+        lifetime = copy.original.fields.get(change.field)
+        return (lifetime.last + 1 if lifetime else copy.original.lifetime.first) in self._releases
+
+    def _list_markers(self, change: Change) -> list[tuple[Marker, str]]:
+        """Return the markers of Kubernetes that would each explain a change, with the embedded type that has it."""
+        kind = _MARKERS.get(change.rule)
+        # A stated `granular` was the author's choice.
+        if kind is None or (kind == "map-type" and (change.base, change.revision) != ("", "atomic")):
+            return []
+
+        candidates = []
+        copy = self._find_copy(change)
+        if copy and (copy.is_certain or change.rule in _IN_ANY_COPY):
+            value = "" if kind == "required" else change.revision
+            candidates.append((Marker(copy.original.name, change.field, kind, value), copy.outermost))
+            if kind == "map-type":
+                candidates.append((_mark_atomic(copy.original.targets.get(change.field, "")), copy.outermost))
+        # Kubernetes makes its selectors and references atomic, and a generator states that at the field that has one.
+        if kind == "map-type" and (target := self._revision.copies.get(f"{change.type}.{change.field}")):
+            candidates.append((_mark_atomic(target.original.name), target.outermost))
+        return [(marker, owner) for marker, owner in candidates if marker in load_tables().markers]
 
 
-def _becomes_atomic(change: Change) -> bool:
-    """A stated `granular` was the author's choice."""
-    return (change.rule, change.base, change.revision) == ("map-type-changed", "", "atomic")
-
-
-def _find_atomic_type(change: Change, base: Embedding, revision: Embedding) -> str:
-    """Kubernetes makes its selectors and references atomic, and a generator states that at the field that has one."""
-    target = revision.copies.get(f"{change.type}.{change.field}")
-    if target is None or not _becomes_atomic(change):
-        return ""
-    marker = Marker(target.original.name, "", "map-type", "atomic")
-    return target.outermost if came_with_update(marker, base, revision) else ""
+def _mark_atomic(type_name: str) -> Marker:
+    return Marker(type_name, "", "map-type", "atomic")
