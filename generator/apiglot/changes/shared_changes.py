@@ -38,6 +38,11 @@ def split_by_operation(change: Change) -> list[Change]:
     return [assign_operations(change, get_part(change), {request: owner}) for request, owner in owners] or [change]
 
 
+def identify_parts(change: Change) -> set[tuple[str, str]]:
+    """Return the rule and the path of a change in each of its operations, to find it in another comparison."""
+    return {(each.rule, each.path) for each in split_by_operation(change)}
+
+
 def select_operations(change: Change, requests: Collection[str]) -> Change:
     """Return a change for some of its operations only."""
     if not change.owners:

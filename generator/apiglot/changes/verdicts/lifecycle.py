@@ -1,6 +1,6 @@
 """Mark the changes that an API announced: removals after a deprecation, and changes to unstable operations.
 
-Only the base counts, so a pull request cannot announce its own change.
+The revision never counts, so a pull request cannot announce its own change.
 """
 
 from __future__ import annotations
@@ -57,12 +57,20 @@ def _identify_subject(change: Change | ReleaseChange) -> tuple[str, ...]:
     return (change.type, change.field) if change.type else (change.label,)
 
 
-def mark_unstable_changes(changes: Sequence[Change], base: Api, revision: Api, tags: Collection[str]) -> list[Change]:
-    """Return the changes. Those that affect only operations with one of the tags are marked as unstable."""
+def mark_unstable_changes(
+    changes: Sequence[Change], base: Api, revision: Api, tags: Collection[str], released: Sequence[Api] = ()
+) -> list[Change]:
+    """Return the changes. Those that affect only operations with one of the tags are marked as unstable.
+
+    An operation that one of the `released` models has without such a tag is stable.
+    """
     if not (tags and changes):
         return list(changes)
     old, new = Index(resolve_idioms(base)), Index(revision)
-    unstable = {request for request, (operation, _) in old.operations.items() if set(operation.tags) & set(tags)}
+    unstable = _list_tagged(old, tags)
+    for release in map(Index, released):
+        tagged = _list_tagged(release, tags)
+        unstable -= {after for before, after in match_operations(release, old).items() if before not in tagged}
     renamed = {after for before, after in match_operations(old, new).items() if before in unstable}
     types = old.find_used_types(unstable) - old.find_used_types(old.operations.keys() - unstable)
 
@@ -73,6 +81,10 @@ def mark_unstable_changes(changes: Sequence[Change], base: Api, revision: Api, t
         else:
             marked.append(replace(change, unstable=True) if change.type in types and not change.used_by else change)
     return marked
+
+
+def _list_tagged(index: Index, tags: Collection[str]) -> set[str]:
+    return {request for request, (operation, _) in index.operations.items() if set(operation.tags) & set(tags)}
 
 
 def _split_off_unstable(change: Change, unstable: set[str]) -> Iterator[Change]:

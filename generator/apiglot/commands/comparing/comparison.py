@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 from collections.abc import Callable
-from datetime import UTC, datetime
 from typing import NamedTuple, get_args
 
 from msgspec.structs import replace
@@ -12,9 +11,10 @@ from apiglot.changes.notices import Notice
 from apiglot.changes.pages import PAGE_RULES
 from apiglot.changes.reports.content import FailOn, Report
 from apiglot.changes.verdicts.acknowledgements import Ack
-from apiglot.changes.verdicts.lifecycle import date_deprecations, mark_due_removals, mark_unstable_changes
+from apiglot.changes.verdicts.lifecycle import date_deprecations
 from apiglot.changes.verdicts.ownership import mark_embedded_changes
 from apiglot.changes.verdicts.policy import check_policy
+from apiglot.commands.comparing.api.announcements import mark_announced_changes
 from apiglot.commands.comparing.api.compare import (
     add_translations,
     build_report,
@@ -111,8 +111,7 @@ def _compare_apis(
         changes = find_side_changes(base, revision, project)
     old, new = base.imported or base.api, revision.imported or revision.api
     changes = mark_embedded_changes(changes, old, new)
-    changes = mark_unstable_changes(changes, old, new, policy.unstable_tags)
-    changes = mark_due_removals(changes, old, datetime.now(UTC))
+    changes, unannounced = mark_announced_changes(changes, (base, revision), project, request, policy)
     changes = date_deprecations(changes, base.api.releases)
     changes = date_deprecations_by_tags(changes, (base, revision), project, request)
     judged = Judged(changes)
@@ -130,6 +129,7 @@ def _compare_apis(
         unknown_release=judged.unknown_release,
         is_clone_incomplete=judged.is_clone_incomplete,
         release=judged.release,
+        unannounced=unannounced,
         lacks_stable_version=lacks_stable_version((base.api, revision.api), policy, request.fail_on),
     )
 

@@ -10,7 +10,7 @@ from msgspec.structs import replace
 
 from apiglot.changes.change import Change
 from apiglot.changes.diff import find_changes
-from apiglot.changes.shared_changes import split_by_operation
+from apiglot.changes.shared_changes import identify_parts
 from apiglot.commands.comparing.api.release_apis import get_commit_tree, list_sources, read_commit
 from apiglot.commands.comparing.request import DiffRequest
 from apiglot.commands.comparing.sides.loading import Side
@@ -60,7 +60,7 @@ class _History:
 
     def find_deprecation(self, change: Change) -> str:
         """Return the tag since which the subject of a removal is deprecated, or "" if the tags do not show it."""
-        removals = _identify(change)
+        removals = identify_parts(change)
 
         def is_deprecated(tag: str) -> bool:
             return removals <= (self._list_announced(tag) or set())
@@ -85,10 +85,6 @@ class _History:
         announced = None
         if release:
             changes = find_changes(release.apis[-1], revision.imported or revision.api, search=False)
-            announced = set().union(*(_identify(change) for change in changes if change.deprecated))
+            announced = set().union(*(identify_parts(change) for change in changes if change.deprecated))
         self._announced[tag] = announced
         return announced
-
-
-def _identify(change: Change) -> set[_Removal]:
-    return {(each.rule, each.path) for each in split_by_operation(change)}

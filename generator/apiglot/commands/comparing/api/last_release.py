@@ -69,15 +69,16 @@ def judge_by_release(
     """
     tree = get_commit_tree(sides[0])
     name = request.released or ""
-    is_path = bool(name) and _is_path(name, tree)
+    if name:
+        _is_path(name, tree)  # A misspelled name is an error in every run.
     if all(change.effect == "compatible" for change in changes):
         return Judged(list(changes))
 
     if name:
-        release = read_path(name, project) if is_path else read_commit(name, sides[0], project, request)
-        if release is None:
-            raise ConfigError(f"The API cannot be read at this release. {_REMEDY}", where=name)
-        age_days = max(_read_time(sides) - release.commit.read_date(), 0) // DAY_SECONDS if release.commit else None
+        release = read_named_release(name, sides[0], project, request)
+        age_days = (
+            max(read_comparison_time(sides) - release.commit.read_date(), 0) // DAY_SECONDS if release.commit else None
+        )
         check = ReleaseCheck(name=name, age_days=age_days)
         return Judged(_mark(changes, _compare(changes, release, sides).unreleased, name), release=check)
     if tree is None:
@@ -88,6 +89,19 @@ def judge_by_release(
         return Judged(list(changes), str(error), isinstance(error, _IncompleteCloneError))
 
 
+def read_named_release(name: str, base: Side, project: ProjectState | None, request: DiffRequest) -> ReleaseApi:
+    """Return the API of the release that the user named.
+
+    Raises:
+        ApiglotError: The release does not exist, or has no readable API.
+    """
+    is_path = _is_path(name, get_commit_tree(base))
+    release = read_path(name, project) if is_path else read_commit(name, base, project, request)
+    if release is None:
+        raise ConfigError(f"The API cannot be read at this release. {_REMEDY}", where=name)
+    return release
+
+
 class _TagProof:
     """Judges changes by the tags. The last release comes first, because it settles most runs that fail."""
 
@@ -96,7 +110,7 @@ class _TagProof:
     ) -> None:
         self._tree, self._git = tree, tree.revision
         self._sides, self._project, self._request = sides, project, request
-        self._now = _read_time(sides)
+        self._now = read_comparison_time(sides)
         self._sources = list_sources(sides[0], project)
 
     def judge(self, changes: Sequence[Change]) -> Judged:
@@ -185,7 +199,7 @@ class _TagProof:
         return [self._tree.describe(inputs.root / inputs.config.source_root)] if inputs.config.source_root else []
 
 
-def _read_time(sides: tuple[Side, Side]) -> int:
+def read_comparison_time(sides: tuple[Side, Side]) -> int:
     """Return the Unix time of a comparison: that of its later commit, so that the verdict can be repeated, or now."""
     base, revision = map(get_commit_tree, sides)
     return max(base.revision.read_date(), revision.revision.read_date()) if base and revision else int(time.time())

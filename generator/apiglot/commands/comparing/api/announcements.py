@@ -1,0 +1,112 @@
+"""Count a deprecation or an unstable tag only once users have it, so that two pull requests cannot excuse a break."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from contextlib import suppress
+from datetime import UTC, datetime
+from typing import NamedTuple
+
+from msgspec.structs import replace
+
+from apiglot.changes.change import Change
+from apiglot.changes.diff import find_changes
+from apiglot.changes.reports.advice import quote_tag
+from apiglot.changes.shared_changes import identify_parts
+from apiglot.changes.unreleased import ReleaseComparison
+from apiglot.changes.verdicts.lifecycle import mark_due_removals, mark_unstable_changes
+from apiglot.commands.comparing.api.last_release import read_comparison_time, read_named_release
+from apiglot.commands.comparing.api.release_apis import get_commit_tree, list_sources, read_commit
+from apiglot.commands.comparing.request import DiffRequest
+from apiglot.commands.comparing.sides.loading import Side
+from apiglot.commands.comparing.sides.release_tags import find_last_release
+from apiglot.config import Diff
+from apiglot.errors import ApiglotError
+from apiglot.model.api import Api
+from apiglot.workspace.state import ProjectState
+
+
+class Announced(NamedTuple):
+    """Changes, of which the due removals and those to unstable operations are marked."""
+
+    changes: list[Change]
+    doubt: str = ""
+    """See `Report.unannounced`."""
+
+
+class _Release(NamedTuple):
+    apis: Sequence[Api]
+    """Empty if it cannot be read."""
+    doubt: str
+    """What to say if it does not confirm an announcement."""
+
+
+def mark_announced_changes(
+    changes: Sequence[Change],
+    sides: tuple[Side, Side],
+    project: ProjectState | None,
+    request: DiffRequest,
+    policy: Diff,
+) -> Announced:
+    """Mark the changes that both the base and the last release announce. Without releases, the base decides.
+
+    Raises:
+        ApiglotError: The release that the user named does not exist, or has no readable API.
+    """
+    base, revision = (side.imported or side.api for side in sides)
+    now = datetime.now(UTC)
+
+    def mark(released: Sequence[Api]) -> list[Change]:
+        marked = mark_unstable_changes(changes, base, revision, policy.unstable_tags, released)
+        if policy.deprecated == "error":
+            return marked
+        marked = mark_due_removals(marked, base, now)
+        for api in released:
+            marked = _confirm_removals(marked, api, base, revision, now)
+        return marked
+
+    by_base = mark(())
+    is_lenient = any(change.effect != "compatible" and (change.is_due or change.unstable) for change in by_base)
+    has_releases = policy.unreleased != "error" or request.released
+    release = _read_release(sides, project, request) if is_lenient and has_releases else None
+    if release is None:
+        return Announced(by_base)
+    confirmed = mark(release.apis) if release.apis else list(changes)
+    return Announced(confirmed, "" if confirmed == by_base else release.doubt)
+
+
+def _confirm_removals(changes: list[Change], release: Api, base: Api, revision: Api, now: datetime) -> list[Change]:
+    """Return the changes. A removal stays due if it is due in the release too, or if its subject is newer."""
+    if not any(change.is_due for change in changes):
+        return changes
+    due: set[tuple[str, str]] = set()
+    for change in mark_due_removals(list(find_changes(release, revision, search=False)), release, now):
+        if change.is_due:
+            due |= identify_parts(change)
+
+    newer = ReleaseComparison(release, base, revision).find_unreleased(change for change in changes if change.is_due)
+    confirmed = []
+    for change in changes:
+        is_due = change.is_due and (identify_parts(change) <= due or change in newer)
+        confirmed.append(replace(change, is_due=is_due))
+    return confirmed
+
+
+def _read_release(sides: tuple[Side, Side], project: ProjectState | None, request: DiffRequest) -> _Release | None:
+    """Return the last release, whatever its age, or None if the API is known to have none."""
+    if request.released:
+        apis = read_named_release(request.released, sides[0], project, request).apis
+        return _Release(apis, f"{quote_tag(request.released)} lacks it")
+    tree = get_commit_tree(sides[0])
+    if tree is None:
+        return None
+
+    git = tree.revision
+    last = find_last_release(git, list_sources(sides[0], project), read_comparison_time(sides))
+    if last is None:
+        is_incomplete = git.is_shallow() or git.may_lack_tags()
+        return _Release((), "this clone may lack the last release") if is_incomplete else None
+    with suppress(ApiglotError):
+        if release := read_commit(f"refs/tags/{last.name}", sides[0], project, request):
+            return _Release(release.apis, f"the last release, {quote_tag(last.name)}, lacks it")
+    return _Release((), f"the API cannot be read at the last release, {quote_tag(last.name)}")
