@@ -96,10 +96,11 @@ class ReleaseComparison:
         path = _name_place(change)
         for place in self._places:
             if _is_in_operation(place, operation) and is_at_or_below(path, _name_place(place)):
-                return "" if place.rule == "body-added" else place.field or _name_place(place).split()[-1]
+                return _name_part(place)
         for value in self._values if change.rule == "enum-value-removed" else ():
             if _is_in_operation(value, operation) and (path, change.base) == (_name_place(value), value.revision):
-                return change.base.strip('"')
+                # Numbers, booleans and null have several spellings.
+                return change.base.strip('"') if change.base.startswith('"') else ""
         return None
 
     def _name_ways_to_type(self, change: Change) -> frozenset[str]:
@@ -169,6 +170,15 @@ def _name_place(change: Change) -> str:
     if change.rule in ("response-added", "response-removed"):
         return f"response {change.base or change.revision}"
     return change.path.removeprefix(change.operations[0]).strip() or "operation"
+
+
+def _name_part(addition: Change) -> str:
+    """Return the name of a new field, parameter, header or response. A body has none."""
+    if addition.rule == "body-added":
+        return ""
+    if addition.rule == "parameter-added":
+        return _name_place(addition).partition(" ")[2]  # After the location. It may have spaces.
+    return addition.field or _name_place(addition).split()[-1]
 
 
 def _is_in_operation(change: Change, operation: str) -> bool:

@@ -5,6 +5,7 @@ from __future__ import annotations
 import json
 
 import pytest
+import yaml
 
 from tests.commands.comparing.bakery import diff, read_report
 from tests.commands.comparing.farm import HOST, get
@@ -191,6 +192,10 @@ def nest(*fields):
     return f"fan: {{type: object, properties: {{{', '.join(f'{name}: {{type: string}}' for name in fields)}}}}}"
 
 
+def as_yaml(files):
+    return {"api/farm.yaml": yaml.safe_dump(json.loads(files["api/farm.json"]))}
+
+
 COMMON_NAMES = {
     "field of a CRD": (
         lambda number: oven(nest("door", f"f{number}"), "heat"),
@@ -201,6 +206,11 @@ COMMON_NAMES = {
         lambda number: crops(Crop="size", Barn=f"door f{number}"),
         crops(Crop="size", Barn="door"),
         crops(Crop="size door", Barn="door"),
+    ),
+    "field of a type in YAML": (
+        lambda number: as_yaml(crops(Crop="size", Barn=f"door f{number}")),
+        as_yaml(crops(Crop="size", Barn="door")),
+        as_yaml(crops(Crop="size door", Barn="door")),
     ),
     "method": (
         lambda number: lists("fields", f"f{number}"),
@@ -231,6 +241,77 @@ def test_field_that_a_tag_has_through_another_type_is_released(history, judge):
     history.add(20, crops(Crop="size door", Barn="size door"))
 
     assert "error" == judge(crops(Crop="size", Barn="size door"))[0]
+
+
+def with_values(*values):
+    parameter = {"name": "mode", "in": "query", "schema": {"nullable": True, "enum": ["a", *values]}}
+    return farm({"/crop": get(parameters=[parameter])})
+
+
+def with_parameters(*names):
+    return farm({"/crop": get(parameters=[{"name": name, "in": "query", "schema": {}} for name in names])})
+
+
+V1 = [{"url": "/v1"}]
+ROOTED = {"url": "/{root}", "variables": {"root": {"default": "barns"}}}
+SPELLINGS = {
+    "null": (with_values(None), with_values(), with_values(None)),
+    "number": (with_values(2.0), with_values(), with_values(2)),
+    "space": (with_parameters("sort by"), with_parameters(), with_parameters("sort by")),
+    "server": (
+        lists("{id}", servers=[{"url": "/v1/barns"}]),
+        lists("fields", servers=V1),
+        lists("fields", "barns/{id}", servers=V1),
+    ),
+    "variable": (lists("{id}", servers=[ROOTED]), lists("fields"), lists("fields", "barns/{id}")),
+}
+
+
+@pytest.mark.parametrize("spelling", SPELLINGS)
+def test_search_finds_what_is_not_written_as_a_plain_name(history, judge, spelling):
+    older, released, extended = SPELLINGS[spelling]
+    history.add(60, older, "v0.9.0")
+    history.add(30, released, "v1.0.0")
+    history.add(20, extended)
+
+    levels, advice = judge(released)
+
+    assert ("error", True) == (levels, "because it is in `v0.9.0`" in advice)
+
+
+YAML_HEAD = """openapi: 3.0.3
+info: {title: Farm, version: "1"}
+paths:
+  /crop:
+    get:
+      responses:
+        "200": {description: It., content: {application/json: {schema: {$ref: "#/components/schemas/Crop"}}}}
+components:
+  schemas:
+    Barn:
+      properties: &barn {size: {type: string}, door: {type: string}}
+"""
+CROP = "    Crop:\n      properties: {size: {type: string}%s}\n"
+DOOR = ", door: {type: string}"
+YAML_STYLES = {
+    "plain": YAML_HEAD + CROP % DOOR,
+    "alias": YAML_HEAD + "    Crop:\n      properties: *barn\n",
+    "flow": YAML_HEAD + "    Crop: {properties: {size: {type: string},\n    door: {type: string}}}\n",
+    "explicit key": YAML_HEAD + "    ? Crop\n    : properties: {size: {type: string}" + DOOR + "}\n",
+    "string": YAML_HEAD + '    Crop:\n      title: "A\n    Barn: B"\n      properties: {size: {}' + DOOR + "}\n",
+    "line ends": f"# Farm\n---\n{YAML_HEAD}{CROP % DOOR}".replace("\n", "\r\n"),
+}
+
+
+@pytest.mark.parametrize("style", YAML_STYLES)
+def test_search_reads_the_parts_of_a_yaml_document_as_the_whole_means_them(history, judge, style):
+    history.add(60, {"api/farm.yaml": YAML_STYLES[style]}, "v0.9.0")
+    history.add(30, {"api/farm.yaml": YAML_HEAD + CROP % ""}, "v1.0.0")
+    history.add(20, {"api/farm.yaml": YAML_STYLES["plain"]})
+
+    levels, advice = judge({"api/farm.yaml": YAML_HEAD + CROP % ""})
+
+    assert ("error", True) == (levels, "because it is in `v0.9.0`" in advice)
 
 
 def test_field_that_a_tag_has_in_another_folder_is_released(history, judge):
@@ -304,3 +385,49 @@ def test_deprecation_has_no_date_if_an_earlier_release_may_have_had_it(history, 
     (change,) = read_report("HEAD", "api", "--api-only")["changes"]
 
     assert (True, "") == (change["deprecated"], change["deprecated_since"])
+
+
+ANNOUNCEMENTS = {"deprecated": {"deprecated": True}, "unstable": {"tags": ["beta"]}}
+
+
+def announce(marks):
+    return farm({"/a": get(), "/b": get(**marks)})
+
+
+def allow_announced(*settings):
+    return lists("a") | {"gate.yml": f"diff: {{deprecated: info, unstable_tags: [beta], {', '.join(settings)}}}"}
+
+
+@pytest.mark.parametrize("kind", ANNOUNCEMENTS)
+@pytest.mark.parametrize(
+    "case",
+    [
+        ("", "", (), "error"),
+        ("v1.1.0", "", (), "info"),
+        ("", "unreleased: error", (), "info"),
+        ("", "", ["--depth=1"], "error"),
+    ],
+)
+def test_announcement_counts_once_users_have_it(history, judge, kind, case):
+    tag, setting, clone, expected = case
+    history.add(400, announce({}), "v1.0.0")
+    history.add(1, announce(ANNOUNCEMENTS[kind]), *filter(None, [tag]))
+
+    levels, advice = judge(allow_announced(setting), "--settings", "gate.yml", clone=clone)
+
+    assert (expected, expected == "error") == (levels, "counts only once it is released" in advice)
+
+
+def test_sunset_date_of_the_release_counts(history, judge):
+    history.add(30, announce({"deprecated": True, "x-sunset": "2999-01-01"}), "v1.0.0")
+    history.add(1, announce({"deprecated": True}))
+
+    assert "error" == judge(allow_announced(), "--settings", "gate.yml")[0]
+
+
+@pytest.mark.parametrize("kind", ANNOUNCEMENTS)
+def test_announcement_needs_no_release_if_its_subject_is_newer(history, judge, kind):
+    history.add(400, lists("a"), "v1.0.0")
+    history.add(300, announce(ANNOUNCEMENTS[kind]))
+
+    assert "info" == judge(allow_announced(), "--settings", "gate.yml")[0]

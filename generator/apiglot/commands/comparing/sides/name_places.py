@@ -2,14 +2,34 @@
 
 from __future__ import annotations
 
-from collections.abc import Collection, Iterator, Sequence
+import re
+from collections.abc import Collection, Iterable, Iterator, Sequence
+from contextlib import suppress
+from functools import cache
 from typing import Any, NamedTuple
+
+from apiglot.commands.comparing.sides.document_parts import (
+    Entry,
+    IndivisibleError,
+    Pointer,
+    Section,
+    parse_entry,
+    split_document,
+)
+from apiglot.commands.comparing.sides.moves import is_openapi
+from apiglot.errors import SourceError
+from apiglot.model.limits import Limits, Usage
+from apiglot.sources.documents import Document, parse_values
 
 Place = tuple[str, ...]
 """The keys that lead to a name. Versions and parameters are identified by their content, and not by their index."""
 
 _IDENTIFYING_KEYS = ("group", "names", "kind", "version", "name", "served", "in", "servers", "host", "basePath")
 _LOCAL_REFERENCE = "#/"
+_PREFIX_KEYS = ("servers", "basePath")
+
+Names = frozenset[str]
+"""Lower-case names. One that starts with a slash is a segment of a path."""
 
 
 class _Occurrence(NamedTuple):
@@ -18,34 +38,97 @@ class _Occurrence(NamedTuple):
     """The part of the document that has it, such as `components`, `schemas`, `Pet`."""
 
 
-class _UnclearReferenceError(Exception):
-    """The document has a `$ref` that only an import can follow."""
+class _Findings(NamedTuple):
+    """What a search found in a document, or in a part of one."""
+
+    occurrences: frozenset[_Occurrence]
+    references: frozenset[tuple[Pointer, _Occurrence]]
+    """Each with the component that it refers to."""
 
 
-def find_places(documents: Sequence[Any], names: Collection[str]) -> frozenset[Place] | None:
-    """Return the places of some lower-case names, and of the references that lead to them, or None if that is unclear.
+class _UnclearError(Exception):
+    """Only an import can tell what the document has, as with a `$ref` to another file."""
 
-    A document has no field, value or operation of such a name that another one with all of its places lacks.
-    A name that starts with a slash is a segment of a path.
-    """
-    places: set[Place] = set()
-    for document in documents:
-        search = _Search(names)
-        try:
-            search.visit(document, (), ())
-        except (_UnclearReferenceError, RecursionError):
-            return None
-        places.update(search.iter_places())
+
+class PlaceFinder:
+    """Searches the versions of documents. A path or a component that several of them have is read once."""
+
+    def __init__(self) -> None:
+        self._parse_entry = cache(parse_entry)
+        self._findings: dict[tuple[Names, Pointer], dict[Entry, _Findings]] = {}
+        self._distinct: dict[_Findings, _Findings] = {}
+        """Equal findings are one object, which makes them quick to compare."""
+        self._follow_references = cache(_follow_references)
+
+    def find_places(self, path: str, content: bytes, searches: Iterable[Names]) -> dict[Names, frozenset[Place]]:
+        """Return the places of the names of each search, and of the references that lead to them, unless unclear.
+
+        A document has no field, value or operation of such a name that another one with all of its places lacks.
+        """
+        places = {}
+        searches = list(searches)
+        if is_openapi(content):
+            with suppress(IndivisibleError):
+                sections = split_document(content)
+                for names in searches:
+                    with suppress(_UnclearError, RecursionError):
+                        places[names] = self._search_sections(sections, names)
+                return places
+
+        with suppress(SourceError):
+            parsed = parse_values(Document(name=path, source=path, data=content), Limits(), Usage())
+            for names in searches:
+                with suppress(_UnclearError, RecursionError):
+                    found = (_follow_references([_search_value(value, (), names)]) for value, _ in parsed)
+                    places[names] = frozenset().union(*found)
+        return places
+
+    def _search_sections(self, sections: Sequence[Section], names: Names) -> frozenset[Place]:
+        findings: set[_Findings] = set()
+        for pointer, entries in sections:
+            known = self._findings.setdefault((names, pointer), {})
+            for entry in set(entries).difference(known):
+                found = _search_value(self._parse_entry(entry), pointer, names)
+                known[entry] = self._distinct.setdefault(found, found)
+            findings.update(map(known.__getitem__, entries))
+
+        root = {key: value for entry in sections[-1].entries for key, value in self._parse_entry(entry).items()}
+        return frozenset((*_identify(root), *place) for place in self._follow_references(frozenset(findings)))
+
+
+def _search_value(value: Any, pointer: Pointer, names: Names) -> _Findings:
+    search = _Search(names)
+    search.visit(value, pointer, pointer)
+    return _Findings(frozenset(search.occurrences), frozenset(search.references))
+
+
+def _follow_references(findings: Collection[_Findings]) -> frozenset[Place]:
+    """Return the places of the names, and those of the references that lead to them."""
+    references: dict[Pointer, list[_Occurrence]] = {}
+    pending: list[_Occurrence] = []
+    for found in findings:
+        pending += found.occurrences
+        for target, reference in found.references:
+            references.setdefault(target, []).append(reference)
+
+    places = set()
+    while pending:
+        place, component = pending.pop()
+        places.add(place)
+        pending += references.pop(component, ())
     return frozenset(places)
+
+
+def _identify(mapping: dict[Any, Any]) -> Iterator[str]:
+    return (f"{key}={mapping[key]}" for key in _IDENTIFYING_KEYS if key in mapping)
 
 
 class _Search:
     def __init__(self, names: Collection[str]) -> None:
         self._names = names
         self._segments = [name for name in names if name.startswith("/")]
-        self._occurrences: list[_Occurrence] = []
-        self._references: dict[tuple[str, ...], list[_Occurrence]] = {}
-        """By the component that they refer to."""
+        self.occurrences: list[_Occurrence] = []
+        self.references: list[tuple[Pointer, _Occurrence]] = []
 
     def visit(self, value: Any, place: Place, pointer: tuple[str, ...]) -> None:
         """Record the names and the references in a value."""
@@ -56,42 +139,41 @@ class _Search:
                 self.visit(item, place, pointer)
         elif isinstance(value, str) and value.startswith(_LOCAL_REFERENCE):
             target = _name_component(value.split("/")[1:])
-            self._references.setdefault(target, []).append(_Occurrence((*place, value), _name_component(pointer)))
+            self.references.append((target, _Occurrence((*place, value), _name_component(pointer))))
         elif isinstance(value, str) and pointer[-1:] == ("$ref",):
-            raise _UnclearReferenceError
+            raise _UnclearError
         elif (text := str(value).lower()) in self._names:
             self._record((*place, text), pointer)
 
-    def iter_places(self) -> Iterator[Place]:
-        """Yield the places of the names, and those of the references that lead to them."""
-        pending = list(self._occurrences)
-        while pending:
-            place, component = pending.pop()
-            yield place
-            pending += self._references.pop(component, ())
-
     def _visit_mapping(self, mapping: dict[Any, Any], place: Place, pointer: tuple[str, ...]) -> None:
         if pointer[-1:] != ("properties",):
-            place = (*place, *(f"{key}={mapping[key]}" for key in _IDENTIFYING_KEYS if key in mapping))
+            place = (*place, *_identify(mapping))
         for raw_key, value in mapping.items():
             key = str(raw_key)
             if key.lower() in self._names:
                 self._record((*place, key), (*pointer, key))
             if self._segments and pointer in (("paths",), ("webhooks",)):
                 self._record_operations(key, value, place)
+            if key in _PREFIX_KEYS and self._has_segment(str(value)):
+                raise _UnclearError
             self.visit(value, (*place, key), (*pointer, key))
+
+    def _has_segment(self, servers: str) -> bool:
+        """Return whether a URL or a variable of some servers has a segment, which the paths then lack."""
+        patterns = (rf"[/']{re.escape(segment[1:])}[/']" for segment in self._segments)
+        return any(re.search(pattern, f"{servers.lower()}/") for pattern in patterns)
 
     def _record_operations(self, path: str, item: Any, place: Place) -> None:
         if not (isinstance(item, dict) and any(segment in path.lower() for segment in self._segments)):
             return
         if "$ref" in item or "additionalOperations" in item:
-            raise _UnclearReferenceError
+            raise _UnclearError
         for method, operation in item.items():
             servers = [part.get("servers") for part in (item, operation) if isinstance(part, dict)]
             self._record((*place, path, str(method), str(servers)), ())
 
     def _record(self, place: Place, pointer: tuple[str, ...]) -> None:
-        self._occurrences.append(_Occurrence(place, _name_component(pointer)))
+        self.occurrences.append(_Occurrence(place, _name_component(pointer)))
 
 
 def _name_component(pointer: Sequence[str]) -> tuple[str, ...]:

@@ -8,16 +8,12 @@ from __future__ import annotations
 import posixpath
 import re
 from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
-from contextlib import suppress
 from typing import NamedTuple
 
 from apiglot.changes.unreleased import Spelling
 from apiglot.commands.comparing.sides.git import GitRevision, match_paths
 from apiglot.commands.comparing.sides.moves import is_openapi, looks_like_api
-from apiglot.commands.comparing.sides.name_places import Place, find_places
-from apiglot.errors import SourceError
-from apiglot.model.limits import Limits, Usage
-from apiglot.sources.documents import Document, parse_values
+from apiglot.commands.comparing.sides.name_places import Names, Place, PlaceFinder
 from apiglot.workspace.source_files import SUFFIXES
 
 _PLAIN_NAME = re.compile(r"/?[\w.-]+", re.ASCII)
@@ -69,7 +65,8 @@ class TagSearch:
         self._spellings = spellings
         self._documents: dict[str, _Document] = {}
         """By object id. A submodule is not among them."""
-        self._places: dict[str, dict[Spelling, frozenset[Place] | None]] = {}
+        self._places: dict[str, dict[Names, frozenset[Place]]] = {}
+        self._finder = PlaceFinder()
         self._tags = base.list_tagged_trees()
 
         files_by_tag = base.list_tagged_files(self._tags, SUFFIXES, sources)
@@ -139,17 +136,16 @@ class TagSearch:
 
     def _find_places(self, spelling: Spelling, path: str, object_id: str) -> frozenset[Place] | None:
         document = self._documents.get(object_id)
-        if not (document and document.is_api and all(map(_PLAIN_NAME.fullmatch, spelling.names))):
+        if not (document and document.is_api and _is_plain(spelling)):
             return None
         if object_id not in self._places:
             ((_, content),) = self._base.iter_blobs([object_id])
-            self._places[object_id] = {}
-            with suppress(SourceError):
-                parsed = parse_values(Document(name=path, source=path, data=content), Limits(), Usage())
-                for each in document.mentioned:
-                    names = {name.lower() for name in each.names}
-                    self._places[object_id][each] = find_places([value for value, _ in parsed], names)
-        return self._places[object_id].get(spelling)
+            self._search_document(path, object_id, content)
+        return self._places[object_id].get(_lower_names(spelling))
+
+    def _search_document(self, path: str, object_id: str, content: bytes) -> None:
+        searches = {_lower_names(each) for each in self._documents[object_id].mentioned if _is_plain(each)}
+        self._places[object_id] = self._finder.find_places(path, content, searches) if searches else {}
 
     def _find_api_paths(self, listings: Collection[Mapping[str, str]]) -> set[str]:
         """Return the paths of the sources, and those that have an API document in their first or last version."""
@@ -183,8 +179,8 @@ class TagSearch:
         return sorted(folders)
 
     def _read(self, listings: Iterable[Mapping[str, str]]) -> None:
-        object_ids = {object_id: None for files in listings for object_id in files.values()}
-        unread = [each for each in object_ids if each not in self._documents and not each.startswith("submodule")]
+        paths = {object_id: path for files in listings for path, object_id in files.items()}
+        unread = [each for each in paths if each not in self._documents and not each.startswith("submodule")]
         for object_id, content in self._base.iter_blobs(unread):
             is_api = looks_like_api(content)
             is_crd = is_api and not is_openapi(content)
@@ -196,6 +192,8 @@ class TagSearch:
                 kinds=frozenset(kinds if is_api else ()),
                 mentioned=frozenset(self._iter_mentioned(text, kinds)),
             )
+            if is_api and self._is_source(paths[object_id]):  # Other documents are often not needed.
+                self._search_document(paths[object_id], object_id, content)
 
     def _iter_mentioned(self, text: bytes, kinds: Collection[str]) -> Iterator[Spelling]:
         is_opaque = b"\0" in text  # UTF-16
@@ -204,11 +202,21 @@ class TagSearch:
                 yield spelling
 
 
+def _is_plain(spelling: Spelling) -> bool:
+    return all(map(_PLAIN_NAME.fullmatch, spelling.names))
+
+
+def _lower_names(spelling: Spelling) -> Names:
+    return frozenset(name.lower() for name in spelling.names)
+
+
 def _mentions(text: bytes, name: str) -> bool:
     """Return whether a lower-case document may have a name as a key or a value, and not only inside a sentence."""
     if not _PLAIN_NAME.fullmatch(name):
         return True
     word = re.escape(name.lower().encode())
+    if name.startswith("/") and b"variables" in text and _mentions(text, name[1:]):
+        return True  # A variable of a server may have the segment.
     starts_word = b"" if name.startswith("/") else rb"(?<!\w" + word + rb")"
     return re.search(word + starts_word + rb"(?! ?\w)", text) is not None
 
