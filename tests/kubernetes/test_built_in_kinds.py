@@ -43,7 +43,7 @@ def test_a_manifest_with_a_field_that_the_model_does_not_have_is_not_shown():
     less = definition("k.v1.PriorityClass", field("value", "integer"))
 
     shown = [
-        bool(choose_example(resource("PriorityClass", each, group="scheduling.k8s.io"), {each.name: each}))
+        choose_example(resource("PriorityClass", each, group="scheduling.k8s.io"), {each.name: each}).origin
         for each in (whole, less)
     ]
-    assert [True, False] == shown
+    assert ["built-in", "generated"] == shown

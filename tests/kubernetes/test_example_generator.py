@@ -58,8 +58,17 @@ def test_only_what_has_to_be_there_is_there():
 
 
 @pytest.mark.parametrize("kind", [(definition("g.v1.Tree"),), spec(field("a")), spec()])
-def test_a_kind_that_asks_for_nothing_has_no_example(kind: tuple[Definition, ...]):
-    assert "" == example_of(resource("Tree", *kind))
+def test_a_kind_that_asks_for_nothing_has_a_minimal_manifest(kind: tuple[Definition, ...]):
+    manifest = parsed(*kind)
+
+    assert ("Tree", {}) == (manifest["kind"], manifest.get("spec", {}))
+
+
+def test_the_items_of_a_keyed_list_have_distinct_keys():
+    leaf = definition("g.v1.Leaf", field("area", "integer", required=True), field("name", required=True))
+    leaves = field("leaves", "[]g.v1.Leaf", required=True, min_items=3, list_type="map", list_map_keys=("name",))
+
+    assert 3 == len({each["name"] for each in parsed(*spec(leaves), leaf)["spec"]["leaves"]})
 
 
 @pytest.mark.parametrize(
@@ -106,9 +115,12 @@ def test_a_value_has_the_type_of_its_field(expected: Any, type_: str):
         (12, "integer", {"minimum": 10, "multiple_of": 4}),
         (0.5, "number", {"minimum": 0, "exclusive_minimum": True, "maximum": 1, "exclusive_maximum": True}),
         ("example", "string", {"pattern": "^[a-z]+$"}),
-        ("no example", "string", {"pattern": r"^[A-Z]{3}-\d{4}\z"}),
-        ("no example", "string", {"max_length": 3, "pattern": "^[a-z]*$"}),
-        ("no example", "string", {"min_length": 40}),
+        ("AAA-0000", "string", {"pattern": r"^[A-Z]{3}-\d{4}\z"}),
+        ("exa", "string", {"max_length": 3, "pattern": "^[a-z]*$"}),
+        (("example" * 6)[:40], "string", {"min_length": 40}),
+        ("no example", "string", {"min_length": 10**9}),
+        ({"example1": 1, "example2": 1}, "map[string]integer", {"min_properties": 2}),
+        ([1, 0, 2], "[]integer", {"min_items": 3, "list_type": "set"}),
         ([FREE] * 3, "[]string", {"min_items": 3}),
         ({"example": FREE}, "map[string]string", {"min_properties": 1}),
         ("example", "string", {"validations": (Validation(rule="self.startsWith('e')"),)}),
@@ -118,9 +130,9 @@ def test_a_value_has_the_type_of_its_field(expected: Any, type_: str):
         ("no example", "string", {"pattern": "^(?!a)"}),
         ("https://example.com/", "string", {"validations": (Validation(rule="isURL(self)"),)}),
         ("no example", "string", {"validations": (Validation(rule="isSemver(self)"),)}),
-        ("no example", "[]string", {"min_items": 2, "list_type": "set"}),
+        ([FREE, "example"], "[]string", {"min_items": 2, "list_type": "set"}),
         ("no example", "[]string", {"min_items": 10**9}),
-        ("no example", "string", {"pattern": r"^\S+( \S+){4}$"}),
+        ("a a a a a", "string", {"pattern": r"^\S+( \S+){4}$"}),
         ("0 6 * * *", "string", {"pattern": r"^\S+( \S+){4}$", "example": Json("0 6 * * *")}),
         (5, "integer", {"example": Json(5), "default": Json(2)}),
         (2, "integer", {"example": Json("five"), "default": Json(2)}),

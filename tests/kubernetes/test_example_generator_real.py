@@ -82,9 +82,9 @@ def test_examples_of_the_whole_api_are_valid(release: str):
 
 
 @pytest.mark.usefixtures("data")
-def test_a_good_part_of_the_kinds_has_an_example():
+def test_nearly_every_kind_has_an_example():
     """A generator that gives up at once would pass the tests above."""
     kinds = [resource for relative in CRDS for resource in imported(relative).api.resources]
     shown = [resource for relative in CRDS for resource, _ in examples(relative)]
 
-    assert len(shown) > len(kinds) / 3
+    assert len(shown) >= 0.95 * len(kinds)

@@ -11,12 +11,13 @@ from msgspec import UNSET
 from apiglot.kubernetes.crossplane import choose_sample_parameters, find_parameter_types
 from apiglot.kubernetes.manifest_yaml import PLACEHOLDER, Commented, format_manifest, strip_comments
 from apiglot.kubernetes.metadata import is_custom_resource
-from apiglot.kubernetes.schema import NO_FACTS, RESOURCE_FIELDS
+from apiglot.kubernetes.schema import NO_FACTS
 from apiglot.kubernetes.validation import Validator
 from apiglot.model.api import Definition, Facts, Field, Number, Resource
 from apiglot.model.order import used_types
 from apiglot.model.types import Array, IntOrString, Map, OneOf, Ref, Scalar, Type, iter_references
-from apiglot.schema.scalars import COMMON_STRINGS, SAMPLES, iter_numbers
+from apiglot.schema.patterns import sample_string
+from apiglot.schema.scalars import COMMON_STRINGS, SAMPLES, iter_numbers, iter_resized
 
 _NAME = "example"
 _LABELS = {"app": _NAME}
@@ -24,6 +25,7 @@ _EMBEDDED_RESOURCE = {"apiVersion": "v1", "kind": "ConfigMap", "metadata": {"nam
 _MAX_FIELD_SETS = 60
 """How many combinations of fields to try for one object."""
 _MAX_ITEMS = 10
+_MAX_LENGTH = 256
 _MAX_DEPTH = 16
 _MAX_ATTEMPTS = 5_000
 """How many values to try for one manifest. Together, these limits keep a hostile schema from stalling a build."""
@@ -34,16 +36,15 @@ _WELL_KNOWN_STRINGS = {"Quantity": "1", "Time": "2026-01-31T12:00:00Z", "MicroTi
 def generate_example(resource: Resource, definitions: Mapping[str, Definition]) -> str:
     """Return a manifest that certainly passes validation, as YAML.
 
-    The result is empty if no such manifest is found, or if it would hold nothing but a name.
+    The result is empty if no such manifest is found. Values that are derived from a pattern or a length mean nothing
+    to a reader, so they are the last resort.
     """
     validator = Validator(definitions)
-    for free_text in (PLACEHOLDER, _NAME):
-        for manifest in _Generator(definitions, free_text).manifests(resource):
-            data = strip_comments(manifest)
-            result = validator.validate(resource, data)
+    for derives_strings, free_text in product((False, True), (PLACEHOLDER, _NAME)):
+        for manifest in _Generator(definitions, free_text, derives_strings=derives_strings).manifests(resource):
+            result = validator.validate(resource, strip_comments(manifest))
             if result.is_valid and not result.unknown_fields:
-                has_content = any(value for name, value in data.items() if name not in (*RESOURCE_FIELDS, "status"))
-                return format_manifest(manifest) if has_content else ""
+                return format_manifest(manifest)
     return ""
 
 
@@ -59,7 +60,8 @@ def manifest_header(resource: Resource) -> dict[str, Any]:
 class _Generator:
     """Searches for valid values. `parents` always names the definitions above a value, to end recursion."""
 
-    def __init__(self, definitions: Mapping[str, Definition], free_text: str) -> None:
+    def __init__(self, definitions: Mapping[str, Definition], free_text: str, *, derives_strings: bool) -> None:
+        self._derives_strings = derives_strings
         self._definitions = definitions
         self._validator = Validator(definitions)
         self._free_text = free_text
@@ -74,39 +76,79 @@ class _Generator:
 
     def _value(self, type_: Type, facts: Facts, parents: tuple[str, ...]) -> Any:
         """Return the first valid candidate, or UNSET."""
+        return next(self._iter_values(type_, facts, parents), UNSET)
+
+    def _iter_values(self, type_: Type, facts: Facts, parents: tuple[str, ...]) -> Iterator[Any]:
         if self._attempts < _MAX_ATTEMPTS and len(parents) < _MAX_DEPTH:
             for candidate in chain(_stated_values(facts), self._candidates(type_, facts, parents)):
                 self._attempts += 1
                 result = self._validator.validate_value(type_, facts, strip_comments(candidate))
                 if result.is_valid and not result.unknown_fields:
-                    return candidate
-        return UNSET
+                    yield candidate
+
+    def _list_distinct_items(self, items: Type, facts: Facts, parents: tuple[str, ...], count: int) -> list[Any]:
+        """Return up to `count` items of a list that differ in their value, or in their keys if the list has some."""
+        distinct: dict[str, Any] = {}
+        for item in self._iter_varied_items(items, facts, parents):
+            identity = strip_comments(item)
+            if facts.list_map_keys and isinstance(identity, dict):
+                identity = [identity.get(key) for key in facts.list_map_keys]
+            distinct.setdefault(repr(identity), item)
+            if len(distinct) == count:
+                break
+        return list(distinct.values())
+
+    def _iter_varied_items(self, items: Type, facts: Facts, parents: tuple[str, ...]) -> Iterator[Any]:
+        """Yield valid items. Each object is followed by copies in which one field has another value."""
+        owner = self._definitions.get(items.name) if isinstance(items, Ref) else None
+        for item in self._iter_values(items, facts.items or NO_FACTS, parents):
+            yield item
+            if owner is None or not isinstance(item, dict):
+                continue
+            for field in owner.fields:
+                if field.name in (facts.list_map_keys or item):
+                    for value in self._iter_values(field.type, field, (*parents, owner.name)):
+                        yield item | {field.name: value}
 
     def _candidates(self, type_: Type, facts: Facts, parents: tuple[str, ...]) -> Iterator[Any]:
         match type_:
             case Ref(name) if name in self._definitions:
                 yield from () if name in parents else self._instances(self._definitions[name], (*parents, name))
             case Array(items):
-                item = self._value(items, facts.items or NO_FACTS, parents)
-                count = min(facts.min_items or 1, _MAX_ITEMS)
-                self._attempts += (count - 1) * len(repr(item))
-                yield [] if item is UNSET or self._attempts > _MAX_ATTEMPTS else [item] * count
+                yield from self._lists(items, facts, parents)
             case Map(values):
-                yield from () if self._has_example(values, facts.items or NO_FACTS) else ({},)
-                value = self._value(values, facts.items or NO_FACTS, parents)
-                yield {} if value is UNSET else {_NAME: value}
+                yield from self._maps(values, facts, parents)
             case OneOf(options):
                 yield from chain.from_iterable(self._candidates(option, facts, parents) for option in options)
             case Scalar("boolean"):
                 yield from (Commented(value, "boolean") for value in (True, False))
             case Scalar("string", format_):
                 yield from (SAMPLES.get(format_, self._free_text), *COMMON_STRINGS)
+                if self._derives_strings:
+                    yield from (Commented(value, "string") for value in _derive_strings(facts))
             case Scalar(name, format_):
                 yield from (Commented(value, f"{name} ({format_})" if format_ else name) for value in _numbers(facts))
             case IntOrString():
                 yield from (Commented(value, "integer or string") for value in (*_numbers(facts), *COMMON_STRINGS))
             case _:
                 yield _EMBEDDED_RESOURCE if facts.embedded_resource else {}
+
+    def _lists(self, items: Type, facts: Facts, parents: tuple[str, ...]) -> Iterator[list[Any]]:
+        item = self._value(items, facts.items or NO_FACTS, parents)
+        count = min(facts.min_items or 1, _MAX_ITEMS)
+        self._attempts += (count - 1) * len(repr(item))
+        yield [] if item is UNSET or self._attempts > _MAX_ATTEMPTS else [item] * count
+        if count > 1:
+            yield self._list_distinct_items(items, facts, parents, count)
+
+    def _maps(self, values: Type, facts: Facts, parents: tuple[str, ...]) -> Iterator[dict[str, Any]]:
+        yield from () if self._has_example(values, facts.items or NO_FACTS) else ({},)
+        value = self._value(values, facts.items or NO_FACTS, parents)
+        yield {} if value is UNSET else {_NAME: value}
+        if value is not UNSET and 1 < (count := facts.min_properties or 0) <= _MAX_ITEMS:
+            self._attempts += (count - 1) * len(repr(value))
+            if self._attempts < _MAX_ATTEMPTS:
+                yield {f"{_NAME}{number + 1}": value for number in range(count)}
 
     def _instances(self, definition: Definition, parents: tuple[str, ...]) -> Iterator[Any]:
         yield from _stated_values(definition)
@@ -202,7 +244,20 @@ def _discriminators(owner: Definition, candidate: Mapping[str, Any]) -> Iterator
             yield from ((union.discriminator, value) for name, value in union.fields if name in candidate)
 
 
+def _derive_strings(facts: Facts) -> Iterator[str]:
+    """Yield strings that may fit a pattern and the limits on length, then numbered ones for lists of distinct items."""
+    seeds = [_NAME, *filter(None, [sample_string(facts.pattern or "")])]
+    yield from seeds
+    for seed in seeds:
+        for length in (facts.min_length, facts.max_length):
+            if length and length <= _MAX_LENGTH:
+                yield from iter_resized(seed, length)
+    for number in range(1, _MAX_ITEMS):
+        yield from (seed.ljust(min(facts.min_length or 0, _MAX_LENGTH), seed[-1])[:-1] + str(number) for seed in seeds)
+
+
 def _numbers(facts: Facts) -> Iterator[Number]:
-    """Yield 1 and 0, then numbers next to the bounds."""
+    """Yield 1 and 0, then numbers next to the bounds, then more for lists of distinct items."""
     yield from (1, 0, facts.multiple_of or 1)
     yield from iter_numbers((facts.minimum, facts.maximum), facts.multiple_of)
+    yield from range(2, _MAX_ITEMS + 1)
