@@ -22,13 +22,16 @@ from apiglot.document.nodes import (
     ResourcePage,
     Section,
 )
+from apiglot.document.splitting import MAX_PAGE_SIZE
 from apiglot.document.traversal import BLOCK_TYPES
 from apiglot.kubernetes.schema import is_built_in
-from apiglot.model.api import Api
+from apiglot.model.api import Api, Definition
 from apiglot.model.order import claim_reachable, used_types
 from apiglot.model.types import Ref
 from apiglot.sources.ownership import is_kind
 
+_ROW_SIZE = 400
+"""The bytes of an exported heading or table row, apart from its description."""
 _Node = TypeVar("_Node")
 _Place = tuple[str, str]
 """The `src_uri` of a page, and an anchor on it."""
@@ -58,6 +61,62 @@ def copy_shared_specs(outline: Outline, api: Api) -> Outline:
     if not first_copies:
         return outline
     return replace(outline, pages=_remove_copied_pages(pages, first_copies) if outline.is_compact else tuple(pages))
+
+
+def complete_kind_pages(outline: Outline, api: Api, *, copies_types: bool) -> Outline:
+    """Return an outline in which each custom kind's page has the types of its own API, depth first.
+
+    The copied types keep their own pages, whose URLs may be published. A page stops growing at the size ceiling.
+    Without `copies_types`, the sections are only sorted.
+    """
+    custom = {each.name: each for each in api.definitions() if not is_built_in(each.name)}
+    places = {
+        section.definition: (page.src_uri, section)
+        for page in outline.pages
+        for section in getattr(page, "sections", ())
+    }
+    kinds = {name for name, each in custom.items() if is_kind(each)}
+
+    def complete(page: ResourcePage) -> ResourcePage:
+        kind, own = page.sections[0].definition, {each.definition for each in page.sections}
+        specs = [entry.target for entry in page.sections[0].fields if entry.name == "spec" and entry.target in custom]
+        size = sum(_estimate_size(custom[name]) for name in own if name in custom)
+        missing = []
+        # A page that is split has reached the ceiling already.
+        for name in () if page.moved or not copies_types else claim_reachable(specs, custom, {*kinds, *specs}):
+            if name not in own and name in places:
+                size += _estimate_size(custom[name])
+                if size > MAX_PAGE_SIZE:
+                    break
+                missing.append(places[name])
+        page = _add_sections(page, missing)[0] if missing else page
+        return replace(page, sections=_sort_depth_first(page.sections, custom[kind], custom))
+
+    pages = (
+        complete(page) if isinstance(page, ResourcePage) and page.sections[0].definition in custom else page
+        for page in outline.pages
+    )
+    return replace(outline, pages=tuple(pages))
+
+
+def _estimate_size(definition: Definition) -> int:
+    return sum(_ROW_SIZE + len(each.description.encode()) for each in (definition, *definition.fields))
+
+
+def _sort_depth_first(
+    sections: tuple[Section, ...], kind: Definition, definitions: Mapping[str, Definition]
+) -> tuple[Section, ...]:
+    """Put each section after the first one that uses it, and the spec first. Unused sections stay at the end."""
+    remaining = {section.definition: section for section in sections}
+    ordered = [remaining.pop(kind.name)]
+    specs = [entry.target for entry in ordered[0].fields if entry.name == "spec"]
+    stack = [*specs, *used_types(kind)][::-1]
+    while stack:
+        name = stack.pop()
+        if name in remaining:
+            ordered.append(remaining.pop(name))
+            stack += reversed(used_types(definitions[name])) if name in definitions else ()
+    return (*ordered, *remaining.values())
 
 
 def _find_shared_types(api: Api) -> dict[str, list[str]]:

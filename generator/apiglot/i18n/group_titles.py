@@ -23,6 +23,7 @@ _PUBLIC_LABELS = frozenset({"co", "com", "net", "org", "ac", "gov", "edu", "gith
 """Labels below a top-level domain that many owners share."""
 _NO_PRODUCTS = frozenset({"example", "k8s", "kubernetes"})
 _RESERVED_DOMAINS = frozenset({"example", "test", "invalid", "local", "localhost", "internal"})
+_MIN_REPEATED = 4
 _ACRONYMS = frozenset({"aws", "gcp", "http", "ibm", "oci", "sql"})
 _CROSSPLANE_ITSELF = "apiextensions|fn|ops|pkg|protection|secrets"
 _PROVIDER_GROUP = re.compile(
@@ -92,8 +93,13 @@ def _name_product(group: str) -> tuple[str, str]:
     owner, *topics = dict.fromkeys(reversed(labels))
     if not topics:
         return "", ""
-    areas = ("API extensions" if topic == "apiextensions" else topic for topic in topics)
+    areas = ("API extensions" if topic == "apiextensions" else topic for topic in topics if not _repeats(topic, owner))
     return _format_label(owner), " ".join((_format_label(owner), *areas))
+
+
+def _repeats(topic: str, owner: str) -> bool:
+    """Return whether a label only shortens the owner's name, as in `scylla.scylladb.com`."""
+    return len(topic) >= _MIN_REPEATED and owner.startswith(topic)
 
 
 def _format_label(label: str) -> str:

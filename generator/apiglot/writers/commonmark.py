@@ -367,6 +367,16 @@ class CommonMarkPage(PageMarkdown):
         """Format the title of a type. A long path is reduced to its end."""
         return self.html(self._section_titles.get(section.anchor, section.title))
 
+    @property
+    def required_note(self) -> str:
+        """The explanation of the star, for a page of the compact layout that has a required field."""
+        entries = (entry for section in self.of(self._page, "sections") for entry in section.fields)
+        if self._context.is_website or not self._document.outline.is_compact:
+            return ""
+        if not any(entry.required for entry in entries):
+            return ""
+        return f"<strong>&#42;</strong> {self.phrase(phrases.REQUIRED_MEANING)}"
+
     def name_column(self, heading: str) -> str:
         """Format the heading of a column of names. Long descriptions would otherwise squeeze it on a wide screen."""
         if self._context.is_website:

@@ -72,7 +72,7 @@ def test_twin_kinds_both_have_their_spec_and_the_types_that_only_it_uses(tmp_pat
         assert "The colour of the glaze." in pages[twin]
         assert "What the bristles are made of." in pages[twin]
         assert f'<a href="#{spec}">{spec}</a>' in pages[twin]
-        assert "The size of the grit." not in pages[twin]
+        assert (layout == "compact") == ("The size of the grit." in pages[twin])
     check_links({path: read(text) for path, text in pages.items()})
 
 
@@ -153,3 +153,32 @@ def test_the_legend_explains_the_star_of_a_required_field(tmp_path: Path):
     project.generate(output=Output(format="markdown", folder=str(tmp_path / "api")))
 
     assert "<strong>required</strong> (<strong>&#42;</strong>)" in (tmp_path / "api/index.md").read_text()
+
+
+def list_headings(folder: Path, spec: Schema) -> list[str]:
+    page = read(export(folder, [crd("Kiln", spec)], "compact")["pottery/kiln-v1.md"])
+    return [each.text_content() for each in page.iter("h2")]
+
+
+def test_a_compact_page_is_depth_first(tmp_path: Path):
+    spec = obj(shelves=obj(clearance=obj(height=text())), vent=obj(mode=text()))
+
+    assert ["Kiln.spec", "spec.shelves", "shelves.clearance", "spec.vent"] == list_headings(tmp_path, spec)[1:5]
+
+
+@pytest.mark.parametrize(("count", "title"), [(2, "ref0, ref1"), (4, "{name, policy}")])
+def test_a_shared_shape_is_not_titled_after_one_of_its_fields(tmp_path: Path, count: int, title: str):
+    fields = {f"ref{number}": obj(name=text("The name."), policy=text("The policy.")) for number in range(count)}
+
+    assert title in list_headings(tmp_path, obj(**fields))
+
+
+def test_a_compact_page_explains_its_stars_and_its_group_title_does_not_stutter(tmp_path: Path):
+    pages = export(tmp_path, [crd("Kiln", obj("", ("cone",), cone=text()), "pottery.potteryworks.com")], "compact")
+
+    assert "The field must be set" in pages["pottery/kiln-v1.md"]
+    assert "# Potteryworks\n" in pages["pottery/index.md"]
+
+
+def test_the_page_of_a_type_that_other_kinds_use_keeps_its_url(tmp_path: Path):
+    assert any("clay" in path for path in export(tmp_path, [twins()], "compact"))

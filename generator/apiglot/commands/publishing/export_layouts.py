@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from apiglot.config import Output
 from apiglot.document.nodes import Outline
-from apiglot.document.twins import copy_shared_specs
+from apiglot.document.twins import complete_kind_pages, copy_shared_specs
 from apiglot.document.website.names import is_built_in_kind
 from apiglot.document.website.outline import build_website_outline
 from apiglot.document.website.owners import Owners
@@ -32,7 +32,10 @@ def lay_out_export(project: ProjectState, output: Output) -> ExportLayout:
     """Return the pages of an export and their files."""
     outline, api = project.outline, project.visible.api
     if output.format != "hugo" or not any(map(is_built_in_kind, api.resources)):
-        outline = outline if output.format == "markdown" and output.by == "all" else copy_shared_specs(outline, api)
+        is_one_file = output.format == "markdown" and output.by == "all"
+        outline = outline if is_one_file else copy_shared_specs(outline, api)
+        if outline.is_compact:
+            outline = complete_kind_pages(outline, api, copies_types=not is_one_file)
         locations = FORMATS[output.format].locate(outline, output.by, build_navigation(outline))
         return ExportLayout(outline=outline, locations=locations)
     # The English pages are made from the whole API, so hiding a kind must not move any type.
