@@ -36,3 +36,4 @@ translations:
   shared: [../kubernetes]
   publish_drafts: true
   machine: {base_url: "http://localhost:8000/v1", model: my-model, request_options: {reasoning_effort: low}}
+sphinx: true

@@ -43,6 +43,7 @@ SHARED_OPTIONS = {
     "--output": "Where to write the result",
     "--layout": "How much the pages repeat, in place of the `layout` setting",
     "--source-locale": "The language of a SOURCE, in place of the first of `locales`",
+    "--settings": "A file with settings of `apiglot.yml`, for a SOURCE without a project",
     "--title": "The title of the site",
     "--config-file": "The configuration of a site that embeds the reference",
     "--accept": "Mark translations as reviewed",

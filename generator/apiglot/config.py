@@ -262,6 +262,8 @@ class ConfigFile(Record, frozen=True, kw_only=True):
     paths: Paths = Paths()
     outputs: tuple[Output, ...] = ()
     """Markdown pages, Hugo pages or translated sources that `apiglot generate` writes and `apiglot check` verifies."""
+    sphinx: bool | None = None
+    """Whether Sphinx builds the Markdown exports. Default: true for a folder that is below a `conf.py`."""
     repo_url: str = ""
     """The URL of the project's repository. On github.com and gitlab.com, pages link each text to its PO file, or to a
     new issue if the translation is built in or shared."""

@@ -22,13 +22,14 @@ CRD = Path(__file__).parents[1] / "specs/lamp.yaml"
 GLOBAL_OPTIONS = {"--project", "--quiet"}
 USERS = {
     "--accept": "harvest update",
-    "--check": "import stubs",
+    "--check": "generate import stubs",
     "--config-file": "adopt stubs",
     "--format": "check diff explain generate harvest stats translate",
     "--layout": "adopt build generate",
     "--locale": "build explain generate harvest schemas serve stats translate update",
     "--only": "check import",
     "--output": "diff generate",
+    "--settings": "build diff generate",
     "--source-locale": "build diff generate serve",
     "--strict": "build import",
     "--title": "build init serve",

@@ -17,11 +17,12 @@ if TYPE_CHECKING:
     from apiglot.config import LayoutName
 
 _ANCHORS_NAMED = 5
+_PAGE_SUFFIXES = frozenset({".md", ".markdown", ".mdx", ".rst", ".html", ".htm"})
 
 
 @click.command()
 @click.argument("page", type=click.Path(path_type=Path, dir_okay=False))
-@click.argument("sources", metavar="[SOURCE]...", nargs=-1)
+@click.argument("sources", metavar="[PAGE]... [SOURCE]...", nargs=-1)
 @click.option(
     "--path",
     default="",
@@ -45,6 +46,8 @@ def adopt(
     project's model, with the CRDs of a site that embeds the reference, or with SOURCE. The result is one YAML file for
     you to edit and commit. Builds and exports then forward each anchor of the old page to its new place.
 
+    Any other page whose headings or file name have a kind is forwarded to that kind. You can name several pages.
+
     \b
     Example:
       apiglot adopt docs/api/spec.md
@@ -53,6 +56,10 @@ def adopt(
     from apiglot.guest.reference import load_reference
     from apiglot.guest.site_config import SiteConfig, find_site_config
 
+    pages = [page, *(Path(each) for each in sources if Path(each).suffix.lower() in _PAGE_SUFFIXES)]
+    sources = tuple(each for each in sources if Path(each) not in pages[1:])
+    if path and len(pages) > 1:
+        raise click.UsageError("--path names one page. Leave it out, or adopt each page separately.")
     if config_file and (sources or run.options["project"]):
         raise click.UsageError("Give only one of SOURCE, --project and --config-file.")
     if not (config_file or sources or run.options["project"]):
@@ -61,10 +68,15 @@ def adopt(
         if layout:
             warn_of_no_effect("--layout", "in a site that embeds the reference: its settings choose the layout")
         site = SiteConfig(config_file, with_plugin=True)
-        result = load_reference(site.settings, site.root).project.adopt(page, path=path or site.locate_page(page))
+        project = load_reference(site.settings, site.root).project
+        paths = {each: path or site.locate_page(each) for each in pages}
     else:
-        result = run.project_or_sources(sources, (), layout=layout).adopt(page, path=path)
-    _print_result(run, result)
+        project = run.project_or_sources(sources, (), layout=layout)
+        paths = dict.fromkeys(pages, path)
+    with project.writing():
+        results = [project.adopt(each, path=old_path) for each, old_path in paths.items()]
+    for result in results:
+        _print_result(run, result)
 
 
 def _print_result(run: Run, result: Adopted) -> None:

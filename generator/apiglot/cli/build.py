@@ -9,7 +9,7 @@ from typing import TYPE_CHECKING
 
 import click
 
-from apiglot.cli.context import Run, layout_option, source_locale_option
+from apiglot.cli.context import Run, layout_option, settings_option, source_locale_option
 from apiglot.cli.exit_codes import FINDINGS
 from apiglot.cli.generate import print_layout_hints, print_wrong_examples
 from apiglot.cli.printing import progress_bars, summarize_plan
@@ -39,6 +39,7 @@ if TYPE_CHECKING:
 )
 @click.option("--title", default="", help="With SOURCE: the title of the site. Default: the API's own.")
 @click.option("--site-url", default="", metavar="URL", help="The public URL. Default: site_url in mkdocs.yml.")
+@settings_option
 @source_locale_option
 @layout_option
 @click.option("-v", "--verbose", is_flag=True, help="Say why pages were not reused, or took the slower conversion.")
@@ -51,6 +52,7 @@ def build(
     title: str,
     site_url: str,
     *,
+    settings_file: Path | None,
     source_locale: str,
     layout: LayoutName | None,
     strict: bool,
@@ -69,7 +71,7 @@ def build(
     """
     if site_url and not site_url.startswith(("http://", "https://")):
         raise click.BadParameter("must start with http:// or https://", param_hint="--site-url")
-    project = run.project_or_sources(sources, locales, title, layout, source_locale)
+    project = run.project_or_sources(sources, locales, title, layout, source_locale, settings_file=settings_file)
     with progress_bars(quiet=run.quiet) as progress:
         report = project.build(
             locales=() if sources else locales,

@@ -47,18 +47,20 @@ class Run:
         title: str = "",
         layout: LayoutName | None = None,
         source_locale: str = "",
+        *,
+        settings_file: Path | None = None,
     ) -> Project:
         """Import SOURCE arguments into a temporary project in `source_locale` and `locales`, or load the project.
 
-        `layout` takes the place of the setting for this run.
+        `layout` takes the place of the setting for this run. The other arguments override `settings_file` too.
         """
         from msgspec.structs import replace
 
-        from apiglot.config import ENGLISH, FILE_NAME
+        from apiglot.config import FILE_NAME
         from apiglot.project import MemoryProject
 
         if not sources:
-            _refuse_source_options(title, source_locale)
+            _refuse_source_options(title, source_locale, settings_file)
             try:
                 self._folder()
             except ConfigError as error:
@@ -74,9 +76,7 @@ class Run:
                 raise click.UsageError("SOURCE is empty. If it comes from a variable, check that the variable is set.")
             if Path(source, FILE_NAME).is_file():
                 raise click.UsageError(f"{source} is a project, not a source. Pass it with --project.")
-        codes = tuple(dict.fromkeys((source_locale or ENGLISH, *locales)))
-        check_locales(codes, "--locale")
-        settings = {"locales": list(codes), **({"title": title} if title else {})}
+        settings = _read_settings(settings_file, source_locale, locales) | ({"title": title} if title else {})
         project = MemoryProject(sources, settings | ({"layout": layout} if layout else {}))
         self.print_status(project.status_lines)
         return project
@@ -109,7 +109,30 @@ class Run:
                 print_to_stderr(line.text)
 
 
-def _refuse_source_options(title: str, source_locale: str) -> None:
+def _read_settings(file: Path | None, source_locale: str, locales: tuple[str, ...]) -> dict[str, Any]:
+    """Return the settings of a --settings file, if there is one, with the languages that options add."""
+    from apiglot.config import parse_config
+    from apiglot.model.encoding import decode_unicode
+    from apiglot.model.yaml_reader import parse_yaml
+
+    where = str(file)
+    if file and not file.exists():
+        raise ConfigError("No such file. Check the path.", where=where)
+    text = decode_unicode(file.read_bytes(), where=where, error=ConfigError) if file else ""
+    stated = parse_config(text, where=where).locale_codes
+    settings: dict[str, Any] = parse_yaml(text, where=where, error=ConfigError) or {}
+    if "paths" in settings:
+        raise ConfigError("`paths` needs a project; remove it, or run the command without SOURCE", where=where)
+
+    codes = tuple(dict.fromkeys((source_locale or stated[0], *stated[1:], *locales)))
+    check_locales(codes, "--locale")
+    entries = dict(zip(stated, settings.get("locales", ()), strict=False))
+    return settings | {"locales": [entries.get(code, code) for code in codes]}
+
+
+def _refuse_source_options(title: str, source_locale: str, settings_file: Path | None) -> None:
+    if settings_file:
+        raise click.UsageError("--settings needs a SOURCE. A project has its settings in apiglot.yml.")
     if title:
         raise click.UsageError("--title needs a SOURCE. In a project, set site_name in mkdocs.yml.")
     if source_locale:
@@ -142,6 +165,14 @@ layout_option = click.option(
     "--layout",
     type=click.Choice(("full", "compact")),
     help="compact links embedded Kubernetes types, and shortens operations and repeats. Default: the setting, or full.",
+)
+
+
+settings_option = click.option(
+    "--settings",
+    "settings_file",
+    type=click.Path(path_type=Path, dir_okay=False),
+    help="With SOURCE: a file with settings of apiglot.yml. Its paths are relative to the working directory.",
 )
 
 

@@ -8,7 +8,8 @@ from typing import TYPE_CHECKING
 
 import click
 
-from apiglot.cli.context import Run, layout_option, source_locale_option, warn_of_no_effect
+from apiglot.cli.context import Run, layout_option, settings_option, source_locale_option, warn_of_no_effect
+from apiglot.cli.exit_codes import FINDINGS
 from apiglot.cli.printing import print_plan, summarize_plan
 from apiglot.output import format_list, sanitize_line
 
@@ -57,6 +58,8 @@ class _Generate(click.Command):
 @click.option(
     "--replace-harvested", is_flag=True, help="Let the export replace the hand-edited pages that were harvested."
 )
+@click.option("--check", is_flag=True, help="Write nothing; exit with 1 if a file is out of date.")
+@settings_option
 @source_locale_option
 @layout_option
 @click.pass_obj
@@ -70,6 +73,8 @@ def generate(
     by: By | None,
     single_file: bool,
     replace_harvested: bool,
+    check: bool,
+    settings_file: Path | None,
     source_locale: str,
     layout: LayoutName | None,
 ) -> None:
@@ -83,6 +88,7 @@ def generate(
       apiglot generate
       apiglot generate --locale uk
       apiglot generate crds/ --format markdown --output docs/api
+      apiglot generate crds/ --format hugo --output content/api --settings api.yml --check
       apiglot generate --format markdown --output ../docs/api.{locale} --single-file
       apiglot generate --format source --output api.{locale}.yaml
     """
@@ -90,21 +96,21 @@ def generate(
     from apiglot.config import FILE_NAME, Output
     from apiglot.file_plan import relative_path
 
-    if bool(form) != bool(folder):
-        raise click.UsageError("--format and --output must be used together")
-    if sources and not folder:
-        raise click.UsageError("SOURCE needs an export, such as --format markdown --output docs/api")
+    _require_export(sources, form, folder)
     if single_file:
         by = _combine_with_single_file(by)
     _warn_of_idle_options(form, by, has_sources=bool(sources), replace_harvested=replace_harvested)
-    project = run.project_or_sources(sources, locales, layout=layout, source_locale=source_locale)
+    project = run.project_or_sources(sources, locales, "", layout, source_locale, settings_file=settings_file)
     chosen = project.config.select_locales(locales)
     output = Output(format=form, folder=folder, by=by or "kind") if form and folder else None
     _require_own_folders(output, chosen)
     outputs = (output,) if output else project.config.outputs
     if replace_harvested and not outputs:
         raise click.UsageError(f"--replace-harvested needs --format and --output, or `outputs` in {FILE_NAME}")
-    plans = project.generate(locales=chosen, output=output, replace_harvested=replace_harvested).items()
+    plans = project.generate(locales=chosen, output=output, replace_harvested=replace_harvested, dry_run=check).items()
+    if check:
+        _report_stale_files(run, {relative_path(place) if sources else place: plan for place, plan in plans})
+        return
     for place, plan in plans:
         name = relative_path(place) if sources else place
         if not run.quiet:
@@ -119,6 +125,23 @@ def generate(
     print_layout_hints(run, project, recommend_layout(project), layout)
     for _, plan in plans:
         run.info(summarize_plan(plan))
+
+
+def _require_export(sources: tuple[str, ...], form: FormatName | None, folder: str | None) -> None:
+    if bool(form) != bool(folder):
+        raise click.UsageError("--format and --output must be used together")
+    if sources and not folder:
+        raise click.UsageError("SOURCE needs an export, such as --format markdown --output docs/api")
+
+
+def _report_stale_files(run: Run, plans: dict[str, Plan]) -> None:
+    """Name each file that the plans would change, by its folder, and exit with 1 if there is one."""
+    for folder, plan in plans.items():
+        for path in sorted((*(file.path for file in (*plan.added, *plan.changed)), *plan.removed)):
+            click.echo(sanitize_line(f"{folder}/{path}: out of date; run this command without --check"))
+    if any(plans.values()):
+        click.get_current_context().exit(FINDINGS)
+    run.info("The generated files are up to date.")
 
 
 def _warn_of_stale_model(project: Project) -> None:

@@ -359,7 +359,7 @@ class Project(ProjectState):
         """Take the anchors, Go type names and enum descriptions of an old API page, like `apiglot adopt`.
 
         Args:
-            page: The output of crd-ref-docs, gen-crd-api-reference-docs, genref or crdoc.
+            page: The output of crd-ref-docs, gen-crd-api-reference-docs, genref or crdoc, or a page that names a kind.
             path: Its path in the old site, such as `api/spec.md`. Default: its path in the docs folder.
 
         Returns:
@@ -551,7 +551,12 @@ class Project(ProjectState):
         return collect_stats(self, locales)
 
     def generate(
-        self, *, locales: Sequence[str] = (), output: Output | None = None, replace_harvested: bool = False
+        self,
+        *,
+        locales: Sequence[str] = (),
+        output: Output | None = None,
+        replace_harvested: bool = False,
+        dry_run: bool = False,
     ) -> dict[str, Plan]:
         """Write the Markdown pages, like `apiglot generate`.
 
@@ -559,6 +564,7 @@ class Project(ProjectState):
             locales: The locales to write. Default: all.
             output: Write only this export. Default: the site's pages and the `outputs` setting.
             replace_harvested: Let exports replace the hand-edited pages that `harvest` has read.
+            dry_run: Write nothing, and return what would change.
 
         Returns:
             The changed files, by output directory.
@@ -575,9 +581,9 @@ class Project(ProjectState):
             plans = [(self.config.paths.docs, GeneratedFiles(self).plan_pages(selected))] if with_site else []
             outputs = (output,) if output else self.config.outputs
             plans += plan_exports(self, selected, outputs, replace_harvested=replace_harvested)
-            if with_site:
+            if with_site and not dry_run:
                 self._scaffold_locales()
-            for folder, plan in plans:
+            for folder, plan in () if dry_run else plans:
                 apply_plan(plan, self.root, folder)
         by_folder: dict[str, Plan] = {}
         for folder, plan in plans:

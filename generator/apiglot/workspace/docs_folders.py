@@ -25,7 +25,9 @@ def find_docs_folder(folder: Path, project: ProjectState) -> Path:
 
 
 def is_in_sphinx_site(folder: Path, project: ProjectState) -> bool:
-    """Return whether Sphinx builds the pages of a folder."""
+    """Return whether Sphinx builds the pages of a folder, by the `sphinx` setting or else by a `conf.py`."""
+    if project.config.sphinx is not None:
+        return project.config.sphinx
     return any((each / "conf.py").is_file() for each in _list_enclosing_folders(folder, project))
 
 

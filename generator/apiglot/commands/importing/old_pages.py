@@ -4,20 +4,25 @@ from __future__ import annotations
 
 import re
 from collections.abc import Iterator, Mapping
+from itertools import pairwise
 from pathlib import Path
+from string import punctuation
 
 from apiglot.errors import SourceError
 from apiglot.harvest.files import read_text
 from apiglot.harvest.go_matching import Match, match_go_types
 from apiglot.harvest.go_types import GoPage, GoType, read_go_page
+from apiglot.harvest.headings import iter_headings, parse_old_page
 from apiglot.harvest.path_sections import PathSection, match_path, read_path_sections
-from apiglot.model.adoption import INDEX, AdoptedType
+from apiglot.model.adoption import ANCHOR, INDEX, AdoptedType
 from apiglot.model.api import Api
-from apiglot.model.field_paths import FieldPathResolver
+from apiglot.model.field_paths import FieldPath, FieldPathResolver
+from apiglot.model.types import GroupVersionKind, version_priority
 from apiglot.record import Record
 
 _Matches = Mapping[str, list[Match]]
-_UNKNOWN_LAYOUT = "has no Go types or CRDs; pass a page of crd-ref-docs, gen-crd-api-reference-docs, genref or crdoc"
+_UNKNOWN_LAYOUT = "has no Go types or CRDs, and no heading or file name that names a kind; pass a kind's old page"
+_WORD = re.compile(r"[A-Za-z0-9]+")
 
 
 class Unmatched(Record, frozen=True, kw_only=True):
@@ -56,7 +61,7 @@ def match_old_page(page: Path, api: Api) -> MatchedPage:
     """Read a page in any of the known layouts, and match it with a model.
 
     Raises:
-        SourceError: The page is unreadable, has another layout, or has no kind of the model.
+        SourceError: The page is unreadable, or has no kind of the model.
     """
     if not page.is_file():
         raise SourceError("no such file; pass the page that the other generator wrote", where=str(page))
@@ -69,11 +74,59 @@ def match_old_page(page: Path, api: Api) -> MatchedPage:
         packages = [go_type.package for go_type in old.types]
         result = _match_go_page(old, api)
     if not packages:
+        if text.strip() and (coarse := _match_named_kinds(text, page, api)):
+            return coarse
         raise SourceError(problem if problem and not text else _UNKNOWN_LAYOUT, where=str(page))
     if not result.matched + result.superseded:
         names = ", ".join(dict.fromkeys(packages))
         raise SourceError(f"the model has none of its kinds; import the CRDs of {names} first", where=str(page))
     return result
+
+
+def _match_named_kinds(text: str, page: Path, api: Api) -> MatchedPage | None:
+    """Match a page of any layout. Each anchor leads to the kind that the last heading, or else the file, names."""
+    kinds = _choose_versions(text, page, api)
+    named_by_file = "".join(word for word in _WORD.findall(page.stem) if not re.fullmatch(r"v\d\w*", word)).lower()
+    own = next((kind for name, kind in kinds.items() if name.lower() == named_by_file), None)
+
+    current = own
+    forwards: list[Forward] = []
+    found = {own} if own else set()
+    for _, title, anchors in iter_headings(parse_old_page(_mark_underlined_titles(text))):
+        words = _WORD.findall(title)
+        named = next((kinds[word] for word in words if word in kinds), None)
+        if named:
+            current = named
+            found.add(named)
+        if any(map(ANCHOR.fullmatch, anchors)):
+            target = str(FieldPath(kind=current)) if current else INDEX
+            forwards.append(Forward(anchors=anchors, target=target, is_exact=bool(named and words[0] == named.kind)))
+    if current is None:
+        return None
+
+    # The adoption file knows the subject of a page only from its anchors.
+    if all(forward.target == INDEX for forward in forwards):
+        forwards.append(Forward(anchors=(current.kind.lower(),), target=str(FieldPath(kind=current)), is_exact=True))
+    return MatchedPage(types={}, forwards=tuple(forwards), matched=len(found), superseded=0, unmatched=())
+
+
+def _mark_underlined_titles(text: str) -> str:
+    """Turn each title that is underlined in full, as in reStructuredText, into a Markdown heading."""
+    lines = text.splitlines()
+    for number, (title, below) in enumerate(pairwise(tuple(lines))):
+        if title[:1].isalnum() and len(below) >= len(title) and len(set(below)) == 1 and below[0] in punctuation:
+            lines[number : number + 2] = f"\n## {title}", ""
+    return "\n".join(lines) + "\n"
+
+
+def _choose_versions(text: str, page: Path, api: Api) -> dict[str, GroupVersionKind]:
+    """Map the name of each kind to the group and version that a page mentions, or else to its preferred version."""
+    in_name, in_text = set(_WORD.findall(page.stem)), set(re.findall(r"[a-z0-9.-]+/v\d\w*", text))
+
+    def rank(kind: GroupVersionKind) -> tuple[object, ...]:
+        return kind.api_version in in_text, kind.group in text, kind.version in in_name, version_priority(kind.version)
+
+    return {kind.kind: kind for kind in sorted((resource.gvk for resource in api.resources), key=rank)}
 
 
 def _match_sections(sections: tuple[PathSection, ...], api: Api) -> MatchedPage:

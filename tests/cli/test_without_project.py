@@ -1,0 +1,84 @@
+"""An operator exports its CRDs, checks the export and forwards its old pages without a project."""
+
+from __future__ import annotations
+
+import shlex
+from pathlib import Path
+
+import pytest
+import yaml
+from apiglot.cli import main
+from click.testing import CliRunner, Result
+
+from tests.operator_sources import crd, obj, text, write_sources
+from tests.small_sources import snapshot, write
+
+EXPORT = "generate crds --format markdown --output"
+
+
+def invoke(command: str) -> Result:
+    return CliRunner().invoke(main, shlex.split(command), catch_exceptions=False)
+
+
+@pytest.fixture(autouse=True)
+def _repository(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+    write_sources(tmp_path / "crds", crd("Kiln", obj(cone=text("The heat."))), crd("Wheel", obj(speed=text())))
+    monkeypatch.chdir(tmp_path)
+
+
+def test_settings_retitle_a_group_and_check_notices_without_writing(tmp_path: Path):
+    write(tmp_path, {"api.yml": "groups: [{name: pottery.example.org, title: Ceramics}]"})
+    invoke(f"{EXPORT} out --settings api.yml")
+    before = snapshot(tmp_path)
+
+    current, stale = invoke(f"{EXPORT} out --settings api.yml --check"), invoke(f"{EXPORT} out --check")
+
+    assert "# Ceramics" in Path("out/pottery/index.md").read_text()
+    assert (0, 1) == (current.exit_code, stale.exit_code)
+    assert "out/pottery/index.md: out of date" in stale.stdout
+    assert before == snapshot(tmp_path)
+
+
+@pytest.mark.parametrize("command", [f"{EXPORT} out", "build crds"])
+@pytest.mark.parametrize("settings", [None, "colour: red", "paths: {docs: a}"])
+def test_bad_settings_are_one_line_that_names_the_file(tmp_path: Path, command: str, settings: str | None):
+    write(tmp_path, {"api.yml": settings} if settings else {})
+
+    result = invoke(f"{command} --settings api.yml")
+
+    assert (3, 1) == (result.exit_code, result.stderr.count("\n"))
+    assert "api.yml" in result.stderr
+
+
+@pytest.mark.parametrize("is_sphinx", [True, False])
+def test_the_sphinx_setting_gives_the_same_bytes_in_any_folder(tmp_path: Path, *, is_sphinx: bool):
+    write(tmp_path, {"api.yml": yaml.safe_dump({"sphinx": is_sphinx}), "docs/conf.py": ""})
+
+    for folder in ("docs/api", "scratch"):
+        invoke(f"{EXPORT} {folder} --settings api.yml")
+
+    page = Path("scratch/pottery/kiln-v1.md").read_text()
+    assert page == Path("docs/api/pottery/kiln-v1.md").read_text()
+    assert is_sphinx == ("table.docutils" in page)
+
+
+def test_one_run_forwards_pages_of_any_layout_to_their_kinds(tmp_path: Path):
+    pages = {
+        "docs/a.md": "## Kiln\n\n- **spec** (KilnSpec)\n\n## Operations\n",
+        "docs/b.rst": "Wheel (pottery.example.org/v1)\n==============================\n\nTurns.\n",
+        "docs/wheel-v1.md": "It turns.\n",
+    }
+    write(tmp_path, pages)
+
+    assert 0 == invoke(f"adopt {' '.join(pages)} crds").exit_code
+
+    adopted = yaml.safe_load(Path("apiglot-adopted.yaml").read_text())["pages"]
+    kinds = {page: {path.rpartition("/")[2] for path in anchors.values()} for page, anchors in adopted.items()}
+    assert {"a.md": {"Kiln"}, "b.md": {"Wheel"}, "wheel-v1.md": {"Wheel"}} == kinds
+
+
+def test_a_page_without_a_kind_leaves_the_others_unadopted(tmp_path: Path):
+    write(tmp_path, {"docs/a.md": "## Kiln\n", "docs/b.md": "## Install\n"})
+
+    assert 3 == invoke("adopt docs/a.md docs/b.md crds").exit_code
+    assert not Path("apiglot-adopted.yaml").exists()
