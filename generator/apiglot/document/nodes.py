@@ -303,6 +303,8 @@ class Section(Record, frozen=True, kw_only=True):
     title: str
     definition: str
     """The full name."""
+    shared_title: str = ""
+    """The heading of a shape that several fields have. `title` is the path of only one of them."""
     former_anchors: tuple[str, ...] = ()
     """The anchors of alternatives that no longer have a section, because this one describes them."""
     details: Details = Details()

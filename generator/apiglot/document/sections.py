@@ -28,7 +28,7 @@ from apiglot.kubernetes.requirements import FieldRequirements, find_requirements
 from apiglot.model.api import Api, Definition, Field, Resource
 from apiglot.model.boilerplate import trim_field_description
 from apiglot.model.order import group_by_branch, is_list
-from apiglot.model.repeats import Subset
+from apiglot.model.repeats import Subset, title_shared_shape
 from apiglot.model.rest import find_rest_pages
 from apiglot.model.types import Array, Json, Map, Object, Ref, Scalar, Type, iter_references
 from apiglot.text.description import parse_description
@@ -78,6 +78,7 @@ class TypeSections:
             Section(
                 anchor=anchors[each.name],
                 title=each.display_name,
+                shared_title="" if each.name in self._rest_types else title_shared_shape(each),
                 former_anchors=tuple(dict.fromkeys(map(anchor_id, each.former_headings))),
                 definition=each.name,
                 target=next(iter_references(each.type), ""),

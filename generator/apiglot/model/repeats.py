@@ -18,6 +18,7 @@ from apiglot.record import Record
 
 _MIN_SHARED_FIELDS = 4
 """Fewer fields are quicker to read again than to look up."""
+_MAX_NAMES_IN_TITLE = 3
 
 
 class Subset(Record, frozen=True, kw_only=True):
@@ -67,6 +68,33 @@ def merge_repeats(resource: Resource, is_pinned: Callable[[Definition], bool]) -
         kept[name] = replace(kept[name], fields=())
     definitions = sort_for_reading(kept.values()) if replaced else tuple(kept.values())
     return MergedKind(resource=replace(resource, definitions=definitions), replaced=replaced, subsets=subsets)
+
+
+def title_shared_shape(definition: Definition) -> str:
+    """Return a title that fits every field of a merged type, or "" for a type with one path or a name.
+
+    It is the common end of their paths, or each of their names. If those are many, it lists the type's own fields:
+    `{name, namespace, policy}`.
+    """
+    if definition.label or not (definition.heading and definition.former_headings):
+        return ""
+    paths = [heading.split(".") for heading in (definition.heading, *definition.former_headings)]
+    ending: list[str] = []
+    for segments in zip(*map(reversed, paths), strict=False):
+        if len(set(segments)) > 1:
+            break
+        ending.insert(0, segments[0])
+    if ending:
+        return ".".join(ending[-2:])
+
+    names = list(dict.fromkeys(path[-1] for path in paths))
+    if len(names) <= _MAX_NAMES_IN_TITLE or not definition.fields:
+        return _list_names(names)
+    return f"{{{_list_names([field.name for field in definition.fields])}}}"
+
+
+def _list_names(names: list[str]) -> str:
+    return ", ".join(names[:_MAX_NAMES_IN_TITLE]) + (", …" if names[_MAX_NAMES_IN_TITLE:] else "")
 
 
 def _find_constrained_types(parents: Iterable[Definition]) -> set[str]:

@@ -9,7 +9,6 @@ from apiglot.document.nodes import Page, ResourcePage, Section, SplitPage
 
 _MAX_PATH = 30
 """On a kind's page in the full layout, a path up to this length is shown whole."""
-_MAX_NAMES = 3
 _RANGE = " … "
 
 
@@ -29,26 +28,7 @@ def shorten_section_titles(page: Page, *, is_compact: bool) -> dict[str, str]:
             if endings[ending] == 1:
                 titles[anchor] = ending
                 break
-    for section in sections if is_compact else ():
-        if section.anchor in paths and (title := _title_shared_shape(section)):
-            titles[section.anchor] = title
     return titles
-
-
-def _title_shared_shape(section: Section) -> str:
-    """Return a title for a shape that differently named fields have, or "" for any other section.
-
-    It names each of those fields. If they are many, it names the shape's own: `{name, namespace, policy}`.
-    """
-    if not (section.paths and section.paths.paths[1:] and "." in section.title):
-        return ""
-    names = dict.fromkeys(path.rpartition(".")[2] for path in (section.anchor, *section.former_anchors))
-    if len(names) == 1:
-        return ""
-    if len(names) <= _MAX_NAMES or not section.fields:
-        return ", ".join(names)
-    own = [entry.name for entry in section.fields]
-    return f"{{{', '.join(own[:_MAX_NAMES])}{', …' if own[_MAX_NAMES:] else ''}}}"
 
 
 def shorten_paths(title: str) -> str:
