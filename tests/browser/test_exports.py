@@ -41,7 +41,9 @@ def page_url(request: pytest.FixtureRequest, tmp_path_factory: pytest.TempPathFa
     inner = obj(
         LONG_WORDS, affinity=affinity, notes=text(LONG_WORDS), requiredDuringSchedulingIgnoredDuringExecution=rule
     )
-    sources = write_sources(folder / "sources", crd("Kiln", obj(replicatedFiringTemplates=obj(burnerTemplate=inner))))
+    sources = write_sources(
+        folder / "sources", crd("Kiln", obj(replicatedFiringTemplatesOfTheLastSeason=obj(burnerTemplate=inner)))
+    )
     write(folder, {".git/HEAD": "", "host/conf.py": ""} if request.param == "sphinx" else {})
     for layout in ("full", "compact"):
         export = Output(format="markdown", folder=str(folder / "host/api" / layout))
@@ -63,8 +65,10 @@ def test_the_descriptions_are_in_view(browser: Browser, page_url: str, layout: s
         page = context.new_page()
         page.goto(page_url.format(layout))
         cells = page.evaluate(MEASURE)
+        page_width = page.evaluate("document.documentElement.scrollWidth")
 
     least, share = IN_VIEW[width]
+    assert page_width <= width
     assert len(cells) >= 4
     assert min(cell["inView"] for cell in cells) >= least
     assert min(cell["inView"] / cell["width"] for cell in cells) >= share

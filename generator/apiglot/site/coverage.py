@@ -103,7 +103,7 @@ class _CoverageMarkdown:
 
     heading = staticmethod(PageMarkdown.heading)
     attr = staticmethod(PageMarkdown.attr)
-    code = staticmethod(PageMarkdown.code)
+    code = staticmethod(markdown.code_span)
     code_link = staticmethod(PageMarkdown.code_link)
 
     def __init__(self, locale: str) -> None:

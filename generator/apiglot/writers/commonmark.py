@@ -53,25 +53,27 @@ from apiglot.writers.export_titles import shorten_section_titles
 from apiglot.writers.markdown import safe_uri, write_image
 from apiglot.writers.plain_text import EMPTY_STRING
 from apiglot.writers.template_context import PageMarkdown
-from apiglot.writers.wrapping import split_at_break_points
+from apiglot.writers.wrapping import WRAPPING, has_long_word, wrap_long_words
 
 # Syntax of Markdown dialects, shortcodes, mathematics and emoji, and URLs that GFM would link automatically.
-_ACTIVE = re.compile(r"[\\`*_{}\[\]#|~$]|^[-+=](?=\s|$)|(?<=^\d)[.)]|(?<=:)//|(?<=www)\.|(?<=\w)@(?=\w)|:(?=[\w+-]+:)")
+# No dialect reads one underscore inside a word as syntax, so `max_size` stays whole.
+_ACTIVE = re.compile(
+    r"[\\`*{}\[\]#|~$]|(?<![A-Za-z0-9])_|_(?![A-Za-z0-9])|^[-+=](?=\s|$)|(?<=^\d)[.)]"
+    r"|(?<=:)//|(?<=www)\.|(?<=\w)@(?=\w)|:(?=[\w+-]+:)"
+)
 _TEMPLATE_SYNTAX = re.compile(r"\{[{%#]|8<")
 _BREAKING_SPACE = re.compile(r"[^\S\xa0\u2007\u202f]+")
 _MARKDOWN_LINK = re.compile(r"\[([^\[\]]*)\]\([^()]*\)")
 """Brackets in text are entities, so this matches only links."""
 _TAGS = {"strong": "strong", "emphasis": "em"}
 _BREAK = "<br/>"
-BREAK_POINT = "<wbr/>"
 _BLOCK_BEGINS = ("<ul", "<ol", "<pre", "<table", "<blockquote", "<details", "<hr")
 _BLOCK_ENDS = ("</ul>", "</ol>", "</pre>", "</table>", "</blockquote>", "</details>", "<hr />")
 
 
 def escape_text(text: str) -> str:
-    """Escape a text, put it on one line, and let its long words wrap."""
-    line = _BREAKING_SPACE.sub(" ", normalize_text(text)).strip(" ")
-    return BREAK_POINT.join(map(_entities, split_at_break_points(line)))
+    """Escape a text, and put it on one line."""
+    return _entities(_BREAKING_SPACE.sub(" ", normalize_text(text)).strip(" "))
 
 
 def _entities(text: str) -> str:
@@ -157,12 +159,14 @@ class CommonMarkPage(PageMarkdown):
         )
         return "".join(map(self._span, spans)).strip()
 
-    @staticmethod
-    def code(text: str) -> str:
-        """Format inline code. It wraps by a style, because Docusaurus shows code with a `<wbr>` as a block."""
-        pieces = escape_text(text).split(BREAK_POINT)
-        style = ' style="overflow-wrap:anywhere"' if len(pieces) > 1 else ""
-        return f"<code{style}>{''.join(pieces)}</code>" if text.strip() else ""
+    def code(self, text: str) -> str:
+        """Format inline code. Long code has its own style, because themes override the one that it would inherit."""
+        style = WRAPPING if has_long_word(text) and not self._context.is_website else ""
+        return f"<code{style}>{escape_text(text)}</code>" if text.strip() else ""
+
+    def wrap(self, markup: str) -> str:
+        """Let the long words of a table cell wrap. The pages of kubernetes.io stay close to the English ones."""
+        return markup if self._context.is_website else wrap_long_words(markup)
 
     @staticmethod
     def name_cell(text: str) -> str:
@@ -365,7 +369,7 @@ class CommonMarkPage(PageMarkdown):
 
     def section_title(self, section: Section) -> str:
         """Format the title of a type. A long path is reduced to its end."""
-        return self.html(self._section_titles.get(section.anchor, section.title))
+        return self.html(section.shared_title or self._section_titles.get(section.anchor, section.title))
 
     @property
     def required_note(self) -> str:

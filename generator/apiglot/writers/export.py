@@ -14,7 +14,7 @@ from apiglot.document.sitemap import ROOT
 from apiglot.document.website.outline import GroupVersionsPage
 from apiglot.i18n.attribution import Attribution
 from apiglot.record import Record
-from apiglot.writers.commonmark import BREAK_POINT, CommonMarkPage, ExportLocation
+from apiglot.writers.commonmark import CommonMarkPage, ExportLocation
 from apiglot.writers.export_context import ExportContext
 from apiglot.writers.hugo import HugoPage
 from apiglot.writers.hugo_layout import HugoLocation, locate_hugo_pages
@@ -109,8 +109,7 @@ def export_files(  # noqa: PLR0913 - the last two are optional
         # A separate template, so that an override of the page's layout cannot lose the credits.
         if attributions:
             content += "\n" + render_template(jinja, _CREDITS, file, md=parts[0][1], attributions=attributions)
-        # The pages of kubernetes.io stay close to the English ones, which its own generator writes.
-        return content.replace(BREAK_POINT, "") if shared.is_website else content
+        return content
 
     contents = {file: render(file) for file in files}
     shared.links.resolve()

@@ -11,6 +11,7 @@ from apiglot.document.texts import describe_page
 from apiglot.model.yaml_writer import quote
 from apiglot.writers.commonmark import CommonMarkPage, escape_text
 from apiglot.writers.hugo_layout import HugoLocation
+from apiglot.writers.wrapping import WRAPPING
 
 
 class HugoPage(CommonMarkPage):
@@ -31,12 +32,12 @@ class HugoPage(CommonMarkPage):
     @property
     def table_style(self) -> str:
         """The attribute that lets the words of a table break, so that it fits a phone."""
-        return "" if self._context.is_website else ' style="overflow-wrap:anywhere"'
+        return "" if self._context.is_website else WRAPPING
 
-    @staticmethod
-    def code(text: str) -> str:
-        """Format inline code, with break points."""
-        return f"<code>{escape_text(text)}</code>" if text.strip() else ""
+    @property
+    def page_style(self) -> str:
+        """The style that breaks a word outside a table if it is wider than the page, which Docsy does not do."""
+        return "" if self._context.is_website else self.aside("<style>main { overflow-wrap: break-word }</style>")
 
     def anchors(self, anchor: str) -> tuple[str, ...]:
         """Return an anchor of this page, followed by the one that kubernetes.io has for it, if that differs."""

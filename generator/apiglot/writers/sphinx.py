@@ -12,6 +12,7 @@ import re
 _STYLE = (
     "<style>table.docutils td, table.docutils th, code span.pre "
     "{ white-space: normal !important; overflow-wrap: anywhere } "
+    "section { overflow-wrap: break-word } "
     "pre code.literal { all: unset !important }</style>"
 )
 _FENCE = re.compile(r"`{3,}(?!.*`)")

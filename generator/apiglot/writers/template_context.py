@@ -406,8 +406,7 @@ class PageMarkdown(ReleasedLayouts):
         """Format a name as plain text."""
         return markdown.inline(text)
 
-    @staticmethod
-    def code(text: str) -> str:
+    def code(self, text: str) -> str:
         """Format a code span."""
         return markdown.code_span(text)
 

@@ -1,41 +1,27 @@
-"""Find where a long name may wrap. In a host's table, one unbreakable word can push every description out of view."""
+"""Let a style wrap long words. In a host's table, one unbreakable word can push every description out of view.
+
+Nothing is put inside a word, where it would hide the word from `grep` and from the host's search.
+"""
 
 from __future__ import annotations
 
+import html
 import re
-from string import punctuation
 
+WRAPPING = ' style="overflow-wrap:anywhere"'
 _MAX_WORD = 16
 """Two columns of this many monospaced letters fit the screen of a phone."""
-_MAX_UNBROKEN = 24
-"""A run of letters may be a word of some language, so it is cut only above this length."""
-_LONG_WORD = re.compile(rf"[!-~]{{{_MAX_WORD + 1},}}")
-_SEPARATORS = re.compile(r"(?<=[./_,;=|&?-])(?=[^./])|(?<=[\])])(?=\w)")
-_HUMPS = re.compile(r"(?<=[a-z0-9])(?=[A-Z])")
+_LONG_WORD = re.compile(rf"[!-~]{{{_MAX_WORD + 1}}}")
+_NOT_PROSE = re.compile(r"<code[^<>]*>[^<]*|<[^<>]*>|\[|\]\([^()]*\)")
+"""Code, which has its own style, tags, and the syntax of links."""
 
 
-def split_at_break_points(text: str) -> list[str]:
-    """Cut a text wherever a line may need to break inside a word: `spec.template.`, `containers`."""
-    pieces, start = [], 0
-    for word in _LONG_WORD.finditer(text):
-        position = word.start()
-        for length in _measure_chunks(word[0])[:-1]:
-            position += length
-            pieces.append(text[start:position])
-            start = position
-    return [*pieces, text[start:]]
+def has_long_word(text: str) -> bool:
+    """Return whether a plain text has a word that is too wide for a table on a phone."""
+    return bool(_LONG_WORD.search(text))
 
 
-def _measure_chunks(word: str) -> list[int]:
-    """Return the lengths of the fewest chunks. They end at punctuation if possible, or else before a capital."""
-    lengths = [0]
-    for segment in _SEPARATORS.split(word):
-        for part in _HUMPS.split(segment) if len(segment) > _MAX_WORD else (segment,):
-            is_word = len(part) <= _MAX_UNBROKEN and part.strip(punctuation).isalpha()
-            step = len(part) if is_word else _MAX_WORD
-            for start in range(0, len(part), step):
-                length = min(step, len(part) - start)
-                if lengths[-1] and lengths[-1] + length > _MAX_WORD:
-                    lengths.append(0)
-                lengths[-1] += length
-    return lengths
+def wrap_long_words(markup: str) -> str:
+    """Return the content of a table cell, in an element with a style if its prose has a long word."""
+    prose = html.unescape(_NOT_PROSE.sub(" ", markup))
+    return f"<span{WRAPPING}>{markup}</span>" if has_long_word(prose) else markup
