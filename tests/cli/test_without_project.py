@@ -5,14 +5,17 @@ from __future__ import annotations
 import shlex
 from pathlib import Path
 
+import jsonschema
+import lxml.html
 import pytest
 import yaml
 from apiglot.cli import main
 from click.testing import CliRunner, Result
 
-from tests.operator_sources import crd, obj, text, write_sources
+from tests.operator_sources import Schema, crd, obj, text, write_sources
 from tests.small_sources import snapshot, write
 
+GROUP = "pottery.example.org"
 EXPORT = "generate crds --format markdown --output"
 
 
@@ -37,6 +40,44 @@ def test_settings_retitle_a_group_and_check_notices_without_writing(tmp_path: Pa
     assert (0, 1) == (current.exit_code, stale.exit_code)
     assert "out/pottery/index.md: out of date" in stale.stdout
     assert before == snapshot(tmp_path)
+
+
+@pytest.mark.slow
+def test_a_site_takes_the_same_settings_and_titles_a_shared_shape_after_its_fields(tmp_path: Path):
+    references = {f"{name}Ref": obj(name=text("The name."), policy=obj(resolve=text())) for name in "abcd"}
+    write_sources(tmp_path / "more", crd("Glaze", obj(**references, secret=text("Not for readers."))))
+    settings = {"layout": "compact", "hide": ["*.secret"], "groups": [{"name": GROUP, "title": "Ceramics"}]}
+    write(tmp_path, {"api.yml": yaml.safe_dump(settings)})
+
+    assert 0 == invoke("build more --settings api.yml").exit_code
+
+    page = lxml.html.parse(next(Path("site").rglob("glaze-v1/index.html"))).getroot()
+    assert "Ceramics" in page.text_content()
+    assert "Not for readers." not in page.text_content()
+    headings = [page.get_element_by_id(f"Glaze.spec.{path}").text for path in ("aRef", "aRef.policy")]
+    assert ["{name, policy}", "policy"] == headings
+
+
+@pytest.mark.parametrize(
+    "spec",
+    [
+        obj(weight={"type": "integer"}),
+        obj("", ("code",), code={"type": "array", "minItems": 2, "x-kubernetes-list-type": "set", "items": text()}),
+        obj("", ("code",), code=text() | {"minLength": 24}),
+    ],
+    ids=["optional spec", "distinct items", "long string"],
+)
+def test_an_exported_kind_has_a_manifest_to_copy(tmp_path: Path, spec: Schema):
+    write_sources(tmp_path / "more", crd("Drum", spec))
+
+    invoke("generate more --format markdown --output out")
+
+    page = Path("out/pottery/drum-v1.md").read_text()
+    manifest = yaml.safe_load(page.partition("```yaml\n")[2].partition("```")[0])
+    assert (f"{GROUP}/v1", "Drum") == (manifest["apiVersion"], manifest["kind"])
+    jsonschema.validate(manifest["spec"], spec)
+    code = manifest["spec"].get("code")
+    assert not isinstance(code, list) or len(set(code)) == len(code)
 
 
 @pytest.mark.parametrize("command", [f"{EXPORT} out", "build crds"])

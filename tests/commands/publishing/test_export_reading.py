@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import json
 import re
 from pathlib import Path
 
@@ -9,7 +10,7 @@ import lxml.html
 import pytest
 from apiglot import Output, Project
 from apiglot.config import By, FormatName
-from apiglot.writers.wrapping import split_at_break_points
+from apiglot.document.splitting import MAX_PAGE_SIZE
 
 from tests.commands.publishing.test_formats import check_links, read
 from tests.host_engines import build_sphinx
@@ -27,18 +28,16 @@ def export(
     return {path.relative_to(folder / "out").as_posix(): path.read_text() for path in (folder / "out").rglob("*.md")}
 
 
-@pytest.mark.parametrize(
-    ("text", "pieces"),
-    [
-        ("a short.path", ["a short.path"]),
-        ("in spec.template.spec.containers now", ["in spec.template.", "spec.containers now"]),
-        ("requiredDuringSchedulingIgnored", ["requiredDuring", "Scheduling", "Ignored"]),
-        ("internationalization", ["internationalization"]),
-        ("x" * 30, ["x" * 16, "x" * 14]),
-    ],
-)
-def test_only_long_words_get_break_points(text: str, pieces: list[str]):
-    assert pieces == split_at_break_points(text)
+@pytest.mark.parametrize("form", ["markdown", "hugo"])
+@pytest.mark.parametrize("name", ["coolingSecondsAfterFiring", "cooling_seconds_after_firing"])
+def test_a_name_is_whole_wherever_a_page_has_it(tmp_path: Path, form: FormatName, name: str):
+    description = f"{name} delays the door. Set `{name}`, or see [{name}](https://example.org/)."
+    spec = obj(description, **{name: obj(description, mode=text() | {"enum": [name]})})
+
+    page = export(tmp_path, [crd("Kiln", spec)], "compact", form)["pottery/kiln-v1.md"]
+
+    assert page.count("cooling") == page.count(name)
+    assert re.search(rf"^## spec\.{name}( \{{#.*)?$", page, re.MULTILINE)
 
 
 @pytest.mark.parametrize("form", ["markdown", "hugo"])
@@ -48,16 +47,12 @@ def test_types_and_headings_are_short_and_no_word_is_too_long_to_wrap(tmp_path: 
     trees = [read(re.sub(r"\{\{< ref .*? >\}\}", "", page)) for page in pages.values()]
 
     labels = {label.text_content() for tree in trees for label in tree.xpath("//td[1]/em/a")}
-    words = [
-        word
-        for tree in trees
-        for run in tree.xpath("//td//text()[not(ancestor::pre or parent::code/@style)] | //h2//text()")
-        for word in run.split()
-    ]
+    unwrapped = "//td//text()[not(ancestor::*[contains(@style, 'overflow-wrap')])]"
+    words = [word for tree in trees for run in tree.xpath(unwrapped) for word in run.split()]
 
     assert {"object", "object array"} <= labels
     assert not any("." in label for label in labels)
-    assert max(len(word) for word in words if not word.startswith("{#")) <= 16
+    assert max(len(word) for word in words) <= 16
     assert not any(
         "spec.template.spec.affinity" in each.text_content().split()[0] for tree in trees for each in tree.iter("h2")
     )
@@ -128,6 +123,20 @@ def test_sphinx_builds_every_export_without_a_warning_and_every_link_arrives(roo
 
 
 @pytest.mark.slow
+def test_the_search_of_sphinx_has_whole_names(tmp_path: Path):
+    write(tmp_path, {".git/HEAD": "", "docs/conf.py": ""})
+    kinds = crd("StonewareKilnController", obj()), crd("Wheel", obj(kiln=text("Names a StonewareKilnController.")))
+    project = Project.from_sources(write_sources(tmp_path / "sources", *kinds), settings={"layout": "compact"})
+    project.generate(output=Output(format="markdown", folder=str(tmp_path / "docs/api")))
+
+    script = (build_sphinx(tmp_path / "docs") / "searchindex.js").read_text()
+
+    index = json.loads(script.removeprefix("Search.setIndex(").removesuffix(")"))
+    assert "StonewareKilnController v1" in index["titles"]
+    assert index["docnames"].index("api/pottery/wheel-v1") in index["terms"]["stonewarekilncontrol"]
+
+
+@pytest.mark.slow
 def test_the_smart_quotes_of_sphinx_leave_literals_alone(tmp_path: Path):
     rule, pattern = """self == 'a--b' || self == "..." || self == '`'""", r"^\d\.\\(a\|b)$"
     block = 'kiln fire \\\n  --cone "6|7"'
@@ -171,6 +180,39 @@ def test_a_shared_shape_is_not_titled_after_one_of_its_fields(tmp_path: Path, co
     fields = {f"ref{number}": obj(name=text("The name."), policy=text("The policy.")) for number in range(count)}
 
     assert title in list_headings(tmp_path, obj(**fields))
+
+
+def test_a_shape_inside_a_shared_one_is_not_titled_after_one_of_its_parents(tmp_path: Path):
+    reference = obj(policy=obj(resolve=text("When.")))
+
+    headings = list_headings(tmp_path, obj(accountRef=reference, recipeRef=reference))
+
+    assert ["Kiln.spec", "accountRef, recipeRef", "policy"] == headings[1:4]
+
+
+def test_a_compact_page_has_the_spec_and_its_types_before_the_status(tmp_path: Path):
+    source = crd("Kiln", obj(vent=obj(mode=text())))
+    source["spec"]["versions"][0]["schema"]["openAPIV3Schema"]["properties"]["status"] = obj(phase=text())
+
+    page = read(export(tmp_path, [source], "compact")["pottery/kiln-v1.md"])
+
+    assert ["Kiln.spec", "spec.vent", "Kiln.status"] == [each.text_content() for each in page.iter("h2")][1:4]
+
+
+def test_a_page_copies_shared_types_only_up_to_the_size_ceiling(tmp_path: Path):
+    source = twins()
+    types, prefix = source["definitions"], "org.example.pottery.v1."
+    for parent, name in (("Clay", "Sand"), ("Sand", "Silt")):
+        types[prefix + parent]["properties"]["finer"] = {"$ref": f"#/definitions/{prefix}{name}"}
+        types[prefix + name] = obj(**{name.lower(): text(f"All about {name}. {'x' * (MAX_PAGE_SIZE // 2)}")})
+
+    pages = export(tmp_path, [source], "compact")
+
+    page = pages["pottery/glaze-v1.md"]
+    assert ("All about Sand." in page, "All about Silt." in page) == (True, False)
+    assert len(page.encode()) < MAX_PAGE_SIZE
+    assert "Silt" in {link.text for link in read(page).xpath("//a[contains(@href, '.md')]")}
+    check_links({path: read(text) for path, text in pages.items()})
 
 
 def test_a_compact_page_explains_its_stars_and_its_group_title_does_not_stutter(tmp_path: Path):
