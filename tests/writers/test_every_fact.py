@@ -109,6 +109,7 @@ RESTATED = [
     "Entry.responses",
     "Entry.title",
     "Section.qualifiers",
+    "Section.shared_title",
     "Entry.unusable_in",
     "ParameterGroup.fields",
     "ParameterGroup.title",
