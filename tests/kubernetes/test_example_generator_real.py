@@ -28,11 +28,19 @@ def examples(relative: str) -> Iterator[tuple[Resource, Any]]:
             yield resource, yaml.safe_load(text)
 
 
+def apply_defaults(schema: dict[str, Any], value: Any) -> Any:
+    """The value with its defaults at every depth, as the server has it before it evaluates any rule."""
+    if isinstance(value, list):
+        return [apply_defaults(schema.get("items", {}), item) for item in value]
+    if not isinstance(value, dict):
+        return value
+    properties = schema.get("properties", {})
+    value = {name: each["default"] for name, each in properties.items() if "default" in each} | value
+    return {name: apply_defaults(properties.get(name, {}), inner) for name, inner in value.items()}
+
+
 def broken_rules(schema: dict[str, Any], value: Any, path: str = "") -> Iterator[str]:
     """The CEL rules that a value breaks, and the fields that its schema does not have."""
-    if isinstance(value, dict):
-        properties = schema.get("properties", {})
-        value = {name: each["default"] for name, each in properties.items() if "default" in each} | value
     for each in schema.get("x-kubernetes-validations", ()):
         if "oldSelf" not in each["rule"] and cel.evaluate(each["rule"], {"self": value}) is not True:
             yield f"{path}: {each['rule']}"
@@ -55,7 +63,7 @@ def test_examples_of_custom_resources_are_valid(data: Path, relative: str):
         schema = version["schema"]["openAPIV3Schema"]
 
         assert [] == [error.message for error in Draft4Validator(schema).iter_errors(manifest)]
-        assert [] == list(broken_rules(schema, manifest))
+        assert [] == list(broken_rules(schema, apply_defaults(schema, manifest)))
 
 
 def _documents(path: Path) -> Iterator[dict[str, Any]]:
