@@ -373,3 +373,58 @@ def test_the_copy_of_a_real_document_is_valid_and_has_its_operations(data, tmp_p
 
 def list_fields(api):
     return {tuple(field.name for field in each.fields) for each in api.definitions()}
+
+
+@pytest.mark.parametrize(
+    "text",
+    ["- Pears\n  <!-- zq -->\n\nPlums", " <!-- zq --> Pears Plums", "- Pears\n\n  > [//]: # (zq)\n\nPlums"],
+)
+def test_an_indented_comment_takes_no_other_text_with_it(text):
+    assert re.findall(r"\w+", remove_comments(text)) == ["Pears", "Plums"]
+
+
+def assert_no_secret(folder, paths, schemas=None, settings=""):
+    test_internal.create_project(folder, describe_api(paths, schemas), settings)
+    for text in (test_internal.read_pages(folder), json.dumps(read_copy(Project.load(folder)))):
+        assert re.findall(r"(?i).{0,40}zq.{0,20}", text) == []
+        assert "Pears" in text
+
+
+def test_an_internal_callback_or_link_of_a_published_operation_is_withheld(tmp_path):
+    mark, event = test_internal.MARK, {"post": {"responses": OK}}
+    links = {
+        "zq": mark | {"operationId": "plant"},
+        "again": {"operationId": "plant", "parameters": {"zq": 1, "query.zq": 1}},
+    }
+    post = {
+        "operationId": "plant",
+        "summary": "Pears",
+        "parameters": [mark | {"name": "zq", "in": "query", "schema": STRING}],
+        "responses": {"200": {"description": "OK", "links": links}},
+        "callbacks": {"zq1": {"/a": mark | event}, "zq2": {"/b": {"post": mark | event["post"]}}},
+    }
+
+    assert_no_secret(tmp_path, {"/plots": {"post": post}})
+
+
+def test_no_example_has_a_withheld_field_however_it_is_nested(tmp_path):
+    tree = {"name": "Pears", "zq": 1}
+    fields = {
+        "tree": ref("Tree"),
+        "zqHidden": STRING,
+        "pair": {"type": "array", "prefixItems": [ref("Tree")]},
+        "rows": {"type": "object", "patternProperties": {"^r": ref("Tree")}},
+    }
+    schemas = {"Plot": {"properties": fields}, "Tree": {"properties": {"name": STRING, "zq": test_internal.MARK}}}
+    body = json_body(ref("Plot"), example={"zqHidden": "a", "pair": [tree], "rows": {"r1": tree}})
+    body["content"]["application/xml"] = {"schema": ref("Plot"), "example": "<p><tree><zq>1</zq></tree></p>"}
+
+    paths = {"/plots": {"post": {"requestBody": body, "responses": OK}}}
+    assert_no_secret(tmp_path, paths, schemas, "hide: [Plot.zqHidden]\n")
+
+
+def test_a_rule_that_is_shown_as_json_has_no_comment_or_extension(tmp_path):
+    notes = {"$comment": "zq", "x-zq": 1, "description": "Pears<!-- zq -->"}
+    plot = PLOT | {"not": notes | {"properties": {"a": notes}}}
+
+    assert_no_secret(tmp_path, PLAIN["paths"], {"Plot": plot})

@@ -18,6 +18,7 @@ from apiglot.model.api import Definition, Facts, Number, Parameter, RequiredSet,
 from apiglot.model.types import Json
 from apiglot.model.yaml_writer import needs_quotes
 from apiglot.sources.keywords import FACTS
+from apiglot.sources.prose.public_keys import remove_notes
 from apiglot.text.blocks import Block, EnumTable, EnumValue
 from apiglot.text.description import parse_description
 
@@ -65,7 +66,11 @@ def list_rules(facts: Facts, *, marked: bool) -> tuple[Rule, ...]:
     for fragment in facts.other_rules:
         if _describe_fragment(fragment):
             continue
-        rules.append(Rule(code=str(fragment), language="json"))
+        # The keyword itself was kept because it restricts the value, even if it is an extension.
+        kept = fragment.value
+        if isinstance(kept, dict):
+            kept |= remove_notes(kept)
+        rules.append(Rule(code=str(Json(kept, keep_order=True)), language="json"))
     return tuple(rules)
 
 

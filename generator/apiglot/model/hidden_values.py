@@ -17,6 +17,15 @@ from apiglot.model.types import Array, Json, Map, OneOf, Ref, Type
 _Facts = TypeVar("_Facts", bound=Facts)
 
 
+def _list_tuple_types(facts: Facts) -> Iterator[Type]:
+    """Yield a list type for each named type among the positions of a tuple, which the model keeps as a raw rule."""
+    for rule in facts.other_rules:
+        match rule.value:
+            case {"prefixItems": list(positions)} | {"items": list(positions)}:
+                references = (each["$ref"] for each in positions if isinstance(each, dict) and "$ref" in each)
+                yield from (Array(Ref(str(each).rpartition("/")[2])) for each in references)
+
+
 class ValueFilter:
     """Follows values through their types.
 
@@ -73,8 +82,20 @@ class ValueFilter:
                 kept = self._filter(type_, parsed)
                 return text if kept == parsed else kept
         words = set(re.findall(r"[\w-]+", text))
-        owners = (each for each in self._expand(type_, {}, set()) if isinstance(each, Definition))
-        return UNSET if any(f"{owner.name}.{word}" in self._hidden for owner in owners for word in words) else text
+        owners = self._list_nested_types(type_)
+        return UNSET if any(f"{owner}.{word}" in self._hidden for owner in owners for word in words) else text
+
+    def _list_nested_types(self, type_: Type) -> set[str]:
+        """Return the types that a value can have, at any depth."""
+        seen: set[str] = set()
+        waiting = [type_]
+        for outer in waiting:
+            for layer in self._expand(outer, {}, seen):
+                if isinstance(layer, Definition):
+                    waiting += (field.type for field in layer.documented_fields)
+                elif isinstance(layer, Array | Map):
+                    waiting.append(layer.items if isinstance(layer, Array) else layer.values)
+        return seen
 
     def _filter(self, type_: Type, value: Any) -> Any:
         if not isinstance(value, dict | list):
@@ -90,7 +111,9 @@ class ValueFilter:
         fields = {}
         for name, inner in value.items():
             if not any(f"{owner.name}.{name}" in self._hidden for owner in owners):
-                types = [field.type for owner in owners for field in owner.fields if field.name == name]
+                named = [field for owner in owners for field in owner.fields if field.name == name]
+                named = named or [field for owner in owners for field in owner.pattern_fields]
+                types = [each for field in named for each in (field.type, *_list_tuple_types(field))]
                 types = types or [each.values for each in layers if isinstance(each, Map)]
                 fields[name] = self._filter(OneOf(tuple(types)), inner)
         return {name: inner for name, inner in fields.items() if inner is not UNSET}
@@ -103,7 +126,8 @@ class ValueFilter:
                 definition = self._definitions[name]
                 yield definition
                 subtypes = definition.discriminator.mapping if definition.discriminator else ()
-                for inner in (definition.type, *map(Ref, definition.bases), *(Ref(each) for _, each in subtypes)):
+                parents = (definition.type, *map(Ref, definition.bases), *_list_tuple_types(definition))
+                for inner in (*parents, *(Ref(each) for _, each in subtypes)):
                     yield from self._expand(inner, value, seen)
             case OneOf(options):
                 best = max((self._count_matches(option, value) for option in options), default=0)

@@ -84,6 +84,12 @@ def find_filtered_values(api: Api, names: Iterable[str], *, obeys_marks: bool) -
     return _Withholder(api, lambda _: False, obeys_marks=obeys_marks, other_names=names).withhold().values
 
 
+def withhold_values(api: Api, names: Iterable[str]) -> Api:
+    """Return a model whose examples and defaults lack some types and fields, given by full names."""
+    withheld = _Withholder(api, lambda _: False, obeys_marks=False, other_names=names).withhold()
+    return withheld.api if withheld.values else api
+
+
 def iter_request_names(api: Api) -> Iterator[str]:
     """Yield every name by which `hide` knows a REST operation or parameter."""
     parameters = {each.key: each for each in api.parameters}

@@ -221,6 +221,7 @@ class OpenApiReader:
         description = join_paragraphs(at.read_text(data, "summary"), at.read_text(data))
         inputs = self._read_inputs(data, at, owner)
         item = _PathItem(path, webhook=True, inputs=inputs, servers=(), description=description, owner=owner)
+        item = item._replace(is_internal=read_mark(data.get(INTERNAL)))
         for method, (operation, here), _ in self._iter_methods(data, at):
             yield self._read_operation(operation or {}, here, method, item)
 

@@ -16,7 +16,7 @@ from apiglot.model.idioms import resolve_idioms
 from apiglot.model.order import is_list, used_types
 from apiglot.model.repeats import Subset, merge_repeats
 from apiglot.model.retargeting import rewrite_definitions
-from apiglot.model.withholding import withhold_requests
+from apiglot.model.withholding import withhold_requests, withhold_values
 
 
 def abridge_model(api: Api, config: ConfigFile, edited: Collection[str] = ()) -> Visible:
@@ -45,6 +45,8 @@ def hide_parts(api: Api, is_hidden: Callable[[str], bool]) -> Visible:
     """Apply the `hide` setting."""
     requests = withhold_requests(api, is_hidden)
     shown = apply_hide_rules(requests.api, is_hidden)
+    if shown.hidden and any(each.is_rest for each in api.discovery):
+        shown = apply_hide_rules(withhold_values(requests.api, shown.hidden), is_hidden)
     return replace(
         shown,
         hidden=tuple(sorted((*shown.hidden, *requests.types))),

@@ -10,8 +10,8 @@ import pyromark
 
 _COMMENT = re.compile(
     rb"(?<!\\)<!--(?:-?>|.*?-->)"
-    rb"|^ {0,3}<!--.*"  # At the start of a line, a comment without an end takes the rest.
-    rb"""|^ {0,3}\[[^\]\n]+\]: *(?:#|<>) +["'(][^\n]*""",  # `[//]: # (note)` defines a link that nothing uses.
+    rb"|^ {0,3}<!--(?!-?>|.*?-->).*"  # At the start of a line, a comment without an end takes the rest.
+    rb"""|^[ >]*\[[^\]\n]+\]: *(?:#|<>) +["'(][^\n]*""",  # `[//]: # (note)` defines a link that nothing uses.
     re.DOTALL | re.MULTILINE,
 )
 _SIGN = re.compile(r"<!--|\]: *(?:#|<>) ")

@@ -3,9 +3,10 @@
 from __future__ import annotations
 
 from functools import cache
-from typing import Literal
+from typing import Any, Literal
 
-from apiglot.sources.prose.places import MAP, find_child_kind, list_prose_keys
+from apiglot.sources.prose.comments import remove_comments
+from apiglot.sources.prose.places import LIST, MAP, find_child_kind, list_prose_keys
 
 PROSE = "prose"
 DATA = "data"
@@ -63,3 +64,19 @@ def classify_key(kind: str, key: str) -> str | Literal[False]:
         is_keyword = not key.startswith("x-") and key not in _UNSHOWN_KEYWORDS | _IDENTIFIERS
         return (is_keyword or key.startswith(_SCHEMA_EXTENSIONS)) and DATA
     return key in _DATA_KEYS.get(kind, "").split() and DATA
+
+
+def remove_notes(value: Any, kind: str = "schema") -> Any:
+    """Return a raw schema without its comments and unknown extensions. All keywords that restrict a value stay."""
+    if isinstance(value, list):
+        return [remove_notes(item, kind.removeprefix(LIST)) for item in value]
+    if not isinstance(value, dict):
+        return remove_comments(value) if kind == PROSE and isinstance(value, str) else value
+    if kind in (DATA, PROSE):
+        return value
+    kept = {}
+    for key, inner in value.items():
+        inner_kind = classify_key(kind, key)
+        if inner_kind or not key.startswith(("x-", "$comment")):
+            kept[key] = remove_notes(inner, inner_kind or DATA)
+    return kept

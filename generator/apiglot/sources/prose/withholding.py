@@ -73,6 +73,7 @@ class InternalParts:
         self._remove_schemes([node for node in schemes if node.trail[-1] != REF], public)
         operations = (node for node in internal if node.kind == "operation")
         self._operation_ids = {str(node.value.get("operationId")) for node in operations} - {"None"}
+        self._parameter_names = self._name_parameters(internal) - self._name_parameters(public)
         for node in public:
             if isinstance(node.value, dict) and " of " not in node.kind:
                 self._remove_mentions(node)
@@ -93,6 +94,15 @@ class InternalParts:
         """Return an example without its internal fields, or UNSET if nothing of it may be shown."""
         kept = self._values.get(Json(value))
         return kept.value if isinstance(kept, Json) else value if kept is None else UNSET
+
+    def _name_parameters(self, nodes: list[Node]) -> set[str]:
+        """Return the parameters among some nodes as a link names them: `id` and `path.id`."""
+        names: set[str] = set()
+        for node in (each for each in nodes if each.kind == "parameter"):
+            match self._document.resolve(node).value:
+                case {"name": str(name), "in": str(location)}:
+                    names |= {name, f"{location}.{name}"}
+        return names
 
     def _is_marked(self, node: Node) -> bool:
         return self._obeys_marks and isinstance(node.value, dict) and read_mark(node.value.get(INTERNAL))
@@ -190,8 +200,10 @@ class InternalParts:
             self.changes[node.file].update(dict.fromkeys(pointers, UNSET))
 
     def _remove_mentions(self, node: Node) -> None:
-        if node.kind == "link" and str(node.value.get("operationId")) in self._operation_ids:
-            self.changes[node.file][node.pointer] = UNSET
+        if node.kind == "link":
+            self._filter_link(node)
+        elif node.kind == "operation":
+            self._remove_empty_callbacks(node)
         for value, subtype in self._iter_subtypes(node):
             if subtype and self._is_internal(subtype):
                 self.changes[node.file][*node.pointer, "discriminator", "mapping", value] = UNSET
@@ -201,6 +213,21 @@ class InternalParts:
             for schema in (each for each in self._document.list_children(node) if each.pointer[-1] == "schema"):
                 _, hidden = self._find_internal_fields(schema)
                 self.changes[node.file].update({(*node.pointer, "encoding", name): UNSET for name in hidden})
+
+    def _filter_link(self, link: Node) -> None:
+        if self._is_marked(link) or str(link.value.get("operationId")) in self._operation_ids:
+            self.remove(link)
+        elif isinstance(link.value.get("parameters"), dict):
+            for name in self._parameter_names.intersection(link.value["parameters"]):
+                self.changes[link.file][*link.pointer, "parameters", name] = UNSET
+
+    def _remove_empty_callbacks(self, operation: Node) -> None:
+        """Remove the callbacks that would have nothing left but their names."""
+        for callbacks in (each for each in self._document.list_children(operation) if each.pointer[-1] == "callbacks"):
+            for callback in self._document.list_children(callbacks):
+                paths = self._document.list_children(self._document.resolve(callback))
+                if paths and all(map(self._is_internal, paths)):
+                    self.remove(callback)
 
     def _remove_field_names(self, node: Node) -> None:
         """Remove the internal fields of a schema from its `required` lists, and the other rules that name them."""
