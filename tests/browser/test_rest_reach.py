@@ -94,10 +94,10 @@ def test_the_statuses_stay_in_view_under_the_command(page):
     assert barriers(page) == []
 
 
-def test_on_a_phone_links_to_the_statuses_follow_the_command(page):
+def test_on_a_phone_links_to_the_statuses_precede_the_command(page):
     page.set_viewport_size(PHONE)
 
-    page.locator(".request .panel + .status-links").get_by_text("409").click()
+    page.locator(".request .status-links:has(+ .panel)").get_by_text("409").click()
 
     expect(page.locator(".response dd").get_by_text("Sold out.")).to_be_in_viewport()
 

@@ -1,7 +1,7 @@
 // Keeps the responses of an operation within reach, however long its request is.
 //
 // On a wide screen, the panel of the responses moves below that of the request, into a rail that stays in view. On a
-// narrow one, links to the statuses follow the command.
+// narrow one, links to the statuses precede the command, which can be longer than the screen.
 "use strict";
 {
   const { createStatusLabel, element, findRequest, linkToStatus } = window.apiglotOperations;
@@ -34,7 +34,7 @@
     /** Takes the panels from their boxes, if the screen is wide. Each `Exchange` puts its own back. */
     update() {
       if (RAIL.matches) this.#box.append(...this.#panels);
-      else if (this.#links) this.#requestPanel?.after(this.#links);
+      else if (this.#links) this.#requestPanel?.before(this.#links);
     }
   }
 
