@@ -383,8 +383,8 @@ def test_an_indented_comment_takes_no_other_text_with_it(text):
     assert re.findall(r"\w+", remove_comments(text)) == ["Pears", "Plums"]
 
 
-def assert_no_secret(folder, paths, schemas=None, settings=""):
-    test_internal.create_project(folder, describe_api(paths, schemas), settings)
+def assert_no_secret(folder, paths, schemas=None, settings="", **more):
+    test_internal.create_project(folder, describe_api(paths, schemas, **more), settings)
     for text in (test_internal.read_pages(folder), json.dumps(read_copy(Project.load(folder)))):
         assert re.findall(r"(?i).{0,40}zq.{0,20}", text) == []
         assert "Pears" in text
@@ -428,3 +428,10 @@ def test_a_rule_that_is_shown_as_json_has_no_comment_or_extension(tmp_path):
     plot = PLOT | {"not": notes | {"properties": {"a": notes}}}
 
     assert_no_secret(tmp_path, PLAIN["paths"], {"Plot": plot})
+
+
+@pytest.mark.parametrize("tags", [["Zq", "Plots"], ["Plots", "Zq"]])
+def test_an_internal_tag_of_a_published_operation_is_withheld(tmp_path, tags):
+    paths = {"/plots": {"get": {"summary": "Pears", "tags": tags, "responses": OK}}}
+
+    assert_no_secret(tmp_path, paths, tags=[test_internal.MARK | {"name": "Zq", "description": "zq"}])

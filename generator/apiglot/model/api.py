@@ -608,6 +608,8 @@ class Tag(Record, frozen=True, kw_only=True):
     description: str = ""
     operations: tuple[str, ...] = ()
     """The order of its operations on the page, such as `GET /pets`. Others follow, sorted by path."""
+    internal: bool = False
+    """It is marked `x-internal`."""
 
 
 class TagGroup(Record, frozen=True, kw_only=True):

@@ -28,6 +28,7 @@ from apiglot.model.api import (
     SecurityScheme,
     Server,
     Source,
+    Tag,
 )
 from apiglot.model.hidden_values import ValueFilter
 from apiglot.model.hiding import filter_changes, remove_fields
@@ -103,8 +104,9 @@ def _name_parameter(operation: Operation, parameter: Parameter) -> tuple[str, ..
     return f"{operation.request} {parameter.name}", f"{operation.id} {parameter.name}", f"parameters/{parameter.name}"
 
 
-def _iter_markable(api: Api) -> Iterator[Facts | Operation | Body | Response | Example | Server | SecurityScheme]:
+def _iter_markable(api: Api) -> Iterator[Facts | Operation | Body | Response | Example | Server | SecurityScheme | Tag]:
     for source in api.sources:
+        yield from source.tags
         yield from source.servers
         yield from source.security_schemes
     values: list[Facts | None] = [*api.parameters]
@@ -138,6 +140,9 @@ class _Withholder:
         self._definitions = {each.name: each for each in api.definitions()}
         self._parameters = {each.key: each for each in api.parameters}
         self._hidden_parameters: list[str] = []
+        self._tags = {
+            (each.name, tag.name) for each in api.sources for tag in each.tags if tag.internal and obeys_marks
+        }
 
         self._types: set[str] = set()
         while new := {name for name, each in self._definitions.items() if self._is_internal_type(each)} - self._types:
@@ -275,7 +280,13 @@ class _Withholder:
         if body and isinstance(body.type, Ref):
             hidden = self._fields.get(body.type.name, frozenset())
             body = replace(body, encoding=tuple(each for each in body.encoding if each.field not in hidden))
-        return replace(operation, parameters=tuple(keys), body=body, responses=tuple(responses))
+        return replace(self._filter_tags(operation), parameters=tuple(keys), body=body, responses=tuple(responses))
+
+    def _filter_tags(self, operation: Operation) -> Operation:
+        tags = [each for each in operation.tags if (operation.source, each) not in self._tags]
+        if not tags or len(tags) == len(operation.tags):
+            return operation
+        return replace(operation, tag=tags[0], other_tags=tuple(tags[1:]))
 
     def _filter_payload(self, payload: _Payload) -> _Payload:
         type_, facts = payload.type, payload.facts

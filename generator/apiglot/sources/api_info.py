@@ -110,7 +110,10 @@ class InfoReader:
             known = tags.get(name) or Tag(name=name)
             title = known.title or _string(tag, title_key)
             description = join_paragraphs(known.description, here.read_text(tag), here.read_link(tag))
-            tags[name] = Tag(name=name, title="" if title == name else title, description=description)
+            is_internal = known.internal or name in self._internal_tags
+            tags[name] = Tag(
+                name=name, title="" if title == name else title, description=description, internal=is_internal
+            )
         return tags
 
     def _read_tag_parents(self) -> dict[str, list[str]]:

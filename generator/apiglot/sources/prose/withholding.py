@@ -57,7 +57,7 @@ class InternalParts:
         self._marked_tags = {str(tag.value.get("name")) for tag in nodes if tag.kind == "tag" and self._is_marked(tag)}
         internal = [node for node in nodes if self._is_internal(node)]
         schemes = [node for node in nodes if node.kind == "security scheme" and self._is_marked(document.resolve(node))]
-        if not (internal or values or schemes):
+        if not (internal or values or schemes or self._marked_tags):
             return
 
         entries = {_identify(node): node for node in nodes if _is_entry(node, document)}
@@ -158,10 +158,12 @@ class InternalParts:
 
     def _remove_unused_tags(self, nodes: list[Node], public: list[Node]) -> None:
         old, new = ({tag for node in group for tag in list_operation_tags(node)} for group in (nodes, public))
-        unused = (old | self._marked_tags) - new
+        unused = (old - new) | self._marked_tags
         for node in (each for each in public if isinstance(each.value, dict)):
             if node.kind == "tag" and str(node.value.get("name")) in unused:
                 self.changes[node.file][node.pointer] = UNSET
+            elif node.kind == "operation":
+                self._remove_names(node, "tags", self._marked_tags)
             elif node.kind == "tag group":
                 self._remove_names(node, "tags", unused)
                 if node.value.get("tags") and (*node.pointer, "tags") in self.changes[node.file]:
