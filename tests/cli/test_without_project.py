@@ -123,3 +123,16 @@ def test_a_page_without_a_kind_leaves_the_others_unadopted(tmp_path: Path):
 
     assert 3 == invoke("adopt docs/a.md docs/b.md crds").exit_code
     assert not Path("apiglot-adopted.yaml").exists()
+
+
+@pytest.mark.parametrize("suffix", [".rst", ".mdx", ".markdown"])
+def test_an_old_page_with_another_suffix_must_go_before_its_url_is_forwarded(tmp_path: Path, suffix: str):
+    write(tmp_path, {f"docs/kiln{suffix}": "Kiln\n====\n"})
+    invoke(f"adopt docs/kiln{suffix} crds")
+
+    assert f"the old page kiln{suffix} is still there" in invoke(f"{EXPORT} docs/api").stderr
+    assert not Path("docs/kiln.md").exists()
+
+    Path(f"docs/kiln{suffix}").unlink()
+    invoke(f"{EXPORT} docs/api")
+    assert "api/pottery/kiln-v1.md" in Path("docs/kiln.md").read_text()

@@ -23,6 +23,9 @@ from apiglot.writers.export_forwarding import move_locations, render_export_forw
 from apiglot.writers.forwarding import is_forwarding_page
 from apiglot.writers.templates import create_environment
 
+_OTHER_SUFFIXES = (".rst", ".mdx", ".markdown")
+"""A page with one of these has the same URL as the `.md` file beside it."""
+
 
 class _OldLinks:
     """The adopted pages in the docs folder of one export."""
@@ -42,6 +45,9 @@ class _OldLinks:
         content = read_files(self.docs, [page.src_uri]).get(page.src_uri)
         if content is not None and not is_forwarding_page(content):
             return "the old page is still there; delete it and export again"
+        for old_file in map((self.docs / page.src_uri).with_suffix, _OTHER_SUFFIXES):
+            if old_file.is_file():
+                return f"the old page {old_file.name} is still there; delete it and export again"
         return ""
 
     def render(self, locale: str) -> dict[str, str]:
