@@ -28,9 +28,10 @@ def describe_tickets():
         "requestBody": json_body({"required": ["method"], "properties": fields}),
         "responses": {"200": {"content": formats}, "409": {"description": "Sold out."}},
     }
+    piers = {"tags": ["Piers"], "parameters": [{"name": "port", "in": "query", "schema": STRING}], "responses": OK}
     stage = {"stage": {"default": "sandbox", "enum": ["sandbox", "rehearsal"]}}
     document = describe_api(
-        {"/tickets": {"post": buy}, "/ports": {"get": {"tags": ["Ports"], "responses": OK}}},
+        {"/tickets": {"post": buy}, "/piers": {"get": piers}, "/ports": {"get": {"tags": ["Ports"], "responses": OK}}},
         schemas,
         servers=[
             {"url": "https://ferry.example", "description": "Production"},
@@ -119,3 +120,10 @@ def test_the_server_and_credential_change_the_command_and_are_remembered(page, a
     assert read(page.locator(".cmd code")) == 'curl "https://rehearsal.ferry.example/ports?key=$KEY"'
     page.get_by_label("Authentication").select_option("None")
     assert read(page.locator(".cmd code")) == 'curl "https://rehearsal.ferry.example/ports"'
+
+
+def test_on_a_phone_one_parameter_is_enough_for_links_to_the_statuses(page, address):
+    page.set_viewport_size(PHONE)
+    page.goto(address + "en/reference/operations/piers/")
+
+    expect(page.locator(".status-links").get_by_text("200")).to_be_in_viewport()

@@ -6,8 +6,6 @@
 {
   const { createStatusLabel, element, findRequest, linkToStatus } = window.apiglotOperations;
   const RAIL = matchMedia("screen and (min-width: 76.25em)");
-  /** A request with no more parameters and fields than this is followed closely enough by its responses. */
-  const FEW_INPUTS = 2;
 
   class Rail {
     #box = element("div", "rail choices");
@@ -22,7 +20,8 @@
       this.#requestPanel = requestPanel;
       this.#panels = [requestPanel, responsePanel].filter(Boolean);
       this.#box.dataset.ready = "";
-      if (request.querySelectorAll(".contract dt[id]:not(.samples *)").length > FEW_INPUTS) this.#links = createStatusLinks(responses);
+      // Without parameters or fields, the responses follow the command directly.
+      if (request.querySelector(".contract dt[id]:not(.samples *)")) this.#links = createStatusLinks(responses);
 
       // The rail is between the request and the responses, which is where the keyboard should reach it.
       const [layout, answers] = [element("div", "exchanges"), element("div", "answers-column")];
