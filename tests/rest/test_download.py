@@ -412,6 +412,7 @@ def test_no_example_has_a_withheld_field_however_it_is_nested(tmp_path):
     fields = {
         "tree": ref("Tree"),
         "zqHidden": STRING,
+        "kind": {"allOf": [ref("Tree")], "enum": [tree]},
         "pair": {"type": "array", "prefixItems": [ref("Tree")]},
         "rows": {"type": "object", "patternProperties": {"^r": ref("Tree")}},
     }

@@ -41,13 +41,15 @@ class ValueFilter:
         self.changes: dict[Json, Json | UnsetType] = {}
 
     def filter_facts(self, type_: Type, facts: _Facts) -> _Facts:
-        """Return the facts of a value, with its examples and its default filtered."""
+        """Return the facts of a value, with its examples, default and enum filtered."""
         items = facts.items
         if items and isinstance(type_, Array | Map):
             items = self.filter_facts(type_.items if isinstance(type_, Array) else type_.values, items)
         own = Ref(facts.name) if isinstance(facts, Definition) else type_
+        members = (self._filter_json(own, each) if each.text.startswith(("{", "[")) else each for each in facts.enum)
         return replace(
             facts,
+            enum=tuple(each for each in members if each is not UNSET),
             example=self._filter_json(own, facts.example),
             default=self._filter_json(own, facts.default),
             examples=self.filter_examples(own, facts.examples),

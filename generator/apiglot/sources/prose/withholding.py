@@ -260,12 +260,14 @@ class InternalParts:
         return waiting, hidden
 
     def _replace_values(self, node: Node) -> None:
-        keys = ("value", "dataValue") if node.kind == "example" else ("example", "default")
+        keys = ("value", "dataValue") if node.kind == "example" else ("example", "default", "const")
         stated: dict[Pointer, Any] = {(key,): node.value[key] for key in keys if key in node.value}
         examples = node.value.get("examples")
         if node.kind in ("schema", "response") and isinstance(examples, dict | list):
             pairs = examples.items() if isinstance(examples, dict) else enumerate(examples)
             stated |= {("examples", key): value for key, value in pairs}
+        if node.kind == "schema" and isinstance(members := node.value.get("enum"), list):
+            stated |= {("enum", index): each for index, each in enumerate(members) if isinstance(each, dict | list)}
         for steps, value in stated.items():
             if (kept := self._values.get(Json(value))) is not None:
                 self.changes[node.file][*node.pointer, *steps] = UNSET if kept is UNSET else kept.value
