@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Collection, Iterator, Mapping
 from itertools import chain, combinations, islice, product
+from string import ascii_letters, digits
 from typing import Any
 
 from msgspec import UNSET
@@ -125,7 +126,8 @@ class _Generator:
             case Scalar("string", format_):
                 yield from (SAMPLES.get(format_, self._free_text), *COMMON_STRINGS)
                 if self._derives_strings:
-                    yield from (Commented(value, "string") for value in _derive_strings(facts))
+                    derived = chain(_derive_strings(facts), _vary_last_character(facts, format_))
+                    yield from (Commented(value, "string") for value in derived)
             case Scalar(name, format_):
                 yield from (Commented(value, f"{name} ({format_})" if format_ else name) for value in _numbers(facts))
             case IntOrString():
@@ -254,6 +256,14 @@ def _derive_strings(facts: Facts) -> Iterator[str]:
                 yield from iter_resized(seed, length)
     for number in range(1, _MAX_ITEMS):
         yield from (seed.ljust(min(facts.min_length or 0, _MAX_LENGTH), seed[-1])[:-1] + str(number) for seed in seeds)
+
+
+def _vary_last_character(facts: Facts, format_: str) -> Iterator[str]:
+    """Yield more strings of a format or pattern, for lists of distinct items: `192.0.2.2`, `AB`."""
+    for seed in filter(None, (SAMPLES.get(format_), sample_string(facts.pattern or ""))):
+        for character in ascii_letters + digits:
+            if ord(seed[-1]) < ord(character) < ord(seed[-1]) + _MAX_ITEMS:
+                yield seed[:-1] + character
 
 
 def _numbers(facts: Facts) -> Iterator[Number]:
