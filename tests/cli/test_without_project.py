@@ -81,7 +81,7 @@ def test_an_exported_kind_has_a_manifest_to_copy(tmp_path: Path, spec: Schema):
 
 
 @pytest.mark.parametrize("command", [f"{EXPORT} out", "build crds"])
-@pytest.mark.parametrize("settings", [None, "colour: red", "paths: {docs: a}"])
+@pytest.mark.parametrize("settings", [None, "colour: red", "paths: {docs: a}", "examples: [gone]"])
 def test_bad_settings_are_one_line_that_names_the_file(tmp_path: Path, command: str, settings: str | None):
     write(tmp_path, {"api.yml": settings} if settings else {})
 

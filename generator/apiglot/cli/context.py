@@ -25,6 +25,8 @@ class Run:
 
     def __init__(self, **options: Any) -> None:
         self.options = options
+        self.file_names: dict[str, str] = {}
+        """The names that errors use for the files of a temporary project, which the user never sees."""
 
     @property
     def quiet(self) -> bool:
@@ -77,6 +79,8 @@ class Run:
             if Path(source, FILE_NAME).is_file():
                 raise click.UsageError(f"{source} is a project, not a source. Pass it with --project.")
         settings = _read_settings(settings_file, source_locale, locales) | ({"title": title} if title else {})
+        if settings_file:
+            self.file_names[FILE_NAME] = str(settings_file)
         project = MemoryProject(sources, settings | ({"layout": layout} if layout else {}))
         self.print_status(project.status_lines)
         return project

@@ -14,6 +14,7 @@ from typing import Any
 
 import click
 
+from apiglot.cli.context import Run
 from apiglot.cli.exit_codes import BROKEN_PIPE, FAILED, INTERRUPTED
 from apiglot.errors import ApiglotError, explain_encoding_error
 from apiglot.file_plan import convert_os_error
@@ -58,6 +59,8 @@ class Commands(click.Group):
             with _exit_on_broken_pipe():
                 return super().invoke(ctx)
         except ApiglotError as error:
+            if run := ctx.find_object(Run):
+                error.where = run.file_names.get(error.where, error.where)
             click.echo(f"apiglot: {sanitize_line(str(error))}", err=True)
             ctx.exit(FAILED)
         except OSError as error:
