@@ -118,6 +118,36 @@ def test_one_run_forwards_pages_of_any_layout_to_their_kinds(tmp_path: Path):
     assert {"a.md": {"Kiln"}, "b.md": {"Wheel"}, "wheel-v1.md": {"Wheel"}} == kinds
 
 
+def test_a_page_about_a_part_of_a_kind_is_forwarded_by_its_numbered_folder(tmp_path: Path):
+    write(tmp_path, {"docs/1_kiln/2_door.md": "## Door\n"})
+
+    assert 0 == invoke("adopt docs/1_kiln/2_door.md crds").exit_code
+
+    adopted = yaml.safe_load(Path("apiglot-adopted.yaml").read_text())["pages"]
+    assert {"1_kiln/2_door.md": {"door": f"{GROUP}/v1/Kiln"}} == adopted
+
+
+def test_a_page_leads_to_the_kind_in_its_file_name_despite_a_copied_heading(tmp_path: Path):
+    write(tmp_path, {"docs/8_wheel.md": "## Kiln\n\n## WheelSpec\n"})
+
+    invoke("adopt docs/8_wheel.md crds")
+
+    adopted = yaml.safe_load(Path("apiglot-adopted.yaml").read_text())["pages"]
+    assert {f"{GROUP}/v1/Wheel"} == set(adopted["8_wheel.md"].values())
+
+
+def test_messages_name_the_teams_own_files_and_only_the_outermost_hidden_type(tmp_path: Path):
+    sample = f"apiVersion: {GROUP}/v1\nkind: Kiln\nmetadata: {{name: a}}\nspec: {{cone: 6}}\n"
+    write(tmp_path, {"api.yml": "{examples: [samples], hide: ['*.Wheel']}", "samples/kiln.yaml": sample})
+
+    output = invoke(f"{EXPORT} out --settings api.yml").output
+
+    assert "warning: samples/kiln.yaml:4: Kiln: spec.cone" in output
+    assert "  org.example.pottery.v1.Wheel\n" in output
+    assert "Wheel.spec" not in output
+    assert "apiglot.yml" not in output
+
+
 def test_a_page_without_a_kind_leaves_the_others_unadopted(tmp_path: Path):
     write(tmp_path, {"docs/a.md": "## Kiln\n", "docs/b.md": "## Install\n"})
 

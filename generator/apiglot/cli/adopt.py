@@ -46,7 +46,7 @@ def adopt(
     project's model, with the CRDs of a site that embeds the reference, or with SOURCE. The result is one YAML file for
     you to edit and commit. Builds and exports then forward each anchor of the old page to its new place.
 
-    Any other page whose headings or file name have a kind is forwarded to that kind. You can name several pages.
+    Any other page whose headings or path name a kind is forwarded to that kind. You can name several pages.
 
     \b
     Example:

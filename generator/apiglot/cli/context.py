@@ -118,6 +118,7 @@ def _read_settings(file: Path | None, source_locale: str, locales: tuple[str, ..
     from apiglot.config import parse_config
     from apiglot.model.encoding import decode_unicode
     from apiglot.model.yaml_reader import parse_yaml
+    from apiglot.workspace.samples import find_sample_files
 
     where = str(file)
     if file and not file.exists():
@@ -127,6 +128,10 @@ def _read_settings(file: Path | None, source_locale: str, locales: tuple[str, ..
     settings: dict[str, Any] = parse_yaml(text, where=where, error=ConfigError) or {}
     if "paths" in settings:
         raise ConfigError("`paths` needs a project; remove it, or run the command without SOURCE", where=where)
+    for entry in settings.get("examples") or ():
+        if not find_sample_files(Path(), entry):
+            advice = "give a path relative to the working directory"
+            raise ConfigError(f"examples: no YAML or JSON file at {entry!r}; {advice}", where=where)
 
     codes = tuple(dict.fromkeys((source_locale or stated[0], *stated[1:], *locales)))
     check_locales(codes, "--locale")

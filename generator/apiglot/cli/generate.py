@@ -213,29 +213,43 @@ def print_generation_notices(
     if {output.format for output in outputs} == {"source"} and not (with_site and project.config.site):
         return  # All of these are about pages.
 
+    from msgspec.structs import replace
+
     from apiglot.commands.checking.examples import check_examples
     from apiglot.commands.checking.rest_examples import CHECK, format_warning, list_warnings
     from apiglot.commands.checking.settings import find_unused_hide_rules
     from apiglot.commands.publishing.generating import find_misplaced_exports
     from apiglot.commands.publishing.old_links import find_unforwarded_pages
-    from apiglot.config import FILE_NAME
+    from apiglot.file_plan import relative_path
 
     for warning in (*find_misplaced_exports(root, outputs), *find_unforwarded_pages(project, root, outputs)):
         click.echo(sanitize_line(f"warning: {warning}"), err=True)
-    shown = project.visible
-    for hidden, nouns in ((shown.hidden, "types and fields"), (shown.hidden_requests, "operations and parameters")):
-        if hidden:
-            run.info(f"hidden by {FILE_NAME}: {len(hidden)} of the model's {nouns}")
-        for name in hidden:
-            run.info(f"  {name}")
+    _print_hidden(run, project)
     for line in find_unused_hide_rules(project) if project.config.hide else ():
         run.info(line)
     findings = list(check_examples(project))
     for finding in findings:
         if finding.check != CHECK:
-            click.echo(sanitize_line(f"warning: {format_warning(finding)}"))
+            # Without a project, a sample's path is relative to a temporary folder.
+            is_outside = project.reads_sources_directly and finding.file.startswith("../")
+            file = relative_path(project.root.resolve() / finding.file) if is_outside else finding.file
+            click.echo(sanitize_line(f"warning: {format_warning(replace(finding, file=file))}"))
     # A finding has no file in a run without a project.
     print_wrong_examples(list_warnings(project, findings), has_project=all(finding.file for finding in findings))
+
+
+def _print_hidden(run: Run, project: Project) -> None:
+    """List what the settings hide. A type stands for the types inside it, of which a CRD has hundreds."""
+    from apiglot.config import FILE_NAME
+
+    shown, settings = project.visible, "the settings" if project.reads_sources_directly else FILE_NAME
+    types = set(shown.hidden)
+    for hidden, nouns in ((shown.hidden, "types and fields"), (shown.hidden_requests, "operations and parameters")):
+        if hidden:
+            run.info(f"hidden by {settings}: {len(hidden)} of the model's {nouns}")
+        for name in hidden:
+            if name.rpartition(".")[0] not in types:
+                run.info(f"  {name}")
 
 
 def print_layout_hints(run: Run, project: Project, hints: Iterable[str], chosen: LayoutName | None) -> None:

@@ -21,7 +21,9 @@ from apiglot.model.types import GroupVersionKind, version_priority
 from apiglot.record import Record
 
 _Matches = Mapping[str, list[Match]]
-_UNKNOWN_LAYOUT = "has no Go types or CRDs, and no heading or file name that names a kind; pass a kind's old page"
+_UNKNOWN_LAYOUT = (
+    "has no Go types or CRDs, and no heading, file name or folder that names a kind; pass a kind's old page"
+)
 _WORD = re.compile(r"[A-Za-z0-9]+")
 
 
@@ -84,15 +86,19 @@ def match_old_page(page: Path, api: Api) -> MatchedPage:
 
 
 def _match_named_kinds(text: str, page: Path, api: Api) -> MatchedPage | None:
-    """Match a page of any layout. Each anchor leads to the kind that the last heading, or else the file, names."""
+    """Match a page of any layout. Each anchor leads to the kind that the last heading, or else the path, names."""
     kinds = _choose_versions(text, page, api)
-    named_by_file = "".join(word for word in _WORD.findall(page.stem) if not re.fullmatch(r"v\d\w*", word)).lower()
-    own = next((kind for name, kind in kinds.items() if name.lower() == named_by_file), None)
+    headings = list(iter_headings(parse_old_page(_mark_underlined_titles(text))))
+    own = _find_kind_in_name(page.stem, kinds)
+    if own and not any(own.kind in _WORD.findall(title) for _, title, _ in headings):
+        # A page is about the kind in its file name, even if a heading that was copied names another.
+        kinds = {own.kind: own}
+    own = own or _find_kind_in_name(page.parent.name, kinds)
 
     current = own
     forwards: list[Forward] = []
     found = {own} if own else set()
-    for _, title, anchors in iter_headings(parse_old_page(_mark_underlined_titles(text))):
+    for _, title, anchors in headings:
         words = _WORD.findall(title)
         named = next((kinds[word] for word in words if word in kinds), None)
         if named:
@@ -108,6 +114,12 @@ def _match_named_kinds(text: str, page: Path, api: Api) -> MatchedPage | None:
     if all(forward.target == INDEX for forward in forwards):
         forwards.append(Forward(anchors=(current.kind.lower(),), target=str(FieldPath(kind=current)), is_exact=True))
     return MatchedPage(types={}, forwards=tuple(forwards), matched=len(found), superseded=0, unmatched=())
+
+
+def _find_kind_in_name(name: str, kinds: Mapping[str, GroupVersionKind]) -> GroupVersionKind | None:
+    """Return the kind that a file or folder is named after, with or without a position and a version: `2_kiln-v1`."""
+    letters = "".join(word for word in _WORD.findall(name) if not re.fullmatch(r"\d+|v\d\w*", word)).lower()
+    return next((kind for kind in kinds.values() if kind.kind.lower() == letters), None)
 
 
 def _mark_underlined_titles(text: str) -> str:
