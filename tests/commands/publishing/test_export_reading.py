@@ -224,3 +224,17 @@ def test_a_compact_page_explains_its_stars_and_its_group_title_does_not_stutter(
 
 def test_the_page_of_a_type_that_other_kinds_use_keeps_its_url(tmp_path: Path):
     assert any("clay" in path for path in export(tmp_path, [twins()], "compact"))
+
+
+def test_a_cell_keeps_the_lists_of_a_go_comment_beside_the_values(tmp_path: Path):
+    boarding = text('Who may board:\n<ul>\n<li>\nOpen: anyone, as in {"class": "deck"}.\n</li>\n</ul>')
+    weather = text("In a storm:\n\n- Stay: wait | no refund.\n- Sail: leave.") | {"enum": ["Stay", "Sail"]}
+    choice = {"oneOf": [{"required": ["inline"]}, {"required": ["reference"]}]}
+    spec = obj(boarding=boarding, weather=weather, berth=obj(inline=text(), reference=text()) | choice)
+
+    page = read(export(tmp_path, [crd("Ferry", spec)], "compact")["pottery/ferry-v1.md"])
+
+    items = [item.text_content() for item in page.xpath("//td//li")]
+    assert ['Open: anyone, as in {"class": "deck"}.', "Stay: wait | no refund.", "Sail: leave."] == items
+    assert "Valid values: Stay, Sail" in page.text_content()
+    assert "Exactly one of inline, reference must be set" in page.text_content()
