@@ -8,6 +8,7 @@ import polib
 import pytest
 from apiglot.document.commonmark import translate_commonmark
 from apiglot.document.localize import Locale
+from apiglot.document.nodes import Outline
 from apiglot.i18n.built_in_labels import load_built_in_labels
 from apiglot.i18n.source_language import SourceLanguage
 from apiglot.i18n.translations import Translations
@@ -86,7 +87,8 @@ def test_an_untranslated_alert_has_the_label_of_its_source_language_if_apiglot_k
     translations = Translations("ja", built_in_labels=load_built_in_labels("ja"), source=SourceLanguage(locale=source))
     blocks = parse_description(WARNING).blocks
 
-    _, alert = translate_commonmark(blocks, Locale(translations, "ja"), frozenset(iter_texts(blocks)), keep_target)
+    outline = Outline(pages=(), partials=(), commonmark=frozenset(iter_texts(blocks)))
+    _, alert = translate_commonmark(blocks, Locale(translations, "ja"), outline, keep_target)
 
     assert f"{label} A booking cannot be moved." == plain_text(alert.text)
 

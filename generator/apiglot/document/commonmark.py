@@ -12,12 +12,13 @@ from typing import TYPE_CHECKING
 from msgspec.structs import replace
 
 from apiglot.document.alerts import has_alert, is_marker, mark_alerts
-from apiglot.document.nodes import Text
+from apiglot.document.nodes import Outline, Text
 from apiglot.i18n.texts import iter_descriptions
 from apiglot.model.api import Api
 from apiglot.model.syntax import is_commonmark_page, list_rest_sources
 from apiglot.text.blocks import Block, Fold, ListBlock, Paragraph, Quote, iter_texts, map_texts
-from apiglot.text.commonmark.inline import QUOTE, LinkResolver
+from apiglot.text.commonmark import CommonMark
+from apiglot.text.commonmark.inline import QUOTE, LinkResolver, list_images
 from apiglot.text.description import parse_description
 from apiglot.text.html_tags import is_only_block_tags
 
@@ -34,17 +35,31 @@ _RULE = re.compile(r">|([-=*_])\1{2,}")
 def find_commonmark_texts(api: Api) -> frozenset[str]:
     """Return the English texts that are CommonMark and may contain markup."""
     descriptions = (each.description for owner in api.definitions() for each in (owner, *owner.fields))
-    found = _select_texts(filter(_EVIDENCE.search, descriptions), _MARKUP)
-    if operations := tuple(each for each in api.discovery if each.is_rest):
-        sources, keys = list_rest_sources(api), {key for each in operations for key in each.parameters}
-        rest = Api(
-            sources=api.sources,
-            common=tuple(page for page in api.common if is_commonmark_page(page, sources)),
-            discovery=operations,
-            parameters=tuple(each for each in api.parameters if each.key in keys),
-        )
-        found |= _select_texts((each.text for each in iter_descriptions(rest)), _REST_MARKUP)
-    return found
+    return _select_texts(filter(_EVIDENCE.search, descriptions), _MARKUP) | _select_rest_texts(api)
+
+
+def find_illustrated_texts(api: Api, texts: Iterable[str]) -> frozenset[str]:
+    """Return those of some texts whose images are shown. In Kubernetes' and CRDs' descriptions, an image is a link."""
+    found = frozenset(filter(list_images, texts))
+    if not found:
+        return found
+    descriptions = (each.text for each in iter_descriptions(api) if isinstance(each.text, CommonMark))
+    return found & _select_texts(descriptions, _REST_MARKUP)
+
+
+def _select_rest_texts(api: Api) -> frozenset[str]:
+    operations = tuple(each for each in api.discovery if each.is_rest)
+    if not operations:
+        return frozenset()
+
+    sources, keys = list_rest_sources(api), {key for each in operations for key in each.parameters}
+    rest = Api(
+        sources=api.sources,
+        common=tuple(page for page in api.common if is_commonmark_page(page, sources)),
+        discovery=operations,
+        parameters=tuple(each for each in api.parameters if each.key in keys),
+    )
+    return _select_texts((each.text for each in iter_descriptions(rest)), _REST_MARKUP)
 
 
 def _select_texts(descriptions: Iterable[str], markup: re.Pattern[str]) -> frozenset[str]:
@@ -54,14 +69,15 @@ def _select_texts(descriptions: Iterable[str], markup: re.Pattern[str]) -> froze
 
 
 def translate_commonmark(
-    blocks: tuple[Block, ...], locale: Locale, texts: frozenset[str], resolve: LinkResolver
+    blocks: tuple[Block, ...], locale: Locale, outline: Outline, resolve: LinkResolver
 ) -> tuple[Block, ...]:
-    """Translate blocks, and rewrite the markup of those whose English is among `texts`."""
+    """Translate blocks, and rewrite the markup of those that the outline lists as CommonMark."""
+    texts = outline.commonmark
 
     def convert(source: Text) -> Text:
         if source.text not in texts:
             return locale.translate(source, None)
-        result = locale.translate(source, resolve)
+        result = locale.translate(source, resolve, has_images=source.text in outline.illustrated)
         if isinstance(result, Paragraph) and QUOTE.match(source.text) and not result.level:
             return replace(result, quoted=True)
         return result

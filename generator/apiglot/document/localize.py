@@ -120,35 +120,38 @@ class Locale:
             return self.translations.ui_plural(phrase.msgid, phrase.plural, phrase.count, phrase.context, **values)
         return self.translations.ui(phrase.msgid, phrase.context, **values)
 
-    def translate(self, source: Text, resolve: LinkResolver | None = None) -> Text:
+    def translate(self, source: Text, resolve: LinkResolver | None = None, *, has_images: bool = False) -> Text:
         """Return a text in this language, or in its source language if it has no published translation.
 
-        `resolve` is given if the text is CommonMark, and finds the pages that its relative links lead to.
+        `resolve` is given if the text is CommonMark, and finds the pages that its relative links lead to. Without
+        `has_images`, an image is a link.
         """
         if not source.text:
             return source
+        shows_images = has_images and self.shows_images
         if self.translations.is_native(source.text):
-            return replace(source, text=self._read(source, None, resolve))
+            return replace(source, text=self._read(source, None, resolve, shows_images=shows_images))
         found = self.translations.lookup(source.text, source.context)
+        translation = None if found.state == "fallback" else found.text
         return replace(
             source,
-            text=self._read(source, None if found.state == "fallback" else found.text, resolve),
+            text=self._read(source, translation, resolve, shows_images=shows_images),
             lang=language_tag(found.language) if found.state == "fallback" else "",
             msgid=source.text,
             state=found.state,
             origin=found.origin,
         )
 
-    def _read(self, source: Text, translation: str | None, resolve: LinkResolver | None) -> str:
+    def _read(self, source: Text, translation: str | None, resolve: LinkResolver | None, *, shows_images: bool) -> str:
         """Return a translation, or else the English, as its reader gets it."""
         text = source.text if translation is None else translation
         if resolve and isinstance(source, Paragraph) and source.level:
             text = text.strip("# ")
         if translation is None:
             text = settle_unspaced_bold(rewrite_urls(text, self.url_map))
-            return read_inline(text, resolve, None if self.shows_images else ()) if resolve else text
+            return read_inline(text, resolve, None if shows_images else ()) if resolve else text
         text = read_translation(
-            text, source.text, is_markdown=bool(resolve), resolve=resolve or keep_target, shows_images=self.shows_images
+            text, source.text, is_markdown=bool(resolve), resolve=resolve or keep_target, shows_images=shows_images
         )
         return rewrite_urls(text, self.url_map)
 
@@ -360,7 +363,7 @@ class Document:
 
     def _translate_blocks(self, blocks: tuple[Block, ...]) -> tuple[Block, ...]:
         if (result := self._blocks.get(blocks)) is None:
-            result = translate_commonmark(blocks, self.locale, self.outline.commonmark, self.resolve_link)
+            result = translate_commonmark(blocks, self.locale, self.outline, self.resolve_link)
             if any("://" in text for text in iter_texts(result)):
                 result = map_texts(result, self.locale.title_links)
             self._blocks[blocks] = result

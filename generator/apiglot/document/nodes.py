@@ -876,6 +876,8 @@ class Outline(Record, frozen=True, kw_only=True):
     redirects: tuple[Redirect, ...] = ()
     commonmark: frozenset[str] = frozenset()
     """The English texts whose markup, and that of their translations, is CommonMark."""
+    illustrated: frozenset[str] = frozenset()
+    """Those of them whose images are shown."""
     link_targets: tuple[tuple[str, str], ...] = ()
     """The places that those texts can link to. See `links.resolve_link`."""
     is_compact: bool = False

@@ -12,7 +12,7 @@ from apiglot.config import ConfigFile
 from apiglot.document import phrases
 from apiglot.document.anchors import anchor_id
 from apiglot.document.badges import CUSTOM_LEGEND, LEGEND, VERSION_LABELS, label_badges
-from apiglot.document.commonmark import find_commonmark_texts
+from apiglot.document.commonmark import find_commonmark_texts, find_illustrated_texts
 from apiglot.document.details import apply_contexts
 from apiglot.document.header import add_header
 from apiglot.document.home import choose_featured, name_release
@@ -139,11 +139,13 @@ class _OutlineBuilder:
         tags = TagSplitter({partial.name: partial.entry.details for partial in partials}, self._max_page_size)
         pages = tags.split(pages)
         redirects = (*build_redirects(self._api, self._sitemap, (page.src_uri for page in pages)), *tags.redirects)
+        commonmark = find_commonmark_texts(self._api)
         return Outline(
             pages=tuple(sorted(map(add_header, pages), key=lambda page: page.src_uri)),
             partials=partials,
             kinds=tuple(self._references.words()),
-            commonmark=find_commonmark_texts(self._api),
+            commonmark=commonmark,
+            illustrated=find_illustrated_texts(self._api, commonmark),
             link_targets=tuple(sorted(find_link_targets(self._api, pages).items())),
             is_compact=self._settings.layout == "compact",
             redirects=tuple(sorted(redirects, key=lambda redirect: redirect.uri)),

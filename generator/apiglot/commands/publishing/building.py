@@ -68,7 +68,7 @@ def describe_layout(project: ProjectState, site_dir: Path | None) -> Site:
 
 def list_image_hosts(project: ProjectState) -> tuple[str, ...]:
     """Return the sorted origins of the images that descriptions show."""
-    texts = project.outline.commonmark if project.config.texts.images else ()
+    texts = project.outline.illustrated if project.config.texts.images else ()
     urls = (url for text in texts for url in list_images(rewrite_urls(text, project.config.address_links)))
     return tuple(sorted({f"https://{urlsplit(url).netloc.lower()}" for url in urls}))
 
