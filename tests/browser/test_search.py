@@ -274,8 +274,8 @@ def test_missing_page_proposes_the_nearest_and_has_a_search(opened: Opener, loca
 def test_arrow_keys_lead_through_the_results_and_escape_closes_them(fresh: Searchable):
     shown = fresh("ko").page
     shown.keyboard.press("/")
-    shown.keyboard.type("csidriver")
-    shown.wait_for_selector(".md-search-result__item")
+    # The results of a partly typed query would be replaced, and lose the focus.
+    results(shown, "csidriver").groups.first.wait_for()
     shown.keyboard.press("ArrowDown")
 
     assert shown.evaluate("document.activeElement.href").endswith(f"ko/{DRIVER}")

@@ -108,7 +108,7 @@ def test_template_that_removes_the_example_changes_every_language(lamps):
     pages = (LAMP, OLD_LAMP, TIMER)
     assert {(locale, page, "changed", "template") for locale in LOCALES for page in pages} == list_pages(diff)
     assert {""} == {each["after"] for each in diff["passages"]}
-    assert 3 == sum("kind: Lamp" in each["before"] for each in diff["passages"])
+    assert len(LOCALES) * len((LAMP, OLD_LAMP)) == sum("kind: Lamp" in each["before"] for each in diff["passages"])
 
 
 def test_template_that_changes_only_markup_restyles_pages(lamps):
