@@ -246,3 +246,22 @@ def test_a_sample_string_matches_its_pattern():
 
     assert "AAA-0000" == sample_string(pattern)
     assert matches(pattern, "AAA-0000")
+
+
+@pytest.mark.parametrize(
+    ("rule", "schema", "name"),
+    [
+        ("self.metadata.name == 'cluster'", {}, "cluster"),
+        ("has(self.spec) || self.metadata.name in ['default', 'main']", {}, "default"),
+        ("self.metadata.name.size() < 20", {}, "example"),
+        ("true", {"pattern": "^cluster$"}, "cluster"),
+        ("true", {"enum": ["main"]}, "main"),
+        ("true", {"maxLength": 4}, "exam"),
+    ],
+)
+def test_a_kind_that_restricts_its_name_gets_an_allowed_one(rule, schema, name):
+    metadata = field("metadata", "m.ObjectMeta", other_rules=(Json({"properties": {"name": schema}}),))
+
+    manifest = parsed(definition("g.v1.Tree", metadata, validations=(Validation(rule=rule),)))
+
+    assert manifest["metadata"] == {"name": name}

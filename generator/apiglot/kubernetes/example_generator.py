@@ -9,6 +9,7 @@ from typing import Any
 
 from msgspec import UNSET
 
+from apiglot.kubernetes.cel_syntax import parse_literal, tokenize
 from apiglot.kubernetes.crossplane import choose_sample_parameters, find_parameter_types
 from apiglot.kubernetes.manifest_yaml import PLACEHOLDER, Commented, format_manifest, strip_comments
 from apiglot.kubernetes.metadata import is_custom_resource
@@ -26,6 +27,7 @@ _EMBEDDED_RESOURCE = {"apiVersion": "v1", "kind": "ConfigMap", "metadata": {"nam
 _MAX_FIELD_SETS = 60
 """How many combinations of fields to try for one object."""
 _MAX_ITEMS = 10
+_MAX_NAMES = 4
 _MAX_LENGTH = 256
 _MAX_DEPTH = 16
 _MAX_ATTEMPTS = 5_000
@@ -73,7 +75,11 @@ class _Generator:
     def manifests(self, resource: Resource) -> Iterator[dict[str, Any]]:
         kind = resource.definitions[0]
         self._parameter_types = find_parameter_types(filter(None, map(self._definitions.get, used_types(kind))))
-        return self._objects(kind, (kind.name,), manifest_header(resource))
+        header = manifest_header(resource)
+        names = list(islice(_iter_allowed_names(kind), _MAX_NAMES)) if "metadata" in header else []
+        for manifest in self._objects(kind, (kind.name,), header):
+            yield manifest
+            yield from (manifest | {"metadata": {"name": name}} for name in names)
 
     def _value(self, type_: Type, facts: Facts, parents: tuple[str, ...]) -> Any:
         """Return the first valid candidate, or UNSET."""
@@ -206,6 +212,23 @@ class _Generator:
                 if not self._validator.validate_value(fields["template"].type, NO_FACTS, labelled).unknown_fields:
                     return {"selector": selector, "template": labelled}
         return {}
+
+
+def _iter_allowed_names(kind: Definition) -> Iterator[str]:
+    """Yield the names that a kind's rules suggest. A singleton often accepts only `cluster` or `default`."""
+    for validation in kind.validations:
+        if "self.metadata.name" in validation.rule:
+            literals = map(parse_literal, tokenize(validation.rule))
+            yield from (literal for literal in literals if isinstance(literal, str))
+
+    for rule in (rule for field in kind.fields if field.name == "metadata" for rule in field.other_rules):
+        match rule.value:
+            case {"properties": {"name": {"enum": [str(name), *_]}}}:
+                yield name
+            case {"properties": {"name": {"pattern": str(pattern)}}}:
+                yield from filter(None, [sample_string(pattern)])
+            case {"properties": {"name": {"maxLength": int(length)}}}:
+                yield _NAME[:length]
 
 
 def _has_metadata(definition: Definition) -> bool:
