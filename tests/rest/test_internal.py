@@ -165,3 +165,12 @@ def test_hide_names_operations_and_parameters(tmp_path, hide):
 
     assert [True, False, False] == [word in pages for word in ("List plots", "Purge", "debugFlags")]
     assert "hide-unused" not in {each.check for each in Project.load(tmp_path).check(only=["model"])}
+
+
+def test_a_mark_on_a_code_sample_is_reported_as_having_no_effect(apiglot, tmp_path):
+    operation = {"responses": OK, "x-codeSamples": [{"lang": "Go", "source": "plots.List()"} | MARK]}
+    project = create_project(tmp_path, describe_api({"/plots": {"get": operation}}))
+
+    result = apiglot("--project", project, "import")
+
+    assert "x-codeSamples/0: x-internal has no effect here, so this part is published" in result.output

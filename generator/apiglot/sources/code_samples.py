@@ -5,6 +5,7 @@ from __future__ import annotations
 from typing import Any
 
 from apiglot.model.api import CodeSample
+from apiglot.sources.keywords import INTERNAL, read_mark
 from apiglot.sources.options import ReadContext
 from apiglot.sources.position import Position
 from apiglot.sources.references import Resolver
@@ -24,7 +25,10 @@ def read_code_samples(
             continue
         for index, stated in enumerate(listed):
             try:
-                samples.append(_read_sample(resolver.find_value(stated), resolver))
+                sample = resolver.find_value(stated)
+                samples.append(_read_sample(sample, resolver))
+                if read_mark(sample.get(INTERNAL)):
+                    context.omit_keys([INTERNAL], at.child(key).child(index))
             except ValueError as error:
                 context.omit("bad-sample", key, str(error), at.child(key).child(index))
     return tuple(dict.fromkeys(samples))
