@@ -7,7 +7,9 @@ each of them. A refusal hides the files after it, so the refused ones are moved 
 import ast
 import posixpath
 import shutil
+from concurrent.futures import ThreadPoolExecutor
 from contextlib import chdir
+from functools import partial
 from pathlib import Path
 
 import pytest
@@ -83,8 +85,10 @@ SCRATCH_WRITERS = {
 
 
 def invoke(folder, command):
-    with chdir(folder):
-        return CliRunner().invoke(main, command.split(), catch_exceptions=False)
+    run = partial(CliRunner().invoke, main, command.split(), catch_exceptions=False)
+    with chdir(folder), ThreadPoolExecutor(1) as pool:
+        # `translate` starts an event loop, and Playwright leaves one running in the main thread.
+        return pool.submit(run).result() if command.startswith("translate") else run()
 
 
 def succeed(folder, command):

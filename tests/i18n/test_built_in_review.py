@@ -154,7 +154,9 @@ def test_accepting_a_copy_does_not_hide_a_translation_that_was_shared_later(lamp
 @pytest.mark.parametrize("domain", ["archive", "old"])
 def test_a_translation_from_another_branch_wins_over_a_copy(lamps, domain):
     run(lamps, "update", "--review", "Lamp")
-    own = Entry(msgid=LIST, msgstr="Перелік {kind}.", flags=("fuzzy",))
+    # The reference tells the catalog of a former group from a user's copy.
+    references = ("model/old/lamp-v1.yaml",) if domain == "old" else ()
+    own = Entry(msgid=LIST, msgstr="Перелік {kind}.", flags=("fuzzy",), references=references)
     catalog = Catalog(domain=domain, header=(FORMAT_HEADER,), entries=(own,))
     po_file(lamps, "uk", domain).write_text(format_po(catalog), encoding="utf-8")
 

@@ -36,6 +36,7 @@ LAYOUT = [
     "tag_group",
     "tag_groups",
     "commonmark",
+    "illustrated",
     "link_targets",
     "is_rest",
     "is_compact",
