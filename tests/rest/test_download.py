@@ -116,7 +116,10 @@ def test_a_copy_has_no_comment_unknown_key_or_unused_component(tmp_path):
     [
         ("Ціна <!-- zq --> `<!-- а -->`", "Ціна  `<!-- а -->`"),
         ("```xml\n<!-- a -->\n```\n<!-- `zq` -->", "```xml\n<!-- a -->\n```"),
-        ("Text\n\n[//]: # (zq)\n\n[a]: https://example.com", "Text\n\n\n\n[a]: https://example.com"),
+        ("[A]\n\n[//]: # (zq)\n\n[a]: https://example.com", "[A]\n\n\n\n[a]: https://example.com"),
+        ("Ціна\n\n[zq]: https://example.com/zq 'zq'\n[b]: /zq", "Ціна"),
+        ("Text\n[a]: https://example.com", "Text\n[a]: https://example.com"),
+        ("[Beta]: Experimental.\n\n```\n[a]: /b\n```", "[Beta]: Experimental.\n\n```\n[a]: /b\n```"),
         ("Text\n\n<!-- zq\n\nzq", "Text"),
         ("Starts with <!-- only", "Starts with <!-- only"),
     ],

@@ -14,11 +14,13 @@ _COMMENT = re.compile(
     rb"""|^[ >]*\[[^\]\n]+\]: *(?:#|<>) +["'(][^\n]*""",  # `[//]: # (note)` defines a link that nothing uses.
     re.DOTALL | re.MULTILINE,
 )
+_DEFINITION = re.compile(rb"^ {0,3}(\[[^\]^\n]+\]): *\S*/[^\n]*", re.MULTILINE)
 _SIGN = re.compile(r"<!--|\]: *(?:#|<>) ")
 
 
 def remove_comments(text: str) -> str:
     """Return CommonMark without its comments. Those in code spans and fenced blocks are text, and stay."""
+    text = _remove_unused_definitions(text)
     if not _SIGN.search(text):
         return text
     content = text.encode()
@@ -30,6 +32,21 @@ def remove_comments(text: str) -> str:
         parts.append(content[done : comment.start()])
         done = comment.end()
     return b"".join((*parts, content[done:])).decode().strip("\n") if parts else text
+
+
+def _remove_unused_definitions(text: str) -> str:
+    """No page shows the URL of a link definition that nothing refers to."""
+    if "]:" not in text:
+        return text
+    content = text.encode()
+    blocks = [(span["start"], span["end"]) for _, span in pyromark.events_with_range(text)]
+
+    def keep_if_used(match: re.Match[bytes]) -> bytes:
+        is_text = any(start <= match.start(1) < end for start, end in blocks)
+        return match[0] if is_text or text.casefold().count(match[1].decode().casefold()) > 1 else b""
+
+    kept = _DEFINITION.sub(keep_if_used, content)
+    return text if kept == content else kept.decode().strip("\n")
 
 
 def _iter_code_ranges(text: str) -> Iterator[tuple[int, int]]:
