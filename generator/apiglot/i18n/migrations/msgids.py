@@ -82,7 +82,7 @@ def migrate_catalogs(catalogs: Catalogs, load_api: Callable[[], Api], splits: Sp
             files = _LocaleMigration(files, catalogs.glossary(locale)).apply(find_changes())
         if has_quoted_lines(files, catalogs.pots):
             files = _LocaleMigration(files, catalogs.glossary(locale)).join_quotes(find_quotes(), is_late=is_late)
-        if _may_have_old_rest_messages(files, catalogs.pots):
+        if _has_unmigrated_translations(files, catalogs.pots, has_commonmark_messages):
             is_upgraded = any(map(has_commonmark_messages, catalogs.pots))
             files = _LocaleMigration(files, catalogs.glossary(locale)).reparse(find_reparsed(), is_late=is_upgraded)
         migrated += files
@@ -91,23 +91,18 @@ def migrate_catalogs(catalogs: Catalogs, load_api: Callable[[], Api], splits: Sp
 
 def _has_first_format(files: Iterable[Catalog], pots: Sequence[Catalog]) -> bool:
     """Tell an upgrade from an author who adds "Defaults to 5.", which must make the translation outdated as usual."""
-    if not expects_first_format(pots):
-        return False
-    current = {key for pot in pots if read_format(pot) for key in pot.by_key}
+    return expects_first_format(pots) and _has_unmigrated_translations(files, pots, read_format)
+
+
+def _has_unmigrated_translations(
+    files: Iterable[Catalog], pots: Sequence[Catalog], is_migrated: Callable[[Catalog], object]
+) -> bool:
+    """Return whether a file of an older format translates a message that no migrated POT file has."""
+    current = {key for pot in pots if is_migrated(pot) for key in pot.by_key}
     return any(
         entry.msgstr and key not in current
         for catalog in files
-        if catalog.domain not in {UI, ARCHIVE} and not read_format(catalog)
-        for key, entry in catalog.by_key.items()
-    )
-
-
-def _may_have_old_rest_messages(files: Iterable[Catalog], pots: Sequence[Catalog]) -> bool:
-    current = {key for pot in pots if has_commonmark_messages(pot) for key in pot.by_key}
-    return any(
-        entry.msgstr and key not in current
-        for catalog in files
-        if catalog.domain not in {UI, ARCHIVE} and not has_commonmark_messages(catalog)
+        if catalog.domain not in {UI, ARCHIVE} and not is_migrated(catalog)
         for key, entry in catalog.by_key.items()
     )
 
