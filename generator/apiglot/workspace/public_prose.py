@@ -9,6 +9,7 @@ from apiglot.model.hiding import Visible
 from apiglot.model.withholding import find_filtered_values
 from apiglot.sources.prose.places import REF, Node, Place, ProseDocument, split_request
 from apiglot.sources.prose.withholding import InternalParts
+from apiglot.text.commonmark import copy_syntax
 from apiglot.text.description import strip_internal_notes
 from apiglot.workspace.abridging import hide_parts
 from apiglot.workspace.source_prose import Prose, SourceProse
@@ -79,7 +80,6 @@ class PublicProse(SourceProse):
     def _read(self, place: Place, document: ProseDocument) -> Prose:
         prose = super()._read(place, document)
         if self._project.config.texts.drop_internal and place.owner.kind not in _OVERVIEW:
-            # The class of a text tells its syntax.
-            english = type(prose.english)(strip_internal_notes(prose.english))
+            english = copy_syntax(prose.english, strip_internal_notes(prose.english))
             return prose if english == prose.english else Prose(place, english)
         return prose

@@ -37,11 +37,9 @@ def require_no_patches(project: ProjectState, source: str) -> None:
 
 
 def _describe_facts(api: Api, source: str) -> Any:
-    operations = tuple(each for each in api.discovery if each.source == source)
-    keys = {key for operation in operations for key in operation.parameters}
-    parameters = tuple(each for each in api.parameters if each.key in keys)
-    types = tuple(page.definitions for page in api.common if page.source == source)
-    return _omit_texts((operations, parameters, types, tuple(each for each in api.sources if each.name == source)))
+    own = _select_source(api, source)
+    types = tuple(page.definitions for page in own.common)
+    return _omit_texts((own.discovery, own.parameters, types, own.sources))
 
 
 def _omit_texts(value: Any) -> Any:
