@@ -123,9 +123,9 @@ def _keep_line_breaks(line: str, original: str) -> str:
         return line
     parts: list[str] = []
     done = 0
-    for end, line_break in zip(accumulate(counts), pieces[1::2], strict=False):
+    for count, end, line_break in zip(counts, accumulate(counts), pieces[1::2], strict=False):
         stop = done
-        for sentence in sentences[end - counts[len(parts) // 2] : end]:
+        for sentence in sentences[end - count : end]:
             stop = line.index(sentence, stop) + len(sentence)
         # A line that starts with a sign or a digit could start a block.
         is_safe = line[stop:].lstrip()[:1].isalpha()
