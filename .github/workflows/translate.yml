@@ -54,6 +54,7 @@ jobs:
       BASE: ${{ github.ref_name }}
       BRANCH: ${{ inputs.branch }}
       GH_REPO: ${{ github.repository }}
+      REGENERATED: Regenerate the translated pages and documents
     steps:
       - uses: actions/checkout@de0fac2e4500dabe0009e67214ff5f5447ce83dd # v6.0.2
         with:
@@ -108,11 +109,26 @@ jobs:
           git config merge.po.driver "python -P -m apiglot.commands.translating.merge_driver %O %A %B %P"
           git config merge.pot.driver "cp %B %A"
           printf '%s\n' '*.po merge=po' '*.pot merge=pot' >> "$(git rev-parse --git-path info/attributes)"
+          # `generate` fails if a reviewer has typed into a translated document.
+          has_no_edits() {
+            local copy && copy=$(mktemp -d "$RUNNER_TEMP/apiglot-XXXXXX")
+            git worktree add --quiet --detach "$copy" HEAD && (cd "$copy/$(git rev-parse --show-prefix)" && apiglot generate --quiet)
+          }
           if ! git merge --quiet --no-edit "$base"; then
             # A catalog that only one side still has is kept, so that `apiglot update` can move or archive its texts.
             git status --porcelain -z | while IFS= read -r -d '' line; do
               case $line in UD*.po | DU*.po | UD*.pot | DU*.pot) git add -- ":(top,literal)${line:3}" ;; esac
             done
+            # Generated files start again from the default branch, all together, since some have checksums of others.
+            git log --no-merges --no-renames --fixed-strings --grep="$REGENERATED" --format= --name-only -z "$base..HEAD" |
+              sort -zu > "$RUNNER_TEMP/apiglot-generated"
+            git diff --name-only --diff-filter=U -z | sort -zu > "$RUNNER_TEMP/apiglot-conflicts"
+            if [ -n "$(comm -z -12 "$RUNNER_TEMP"/apiglot-{generated,conflicts} | tr -d '\0')" ] && has_no_edits; then
+              while IFS= read -r -d '' file; do
+                git rm --quiet --force --ignore-unmatch -- ":(top,literal)$file"
+                if git cat-file -e "$base:$file" 2> /dev/null; then git checkout --quiet "$base" -- ":(top,literal)$file"; fi
+              done < "$RUNNER_TEMP/apiglot-generated"
+            fi
             if ! git commit --quiet --no-edit; then
               echo "::error::$BRANCH cannot be merged with $BASE, and was not changed. Resolve the conflict on that branch."
               exit 1
@@ -137,8 +153,27 @@ jobs:
             git commit --quiet --message "Draft translations"
             echo "publish=true" >> "$GITHUB_OUTPUT"
           fi
+      - name: Regenerate the outputs
+        id: generate
+        env:
+          STATE: ${{ steps.find.outputs.state }}
+        run: |
+          list_changes() { git ls-files -z --modified --others --exclude-standard -- :/ | sort -zu; }
+          list_changes > "$RUNNER_TEMP/apiglot-before"
+          if ! apiglot generate --quiet; then
+            echo "::warning::apiglot generate failed, so the pull request has only the catalogs."
+            exit 0
+          fi
+          # Whatever git does not ignore is a committed output. It can be outside the project's directory.
+          list_changes | comm -z -13 "$RUNNER_TEMP/apiglot-before" - | xargs -0 -r git --literal-pathspecs add --
+          if ! git diff --cached --quiet; then
+            git commit --quiet --message "$REGENERATED"
+            [ "$STATE" = CLOSED ] || echo "publish=true" >> "$GITHUB_OUTPUT"
+          fi
       - name: Open or update the pull request
-        if: steps.merge.outputs.publish == 'true' || steps.draft.outputs.publish == 'true'
+        if: >-
+          steps.merge.outputs.publish == 'true' || steps.draft.outputs.publish == 'true'
+          || steps.generate.outputs.publish == 'true'
         env:
           GH_TOKEN: ${{ secrets.token || github.token }}
           TIP: ${{ steps.find.outputs.tip }}

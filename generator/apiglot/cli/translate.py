@@ -65,7 +65,7 @@ def _parse_request_options(_context: click.Context, _option: click.Parameter, pa
     "--redo",
     multiple=True,
     metavar="PATTERN",
-    help="Also replace the unedited drafts that a pattern of `update` selects. Can be repeated.",
+    help="Also replace the unedited or deleted drafts that a pattern of `update` selects. Can be repeated.",
 )
 @report_format_option("text", "markdown")
 @click.option("--dry-run", is_flag=True, help="Count the messages and words; send and write nothing.")
@@ -146,6 +146,7 @@ def _create_progress_log(run: Run) -> Callable[[str, int, int], None]:
 
 def _print_results(run: Run, project: Project, finished: list[tuple[TranslationReport, int]], form: str) -> None:
     from apiglot.commands.translating.draft_summary import format_draft_summary
+    from apiglot.commands.translating.draft_tasks import count_deleted_drafts
 
     reports = [report for report, _ in finished]
     if reports and form == "markdown":
@@ -157,6 +158,8 @@ def _print_results(run: Run, project: Project, finished: list[tuple[TranslationR
 
     for report, total in finished:
         run.info(f"{report.locale}: {_summarize(report, total)}")
+        if deleted := count_deleted_drafts(project, report.locale):
+            run.info(f"{report.locale}: left out {format_count(deleted, 'deleted draft')}; --redo asks for new ones")
     if any(report.usage.requests for report in reports):
         run.info(_describe_usage(reports))
 

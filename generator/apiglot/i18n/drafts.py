@@ -102,5 +102,5 @@ def _find_objection(entry: Entry, context: Context, limits: LengthLimits, *, all
         return f"failed the check {error.check}; see `apiglot check --only catalogs`", error.advice
 
     doubts = [f"{each.name}: {each.advice}" for each in findings if each.check in CONTENT_CHECKS]
-    doubts += [line.removeprefix(DOUBTFUL) for line in entry.notes.split("\n") if line.startswith(DOUBTFUL)]
+    doubts += entry.doubts
     return (_REASONS["doubtful"], doubts[0]) if doubts and not allow_doubts else ("", "")

@@ -25,6 +25,12 @@ EntryState = Literal["untranslated", "draft", "incomplete", "outdated", "doubtfu
 PROPOSED_FROM = "Proposed from "
 DOUBTFUL = "Doubtful: "
 DRAFT = "Unreviewed draft"
+REVISED = f"{DRAFT}; revised after the source text changed."
+"""The previous msgid of such a draft is for its reviewer to compare, and does not make it outdated."""
+EARLIER_SOURCE = f"{DRAFT}; earlier English: "
+EARLIER_TRANSLATION = f"{DRAFT}; earlier translation: "
+"""These two quote the person's translation that a model's draft replaced."""
+DELETED_DRAFT = "Draft deleted. Remove this comment to get a new one."
 OUTDATED = "Outdated: this was translated from a different English text."
 BUILT_IN_COPY = "Copy of built-in translation "
 SENTENCE_DRAFT = "Draft from known sentences "
@@ -37,6 +43,7 @@ STATUS_NOTES = (
     PROPOSED_FROM,
     DOUBTFUL,
     DRAFT,
+    DELETED_DRAFT,
     OUTDATED,
     BUILT_IN_COPY,
     SENTENCE_DRAFT,
@@ -121,11 +128,24 @@ class Entry(Record, frozen=True, kw_only=True, gc=False):
             return "untranslated"
         if not self.fuzzy:
             return "translated"
-        if self.previous not in {"", self.msgid} or self.has_note(OUTDATED) or self.has_note(MAYBE_OUTDATED):
+        has_other_source = self.previous not in {"", self.msgid} and not self.has_note(REVISED)
+        if has_other_source or self.has_note(OUTDATED) or self.has_note(MAYBE_OUTDATED):
             return "outdated"
         if self.has_note(DOUBTFUL):
             return "incomplete" if self.has_note(INCOMPLETE) else "doubtful"
         return "unverified" if not self.previous and self.has_note(PROPOSED_FROM) else "draft"
+
+    @property
+    def is_deleted_draft(self) -> bool:
+        """Whether someone has deleted the text of a draft for this msgid, and left its comment."""
+        if self.has_text or self.has_note(OUTDATED):
+            return False
+        return any(map(self.has_note, (DELETED_DRAFT, DRAFT, SENTENCE_DRAFT)))
+
+    @property
+    def doubts(self) -> list[str]:
+        """The reasons to read a draft with care."""
+        return self.read_notes(DOUBTFUL)
 
     @property
     def remarks(self) -> tuple[str, ...]:
@@ -141,6 +161,10 @@ class Entry(Record, frozen=True, kw_only=True, gc=False):
     def has_note(self, prefix: str) -> bool:
         """Return whether a line of the translator's comment starts with the prefix."""
         return self.notes.startswith(prefix) or f"\n{prefix}" in self.notes
+
+    def read_notes(self, prefix: str) -> list[str]:
+        """Return the rest of each comment line that starts with the prefix."""
+        return [line.removeprefix(prefix) for line in self.notes.split("\n") if line.startswith(prefix)]
 
     def with_notes(self, *lines: str) -> Entry:
         """Return a copy whose translator's comment also has these lines."""

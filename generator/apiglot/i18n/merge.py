@@ -30,7 +30,17 @@ from apiglot.i18n.archive import (
 from apiglot.i18n.built_in_review import make_copy
 from apiglot.i18n.catalogs import Layout, message_flags
 from apiglot.i18n.cosmetic import carry_translation
-from apiglot.i18n.entries import DOUBTFUL, DRAFT, MAYBE_OUTDATED, OUTDATED, WRITTEN_FOR, Catalog, Entry, MessageKey
+from apiglot.i18n.entries import (
+    DELETED_DRAFT,
+    DOUBTFUL,
+    DRAFT,
+    MAYBE_OUTDATED,
+    OUTDATED,
+    WRITTEN_FOR,
+    Catalog,
+    Entry,
+    MessageKey,
+)
 from apiglot.i18n.formats import describe_upgrade
 from apiglot.i18n.late_files import find_late_predecessors
 from apiglot.i18n.messages import Message
@@ -304,8 +314,8 @@ class _LocaleMerge:
         if entry.has_text and entry.msgid_plural and entry.msgid_plural != message.msgid_plural:
             entry = entry.as_fuzzy().with_notes(OUTDATED)
         fuzzy = entry.has_text and entry.fuzzy
-        if entry.has_status and not entry.has_text:
-            entry = entry.without_notes(OUTDATED, DOUBTFUL, DRAFT, WRITTEN_FOR)
+        if entry.has_status:
+            entry = _refresh_status(entry)
         foreign = (flag for flag in entry.flags if flag not in MANAGED_FLAGS and flag != "fuzzy")
         self._placed[message.key] = Entry(
             msgid=message.msgid,
@@ -340,6 +350,14 @@ class _LocaleMerge:
             self._outcomes["archived"].append(entry.msgid)
         if not (is_redundant(entry, stored) or (is_inherited and is_unedited_machine_draft(entry))):
             self._archive.add(entry)
+
+
+def _refresh_status(entry: Entry) -> Entry:
+    """Remove the status lines that no longer apply. Those of a model's deleted draft become one that says so."""
+    if entry.has_text:
+        return entry.without_notes(DELETED_DRAFT)
+    deletion = DELETED_DRAFT if entry.is_deleted_draft and entry.has_note(DRAFT) else ""
+    return entry.without_notes(OUTDATED, DOUBTFUL, DRAFT, WRITTEN_FOR).with_notes(deletion)
 
 
 def _join_outdated(parts: list[Entry]) -> Entry:

@@ -12,7 +12,7 @@ from typing import Literal, NamedTuple
 
 from msgspec.structs import replace
 
-from apiglot.i18n.entries import OUTDATED, PROPOSED_FROM, WRITTEN_FOR, Entry
+from apiglot.i18n.entries import DOUBTFUL, OUTDATED, PROPOSED_FROM, WRITTEN_FOR, Entry
 from apiglot.i18n.supplied import checksum_text, is_supplied
 
 Author = Literal["reviewer", "person", "model"]
@@ -58,6 +58,19 @@ def is_unedited_machine_draft(entry: Entry) -> bool:
     return provenance is not None and provenance.author == "model"
 
 
+def end_doubts_if_edited(entry: Entry) -> Entry:
+    """Return an entry without the doubts about a text that it no longer has.
+
+    Those precede the record. A doubt below it is a reviewer's own.
+    """
+    record = _RECORD.search(entry.notes) if entry.has_note(DOUBTFUL) else None
+    if record is None or read_provenance(entry) is not None:
+        return entry
+    above = entry.notes[: record.start()].splitlines(keepends=True)
+    kept = "".join(line for line in above if not line.startswith(DOUBTFUL))
+    return replace(entry, notes=kept + entry.notes[record.start() :])
+
+
 def mark_outdated(entry: Entry) -> Entry:
     """Return an entry for the message that replaces it: fuzzy, and with a record of the English that it had."""
     if entry.state == "outdated":
@@ -72,7 +85,7 @@ def mark_outdated(entry: Entry) -> Entry:
 
 
 def carry_record(entry: Entry, carried: Entry) -> Entry:
-    """Return `carried`, which is `entry` adapted to a cosmetic change of its msgid, with the same origin."""
+    """Return `carried`, which is `entry` after a cosmetic change of its msgid or its text, with the same origin."""
     provenance = read_provenance(entry)
     if provenance is None or not provenance.english:
         return carried

@@ -11,7 +11,7 @@ from typing import NamedTuple
 
 from msgspec.structs import replace
 
-from apiglot.i18n.entries import INCOMPLETE, KNOWN_SENTENCE, SENTENCE_DRAFT, Catalog, Entry, MessageKey
+from apiglot.i18n.entries import DELETED_DRAFT, INCOMPLETE, KNOWN_SENTENCE, SENTENCE_DRAFT, Catalog, Entry, MessageKey
 from apiglot.i18n.messages import FLAG
 from apiglot.i18n.passages import Finder, Match, describe_case, digest_text, find_match
 from apiglot.i18n.sentences import join_sentences, pair_sentences
@@ -71,11 +71,11 @@ def add_sentence_drafts(catalog: Catalog, memory: SentenceMemory, inherited: Con
     """Give each untranslated entry a draft from its known sentences, and bring unedited drafts up to date.
 
     The `inherited` messages have a shared or built-in translation, and need no draft. An entry whose draft a translator
-    deleted stays empty until there is a different one.
+    deleted stays empty until there is a different one, or for good if a model wrote it.
     """
 
     def draft(entry: Entry) -> Entry:
-        if entry.has_text and not is_unedited_sentence_draft(entry):
+        if entry.has_note(DELETED_DRAFT) or (entry.has_text and not is_unedited_sentence_draft(entry)):
             return entry
         empty = clear_supplied(entry).without_notes(SENTENCE_DRAFT)
         if entry.key in inherited or not _is_plain_description(entry, catalog):

@@ -19,6 +19,7 @@ from apiglot.i18n.displacement import MARKS, trace_displacement
 from apiglot.i18n.english_copies import clear_english_copies
 from apiglot.i18n.entries import INCOMPLETE, MAYBE_OUTDATED, OUTDATED, STAND_IN, WRITTEN_FOR, Catalog, Entry
 from apiglot.i18n.headers import primary_language, read_source_locale
+from apiglot.i18n.provenance import end_doubts_if_edited
 from apiglot.i18n.supplied import checksum_text
 from apiglot.i18n.texts import ARCHIVE
 
@@ -52,7 +53,7 @@ def interpret_entry(stored: Entry) -> Entry:
     is_unconfirmed = entry.fuzzy and entry.has_note(STAND_IN)
     if entry.has_text and (is_misplaced or is_unconfirmed):
         entry = entry.without_notes(WRITTEN_FOR).as_fuzzy().with_notes(MAYBE_OUTDATED)
-    return entry.without_notes(STAND_IN) if entry.notes else entry
+    return end_doubts_if_edited(entry.without_notes(STAND_IN)) if entry.notes else entry
 
 
 def prepare_entries(catalog: Catalog, stored: Catalog | None) -> Catalog:

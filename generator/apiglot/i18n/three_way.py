@@ -88,7 +88,7 @@ def _merge_entry(base: Entry | None, ours: Entry, theirs: Entry) -> Entry:
 
 def _rank(base: Entry | None, entry: Entry) -> tuple[bool, ...]:
     """Order the versions of an entry. An unrevised outdated text is there only because the English changed."""
-    is_persons_work = _is_persons_change(base, entry) and not needs_draft(entry)
+    is_persons_work = entry.is_deleted_draft or (_is_persons_change(base, entry) and not needs_draft(entry))
     return entry.translated, is_persons_work, has_own_text(entry), entry.has_text
 
 

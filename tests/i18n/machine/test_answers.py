@@ -1,5 +1,7 @@
 """An answer that is no translation is refused in any script, and a name or command may stay as it is."""
 
+import json
+
 import pytest
 from apiglot.i18n.checks.finding import Context
 from apiglot.i18n.checks.length import LengthLimits
@@ -25,10 +27,21 @@ ENGLISH_ANSWERS = {
 }
 
 
+REQUEST = {
+    "api": "API reference; Book crossings between the islands.; ferry.example.com",
+    "context": "Crossing.berth (string)",
+    "glossary": [{"term": "car deck", "use": "Autodeck", "note": "Nur für das unterste Deck der Fähre."}],
+    "similar": [{"english": "Harbour dues per tonne", "translation": "Hafengebühren pro Tonne"}],
+    "before": {"english": "Gangway opens: sunrise."},
+}
+STYLE = "Schreiben Sie kurze Sätze, etwa „Der Liegeplatz der Fähre“."
+CHAT = [{"role": "system", "content": f"Translate.\n{STYLE}"}, {"role": "user", "content": json.dumps(REQUEST)}]
+
+
 def check(locale, english, reply, memory=None):
     entry = Entry(msgid=english, comment="Crossing.berth (string)")
     checker = AnswerChecker(Context(locale=locale), LengthLimits(), memory or TranslationMemory())
-    return checker.check(parse_answer(reply, entry), entry)
+    return checker.check(parse_answer(reply, entry), entry, CHAT)
 
 
 @pytest.mark.parametrize("locale", ["de", "nl", "tr", "vi", "sw", "uk", "ja", "ar", "ka"])
@@ -47,6 +60,46 @@ def check(locale, english, reply, memory=None):
 def test_english_and_an_echo_of_the_request_are_rejected(locale, english, reply):
     with pytest.raises(RejectedError):
         check(locale, english, reply)
+
+
+@pytest.mark.parametrize(
+    "reply",
+    [
+        REQUEST["api"],
+        "API reference",
+        "ferry.example.com",
+        "Crossing.berth",
+        "car deck",
+        "Harbour dues per tonne.",
+        "gangway opens",
+        REQUEST["glossary"][0]["note"],
+        STYLE,
+        f"{GERMAN[BERTH]} (API reference)",
+    ],
+)
+def test_any_part_of_the_request_is_rejected(reply):
+    with pytest.raises(RejectedError, match="repeats the request"):
+        check("de", BERTH, reply)
+
+
+@pytest.mark.parametrize(
+    ("english", "reply"),
+    [
+        ("The ferry's berth", "Der Liegeplatz der Fähre"),
+        ("The deck for the cars", "Autodeck"),
+        ("The host ferry.example.com.", "Der Host ferry.example.com."),
+        ("Ton", "Tonne"),
+    ],
+)
+def test_an_answer_may_share_names_and_advised_wordings_with_the_request(english, reply):
+    assert check("de", english, reply).entry.msgstr == reply
+
+
+def test_the_title_of_the_api_is_not_stored_as_a_draft(ferry, server):
+    server.translate = lambda message: message["api"].partition(";")[0] if message["text"] == BERTH else "Ja"
+
+    assert f"{BERTH!r}: the reply repeats the request" in translate(ferry, server, code=1)
+    assert not read_german(ferry)[BERTH].has_text
 
 
 @pytest.mark.parametrize(
@@ -94,7 +147,7 @@ def test_english_with_few_function_words_is_recognized_by_the_words_of_the_api()
     checker = AnswerChecker(context, LengthLimits(), TranslationMemory())
 
     with pytest.raises(RejectedError, match="still English"):
-        checker.check("Passengers board ferries at piers.", Entry(msgid=BERTH))
+        checker.check("Passengers board ferries at piers.", Entry(msgid=BERTH), CHAT)
 
 
 def test_an_answer_that_copies_an_example_is_doubted():

@@ -25,7 +25,7 @@ from tests.i18n.ferry import (
     set_machine,
     teach_german,
 )
-from tests.i18n.projects import edit_entry, po_file, run
+from tests.i18n.projects import configure, edit_entry, po_file, run
 
 pytestmark = [pytest.mark.slow, pytest.mark.skipif(not shutil.which("jq"), reason="jq is not installed")]
 
@@ -104,7 +104,10 @@ class Repository:
     def _run_step(self, step, values):
         output = self.folder / "output"
         output.write_text("")
-        environment = {name: values.get(value.strip("${} "), "") for name, value in (JOB["env"] | step["env"]).items()}
+        environment = {
+            name: values.get(value.strip("${} "), "") if value.startswith("${{") else value
+            for name, value in (JOB["env"] | step["env"]).items()
+        }
         environment |= {
             "PATH": f"{self.folder / 'bin'}:{Path(sys.executable).parent}:{os.environ['PATH']}",
             "GITHUB_OUTPUT": str(output),
@@ -158,6 +161,10 @@ def test_one_pull_request_follows_two_merges_and_keeps_a_reviewers_edits(reposit
     assert read_german(branch, "archive")[PETS].msgstr == "Tiere dürfen auf dieser Überfahrt mitfahren."
     run(branch, "check", "--only", "catalogs")
     assert [pull["number"] for pull in repository.pulls if "| de |" in pull.get("body", "")] == [2]
+
+    # The approval that came during the run reaches the pages with the next one.
+    assert repository.run_workflow() is None
+    run(repository.check_out_branch(), "check")
 
     tip, requests = repository.read_tip(), len(repository.server.requests)
     (repository.clone / "README").write_text("Nothing to translate.")
@@ -229,3 +236,34 @@ def test_a_platforms_copies_and_a_stand_in_on_main_replace_nothing_on_the_branch
     assert [request["text"] for request in repository.server.requests[sent:]] == [CHILD_FARE]
     assert read_german(branch, "archive")[FARE].msgstr == "Der Preis für Erwachsene."
     run(branch, "check", "--only", "catalogs")
+
+
+def test_the_branch_has_the_regenerated_outputs_also_after_main_changed_them(repository):
+    settings = {"machine": {"model": "tiny"}, "publish_drafts": True}
+    configure(repository.project, translations=settings, outputs=[{"format": "source", "folder": "../{locale}.yaml"}])
+    run(repository.project, "import", "--update")
+    repository.push_main()
+    assert repository.run_workflow() is None
+    assert GERMAN[FARE] in (repository.check_out_branch().parent / "de.yaml").read_text(encoding="utf-8")
+
+    repository.review(BERTH, msgstr="")
+    import_ferry(repository.project, FIELDS | {"fare": CHILD_FARE})
+    run(repository.project, "generate")
+    repository.push_main()
+    assert repository.run_workflow() is None
+
+    branch = repository.check_out_branch()
+    document = branch.parent / "de.yaml"
+    assert all(text in document.read_text(encoding="utf-8") for text in (GERMAN[CHILD_FARE], GERMAN[DECK], BERTH))
+    run(branch, "check")
+
+    document.write_text(document.read_text(encoding="utf-8").replace(GERMAN[DECK], "Das Autodeck."), encoding="utf-8")
+    git(branch, "commit", "-qam", "Correct the document")
+    git(branch, "push", "-q")
+    import_ferry(repository.project, FIELDS | {"fare": CHILD_FARE, "pets": DOGS})
+    run(repository.project, "generate")
+    repository.push_main()
+    tip = repository.read_tip()
+
+    assert repository.run_workflow() == "Bring the branch up to date"
+    assert repository.read_tip() == tip

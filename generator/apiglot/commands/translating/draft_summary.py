@@ -5,30 +5,33 @@ from __future__ import annotations
 from collections.abc import Iterator, Sequence
 
 from apiglot.commands.translating.drafting import TranslationReport
-from apiglot.i18n.entries import DOUBTFUL, Catalog, Entry
+from apiglot.i18n.entries import EARLIER_SOURCE, EARLIER_TRANSLATION, Catalog, Entry
 from apiglot.i18n.texts import ARCHIVE
 from apiglot.output import html_code, truncate_middle
 from apiglot.workspace.state import ProjectState
 
-_MAX_LIST_LENGTH = 25_000
+_MAX_LIST_LENGTH = 18_000
 """The characters of one list for all languages. GitHub accepts a description of 65,536."""
 _ADVICE = (
     "A language model wrote these drafts. To approve one, correct it in its PO file and remove its `fuzzy` flag. "
-    "Later runs keep your edits."
+    "To reject one, delete its text and leave its comment. Later runs keep your edits and deletions."
 )
 
 
 def format_draft_summary(project: ProjectState, reports: Sequence[TranslationReport]) -> str:
-    """Return the doubtful drafts, a row for each language, and the failures.
+    """Return the doubtful drafts, those that replace a person's text, a row for each language, and the failures.
 
     The drafts are read from the catalogs, because a pull request also has those of earlier runs.
     """
-    doubtful, failed = {}, {}
+    doubtful, replacing, failed = {}, {}, {}
     table = ["| Language | Drafts to review | Doubtful | Drafted in this run | Failed |", "|---|--:|--:|--:|--:|"]
     for report in reports:
         locale = report.locale
         drafts = list(_iter_drafts(project, locale))
         doubtful[locale] = [_describe_doubt(catalog, entry) for catalog, entry in drafts if entry.state == "doubtful"]
+        replacing[locale] = [
+            _describe_replacement(catalog, entry) for catalog, entry in drafts if entry.has_note(EARLIER_TRANSLATION)
+        ]
         failed[locale] = [f"- {_quote(task.entry.msgid)}: {_quote(reason)}" for task, reason in report.failures]
         counts = (len(drafts), len(doubtful[locale]), report.saved, len(report.failures))
         table.append(f"| {locale} | {' | '.join(map(str, counts))} |")
@@ -36,6 +39,7 @@ def format_draft_summary(project: ProjectState, reports: Sequence[TranslationRep
     blocks = [
         _ADVICE,
         *_format_lists("Doubtful drafts", doubtful),
+        *_format_lists("Drafts that replace a person's translation", replacing),
         "### Languages",
         "\n".join(table),
         *_format_lists("Messages without a draft", failed),
@@ -51,9 +55,18 @@ def _iter_drafts(project: ProjectState, locale: str) -> Iterator[tuple[Catalog, 
 
 
 def _describe_doubt(catalog: Catalog, entry: Entry) -> str:
-    doubts = [line.removeprefix(DOUBTFUL) for line in entry.notes.split("\n") if line.startswith(DOUBTFUL)]
     return (
-        f"- {_quote(f'{catalog.where}:{entry.lineno}')}: {_quote('; '.join(doubts))}\n"
+        f"- {_quote(f'{catalog.where}:{entry.lineno}')}: {_quote('; '.join(entry.doubts))}\n"
+        f"  - Source: {_quote(entry.msgid)}\n"
+        f"  - Draft: {_quote(entry.msgstr)}"
+    )
+
+
+def _describe_replacement(catalog: Catalog, entry: Entry) -> str:
+    return (
+        f"- {_quote(f'{catalog.where}:{entry.lineno}')}\n"
+        f"  - Earlier source: {_quote(' '.join(entry.read_notes(EARLIER_SOURCE)))}\n"
+        f"  - Earlier translation: {_quote(' '.join(entry.read_notes(EARLIER_TRANSLATION)))}\n"
         f"  - Source: {_quote(entry.msgid)}\n"
         f"  - Draft: {_quote(entry.msgstr)}"
     )

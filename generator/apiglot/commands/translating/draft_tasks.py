@@ -32,7 +32,7 @@ def select_tasks(
         locales: Default: all that have catalogs.
         domains: If given, only these catalogs.
         kinds: If given, only the pages of these kinds.
-        redo: Selects unedited machine drafts to replace, like the values of `update --accept`.
+        redo: Selects unedited machine drafts and deleted drafts to replace, like the values of `update --accept`.
 
     Raises:
         ConfigError: A locale has no catalogs in this project, or a value of `redo` matches nothing.
@@ -57,11 +57,18 @@ def select_tasks(
             continue
         inherited = languages.inherited(catalog.locale)
         for entry in catalog.entries:
-            is_missing = needs_draft(entry) and entry.key not in inherited
-            is_redone = (catalog.locale, entry.key) in to_redo and is_unedited_machine_draft(entry)
+            is_selected = (catalog.locale, entry.key) in to_redo
+            is_missing = (needs_draft(entry) or (is_selected and entry.is_deleted_draft)) and entry.key not in inherited
+            is_redone = is_selected and is_unedited_machine_draft(entry)
             if (is_missing or is_redone) and (keys is None or entry.key in keys):
                 tasks[catalog.locale].append(Task(catalog, entry))
     return tasks
+
+
+def count_deleted_drafts(project: ProjectState, locale: str) -> int:
+    """Return the number of entries that get no draft because someone deleted theirs."""
+    catalogs = project.languages.catalogs.of(locale)
+    return sum(entry.is_deleted_draft for catalog in catalogs for entry in catalog.by_key.values())
 
 
 def _keys_of_kinds(project: ProjectState, kinds: Sequence[str]) -> Iterator[MessageKey]:

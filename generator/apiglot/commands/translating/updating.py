@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Collection, Container, Iterable, Iterator, Sequence
-from functools import partial
 from pathlib import Path
 from typing import Literal
 
@@ -35,9 +34,10 @@ from apiglot.i18n.drafts import Skipped, accept_drafts
 from apiglot.i18n.glossary_export import export_tbx
 from apiglot.i18n.lost_flags import check_lost_flags
 from apiglot.i18n.merge import Merged, MergeReport, merge_catalogs
-from apiglot.i18n.po import Catalog, MessageKey, format_po, read_po
+from apiglot.i18n.po import Catalog, Entry, MessageKey, format_po, read_po
 from apiglot.i18n.po_update import differ_only_in_hints, update_po
 from apiglot.i18n.proposals import with_proposals
+from apiglot.i18n.provenance import carry_record
 from apiglot.i18n.sentence_drafts import add_sentence_drafts, annotate_known_sentences
 from apiglot.i18n.supplied import is_supplied
 from apiglot.i18n.texts import ARCHIVE
@@ -304,7 +304,12 @@ def _add_sentence_drafts(result: Merged, project: ProjectState, locales: Sequenc
 
 
 def _apply_fixes(catalog: Catalog) -> Catalog:
-    return catalog.mapped(partial(apply_safe_fixes, locale=catalog.locale))
+    def fix(entry: Entry) -> Entry:
+        fixed = apply_safe_fixes(entry, catalog.locale)
+        # A fix is not a person's edit, which would end the doubts about a draft.
+        return entry if fixed == entry else carry_record(entry, fixed)
+
+    return catalog.mapped(fix)
 
 
 def _change_locales(

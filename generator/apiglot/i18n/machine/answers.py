@@ -19,8 +19,9 @@ from apiglot.i18n.checks.locale import check_translation
 from apiglot.i18n.checks.pair import MaskedText, mask_english
 from apiglot.i18n.checks.registry import CONTENT_CHECKS
 from apiglot.i18n.entries import Entry
+from apiglot.i18n.machine.client import Chat
+from apiglot.i18n.machine.echoes import repeats_request
 from apiglot.i18n.machine.memory import TranslationMemory
-from apiglot.i18n.machine.prompt import describe_context
 from apiglot.i18n.machine.refusals import is_refusal
 from apiglot.i18n.prose import (
     FUNCTION_WORDS,
@@ -106,15 +107,15 @@ class AnswerChecker:
         self._vocabulary = collect_vocabulary(mask_english(msgid).prose for _, msgid in context.paths)
         self._doubts = _DOUBTS - {"english-left"} if context.language == "en" else _DOUBTS
 
-    def check(self, value: Any, entry: Entry) -> Answer:
-        """Return the entry with a translation, which is a string or a list of plural forms.
+    def check(self, value: Any, entry: Entry, chat: Chat) -> Answer:
+        """Return the entry with the translation that answers `chat`, which is a string or a list of plural forms.
 
         Raises:
             RejectedError: The value is not a translation of the entry.
         """
         forms = _list_forms(value, entry)
         for form in forms:
-            self._reject_other_text(form, entry)
+            self._reject_other_text(form, entry, chat)
 
         answer = replace(entry.as_reviewed(), msgstr=forms[0], plurals=tuple(forms[1:]))
         doubts = self._judge_if_copy(forms[0], entry)
@@ -146,12 +147,11 @@ class AnswerChecker:
         has_words = len(_PLAIN_WORD.findall(entry.msgid)) > 1
         return [Doubt("english-left", reword_for_source(SAME_AS_ENGLISH, written_in))] if has_words else []
 
-    def _reject_other_text(self, form: str, entry: Entry) -> None:
+    def _reject_other_text(self, form: str, entry: Entry, chat: Chat) -> None:
         """Raise a RejectedError for an echo of the request, a refusal and English prose."""
         quoted = f"(the reply starts with {form[:_MAX_QUOTED]!r})"
-        context = describe_context(entry)
-        repeats_context = " " in context and context in form and context not in entry.msgid
-        if repeats_context or len(_REQUEST_FIELD.findall(form)) > len(_REQUEST_FIELD.findall(entry.msgid)):
+        repeats_keys = len(_REQUEST_FIELD.findall(form)) > len(_REQUEST_FIELD.findall(entry.msgid))
+        if repeats_keys or repeats_request(form, f"{entry.msgid} {entry.msgid_plural}", chat):
             raise RejectedError(f"the reply repeats the request {quoted}")
         if is_refusal(form, entry.msgid, self._context.language):
             raise RejectedError(f"the model refused {quoted}")

@@ -9,7 +9,17 @@ from typing import Any
 from msgspec.structs import replace
 
 from apiglot.i18n.english_copies import clear_english_copies
-from apiglot.i18n.entries import BUILT_IN_COPY, DOUBTFUL, DRAFT, SENTENCE_DRAFT, WRITTEN_FOR, Entry
+from apiglot.i18n.entries import (
+    BUILT_IN_COPY,
+    DOUBTFUL,
+    DRAFT,
+    EARLIER_SOURCE,
+    EARLIER_TRANSLATION,
+    REVISED,
+    SENTENCE_DRAFT,
+    WRITTEN_FOR,
+    Entry,
+)
 from apiglot.i18n.machine.answers import (
     SAME_AS_ENGLISH,
     Answer,
@@ -24,7 +34,6 @@ from apiglot.i18n.machine.client import Chat, ChatClient, Reply, RequestError
 from apiglot.i18n.provenance import is_unedited_machine_draft, read_provenance, record_machine_draft
 from apiglot.i18n.supplied import has_own_text
 
-_EARLIER = f"{DRAFT}; earlier "
 _KEEP_ENGLISH = "apiglot-ignore: text-untranslated (repeated by a model)"
 
 
@@ -35,10 +44,10 @@ class UnusableReplyError(RejectedError):
 def needs_draft(entry: Entry) -> bool:
     """Return whether an entry has no text of its own, or only a translation of a known earlier English text.
 
-    An outdated translation that someone has begun to revise needs none.
+    An outdated translation that someone has begun to revise needs none, nor does an entry whose draft someone deleted.
     """
     if not has_own_text(entry):
-        return True
+        return not entry.is_deleted_draft
     has_checksum = any(map(entry.has_note, (WRITTEN_FOR, BUILT_IN_COPY, SENTENCE_DRAFT)))
     is_edited = has_checksum and read_provenance(entry) is None
     return entry.state == "outdated" and bool(entry.previous) and not is_edited
@@ -63,7 +72,7 @@ async def request_batch(client: ChatClient, chat: Chat, batch: Batch, checker: A
 
     def accept(position: int, value: Any) -> Entry | None:
         with suppress(RejectedError):
-            answer = checker.check(value, batch[position].entry)
+            answer = checker.check(value, batch[position].entry, chat)
             return None if answer.doubts else answer.entry
         return None
 
@@ -97,7 +106,7 @@ async def request_draft(client: ChatClient, chat: Chat, entry: Entry, checker: A
     answers = []
     reply = await client.complete(chat)
     try:
-        answers.append(_check_reply(reply, entry, checker))
+        answers.append(_check_reply(reply, entry, chat, checker))
         if not answers[0].doubts:
             return answers[0].entry
         feedback = f"A check reported: {describe_problems(answers[0].doubts)}\nIf the answer is right, repeat it."
@@ -108,7 +117,7 @@ async def request_draft(client: ChatClient, chat: Chat, entry: Entry, checker: A
         request = f"{feedback}\nReply with the final translation alone."
         chat = [*chat, {"role": "assistant", "content": reply.text}, {"role": "user", "content": request}]
     try:
-        answers.append(_check_reply(await client.complete(chat), entry, checker))
+        answers.append(_check_reply(await client.complete(chat), entry, chat, checker))
     except (RejectedError, RequestError):
         if not answers:
             raise
@@ -117,12 +126,12 @@ async def request_draft(client: ChatClient, chat: Chat, entry: Entry, checker: A
     return best.entry.with_notes(*(DOUBTFUL + " ".join(doubt.advice.split()) for doubt in best.doubts))
 
 
-def _check_reply(reply: Reply, entry: Entry, checker: AnswerChecker) -> Answer:
+def _check_reply(reply: Reply, entry: Entry, chat: Chat, checker: AnswerChecker) -> Answer:
     if reply.blames_endpoint:
         raise UnusableReplyError(reply.defect)
     if reply.defect:
         raise RejectedError(reply.defect)
-    return checker.check(parse_answer(reply.text, entry), entry)
+    return checker.check(parse_answer(reply.text, entry), entry, chat)
 
 
 def mark_draft(answer: Entry, task: Task, model: str) -> Entry:
@@ -133,9 +142,14 @@ def mark_draft(answer: Entry, task: Task, model: str) -> Entry:
     if clear_english_copies(replace(catalog, entries=(answer,))).entries[0].repeats_english:
         # Without the mark, the text would count as untranslated once it is approved, and be sent again.
         notes += [DOUBTFUL + SAME_AS_ENGLISH, _KEEP_ENGLISH]
+    previous = original.previous
     if may_be_persons_text(original):
-        notes.append(f"{_EARLIER}English: {original.previous}")
-        notes.append(f"{_EARLIER}translation: {' | '.join(original.forms)}")
-    else:
-        notes += [line for line in original.notes.split("\n") if line.startswith(_EARLIER)]
+        notes += [EARLIER_SOURCE + previous, EARLIER_TRANSLATION + " | ".join(original.forms)]
+    elif sources := original.read_notes(EARLIER_SOURCE):
+        # The reviewer knows the text that a person translated, not that of the drafts since.
+        previous = sources[0]
+        notes += [line for line in original.notes.split("\n") if line.startswith((EARLIER_SOURCE, EARLIER_TRANSLATION))]
+    if previous not in {"", answer.msgid}:
+        answer = replace(answer, previous=previous)
+        notes.append(REVISED)
     return record_machine_draft(answer.as_fuzzy().with_notes(*(" ".join(note.split()) for note in notes)))

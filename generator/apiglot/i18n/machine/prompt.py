@@ -144,12 +144,13 @@ class Prompter:
     def _describe_message(self, task: Task, batch: Sequence[str]) -> dict[str, Any]:
         catalog, entry = task
         known = [sentence for sentence in self._sentences.split(entry.msgid) if sentence.translation]
+        is_outdated = entry.state == "outdated" and entry.previous
         message = {
             "context": describe_context(entry),
             "known": [{"english": sentence.english, "translation": sentence.translation} for sentence in known],
             "before": self._describe_neighbour(entry.key, -1, batch),
             "after": self._describe_neighbour(entry.key, 1, batch),
-            "previous": entry.previous and entry.msgstr and {"english": entry.previous, "translation": entry.msgstr},
+            "previous": is_outdated and {"english": entry.previous, "translation": entry.msgstr},
             "plural_forms": entry.msgid_plural and _example_counts(catalog),
             "plural_text": entry.msgid_plural,
             "text": entry.msgid,

@@ -1,0 +1,64 @@
+"""Recognize an answer that repeats a part of its request instead of translating the text."""
+
+from __future__ import annotations
+
+import json
+import re
+from collections.abc import Iterator
+from typing import Any
+
+from apiglot.i18n.machine.client import Chat
+
+_FOR_REUSE = frozenset({"translation", "use", "never"})
+"""The keys of wordings in the target language. A right answer can repeat them, so other checks judge those."""
+_LISTS = frozenset({"api", "context"})
+"""The keys whose values are several texts, joined with semicolons."""
+_WORD = re.compile(r"\w(?:\S*\w)?")
+_MIN_NEW_WORDS = 2
+_MIN_EXCERPT_WORDS = 3
+
+
+def repeats_request(answer: str, source: str, chat: Chat) -> bool:
+    """Return whether an answer includes a value or a line of the request, or is an excerpt of a value.
+
+    Words that the `source` text has too are no evidence, since a translation keeps names and code.
+    """
+    known = set(_split_words(source))
+    words = _split_words(answer)
+    values = list(_iter_values(json.loads(chat[1]["content"])))
+    instructions = "\n".join(turn["content"] for turn in (chat[0], *chat[2:]) if turn["role"] != "assistant")
+
+    for part in (*instructions.splitlines(), *(value for _, value in values)):
+        part_words = _split_words(part)
+        if len(set(part_words) - known) >= _MIN_NEW_WORDS and _includes(words, part_words):
+            return True
+
+    # A label of one or two words can be in both languages by chance. It is not the translation of a sentence.
+    is_telling = len(words) >= _MIN_EXCERPT_WORDS or len(known) - len(words) >= _MIN_EXCERPT_WORDS
+    if not is_telling or known.issuperset(words):
+        return False
+    # A glossary's note, like the style notes, can quote a phrase for translators to use.
+    return any(_includes(_split_words(value), words) for key, value in values if key != "note")
+
+
+def _iter_values(value: Any, key: str = "") -> Iterator[tuple[str, str]]:
+    """Yield each text in the JSON of a request, with its key."""
+    if isinstance(value, dict):
+        for name, member in value.items():
+            yield from _iter_values(member, name)
+    elif isinstance(value, list):
+        for item in value:
+            yield from _iter_values(item, key)
+    elif isinstance(value, str) and key not in _FOR_REUSE:
+        yield key, value
+        if key in _LISTS:
+            yield from ((key, part) for part in value.split("; "))
+
+
+def _split_words(text: str) -> list[str]:
+    """Return the words in lower case. A path or a host name is one word."""
+    return _WORD.findall(text.casefold())
+
+
+def _includes(words: list[str], run: list[str]) -> bool:
+    return f" {' '.join(run)} " in f" {' '.join(words)} "
