@@ -48,8 +48,12 @@ test: setup ## run the tests that need only Python; select some with ARGS="tests
 test-extended: setup ## run the rest: browser, API server, real documents and long property tests
 	@$(PYTEST) -m extended $(ARGS)
 
-test-all: setup ## run every test
+test-all: setup ## run both
 	@$(PYTEST) $(ARGS)
+
+.PHONY: release-check
+release-check: setup ## check what may lag between releases: the Ukrainian and Korean labels and guides
+	@$(BIN)/python -m pytest -m release $(ARGS)
 
 test-weblate: setup build/weblate/.ready ## run the translation loop against a real Weblate; needs PostgreSQL
 	@APIGLOT_WEBLATE=build/weblate $(BIN)/python -m pytest tests/weblate $(ARGS)

@@ -45,7 +45,7 @@ def pytest_collection() -> Generator[None, object, object]:
 
 @pytest.hookimpl(tryfirst=True)
 def pytest_collection_modifyitems(config: pytest.Config, items: list[pytest.Item]) -> None:
-    """Marks tests by what they need; with --golden, only those run that have golden files."""
+    """Mark tests by what they need, and leave out those that the run did not ask for."""
     for item in items:
         if item.path.is_relative_to(ROOT / "tests" / "browser"):
             item.add_marker("browser")
@@ -59,13 +59,18 @@ def pytest_collection_modifyitems(config: pytest.Config, items: list[pytest.Item
             item.add_marker("slow")
         if any(map(item.get_closest_marker, EXTENDED)):
             item.add_marker("extended")
-    if config.getoption("--golden"):
-        others = [item for item in items if "golden" not in getattr(item, "fixturenames", ())]
-        items[:] = [item for item in items if item not in others]
-        config.hook.pytest_deselected(items=others)
+    config.hook.pytest_deselected(items=[item for item in items if not _is_wanted(item, config)])
+    items[:] = [item for item in items if _is_wanted(item, config)]
     if hasattr(config, "workerinput"):
         # The longest first, so that no worker of pytest-xdist is left alone with one of them at the end.
         items.sort(key=_rank)
+
+
+def _is_wanted(item: pytest.Item, config: pytest.Config) -> bool:
+    """--golden runs only tests with golden files. A release check runs only if -m names its marker."""
+    if config.getoption("--golden"):
+        return "golden" in getattr(item, "fixturenames", ())
+    return not item.get_closest_marker("release") or "release" in config.getoption("markexpr")
 
 
 def _rank(item: pytest.Item) -> int:

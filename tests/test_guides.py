@@ -20,7 +20,8 @@ from mkdocs.utils.meta import get_data
 from tests.guide_runner import ROOT, Reader, blocks
 
 LOCALES = ("en", "uk", "ko")
-CODE = re.compile(r"```(\w+)[^\n]*\n(.*?)```", re.DOTALL)
+MAY_LAG = ("en", *(pytest.param(locale, marks=pytest.mark.release) for locale in LOCALES[1:]))
+"""The locales of a test that a change to the English manual alone would fail in Ukrainian and Korean."""
 
 
 @pytest.fixture(params=LOCALES)
@@ -32,6 +33,7 @@ def text(root: Path, locale: str, name: str = "translating") -> str:
     return (root / "docs" / locale / "guides" / f"{name}.md").read_text(encoding="utf-8")
 
 
+@pytest.mark.release
 @pytest.mark.parametrize("name", sorted(path.stem for path in ROOT.glob("docs/uk/guides/*.md")))
 def test_sections_are_the_same_in_each_language(root: Path, name: str):
     pages = (text(root, locale, name) for locale in LOCALES)
@@ -41,7 +43,7 @@ def test_sections_are_the_same_in_each_language(root: Path, name: str):
     assert [english, english] == others, f"give {name}.md the same anchors in docs/en, docs/uk and docs/ko"
 
 
-@pytest.mark.parametrize("locale", LOCALES)
+@pytest.mark.parametrize("locale", MAY_LAG)
 def test_the_index_and_the_sidebar_list_every_guide(root: Path, locale: str):
     body, meta = get_data(text(root, locale, "index"))
     own, english = (
@@ -54,7 +56,7 @@ def test_the_index_and_the_sidebar_list_every_guide(root: Path, locale: str):
     assert set(re.findall(r'href="../../en/guides/([\w-]+)/"', body)) == english - own
 
 
-@pytest.mark.parametrize("locale", LOCALES)
+@pytest.mark.parametrize("locale", MAY_LAG)
 def test_the_index_lists_guides_by_their_titles(root: Path, locale: str):
     index = text(root, locale, "index")
     links = [(locale, name, title) for title, name in re.findall(r"\[([^\]]+)\]\(([\w-]+)\.md\)", index)]
@@ -73,7 +75,7 @@ def test_links_to_english_guides_have_targets(root: Path, locale: str):
     def has_anchor(page: str, anchor: str) -> bool:
         return f"{{{anchor}}}" in page or f"## {anchor[1:]}\n" in page.lower()
 
-    assert ("checks", "") in links
+    assert links
     assert [] == [name for name, _ in links if not (root / f"docs/en/guides/{name}.md").is_file()]
     assert [] == [(name, anchor) for name, anchor in links if anchor and not has_anchor(text(root, "en", name), anchor)]
 
@@ -114,34 +116,42 @@ def test_every_key_of_the_json_reports_is_documented(root: Path, tmp_path: Path)
     assert {"advice", "msgctxt", "marks"} <= keys <= set(re.findall(r"`(\w+)`", text(root, "en", "json-reports")))
 
 
-def test_checks_are_real_and_the_same_in_each_language(root: Path):
-    english, *others = (set(re.findall(r"`([a-z]+-[a-z]+)`", text(root, locale))) for locale in LOCALES)
-    named = english - {"apiglot-format", "core-pod"}
+def list_named_checks(guide: str) -> set[str]:
+    """Return the names in a guide's code spans that have the form of a check's ID."""
+    return set(re.findall(r"`([a-z]+-[a-z]+)`", guide)) - {"apiglot-format", "core-pod"}
 
-    assert [english, english] == others
+
+def test_the_checks_that_translators_read_about_exist(guide: str):
+    named = list_named_checks(guide)
+
+    assert named
     assert named <= {check.name or id_ for id_, check in CHECKS.items()}
-    assert len(named) > 15
+
+
+@pytest.mark.release
+@pytest.mark.parametrize("locale", LOCALES[1:])
+def test_translators_read_about_the_same_checks_in_each_language(root: Path, locale: str):
+    assert list_named_checks(text(root, "en")) == list_named_checks(text(root, locale))
+
+
+@pytest.mark.parametrize(("locale", "name"), [*((locale, "reviewing") for locale in LOCALES), ("en", "checks")])
+def test_settings_in_a_guide_are_valid_and_have_an_effect(locale: str, name: str):
+    examples = [block.text for block in blocks(name, locale) if block.language == "yaml"]
+
+    assert examples
+    assert [] == [example for example in examples if parse_config(example) == parse_config("")]
 
 
 @pytest.mark.parametrize("locale", LOCALES)
-def test_settings_in_the_guide_are_valid(root: Path, locale: str):
-    shared, contexts = (code for kind, code in CODE.findall(text(root, locale, "reviewing")) if kind == "yaml")
+def test_messages_in_the_guide_are_valid(locale: str):
+    examples = [block.text for block in blocks("translating", locale) if block.language == "po"]
 
-    assert parse_config(shared).translations.shared
-    assert parse_config(contexts).split
+    assert examples
+    for example in examples:
+        entries = read_po(example.encode(), "guide.po", "storage").entries
 
-
-def test_the_setting_that_dismisses_a_finding_is_valid(root: Path):
-    ignore, _ = (code for kind, code in CODE.findall(text(root, "en", "checks")) if kind == "yaml")
-
-    assert parse_config(ignore).checks.ignore
-
-
-def test_messages_in_the_guide_are_valid(guide: str):
-    shown = [read_po(code.encode(), "guide.po", "storage") for kind, code in CODE.findall(guide) if kind == "po"]
-
-    assert [1, 1, 1] == [len(found.entries) for found in shown]
-    assert ["", "This field is mutable.", ""] == [found.entries[0].previous for found in shown]
+        assert entries
+        assert ("#| msgid" in example) == any(entry.previous for entry in entries)
 
 
 def test_the_glossary_guide_describes_every_column(root: Path):

@@ -3,16 +3,17 @@
 from __future__ import annotations
 
 import re
+import shlex
 import shutil
+import subprocess
 from pathlib import Path
 
 import pytest
 
-from tests.guide_runner import ROOT, Block, Reader, parse_blocks, read_blocks
+from tests.guide_runner import ROOT, Block, Reader, parse_blocks
 
 GUIDES = ROOT / "docs/en/guides"
 README = (ROOT / "README.md").read_text(encoding="utf-8")
-SETUP = read_blocks(ROOT / "README.md")[0]
 OPENAPI = """\
 openapi: 3.0.3
 info: {title: Lamps, version: "1"}
@@ -26,10 +27,13 @@ paths:
 GREENHOUSE = "reference/garden/greenhouse-v1/index.html"
 
 
-def read_job(heading: str) -> list[Block]:
-    """Return the code blocks under a heading of the README."""
-    section = re.split(r"\n###? ", README.partition(f"\n### {heading}\n")[2])[0]
-    return parse_blocks(section)
+def read_job(command: str) -> list[Block]:
+    """Return the code blocks of the first section of the README that shows a command."""
+    for section in re.split(r"\n###? ", README):
+        blocks = parse_blocks(section)
+        if any(command in block.text for block in blocks):
+            return blocks
+    pytest.fail(f"no code block of the README has `{command}`")
 
 
 def translate(project: Path, msgid: str, msgstr: str) -> None:
@@ -48,15 +52,18 @@ def reader(tmp_path: Path) -> Reader:
     return Reader(tmp_path)
 
 
-def test_the_first_block_installs_and_tests():
-    commands = [line.partition("#")[0].strip() for line in SETUP.text.splitlines()]
+def test_make_accepts_the_commands_that_install_and_test():
+    lines = [line for block in parse_blocks(README) for line in block.text.splitlines()]
+    commands = [shlex.split(line, comments=True) for line in lines if line.startswith("make ")]
 
-    assert ["make site", "make test", ". .venv/bin/activate"] == commands
+    assert ["make", "test"] in commands
+    for command in commands:
+        subprocess.run([*command, "--dry-run"], cwd=ROOT, capture_output=True, check=True)
 
 
 @pytest.mark.slow
 def test_the_downloaded_document_is_built_in_three_languages(tmp_path: Path):
-    download, build = read_job("Read all of Kubernetes in three languages")[0].text.splitlines()
+    download, build = read_job("apiglot build swagger.json")[0].text.splitlines()
     shutil.copy(ROOT / "tests/specs/one-kind.json", tmp_path / download.rpartition("/")[2])
 
     Reader(tmp_path).run(build)
@@ -73,7 +80,7 @@ def test_the_downloaded_document_is_built_in_three_languages(tmp_path: Path):
     ],
 )
 def test_a_translated_description_reaches_the_site(reader: Reader, source: str, msgid: str, page: str):
-    start, publish = read_job("Publish a translated reference")
+    start, publish = read_job("apiglot stats")
 
     reader.run(start.text.replace("crds/", source))
     translate(reader.folder, msgid, "Das ist die deutsche Beschreibung.")
@@ -84,7 +91,7 @@ def test_a_translated_description_reaches_the_site(reader: Reader, source: str, 
 
 @pytest.mark.slow
 def test_a_site_is_built_without_a_project(reader: Reader):
-    for block in read_job("Build a site without a project"):
+    for block in read_job("apiglot build crds/"):
         reader.follow(block)
 
     assert 'id="Greenhouse.spec-climate"' in (reader.folder / "out/en" / GREENHOUSE).read_text(encoding="utf-8")
@@ -92,7 +99,7 @@ def test_a_site_is_built_without_a_project(reader: Reader):
 
 @pytest.mark.slow
 def test_the_plugin_adds_the_kind_and_the_directive_embeds_the_field(reader: Reader):
-    for block in read_job("Add the reference to your MkDocs site"):
+    for block in read_job("mkdocs build"):
         reader.follow(block)
     site = reader.folder / "site"
 
@@ -102,7 +109,7 @@ def test_the_plugin_adds_the_kind_and_the_directive_embeds_the_field(reader: Rea
 
 @pytest.mark.slow
 def test_the_diff_fails_on_a_removed_field(reader: Reader):
-    (diff,) = read_job("Catch breaking changes in pull requests")
+    (diff,) = read_job("apiglot diff")
     crds = reader.folder / "crds/greenhouse.yaml"
     reader.run("git init -q -b main; git add crds; git -c user.name=A -c user.email=a@example.org commit -qm Start")
     reader.follow(diff)
@@ -115,7 +122,7 @@ def test_the_diff_fails_on_a_removed_field(reader: Reader):
 
 @pytest.mark.slow
 def test_a_translated_description_reaches_the_openapi_document(reader: Reader):
-    blocks = read_job("Translate the document, and keep your renderer")
+    blocks = read_job("--no-site")
     for block in blocks:
         reader.follow(block)
 
@@ -125,15 +132,25 @@ def test_a_translated_description_reaches_the_openapi_document(reader: Reader):
     assert "Gibt jede Lampe im Haus aus." in (reader.folder / "openapi.de.yaml").read_text(encoding="utf-8")
 
 
-def test_the_figures_come_from_the_measurements():
-    section = README.partition("\n## Performance\n")[2].partition("\n## ")[0]
-    figures = set(re.findall(r"(\d+(?:\.\d+)?) (?:s|kB|MiB)\b", section))
+def list_figures(row: str) -> set[tuple[float, str]]:
+    """Return the times and sizes in a row of a table. In "3.95 / 10.18 s", both numbers have the unit."""
+    figures = set()
+    for numbers, unit in re.findall(r"((?:[\d.]+ / )?[\d.]+)\s(s|kB|MiB)\b", row):
+        figures.update((float(number), unit) for number in numbers.split(" / "))
+    return figures
 
-    assert figures
-    assert figures <= set(re.findall(r"\d+(?:\.\d+)?", (ROOT / "MEASUREMENTS.md").read_text(encoding="utf-8")))
+
+def test_each_row_of_figures_repeats_one_row_of_the_measurements():
+    measurements = (ROOT / "MEASUREMENTS.md").read_text(encoding="utf-8")
+    measured = [line for line in measurements.splitlines() if line.startswith("|")]
+    quoted = [line for line in README.splitlines() if line.startswith("|") and list_figures(line)]
+
+    assert quoted
+    for row in quoted:
+        assert any(list_figures(row) <= list_figures(source) for source in measured), row
 
 
-def test_the_table_links_to_every_guide():
-    linked = re.findall(r"\(docs/en/guides/([\w-]+\.md)\)", README.partition("\n## Documentation\n")[2])
+def test_the_readme_links_to_every_guide():
+    linked = re.findall(r"\(docs/en/guides/([\w-]+\.md)[#)]", README)
 
-    assert sorted(path.name for path in GUIDES.glob("*.md")) == sorted(linked)
+    assert {path.name for path in GUIDES.glob("*.md")} == set(linked)

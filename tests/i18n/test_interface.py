@@ -36,6 +36,7 @@ def test_a_comment_for_translators_goes_with_its_word():
     assert "a verb" == found[0].comment
 
 
+@pytest.mark.release
 @pytest.mark.parametrize("locale", ["uk", "ko"])
 def test_every_ui_string_is_translated(root, locale):
     messages = read_po((root / "locales/ui.pot").read_bytes(), "ui.pot", "ui").entries
