@@ -9,12 +9,15 @@ import subprocess
 import sys
 import tomllib
 from importlib.metadata import packages_distributions
-from itertools import pairwise
+from itertools import pairwise, product
 from pathlib import Path
 from typing import Any
 
 import pytest
+import yaml
 from apiglot.cli import main
+
+from tests.conftest import EXTENDED
 
 ROOT = Path(__file__).parent.parent
 DOCUMENTS = ("README.md", "ARCHITECTURE.md", "CONTRIBUTING.md", "CHANGELOG.md", "MEASUREMENTS.md")
@@ -170,13 +173,40 @@ def test_no_file_names_the_paths_of_one_machine():
     assert set() == found
 
 
-def test_ci_runs_what_a_person_runs():
-    script = text(".ci/run")
+def list_ci_parts() -> dict[str, str]:
+    """Return the marker expression of each part of CI."""
+    printed = subprocess.run(["bash", ROOT / ".ci/run", "--list"], capture_output=True, text=True, check=True).stdout
+    return {part: markers for part, _, markers in (line.partition(" ") for line in printed.splitlines())}
 
+
+def test_every_test_is_in_exactly_one_part_of_ci():
+    expressions = [compile(markers, part, "eval") for part, markers in list_ci_parts().items() if markers]
+
+    for presence in product((False, True), repeat=len(EXTENDED)):
+        markers = dict(zip(EXTENDED, presence, strict=True), extended=any(presence))
+
+        assert 1 == sum(eval(expression, {}, markers) for expression in expressions), markers  # noqa: S307
+
+
+def test_the_workflow_has_a_job_for_each_part_of_ci():
+    job = yaml.safe_load(text(".github/workflows/ci.yml"))["jobs"]["part"]
+
+    assert list(list_ci_parts()) == job["strategy"]["matrix"]["part"]
+
+
+def test_ci_refuses_an_unknown_part():
+    run = subprocess.run(["bash", ROOT / ".ci/run", "brwoser"], capture_output=True, text=True, check=False)
+
+    assert 2 == run.returncode
+    assert "Unknown part 'brwoser'" in run.stderr
+
+
+def test_ci_runs_only_targets_that_make_has():
     subprocess.run(["bash", "-n", ROOT / ".ci/run"], check=True)
-    assert ["check", "lint-js", "lowest", "setup", "test", "test-extended"] == sorted(
-        re.findall(r"^make ([a-z-]+)", script, re.MULTILINE)
-    )
+    called = set(re.findall(r"^ *make ([a-z-]+)", text(".ci/run"), re.MULTILINE))
+
+    assert "test" in called
+    assert called <= targets()
 
 
 @pytest.mark.slow

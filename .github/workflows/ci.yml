@@ -10,9 +10,15 @@ concurrency:
   group: ci-${{ github.ref }}
   cancel-in-progress: true
 jobs:
-  test:
+  part:
+    name: ${{ matrix.part }}
+    strategy:
+      fail-fast: false
+      matrix:
+        # `.ci/run --list` prints these.
+        part: [lint, quick, browser, server, data, slow]
     runs-on: ubuntu-24.04
-    timeout-minutes: 60
+    timeout-minutes: 40
     permissions:
       contents: read
     steps:
@@ -23,10 +29,24 @@ jobs:
         with:
           python-version: "3.11"
       - uses: actions/cache@27d5ce7f107fe9357f9df03efb73ab90386fccae # v5.0.5
+        if: matrix.part != 'lint'
         with:
           path: build/data
           key: data-${{ hashFiles('tools/data.toml') }}
           # After a change to the manifest, only the new files are downloaded.
           restore-keys: data-
       - run: make data
-      - run: bash .ci/run
+        if: matrix.part != 'lint'
+      - run: bash .ci/run "$PART"
+        env:
+          PART: ${{ matrix.part }}
+  # One check for branch protection to require, whatever the parts are called.
+  test:
+    needs: part
+    if: always()
+    runs-on: ubuntu-24.04
+    timeout-minutes: 5
+    steps:
+      - run: test "$RESULT" = success
+        env:
+          RESULT: ${{ needs.part.result }}
