@@ -52,7 +52,7 @@ def _try_import(project: ProjectState) -> tuple[list[Omission], list[Notice]]:
         return [omission], [notice(explanation="fix them, and run `apiglot import`", detail=str(error))]
     if not findings:
         return [], []
-    explanation = "they have changes that were not compared; run `apiglot import` first"
+    explanation = "they changed since the last import; run `apiglot import` first"
     remaining = apply_ignores(findings, project.config.checks.ignore, {}, ())
     is_ignored = not any(finding.check == _CHANGED for finding in remaining)
     omission = Omission(reason=_CHANGED, what="the sources", explanation=explanation)
