@@ -65,8 +65,8 @@ _GLOBAL_OPTION = re.compile(r"\n  (?:--project|-q, --quiet|-h, --help) .*(?:\n {
 _SETTINGS = """\
 # Settings
 
-Settings go in `apiglot.yml`. All of them are optional, and an unknown key is an error. Start the file with this line
-to get completion in editors that use yaml-language-server:
+Settings go in `apiglot.yml`. All of them are optional, and empty unless a default is given. An unknown key is an error.
+Start the file with this line to get completion in editors that use yaml-language-server:
 
 ```yaml title="apiglot.yml"
 # yaml-language-server: $schema=model/.schema/apiglot.json
@@ -99,8 +99,9 @@ def render_settings() -> str:
         parts.append(f"## {name} {{#{name}}}\n\n{description}\n")
         if description.startswith("Earlier name"):
             continue
-        default = "as below" if records and _format_type(setting) == "mapping" else _format_default(setting)
-        parts.append(f"Type: {_format_type(setting)}. Default: {default}.\n")
+        default = _format_default(setting)
+        has_default = default != "empty" and _format_type(setting) != "mapping"
+        parts.append(f"Type: {_format_type(setting)}." + (f" Default: {default}.\n" if has_default else "\n"))
         if records:
             parts += ["| Key | Type | Default | Description |", "|---|---|---|---|"]
             parts += [*_render_rows(setting, document["$defs"]), ""]

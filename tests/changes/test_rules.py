@@ -76,19 +76,23 @@ def test_a_sentence_has_only_placeholders_that_a_change_fills(rule: ChangeRule):
 
 
 @pytest.mark.parametrize("rule", RULES, ids=IDS)
-def test_the_docs_page_has_a_line_in_the_table_and_a_chapter_for_each_rule(rule: ChangeRule):
+def test_the_docs_page_has_a_section_for_each_rule(rule: ChangeRule):
+    _, section = render_rules_page().split(f"### {rule.id} {{#{rule.id}}}\n")
+    section = section.partition("\n#")[0]
+
+    assert re.match(rf"\n(Level|Stable): {rule.levels[0]}\b", section)
+    assert rule.trigger in section
+    assert rule.fix in section
+    assert rule.fix or rule.levels[0] not in ("error", "warning")
+    for variant in rule.variants:
+        assert re.search(rf"\*{variant.id}\* \({variant.levels[0]}\b.*\): {re.escape(variant.trigger)}", section)
+
+
+def test_the_docs_page_gives_three_levels_only_if_they_differ():
     page = render_rules_page()
 
-    assert 1 == page.count(f"| [`{rule.id}`](#{rule.id}) |")
-    assert 1 == page.count(f"### {rule.id} {{#{rule.id}}}")
-    assert rule.trigger in page
-    assert rule.fix in page
-    assert rule.levels[0] not in ("error", "warning") or "No action" not in rule.fix
-    assert all(f"*{variant.id}*: {variant.trigger}" in page for variant in rule.variants)
-
-
-def test_the_docs_page_links_only_to_rules():
-    assert {*IDS, "adjustments"} == set(re.findall(r"\(#([^)]+)\)", render_rules_page()))
+    assert "{#scope-changed}\n\nStable: error. Beta: error. Alpha: warning.\n" in page
+    assert "{#kind-added}\n\nLevel: info.\n" in page
 
 
 @pytest.mark.parametrize(

@@ -376,9 +376,10 @@ def freeze(name, venv, checkout, project):
     record["package"] = package
     record["reports"] = {command: sorted(list_json_keys(json.loads(run(command)))) for command in REPORTS}
     for subject in ("checks", "rules"):
-        record[subject] = re.findall(
-            r"^\| \[`([\w-]+)`\]", (checkout / f"docs/en/guides/{subject}.md").read_text(), re.MULTILINE
-        )
+        page = (checkout / f"docs/en/guides/{subject}.md").read_text()
+        # Releases up to 0.5.0 list them in a table. Later ones have only the headings.
+        listed = re.findall(r"^\| \[`([\w-]+)`\]", page, re.MULTILINE)
+        record[subject] = listed or re.findall(r"^### ([\w-]+) ", page, re.MULTILINE)
     site = project / "site"
     record["translations"] = list_api_translations(site, project)
     record["urls"] = list_urls(site)

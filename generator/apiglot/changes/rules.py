@@ -59,7 +59,8 @@ class Verdict(Record, frozen=True, kw_only=True):
 class ChangeRule(Verdict, frozen=True, kw_only=True):
     """One kind of difference."""
 
-    fix: str = "No action is needed."
+    fix: str = ""
+    """What the API's author should do, or nothing if the change needs no action."""
     of_text: bool = False
     """It changes the documentation, not the API."""
     variants: tuple[Verdict, ...] = ()
@@ -115,8 +116,10 @@ def format_change(change: Change) -> str:
 _INTRODUCTION = """\
 # Diff rules
 
-`apiglot diff` gives every difference a rule. Its level depends on the version: `v1` is stable, `v1beta1` beta and
-`v1alpha1` alpha. The context of a change can replace these levels; see [Adjustments](#adjustments).
+`apiglot diff` gives every difference a rule. Its level can depend on the version: `v1` is stable, `v1beta1` beta and
+`v1alpha1` alpha. The variants under a rule give their levels in that order. The context of a change can replace these
+levels; see [Adjustments](#adjustments). A rule without a fix needs no action.
+
 [Detecting breaking changes](diff.md) explains how to override levels and acknowledge an intended change.
 The page diff has [three rules of its own](page-diff.md#policy).
 """
@@ -132,26 +135,18 @@ _PARTS_OF_REQUESTS = ("parameter-", "security-", "body-")
 
 def render_rules_page() -> str:
     """Return the documentation page of the rules, in Markdown."""
-    lines = [_INTRODUCTION, *_tabulate_rules(), "", "## Adjustments", "", *_tabulate_adjustments()]
+    lines = [_INTRODUCTION.rstrip()]
     for title, rules in _REGISTRY.rules.items():
         lines += ["", f"## {title}"]
         for rule in rules:
             lines += _describe_rule(rule)
+    lines += ["", "## Adjustments", "", *_tabulate_adjustments()]
     return "\n".join(lines) + "\n"
 
 
-def _tabulate_rules() -> Iterator[str]:
-    yield "| Rule | Stable | Beta | Alpha |"
-    yield "|---|---|---|---|"
-    for rule in RULES:
-        yield f"| [`{rule.id}`](#{rule.id}) | {_format_levels(rule)} |"
-        for variant in rule.variants:
-            yield f"| `{rule.id}`, {variant.id} | {_format_levels(variant)} |"
-
-
 def _tabulate_adjustments() -> Iterator[str]:
-    yield "| Adjustment | Applies when | Stable | Beta | Alpha |"
-    yield "|---|---|---|---|---|"
+    yield "| Adjustment | Applies when | Level: stable, beta, alpha |"
+    yield "|---|---|---|"
     for adjustment in ADJUSTMENTS.values():
         yield f"| `{adjustment.id}` | {adjustment.trigger} | {_format_levels(adjustment)} |"
 
@@ -159,14 +154,22 @@ def _tabulate_adjustments() -> Iterator[str]:
 def _describe_rule(rule: ChangeRule) -> Iterator[str]:
     has_directions = not rule.id.startswith(_PARTS_OF_REQUESTS)
     direction = _DIRECTIONS[rule.affects] if has_directions else ""
-    yield from ("", f"### {rule.id} {{#{rule.id}}}", "", rule.trigger + direction, "")
+    yield from ("", f"### {rule.id} {{#{rule.id}}}", "", _describe_levels(rule), "", rule.trigger + direction)
     if rule.variants:
-        for variant in rule.variants:
-            own_direction = _DIRECTIONS[variant.affects] if has_directions and variant.affects != rule.affects else ""
-            yield f"- *{variant.id}*: {variant.trigger}.{own_direction}"
         yield ""
-    yield f"**Fix:** {rule.fix}"
+    for variant in rule.variants:
+        own_direction = _DIRECTIONS[variant.affects] if has_directions and variant.affects != rule.affects else ""
+        yield f"- *{variant.id}* ({_format_levels(variant)}): {variant.trigger}.{own_direction}"
+    if rule.fix:
+        yield from ("", f"**Fix:** {rule.fix}")
+
+
+def _describe_levels(rule: ChangeRule) -> str:
+    stable, beta, alpha = map(rule.get_level, range(3))
+    return f"Level: {stable}." if stable == beta == alpha else f"Stable: {stable}. Beta: {beta}. Alpha: {alpha}."
 
 
 def _format_levels(verdict: Verdict) -> str:
-    return " | ".join(map(verdict.get_level, range(3)))
+    """Return the levels of a stable, a beta and an alpha version, or one level if all three are the same."""
+    levels = [verdict.get_level(stage) for stage in range(3)]
+    return levels[0] if len(set(levels)) == 1 else ", ".join(levels)

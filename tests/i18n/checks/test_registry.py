@@ -61,8 +61,15 @@ def test_each_check_has_a_trigger_and_a_fix():
     assert [] == [name for name, check in CHECKS.items() if check.message.endswith(".")]
 
 
-def test_the_docs_page_has_an_anchor_and_a_row_for_each_check():
+def test_the_docs_page_has_an_anchor_and_a_severity_for_each_check():
     page = render_checks_guide()
 
-    assert all(f"### {check.name or id_} {{#{id_}}}" in page for id_, check in CHECKS.items())
-    assert all(f"| [`{check.name or name}`](#{name}) | {check.severity} |" in page for name, check in CHECKS.items())
+    for id_, check in CHECKS.items():
+        assert f"### {check.name or id_} {{#{id_}}}\n\n{check.severity.capitalize()}" in page
+
+
+def test_the_docs_page_says_when_a_check_runs():
+    page = render_checks_guide()
+
+    assert "{#term-unlisted}\n\nNotice, English source, house style.\n" in page
+    assert "{#gender-guessed}\n\nWarning, Ukrainian only. Id: `gender-guessed`.\n" in page

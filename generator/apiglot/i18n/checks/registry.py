@@ -27,8 +27,6 @@ class Check(Record, frozen=True, kw_only=True):
     """The template of a finding: the problem, then the fix."""
     trigger: str
     fix: str
-    fixable: bool = False
-    """Whether `apiglot update --fix` repairs the safe cases."""
     language: str = ""
     """The only language that the check applies to, if any."""
     needs_english: bool = False
@@ -65,10 +63,9 @@ write either; JSON has the id in `check` and the name in `name`.
 
 ## How reliable the checks of meaning are {#reliability}
 
-They compare the texts sentence by sentence, using the field's enum and default. They work from patterns, so they miss
-some mistakes, report some correct translations, and cannot judge a choice of words.
-
-`MEASUREMENTS.md` in Apiglot's repository has their detection rates.
+These checks compare the texts sentence by sentence. They work from patterns, so they miss some mistakes, report
+some correct translations, and cannot judge a choice of words. `MEASUREMENTS.md` in Apiglot's repository has their
+detection rates.
 
 ## Dismiss a finding {#dismiss}
 
@@ -103,28 +100,34 @@ checks:
 
 ## All checks {#all}
 
-Checks whose source is "English" read the words of the source text. They skip a text in
-[another source language](source-language.md).
+Each entry starts with the check's highest severity. Checks marked "English source" read the words of the source text,
+so they skip a text in [another source language](source-language.md).
 """
 _LANGUAGES = {"uk": "Ukrainian only", "ko": "Korean only"}
 
 
 def render_checks_guide() -> str:
     """Return the Markdown guide that lists every check with its trigger and fix."""
-    lines = [_INTRODUCTION, "| Check | Severity | Runs | Source | Automatic fix |", "|---|---|---|---|---|"]
-    for id_, check in CHECKS.items():
-        runs, fixable = "house style" if check.house_style else "always", "yes" if check.fixable else "no"
-        source = "English" if check.needs_english else "any"
-        lines.append(f"| [`{check.name or id_}`](#{id_}) | {check.severity} | {runs} | {source} | {fixable} |")
+    lines = [_INTRODUCTION.rstrip()]
     for title, category in CATEGORIES.items():
         lines += ["", f"## {title}"]
         for id_, check in category.items():
-            labels = [check.severity.capitalize(), _LANGUAGES.get(check.language), check.house_style * "house style"]
-            summary = ", ".join(filter(None, labels)) + (f". Id: `{id_}`." if check.name else ".")
-            lines += ["", f"### {check.name or id_} {{#{id_}}}", "", summary, "", check.trigger]
+            lines += ["", f"### {check.name or id_} {{#{id_}}}", "", _summarize(id_, check), "", check.trigger]
             lines += ["", f"**Fix:** {check.fix}"]
     lines += ["", "## Former ids", "", "These ids are still accepted, and select the findings that replaced them."]
     for name, merged in MERGED_CHECKS.items():
         successors = ", ".join(f"[`{id_}`](#{id_})" for id_ in merged.ids)
         lines += ["", f"### {name} {{#{name}}}", "", f"Now part of {successors}."]
     return "\n".join([*lines, ""])
+
+
+def _summarize(id_: str, check: Check) -> str:
+    """Return the first line of a check's entry: its severity, the conditions under which it runs, and its id."""
+    labels = [check.severity.capitalize()]
+    if check.language:
+        labels.append(_LANGUAGES[check.language])
+    if check.needs_english:
+        labels.append("English source")
+    if check.house_style:
+        labels.append("house style")
+    return ", ".join(labels) + (f". Id: `{id_}`." if check.name else ".")

@@ -75,7 +75,7 @@ Model:
     fix: Run the check on a [platform that has the library](installation.md#platforms).
   example-mismatch:
     severity: warning
-    trigger: An example in a REST document does not match its schema. Commands do not send it, and pages label it.
+    trigger: An example in a REST document does not match its schema. Pages [label it](examples.md#wrong).
     fix: Correct the example or its schema in the source, then import it again.
   example-unused:
     severity: warning
@@ -110,7 +110,6 @@ Catalogs:
     fix: Move the translations to the configured locale's `LC_MESSAGES` folder, or add the locale to apiglot.yml.
   header-wrong:
     severity: error
-    fixable: true
     message: 'the header has {name}: {found}, expected {wanted}; run `apiglot update`'
     trigger: The `Language`, `Content-Type` or `Plural-Forms` header is invalid for the locale.
     fix: Run `apiglot update`.
@@ -484,20 +483,17 @@ Terminology:
 Formatting:
   newline-different:
     severity: error
-    fixable: true
     message: only one of msgid and msgstr {edge}s with a newline; run `apiglot update --fix`
     trigger: Only one of the two texts begins or ends with `\n`. gettext tools reject such a catalog.
     fix: Run `apiglot update --fix`.
   space-stray:
     severity: warning
-    fixable: true
     message: '{what}; run `apiglot update --fix`'
     trigger: The translation has leading, trailing or doubled spaces, or invisible characters.
     fix: Run `apiglot update --fix`.
   punctuation-different:
     needs_english: true
     severity: warning
-    fixable: true
     house_style: true
     message: the English ends with {wanted}, the translation with {found}; use the same punctuation
     trigger: The texts end with different punctuation. Adding a full stop that the English lacks is accepted. A Korean
@@ -513,7 +509,6 @@ Formatting:
 Ukrainian:
   script-mixed:
     severity: warning
-    fixable: true
     language: uk
     message: '“{word}” mixes Latin and Cyrillic letters: {letters}; retype it'
     trigger: A word mixes Latin and Cyrillic letters that look alike, so search cannot find it.
@@ -532,7 +527,6 @@ Ukrainian:
     fix: Use the suggested Ukrainian word.
   stress-marked:
     severity: warning
-    fixable: true
     language: uk
     message: “{word}” has a stress mark (U+0301); run `apiglot update --fix`
     trigger: A word has a stress mark, which can keep search from finding it.
@@ -546,7 +540,6 @@ Ukrainian:
     fix: Use an impersonal form such as «додано» or «змінено».
   apostrophe-wrong:
     severity: warning
-    fixable: true
     house_style: true
     language: uk
     message: “{word}” needs the apostrophe ʼ (U+02BC); run `apiglot update --fix`
