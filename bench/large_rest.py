@@ -12,7 +12,7 @@ import yaml
 
 from bench.browser import time_opening
 from bench.measure import BenchError
-from bench.project import Workspace
+from bench.project import PREVIOUS_VERSION, Workspace
 from bench.report import Figure, compare
 from bench.sizes import measure_sizes
 
@@ -25,17 +25,15 @@ _REDOC_PAGE = """<!doctype html>
 
 
 def measure_github(workspace: Workspace, rounds: int) -> Iterator[Figure]:
-    """Compare the build of GitHub's API in English with that of release 0.4.0, and find its largest page."""
-    runs = []
+    """Compare the memory for building GitHub's API with that of the previous release, and find the largest page."""
+    peaks = []
     for _ in range(rounds):
         projects = [workspace.new_project(each) for each in (workspace.apiglot, workspace.apiglot_previous)]
-        runs.append([project.run("build", workspace.github_api) for project in projects])
+        peaks.append([project.measure_peak_memory("build", workspace.github_api) / _MIB for project in projects])
         sizes = measure_sizes(projects[0].root / "site", ("en",))
         for project in projects:
             project.remove_build()
-    name = "GitHub's API to a site, relative to 0.4.0"
-    yield compare(f"{name}, time", [[each.cpu_seconds for each in pair] for pair in runs], 1.1)
-    yield compare(f"{name}, largest process", [[each.peak_bytes / _MIB for each in pair] for pair in runs], 1.1, "MiB")
+    yield compare(f"GitHub's API to a site, peak memory, relative to {PREVIOUS_VERSION}", peaks, 1.05, "MiB")
     yield Figure("Largest page of GitHub's API, HTML", sizes.largest_page / 1000, 900, "kB", f"{sizes.pages} pages")
 
 
@@ -46,7 +44,7 @@ def measure_opening(workspace: Workspace, rounds: int) -> Iterator[Figure]:
         project = workspace.new_project(workspace.apiglot)
         project.run("build", document)
         pairs = compare_opening(project.root / "site", document, workspace.redoc, rounds)
-        yield compare(f"Browser CPU to open an operation of {name}, relative to Redoc 3", pairs, 1)
+        yield compare(f"Browser CPU to open an operation of {name}, relative to Redoc 3", pairs, 0.2)
 
 
 def compare_opening(site: Path, document: Path, redoc: Path, rounds: int) -> list[tuple[float, float]]:

@@ -10,11 +10,12 @@ from functools import cached_property
 from pathlib import Path
 from tempfile import mkdtemp
 
-from bench.measure import BenchError, Run, run
+from bench.measure import BenchError, Run, count_instructions, measure_peak_memory, run
 
 REPOSITORY = Path(__file__).parent.parent
-PREVIOUS = "9e212059"
-"""Release 0.4.0."""
+PREVIOUS = "ab4d462d"
+"""The commit of the release that the benchmark compares with."""
+PREVIOUS_VERSION = "0.5.0"
 PEER = "mkdocs-crd-viewer==0.2.2"
 LOCALES = ("en", "uk", "ko")
 _SAMPLE_PROJECT = ("apiglot.yml", "docs", "locales", "mkdocs*.yml", "model", "templates")
@@ -28,9 +29,21 @@ class BenchProject:
     program: tuple[str, ...]
     log: Path
 
-    def run(self, *arguments: object) -> Run:
-        """Run the program and time it."""
-        return run((*self.program, *map(str, arguments)), self.root, self.log)
+    def run(self, *arguments: object, exit_code: int = 0) -> Run:
+        """Run the program and time it. Any other exit code raises a `BenchError`."""
+        return run((*self.program, *map(str, arguments)), self.root, self.log, exit_code=exit_code)
+
+    def count_instructions(self, *arguments: object) -> int:
+        """Run the program under Valgrind, and return the instructions of all its processes."""
+        return count_instructions((*self.program, *map(str, arguments)), self.root, self.log)
+
+    def measure_peak_memory(self, *arguments: object) -> int:
+        """Run the program, and return the peak bytes of all its processes together."""
+        return measure_peak_memory((*self.program, *map(str, arguments)), self.root, self.log)
+
+    def measure_files(self) -> int:
+        """Return the bytes of all files in the directory."""
+        return sum(path.stat().st_size for path in self.root.rglob("*") if path.is_file())
 
     def remove_build(self) -> None:
         """Delete the site and every cache."""
@@ -58,11 +71,7 @@ class Workspace:
     @cached_property
     def apiglot(self) -> tuple[str, ...]:
         """The command that runs that installation."""
-        return self.isolate_apiglot()
-
-    def isolate_apiglot(self) -> tuple[str, ...]:
-        """Return a command that runs it as on a new machine: with no templates compiled yet."""
-        return ("env", f"TMPDIR={mkdtemp(dir=self.folder)}", str(self.user_install / "apiglot"))
+        return self._isolate(self.user_install)
 
     def install_redocly(self, version: str) -> tuple[str, ...]:
         """Return the command that runs a version of the Redocly CLI, without its telemetry and update check."""
@@ -84,14 +93,9 @@ class Workspace:
         return self._import_kubernetes(self.apiglot_previous)
 
     @cached_property
-    def apiglot_before_page_diff(self) -> tuple[str, ...]:
-        """The command that runs release 0.3.0, whose `diff` compared no pages of plain files."""
-        return self._install_release("1e8844d2")
-
-    @cached_property
     def apiglot_previous(self) -> tuple[str, ...]:
         """The command that runs the previous release."""
-        return self._install_release(PREVIOUS)
+        return self._isolate(self._install("previous", (str(self.check_out(PREVIOUS)),)))
 
     @cached_property
     def github_api(self) -> Path:
@@ -121,8 +125,9 @@ class Workspace:
         run(("git", "checkout", "--quiet", "--detach", commit), Path(clone), self.log)
         return Path(clone)
 
-    def _install_release(self, commit: str) -> tuple[str, ...]:
-        return (str(self._install(commit, (str(self.check_out(commit)),)) / "apiglot"),)
+    def _isolate(self, scripts: Path) -> tuple[str, ...]:
+        """Return the command of an installation, with a temporary folder of its own for its compiled templates."""
+        return ("env", f"TMPDIR={mkdtemp(dir=self.folder)}", str(scripts / "apiglot"))
 
     def _install(self, name: str, requirements: tuple[str, ...]) -> Path:
         scripts = self.folder / name / "bin"
@@ -131,7 +136,7 @@ class Workspace:
         return scripts
 
     def start_kubernetes_project(self, program: tuple[str, ...]) -> BenchProject:
-        """Return a new project in three languages. It has the full layout, the only one of the previous release."""
+        """Return a new project in three languages, with the full layout."""
         project = self.new_project(program)
         project.run("init", ".", "--locales", ",".join(LOCALES), "--title", "Bench")
         settings = project.root / "apiglot.yml"

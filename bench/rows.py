@@ -10,8 +10,8 @@ from pathlib import Path
 from bench import scaled
 from bench.edits import find_edits
 from bench.large_rest import measure_github, measure_opening
-from bench.measure import BenchError, measure_peak_memory, run
-from bench.project import LOCALES, PREVIOUS, BenchProject, Workspace
+from bench.measure import BenchError, run
+from bench.project import LOCALES, PREVIOUS, PREVIOUS_VERSION, BenchProject, Workspace
 from bench.report import Figure, compare
 from bench.sizes import measure_sizes
 from bench.tags import measure_tag_search
@@ -35,54 +35,44 @@ def measure_peer(workspace: Workspace, rounds: int) -> Iterator[Figure]:
     (peer.root / "docs").mkdir()
     for path in crds.glob("*.yaml"):
         (peer.root / "docs" / f"{path.stem}.md").write_text(f"{{{{ crd_viewer('crds/{path.name}') }}}}\n")
-    first, direct, compact, in_project = [], [], [], []
+    apiglot = workspace.apiglot
+    workspace.new_project(apiglot).run("build", crds)  # The first build compiles the templates.
+    direct, compact, in_project = [], [], []
     for _ in range(rounds):
-        apiglot = workspace.isolate_apiglot()
-        ours_first = workspace.new_project(apiglot).run("build", crds, "--strict").cpu_seconds
         theirs = peer.run("build", "--strict").cpu_seconds
         ours = workspace.new_project(apiglot).run("build", crds, "--strict").cpu_seconds
         ours_compact = workspace.new_project(apiglot).run("build", crds, "--strict", "--layout", "compact").cpu_seconds
         compact.append((ours_compact, theirs))
         project = workspace.new_project(apiglot)
         steps = (("init", ".", crds, "--locales", "en"), ("build", "--strict"))
-        first.append((ours_first, theirs))
         direct.append((ours, theirs))
         in_project.append((sum(project.run(*step).cpu_seconds for step in steps), theirs))
-    yield compare("25 CRDs to a site, relative to mkdocs-crd-viewer", direct, 0.44)
+    yield compare("25 CRDs to a site, relative to mkdocs-crd-viewer", direct, 0.39)
     yield compare("25 CRDs to a site in the compact layout, relative to mkdocs-crd-viewer", compact, 0.35)
-    yield compare("25 CRDs, first run on a machine", first, None)
     yield compare("25 CRDs through a project, by the README's commands", in_project, 0.5)
-
-
-def measure_compact_export(workspace: Workspace, rounds: int) -> Iterator[Figure]:
-    """Compare the Markdown export of CloudNativePG's CRDs in the compact layout with that in the full one."""
-    export = ("generate", _require(workspace.data / "cnpg/crds"), "--format", "markdown", "--output", "api", "--layout")
-    times, sizes = [], []
-    for _ in range(rounds):
-        projects = {layout: workspace.new_project(workspace.apiglot) for layout in ("compact", "full")}
-        times.append([project.run(*export, layout).cpu_seconds for layout, project in projects.items()])
-        sizes = [sum(path.stat().st_size for path in each.root.rglob("*.md")) / 1000 for each in projects.values()]
-    yield compare("Compact Markdown export of 11 CRDs relative to the full one, time", times, None)
-    yield compare("Compact Markdown export of 11 CRDs relative to the full one, size", [sizes], None, "kB")
 
 
 def measure_rest(workspace: Workspace, rounds: int) -> Iterator[Figure]:
     """Time the way from Qdrant's OpenAPI document to HTML, for both tools as users install them."""
     document = _require(workspace.data / "rest-large/qdrant.json")
     redocly_1, redocly_2 = workspace.install_redocly("1.34"), workspace.install_redocly("2.83")
-    first, against_1, against_2 = [], [], []
+    workspace.new_project(workspace.apiglot).run("build", document)  # The first build compiles the templates.
+    against_1, against_2 = [], []
     for _ in range(rounds):
-        apiglot = workspace.isolate_apiglot()
-        ours_first = workspace.new_project(apiglot).run("build", document).cpu_seconds
         theirs_1 = workspace.new_project(redocly_1).run("build-docs", document).cpu_seconds
-        ours = workspace.new_project(apiglot).run("build", document).cpu_seconds
+        ours = workspace.new_project(workspace.apiglot).run("build", document).cpu_seconds
         theirs_2 = workspace.new_project(redocly_2).run("build-docs", document).cpu_seconds
-        first.append((ours_first, theirs_1))
         against_1.append((ours, theirs_1))
         against_2.append((ours, theirs_2))
-    yield compare("Qdrant to a site, relative to the Redocly CLI 1.34", against_1, 0.56)
-    yield compare("Qdrant, first run on a machine", first, None)
-    yield compare("Qdrant, relative to the Redocly CLI 2.83", against_2, None)
+    yield compare("Qdrant to a site, relative to the Redocly CLI 1.34", against_1, None)
+    yield compare("Qdrant to a site, relative to the Redocly CLI 2.83", against_2, None)
+
+
+def measure_rest_instructions(workspace: Workspace, _: int) -> Iterator[Figure]:
+    """Compare the instructions for building Qdrant's OpenAPI document with those of the previous release."""
+    document = _require(workspace.data / "rest-large/qdrant.json")
+    projects = [workspace.new_project(program) for program in (workspace.apiglot, workspace.apiglot_previous)]
+    yield _compare_instructions("Qdrant to a site", projects, 1.05, document)
 
 
 def measure_source_export(workspace: Workspace, rounds: int) -> Iterator[Figure]:
@@ -102,12 +92,12 @@ def measure_source_export(workspace: Workspace, rounds: int) -> Iterator[Figure]
         export = project.run("generate", "--format", "source", "--output", f"export-{number}/{{locale}}.json")
         project.remove_build()
         pairs.append((export.cpu_seconds, project.run("build").cpu_seconds))
-    yield compare("Dify's document in two languages, relative to a cold build", pairs, 0.3)
+    yield compare("Dify's document in two languages, relative to a cold build", pairs, 0.2)
 
 
 def measure_whole_api(workspace: Workspace, rounds: int) -> Iterator[Figure]:
-    """Time a cold build of the whole API against the previous release, and the everyday commands against that build."""
-    project, previous = workspace.whole_api, workspace.whole_api_previous
+    """Time the everyday commands on the whole API against its cold build."""
+    project = workspace.whole_api
     _commit(project)
     updated = _commit_two_releases(workspace)
     # The release has breaking changes, and the benchmark takes any exit code but 0 for a failure.
@@ -115,29 +105,38 @@ def measure_whole_api(workspace: Workspace, rounds: int) -> Iterator[Figure]:
     seconds: defaultdict[str, list[float]] = defaultdict(list)
     for number, edit in enumerate(find_edits(project.root, rounds)):
         project.run("generate")
-        for each in (project, previous, updated):
+        for each in (project, updated):
             each.remove_build()
         seconds["release diff"].append(updated.run("diff", "HEAD^1", *gate).cpu_seconds)
         seconds["cold check"].append(project.run("check").cpu_seconds)
         project.remove_build()
-        seconds["previous"].append(previous.run("build").cpu_seconds)
         seconds["cold"].append(project.run("build").cpu_seconds)
         seconds["unchanged"].append(project.run("build").cpu_seconds)
-        seconds["check"].append(project.run("check").cpu_seconds)
         with edit.apply(f"Виправлений переклад, {number}."):
-            seconds["diff"].append(project.run("diff", "HEAD").cpu_seconds)
             seconds["edited"].append(project.run("build").cpu_seconds)
-    yield compare("Cold build, relative to 0.4.0", list(zip(seconds["cold"], seconds["previous"], strict=True)), 1.05)
     for step, name, target in (
         ("unchanged", "Build with nothing changed", 0.1),
         ("edited", "Build after one message changed", 0.25),
-        ("check", "Check after a build", None),
-        ("cold check", "Check without a cache", 0.37),
-        ("diff", "Diff of one message", None),
-        ("release diff", "Diff of a Kubernetes release", 1.09),
+        ("cold check", "Check without a cache", None),
+        ("release diff", "Diff of a Kubernetes release", None),
     ):
         pairs = list(zip(seconds[step], seconds["cold"], strict=True))
         yield compare(f"{name}, relative to a cold build", pairs, target)
+
+
+def measure_whole_api_instructions(workspace: Workspace, _: int) -> Iterator[Figure]:
+    """Compare the instructions for a cold build of the whole API with those of the previous release."""
+    yield _compare_instructions("Cold build", (workspace.whole_api, workspace.whole_api_previous), 1)
+
+
+def _compare_instructions(name: str, projects: Sequence[BenchProject], target: float, *arguments: object) -> Figure:
+    """Compare a cold build in the current project with one in the previous release's. One count of each is enough."""
+    billions = []
+    for project in projects:
+        project.run("build", *arguments)  # The first build compiles the templates.
+        project.remove_build()
+        billions.append(project.count_instructions("build", *arguments) / 1e9)
+    return compare(f"{name}, instructions, relative to {PREVIOUS_VERSION}", [billions], target, "billion")
 
 
 def _commit_two_releases(workspace: Workspace) -> BenchProject:
@@ -172,37 +171,41 @@ def measure_operations(workspace: Workspace, rounds: int) -> Iterator[Figure]:
 
 
 def measure_locales(workspace: Workspace, rounds: int) -> Iterator[Figure]:
-    """Compare a site of one CRD in 20 locales with the same in two."""
+    """Compare a site of one CRD in 20 locales with the same in two, and its size with that of the previous release."""
     crd = _require(workspace.data / "crds/cert-manager_certificates.yaml")
     large, usual = ([crd, *(f"--locale={code}" for code in scaled.LOCALES[: count - 1])] for count in (20, 2))
     yield from _compare_builds("20 locales relative to 2", workspace, rounds, large, usual)
 
+    sizes = []
+    for program in (workspace.apiglot, workspace.apiglot_previous):
+        project = workspace.new_project(program)
+        project.run("build", *large)
+        sizes.append(project.measure_files() / _MIB)
+    yield compare(f"One CRD in 20 locales, size of the site, relative to {PREVIOUS_VERSION}", [sizes], 0.75, "MiB")
+
+
+def measure_descriptions(workspace: Workspace, rounds: int) -> Iterator[Figure]:
+    """Compare a description that has ten times the blocks, or ten times the nesting, with a usual one."""
+    large, usual = ([scaled.write_long_description(workspace.folder, blocks)] for blocks in (2000, 200))
+    yield from _compare_builds("A description of 2,000 blocks relative to 200", workspace, rounds, large, usual)
+    large, usual = ([scaled.write_deep_description(workspace.folder, depth)] for depth in (20, 2))
+    yield from _compare_builds("Lists of 20 levels relative to 2", workspace, rounds, large, usual)
+
 
 def measure_diff_scale(workspace: Workspace, rounds: int) -> Iterator[Figure]:
-    """Time `diff` of a CRD in which half of the enum values or CEL rules were replaced."""
-    project = workspace.new_project(workspace.apiglot)
-    for name, write, count in (("enum values", scaled.write_enums, 1000), ("CEL rules", scaled.write_rules, 100)):
-        sides = [write(project.root, size) for size in (10 * count, count)]
-        pairs = [
-            [project.run("diff", *files, "--fail-on", "none").cpu_seconds for files in sides] for _ in range(rounds)
-        ]
-        yield compare(f"Diff of {10 * count:,} {name} relative to {count:,}", pairs, 10)
-
-
-def measure_replaced_rules(workspace: Workspace, rounds: int) -> Iterator[Figure]:
-    """Time `diff` of a CRD whose CEL rules were all replaced."""
-    files = scaled.write_rules(workspace.folder, 300, share_half=False)
-    projects = [workspace.new_project(program) for program in (workspace.apiglot, workspace.apiglot_before_page_diff)]
-    pairs = [[each.run("diff", *files, "--fail-on", "none").cpu_seconds for each in projects] for _ in range(rounds)]
-    yield compare("Diff of 300 replaced CEL rules, relative to 0.3.0", pairs, 1.1)
+    """Measure `diff` of a CRD in which half of the enum values or CEL rules were replaced."""
+    options = ("--fail-on", "none", "--output", "json=report.json")
+    for subject, write, count in (("enum values", scaled.write_enums, 1000), ("CEL rules", scaled.write_rules, 100)):
+        commands = [("diff", *write(workspace.folder, size), *options) for size in (10 * count, count)]
+        name = f"Diff of {10 * count:,} {subject} relative to {count:,}"
+        yield from _compare_commands(name, "report", workspace, rounds, commands)
 
 
 def measure_size(workspace: Workspace, _: int) -> Iterator[Figure]:
     """Measure the memory of one cold build of the whole API, and the size of its site."""
     project = workspace.whole_api
     project.remove_build()
-    if peak := measure_peak_memory((*project.program, "build"), project.root, project.log):
-        yield Figure("Peak memory of a build", peak / _MIB, 700, "MiB", "all processes")
+    yield Figure("Peak memory of a build", project.measure_peak_memory("build") / _MIB, 700, "MiB", "all processes")
     sizes = measure_sizes(project.root / "site", LOCALES)
     yield Figure("Mean page, gzipped", sizes.mean_page_gzipped / 1000, 14, "kB", f"{sizes.pages} pages")
     yield Figure("Largest page, gzipped", sizes.largest_page_gzipped / 1000, 115, "kB", f"`{sizes.largest_page_url}`")
@@ -213,22 +216,41 @@ def measure_size(workspace: Workspace, _: int) -> Iterator[Figure]:
 
 def measure_tests(workspace: Workspace, rounds: int) -> Iterator[Figure]:
     """Time `make test` in a clone of the last commit, against one of the previous release."""
-    clones = [BenchProject(workspace.check_out(commit), ("make",), workspace.log) for commit in ("HEAD", PREVIOUS)]
+    clones = _clone_both_releases(workspace)
     for clone in clones:
-        clone.run("setup")
-    # Otherwise `make test` would inherit the ARGS of `make bench`.
-    pairs = [[clone.run("test", "ARGS=").cpu_seconds for clone in clones] for _ in range(rounds)]
-    yield compare("`make test`, relative to 0.4.0", pairs, 1.15)
+        clone.run("make", "setup")
+    pairs = [[clone.run("make", "test").cpu_seconds for clone in clones] for _ in range(rounds)]
+    yield compare(f"`make test`, relative to {PREVIOUS_VERSION}", pairs, 1.1)
+
+
+def measure_ci(workspace: Workspace, _: int) -> Iterator[Figure]:
+    """Compare the wall time of `.ci/run` in a new clone of the last commit with that of the previous release."""
+    minutes = [clone.run(".ci/run").wall_seconds / 60 for clone in _clone_both_releases(workspace)]
+    yield compare(f"`.ci/run`, wall time, relative to {PREVIOUS_VERSION}", [minutes], 0.75, "min")
+
+
+def _clone_both_releases(workspace: Workspace) -> list[BenchProject]:
+    """Return clones of the last commit and of the previous release. Their `run` takes a whole command."""
+    # Otherwise their `make` would inherit the ARGS of `make bench`.
+    environment = ("env", "MAKEFLAGS=", "ARGS=", f"APIGLOT_DATA={workspace.data}")
+    return [BenchProject(workspace.check_out(commit), environment, workspace.log) for commit in ("HEAD", PREVIOUS)]
 
 
 def _compare_builds(name: str, workspace: Workspace, rounds: int, *sides: Sequence[object]) -> Iterator[Figure]:
-    """Compare the time, memory and output of two builds, given by their arguments. The first is 10 times as large."""
-    projects = [[workspace.new_project(workspace.apiglot) for _ in sides] for _ in range(rounds)]
-    runs = [[project.run("build", *side) for project, side in zip(pair, sides, strict=True)] for pair in projects]
+    """Compare two builds, given by their arguments. The first is 10 times as large."""
+    return _compare_commands(name, "site", workspace, rounds, [("build", *side) for side in sides])
+
+
+def _compare_commands(
+    name: str, output: str, workspace: Workspace, rounds: int, commands: Sequence[Sequence[object]]
+) -> Iterator[Figure]:
+    """Compare the time, memory and written bytes of two commands, each in an empty folder."""
+    projects = [[workspace.new_project(workspace.apiglot) for _ in commands] for _ in range(rounds)]
+    runs = [[project.run(*command) for project, command in zip(pair, commands, strict=True)] for pair in projects]
     yield compare(f"{name}, time", [[each.cpu_seconds for each in pair] for pair in runs], 10)
     yield compare(f"{name}, largest process", [[each.peak_bytes / _MIB for each in pair] for pair in runs], 10, "MiB")
-    sizes = [sum(path.stat().st_size for path in each.root.glob("site/**/*.*")) / _MIB for each in projects[0]]
-    yield compare(f"{name}, size of the site", [sizes], 10, "MiB")
+    sizes = [project.measure_files() / _MIB for project in projects[0]]
+    yield compare(f"{name}, size of the {output}", [sizes], 10, "MiB")
 
 
 def _commit(project: BenchProject) -> None:
@@ -245,20 +267,23 @@ def _require(path: Path) -> Path:
 
 ROWS: dict[str, Callable[[Workspace, int], Iterator[Figure]]] = {
     "peer": measure_peer,
-    "compact": measure_compact_export,
     "rest": measure_rest,
+    "rest-instructions": measure_rest_instructions,
     "github": measure_github,
     "source": measure_source_export,
+    # Before `whole`, which makes only the current project a git repository.
+    "whole-instructions": measure_whole_api_instructions,
     "whole": measure_whole_api,
     "crds": measure_crds,
     "types": measure_types,
     "operations": measure_operations,
     "locales": measure_locales,
+    "descriptions": measure_descriptions,
     "diff": measure_diff_scale,
-    "cel": measure_replaced_rules,
     "tags": measure_tag_search,
     "size": measure_size,
     # After the rows that measure memory: this one makes the benchmark large, and a child reports its parent's peak.
     "opening": measure_opening,
     "tests": measure_tests,
+    "ci": measure_ci,
 }

@@ -10,6 +10,7 @@ LOCALES = tuple("uk ko de fr es it pl pt ja zh nl sv cs tr fi da hu ro el".split
 _GROUP_SIZE = 10
 """Kinds per group, and operations per tag."""
 _FIELDS = 8
+_NESTED_LISTS = 50
 
 
 def write_crds(parent: Path, count: int, certificate: str) -> Path:
@@ -62,26 +63,47 @@ def _describe_path(number: int, type_number: int) -> dict[str, object]:
     return {"put": operation}
 
 
+def write_long_description(folder: Path, blocks: int) -> Path:
+    """Write a REST API whose description has this many paragraphs, lists, quotations and code blocks."""
+    forms = ("Paragraph {0} has `code` and *emphasis*.", "- Item {0}\n- Other item {0}", "> Quote {0}", "```\n{0}\n```")
+    description = "\n\n".join(forms[number % len(forms)].format(number) for number in range(blocks))
+    return _write_description(folder / f"{blocks}-blocks.json", description)
+
+
+def write_deep_description(folder: Path, depth: int) -> Path:
+    """Write a REST API whose description has lists of this depth."""
+    lines = []
+    for number in range(_NESTED_LISTS):
+        lines += ["", f"List {number}:", ""]
+        lines += [f"{'  ' * level}- Level {level} of list {number}" for level in range(depth)]
+    return _write_description(folder / f"{depth}-levels.json", "\n".join(lines))
+
+
+def _write_description(path: Path, description: str) -> Path:
+    document = json.loads(write_rest_api(path.parent, types=1, operations=1).read_text("utf-8"))
+    document["info"]["description"] = description
+    path.write_text(json.dumps(document), "utf-8")
+    return path
+
+
 def write_enums(folder: Path, count: int) -> list[Path]:
     """Write two revisions of a CRD with one long enum, and return their paths."""
     return _write_revisions(folder / f"{count}-values", count, lambda numbers: {"enum": [f"v{n}" for n in numbers]})
 
 
-def write_rules(folder: Path, count: int, *, share_half: bool = True) -> list[Path]:
+def write_rules(folder: Path, count: int) -> list[Path]:
     """Write two revisions of a CRD with many CEL rules on one field, and return their paths."""
 
     def describe(numbers: range) -> dict[str, object]:
         return {"x-kubernetes-validations": [{"rule": f"self != 'v{number}'"} for number in numbers]}
 
-    return _write_revisions(folder / f"{count}-rules", count, describe, share_half=share_half)
+    return _write_revisions(folder / f"{count}-rules", count, describe)
 
 
-def _write_revisions(
-    stem: Path, count: int, describe: Callable[[range], dict[str, object]], *, share_half: bool = True
-) -> list[Path]:
-    """Write two CRDs whose only field has `count` items, of which they share half or none."""
+def _write_revisions(stem: Path, count: int, describe: Callable[[range], dict[str, object]]) -> list[Path]:
+    """Write two CRDs whose only field has `count` items, of which they share half."""
     paths = []
-    for start in (0, count // 2 if share_half else count):
+    for start in (0, count // 2):
         field = {"type": "string", **describe(range(start, start + count))}
         schema = {"openAPIV3Schema": {"type": "object", "properties": {"mode": field}}}
         crd = {

@@ -58,6 +58,13 @@ def test_failed_command_is_one_line_with_its_last_output(tmp_path):
         )
 
 
+def test_a_command_that_should_block_must_not_pass(tmp_path):
+    run((sys.executable, "-c", "raise SystemExit(1)"), tmp_path, tmp_path / "log", exit_code=1)
+
+    with pytest.raises(BenchError, match="exited with 0"):
+        run((sys.executable, "-c", "pass"), tmp_path, tmp_path / "log", exit_code=1)
+
+
 @pytest.mark.parametrize(
     ("arguments", "message"), [(["none"], "no folder none"), ([".", "clod"], "unknown row 'clod'")]
 )
