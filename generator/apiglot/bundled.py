@@ -1,4 +1,4 @@
-"""Locate the built-in templates, theme, model and catalogs."""
+"""Locate the built-in templates, theme, model and catalogs, and the places where the package is published."""
 
 from __future__ import annotations
 
@@ -16,6 +16,17 @@ def bundled_path(*parts: str) -> Path:
     """Return the path of a built-in file: under bundled/ in a wheel, or under the root of a checkout."""
     inside = PACKAGE_DIR / "bundled"
     return (inside if inside.is_dir() else PACKAGE_DIR.parents[1]).joinpath(*parts)
+
+
+def read_project_url(label: str) -> str:
+    """Return a URL of `[project.urls]`, such as "Documentation", or "" if Apiglot has not been published."""
+    from importlib.metadata import metadata  # noqa: PLC0415 - slow, and most commands do not need it
+
+    for entry in metadata("apiglot").get_all("Project-URL") or ():
+        name, _, url = entry.partition(",")
+        if name == label:
+            return str(url.strip())
+    return ""
 
 
 def is_sample_project(root: Path) -> bool:

@@ -15,6 +15,7 @@ from types import SimpleNamespace
 
 import pytest
 from apiglot import file_plan
+from apiglot.commands.starting.scaffold import NewProject, project_files
 from apiglot.locking import lock_project
 
 from tests.commands.conftest import Apiglot, copied, git
@@ -181,6 +182,9 @@ def test_the_hooks_bring_the_pages_along(monorepo: Path, tmp_path: Path):
         "PATH": f"{command(tmp_path)}:{os.environ['PATH']}",
         "PRE_COMMIT_HOME": str(tmp_path / "home"),
     }
+    # In a clone with a remote, `init` writes hooks that download Apiglot from there.
+    files = dict(project_files(NewProject(locales=("en",), below="web site/api/")))
+    (monorepo / ".pre-commit-config.yaml").write_text(files[".pre-commit-config.yaml"], encoding="utf-8")
     save_as_poedit_does(monorepo / "web site/api/locales/uk/LC_MESSAGES/light.po")
     git(monorepo, "add", "-A")
     run_hooks = [sys.executable, "-m", "pre_commit", "run", "--all-files"]

@@ -14,6 +14,7 @@ from typing import Any
 
 import click
 
+from apiglot.bundled import read_project_url
 from apiglot.cli.context import Run
 from apiglot.cli.exit_codes import BROKEN_PIPE, FAILED, INTERRUPTED
 from apiglot.errors import ApiglotError, explain_encoding_error
@@ -44,6 +45,11 @@ class Commands(click.Group):
             rows = [(f"{command.name:{width}}", command.get_short_help_str(formatter.width)) for command in commands]
             with formatter.section(title):
                 formatter.write_dl(rows)
+
+    def format_epilog(self, ctx: click.Context, formatter: click.HelpFormatter) -> None:  # noqa: ARG002
+        """End the help with the manual's URL, on one line, or with its path if it has not been published."""
+        manual = read_project_url("Documentation") or "docs/en/guides/index.md in Apiglot's repository"
+        formatter.write(f"\nManual: {manual}\n")
 
     def add_command(self, cmd: click.Command, name: str | None = None) -> None:
         """Accept the global options after the command too, because pre-commit hooks can only append arguments."""

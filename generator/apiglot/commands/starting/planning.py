@@ -12,10 +12,10 @@ from pathlib import Path
 
 import msgspec
 
-from apiglot.bundled import bundled_path
+from apiglot.bundled import bundled_path, read_project_url
 from apiglot.commands.checking.mkdocs_config import has_home_page, is_new_locale, needs_locale_configs
 from apiglot.commands.checking.templates import list_builtin_templates
-from apiglot.commands.starting.install_source import find_install_source
+from apiglot.commands.starting.install_source import InstallSource, find_install_source
 from apiglot.commands.starting.scaffold import (
     OF_THE_REPOSITORY,
     NewProject,
@@ -57,7 +57,7 @@ def create_project(folder: Path, new: NewProject, finish: Callable[[], object] =
     with _create_folder(folder), write_project(folder):
         below = "" if _is_ignored_by_git(folder) else path_in_repository(folder)
         up = "../" * below.count("/")
-        package = new.package or find_install_source(folder / up)
+        package = new.package or find_install_source(folder / up).package
         for path, text in project_files(msgspec.structs.replace(new, below=below, package=package)):
             place = f"{up}{path}" if path in OF_THE_REPOSITORY else path
             if not (folder / place).exists():
@@ -109,12 +109,21 @@ def list_setup_steps(folder: Path, written: tuple[str, ...], new: NewProject) ->
         if f"{up}{path}" not in written:
             yield f"{up}{path} already exists and was not changed. Add {what} that runs `apiglot check{option}`"
     workflow = f"{up}{OF_THE_REPOSITORY[0]}"
-    if workflow in written:
-        package = find_install_source(folder / up)
-        if not package:
-            yield f"Set APIGLOT_PACKAGE in {workflow} to a git URL or a committed wheel of Apiglot. It is not on PyPI."
-        elif package.startswith("./"):
-            yield f"Commit {package}: {workflow} installs Apiglot from it."
+    if workflow in written and not new.package:
+        yield from _explain_install_source(find_install_source(folder / up), workflow)
+
+
+def _explain_install_source(source: InstallSource, workflow: str) -> Iterator[str]:
+    """Yield what the user has to know or do so that the workflow can install Apiglot."""
+    if not source.package and read_project_url("Repository"):
+        yield f"Set APIGLOT_PACKAGE in {workflow} to a release of Apiglot, as `apiglot==VERSION`."
+    elif not source.package:
+        yield f"Set APIGLOT_PACKAGE in {workflow} to a git URL or a committed wheel of Apiglot. It is not on PyPI."
+    elif source.package.startswith("./"):
+        yield f"Commit {source.package}: {workflow} installs Apiglot from it."
+    elif source.package.startswith("git+"):
+        yield f"{workflow} installs Apiglot from {source.package}, so the runner must be able to read that repository."
+    yield from source.caveats
 
 
 def _is_ignored_by_git(folder: Path) -> bool:

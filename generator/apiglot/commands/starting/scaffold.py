@@ -4,7 +4,6 @@ from __future__ import annotations
 
 import shlex
 from functools import cache
-from importlib.metadata import version
 
 import jinja2
 
@@ -44,7 +43,7 @@ class NewProject(Record, frozen=True, kw_only=True):
     below: str = ""
     """The project's path in its git repository, such as `website/api/`; empty at the top."""
     package: str = ""
-    """The argument for `pip install` that installs Apiglot in CI. Defaults to the source of this installation."""
+    """The argument for `pip install` that installs Apiglot in CI and in hooks. Default: this installation's source."""
     site: bool = True
     """The `site` setting. Without a site there is no mkdocs.yml and no docs/."""
     commit_pages: bool = True
@@ -149,7 +148,6 @@ def _create_environment() -> jinja2.Environment:
         optimized=False,
         bytecode_cache=get_bytecode_cache("scaffold"),
     )
-    environment.globals["version"] = version("apiglot")
     environment.filters["plain"] = yaml_scalar
     environment.filters["quoted"] = shlex.quote
     environment.filters["shown"] = markdown.cell
