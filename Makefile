@@ -126,6 +126,11 @@ canary: setup $(TOOLS)/.ready ## build with the newest Zensical and list the pag
 wheel: $(VENV)/.runtime ## build the wheel into dist/
 	@$(BIN)/python -m hatchling build -t wheel -d dist
 
+.PHONY: release
+release: setup ## prepare the files for VERSION=1.2.0, the first time with URL=<repository>; see RELEASING.md
+	@$(BIN)/python -m tools.release --version "$$VERSION" --url "$$URL"
+	@$(MAKE) --no-print-directory docs
+
 # The runtime lock is a subset of the full one, plus hatchling to install this project.
 lock: $(TOOLS)/.ready ## write both lock files from pyproject.toml; upgrade with ARGS=--upgrade
 	@$(LOCK) --group dev --output-file requirements.lock $(ARGS)

@@ -22,7 +22,7 @@ inputs:
     description: The tag or commit of the last release. By default, all tags are searched.
     default: ""
   package:
-    description: A git URL or wheel to install. By default, the action installs its own copy of Apiglot.
+    description: The Apiglot that pip installs, such as a git URL or a wheel. By default, the action's own copy.
     default: ""
   regenerate:
     description: Regenerate catalogs and pages before the check. If false, stale committed files fail the run.

@@ -65,7 +65,9 @@ class Reader:
         programs.mkdir()
         (programs / "kubectl").write_text(_KUBECTL)
         (programs / "kubectl").chmod(0o755)
-        path = os.pathsep.join((str(programs), str(Path(sys.executable).parent), os.environ["PATH"]))
+        # The release workflow names the environment of the wheel that it is about to publish.
+        installed = os.environ.get("APIGLOT_BIN") or str(Path(sys.executable).parent)
+        path = os.pathsep.join((str(programs), installed, os.environ["PATH"]))
         self._environment = os.environ | {"PATH": path, "SPECS": str(ROOT / "tests" / "specs")}
         self._output = ""
 

@@ -40,7 +40,7 @@ on:
         type: boolean
         default: false
       package:
-        description: Where pip gets Apiglot, which is not on PyPI. A git URL, or the path of a wheel in the project.
+        description: The Apiglot that pip installs, such as a git URL or the path of a wheel in the project.
         type: string
         required: true
       ack:

@@ -5,7 +5,7 @@ on:
   workflow_call:
     inputs:
       package:
-        description: Where pip gets Apiglot, which is not on PyPI. A git URL, or the path of a wheel in the project.
+        description: The Apiglot that pip installs, such as a git URL or the path of a wheel in the project.
         type: string
         required: true
       base-url:

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import os
 import re
+import shlex
 import shutil
 import stat
 import subprocess
@@ -16,15 +17,20 @@ import pytest
 import yaml
 from apiglot.changes.reports.content import Report
 from apiglot.changes.reports.markdown import MARKER, render_markdown
-from apiglot.commands.starting.install_source import format_install_source
 from apiglot.commands.starting.scaffold import NewProject, project_files
 
 from tests.commands.comparing.ovens import format_crd, save_oven
 from tests.commands.conftest import edited, git
 from tests.commands.test_environments import save_as_poedit_does
+from tests.guide_runner import read_blocks
 
 ROOT = Path(__file__).parents[3]
 WORKFLOWS = sorted((ROOT / ".github" / "workflows").glob("*.yml"))
+WRITING_JOBS = {
+    ("translate.yml", "draft"): {"contents": "write", "pull-requests": "write"},
+    ("release.yml", "package"): {"id-token": "write"},
+    ("release.yml", "manual"): {"pages": "write", "id-token": "write"},
+}
 
 
 def workflow(name: str) -> dict[str, Any]:
@@ -43,14 +49,25 @@ def test_a_workflow_has_no_permission_that_a_job_does_not_ask_for(path: Path):
     inheriting = [name for name, job in document["jobs"].items() if "permissions" not in job]
 
     # A called workflow that requests more than its caller grants does not start, so the comment job requests nothing.
-    assert ((None, ["comment"]) if path.name == "docs.yml" else ({}, [])) == (document.get("permissions"), inheriting)
-    allowed = {"contents": "write", "pull-requests": "write"} if path.name == "translate.yml" else {"contents": "read"}
-    assert all(job.get("permissions") in (None, allowed) for job in document["jobs"].values())
+    if path.name == "docs.yml":
+        assert (None, ["comment"]) == (document.get("permissions"), inheriting)
+    else:
+        assert {} == document["permissions"]
+    for name, job in document["jobs"].items():
+        assert job.get("permissions") in (None, {}, WRITING_JOBS.get((path.name, name), {"contents": "read"})), name
+
+
+def test_a_job_that_can_publish_a_release_runs_no_code_of_the_repository():
+    jobs = workflow("release.yml")["jobs"]
+
+    assert ("build", "package") == (jobs["package"]["needs"], jobs["manual"]["needs"])
+    for each in jobs["package"]["steps"] + jobs["manual"]["steps"]:
+        assert "checkout" not in each["uses"]
 
 
 @pytest.mark.parametrize("path", [*WORKFLOWS, ROOT / "action.yml"], ids=lambda path: path.name)
 def test_each_action_is_pinned_to_a_commit(path: Path):
-    for used in re.findall(r"uses: (actions/\S+)", path.read_text(encoding="utf-8")):
+    for used in re.findall(r"uses: (\S+)", path.read_text(encoding="utf-8")):
         assert re.fullmatch(r"[\w/-]+@[0-9a-f]{40}", used), used
 
 
@@ -63,19 +80,27 @@ def test_no_script_holds_an_expression_that_a_stranger_could_fill(path: Path):
             assert "${{" not in each.get("run", "")
 
 
-@pytest.mark.parametrize("below", ["", "website/api/"])
-def test_actionlint_finds_nothing(tmp_path: Path, below: str):
-    """It is no Python package: the test runs where somebody installed it."""
-    if not shutil.which("actionlint"):
+@pytest.mark.slow
+def test_actionlint_accepts_our_workflows_and_those_of_init_and_the_guides(tmp_path: Path):
+    programs = f"{os.environ['PATH']}{os.pathsep}{ROOT / 'build/actionlint/bin'}"
+    if not (actionlint := shutil.which("actionlint", path=programs)):
         pytest.skip("actionlint is not installed")
-    scaffold = dict(project_files(NewProject(locales=("en",), below=below)))[".github/workflows/apiglot.yml"]
-    (tmp_path / "apiglot.yml").write_text(scaffold, encoding="utf-8")
+    projects = (NewProject(locales=("en",)), NewProject(locales=("en",), below="web/api/", site=False, package=PACKAGE))
+    generated = [dict(project_files(new))[".github/workflows/apiglot.yml"] for new in projects]
+    shown = [block for page in sorted(ROOT.glob("docs/*/guides/*.md")) for block in read_blocks(page)]
+    copied = [block.text for block in shown if block.title.startswith(".github/workflows/")]
+    # With local paths, actionlint also compares the inputs with those of the action and of the reusable workflows.
+    local = [re.sub(r"uses: (?!actions/)[\w-]+/[\w.-]+/?(\S*)@\S+", r"uses: ./\1", text) for text in copied]
+    shutil.copy(ROOT / "action.yml", tmp_path)
+    folder = shutil.copytree(ROOT / ".github/workflows", tmp_path / ".github/workflows")
+    for number, text in enumerate({*generated, *copied, *local}):
+        (folder / f"{number}.yml").write_text(text, encoding="utf-8")
+    git(tmp_path, "init", "-q")
 
-    done = subprocess.run(
-        ["actionlint", *WORKFLOWS, tmp_path / "apiglot.yml"], capture_output=True, text=True, check=False
-    )
+    done = run(shlex.quote(actionlint), tmp_path, PATH=programs)
 
-    assert "" == done.stdout
+    assert copied
+    assert (0, "") == (done.returncode, done.stdout + done.stderr)
 
 
 @pytest.mark.slow
@@ -346,41 +371,19 @@ def test_stale_files_fail_the_check_unless_they_are_regenerated(checkout):
     assert 0 == run_job("reusable", checkout, only=["Check"]).returncode
 
 
-def test_without_a_source_the_workflow_says_what_to_fill_in(checkout, tmp_path, apiglot):
+def test_without_a_source_the_workflow_says_what_to_fill_in(checkout, tmp_path):
     assert "APIGLOT_PACKAGE: Set it in" in run_job("scaffold", checkout, package="").stderr
     assert not (tmp_path / "pip-arguments").exists()
-    assert "Set APIGLOT_PACKAGE in" in apiglot("init", tmp_path / "new", "--locales", "en").stderr
-
-
-@pytest.mark.parametrize(
-    ("origin", "expected"),
-    [
-        ({"url": "https://example.org/apiglot", "vcs_info": {"vcs": "git", "commit_id": "1234"}}, PACKAGE),
-        ({"url": "https://example.org/a.whl"}, "https://example.org/a.whl"),
-        ({"url": "https://example.org/a.whl?token=1"}, ""),
-        ({"url": "https://user:secret@example.org/a.whl"}, ""),
-        ({"url": "ssh://git@example.org/apiglot", "vcs_info": {"vcs": "git", "commit_id": "1234"}}, ""),
-        ({"url": "file:///repository/my%20tools/a.whl"}, "./my tools/a.whl"),
-        ({"url": "file:///downloads/a.whl"}, ""),
-    ],
-)
-def test_only_a_source_that_a_runner_can_use_is_recorded(origin, expected):
-    assert expected == format_install_source(origin, Path("/repository"))
-
-
-def test_nothing_installs_apiglot_by_name():
-    patterns = ("*.md", "*.yml", ".*.yaml", "docs/*/guides/*.md", "templates/scaffold/*", ".github/workflows/*")
-    by_name = re.compile(r"""(?:(?:pipx?|tool) install|pipx run|uvx|uv add|default:) ["']?apiglot(?![\w./-]| @)""")
-
-    assert [] == [path for each in patterns for path in ROOT.glob(each) if by_name.search(path.read_text("utf-8"))]
 
 
 def test_the_container_context_has_everything_that_the_wheel_needs():
     settings = tomllib.loads((ROOT / "pyproject.toml").read_text())
     wheel = settings["tool"]["hatch"]["build"]["targets"]["wheel"]
-    needed = [*wheel["force-include"], *wheel["sources"], settings["project"]["readme"], "pyproject.toml"]
+    hook = settings["tool"]["hatch"]["metadata"]["hooks"]["custom"]["path"]
+    needed = [*wheel["force-include"], *wheel["sources"], hook, "README.md", "pyproject.toml"]
+    included = [line[1:] for line in (ROOT / ".dockerignore").read_text().split() if line.startswith("!")]
 
-    assert {f"!{path.partition('/')[0]}" for path in needed} <= set((ROOT / ".dockerignore").read_text().split())
+    assert [] == [path for path in needed if not any(map(Path(path).is_relative_to, included))]
 
 
 @pytest.mark.slow

@@ -1,0 +1,1 @@
+"""Prepare a release: `make release`. RELEASING.md has the steps around it."""
