@@ -118,9 +118,10 @@ _INTRODUCTION = """\
 
 `apiglot diff` gives every difference a rule. Its level can depend on the version: `v1` is stable, `v1beta1` beta and
 `v1alpha1` alpha. The variants under a rule give their levels in that order. The context of a change can replace these
-levels; see [Adjustments](#adjustments). A rule without a fix needs no action.
+levels; see [Adjustments](#adjustments).
 
-[Detecting breaking changes](diff.md) explains how to override levels and acknowledge an intended change.
+A rule without a fix needs no action. Instead of undoing a breaking change, you can make it in a new API version, or
+[acknowledge it](diff.md#acknowledgements). You can also [override a level](diff.md#policy).
 The page diff has [three rules of its own](page-diff.md#policy).
 """
 _DIRECTIONS = {

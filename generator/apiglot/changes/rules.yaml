@@ -178,7 +178,7 @@ rules:
     levels: [error, error, warning]
     sentence: The scale subresource changed from {base} to {revision}
     trigger: The scale subresource uses other fields.
-    fix: Restore the paths, or make the change in a new API version.
+    fix: Restore the paths.
   - id: printer-column-removed
     levels: [warning, info]
     sentence: The column {base} of kubectl get was removed
@@ -325,7 +325,7 @@ rules:
     affects: requests
     sentence: '{label} is now read-only'
     trigger: The server now ignores or refuses the field in requests.
-    fix: Keep the field writable, or make the change in a new API version.
+    fix: Keep the field writable.
   - id: read-only-removed
     levels: [info]
     sentence: '{label} is no longer read-only'
@@ -349,7 +349,7 @@ rules:
     levels: [error, warning, info]
     sentence: '{label} must now be a complete object, with apiVersion and kind'
     trigger: Values without `apiVersion` and `kind` are now refused.
-    fix: Remove `x-kubernetes-embedded-resource`, or make the change in a new API version.
+    fix: Remove `x-kubernetes-embedded-resource`.
   - id: embedded-resource-removed
     levels: [info]
     sentence: '{label} no longer has to be a complete object'
@@ -360,13 +360,13 @@ rules:
     sentence: The list type of {label} changed from {base} to {revision}
     trigger: The list type changed. `set` and `map` refuse duplicates. With `atomic`, server-side apply conflicts
       with, or replaces, the items of other managers.
-    fix: Restore the list type, or make the change in a new API version.
+    fix: Restore the list type.
   - id: list-type-stated
     levels: [note]
     sentence: 'The list type of {label} is stated: {revision}'
     trigger: A list has a list type for the first time. For a built-in kind this documents existing behavior. In
       a CRD, `set` and `map` start to refuse duplicates.
-    fix: In a CRD, use `atomic`, or make the change in a new API version.
+    fix: In a CRD, use `atomic`.
   - id: list-type-withdrawn
     levels: [error, warning, info]
     sentence: The list type of {label} is no longer stated (it was {base})
@@ -376,12 +376,12 @@ rules:
     levels: [error, warning, info]
     sentence: The list keys of {label} changed from {base} to {revision}
     trigger: Other keys identify the items of a list, which changes what counts as a duplicate and how items merge.
-    fix: Restore the keys, or make the change in a new API version.
+    fix: Restore the keys.
   - id: map-type-changed
     levels: [error, warning, info]
     sentence: The map type of {label} changed from {base} to {revision}
     trigger: Server-side apply merges the object differently.
-    fix: Restore the map type, or make the change in a new API version.
+    fix: Restore the map type.
     variants:
     - id: default
       levels: [note]
@@ -418,7 +418,7 @@ rules:
     affects: requests
     sentence: '{label} allows only {revision} now'
     trigger: A value is now restricted to an enum.
-    fix: Remove the enum, or make the change in a new API version.
+    fix: Remove the enum.
   - id: enum-removed
     levels: [warning, warning, info]
     affects: strict-readers
@@ -451,13 +451,13 @@ rules:
     affects: requests
     sentence: The default of {label} changed from {base} to {revision}
     trigger: An omitted value gets another default.
-    fix: Restore the default, or make the change in a new API version.
+    fix: Restore the default.
   - id: bound-tightened
     levels: [error, warning, info]
     affects: requests
     sentence: '{label} allows less: {base} became {revision}'
     trigger: A limit on a number, length or size now refuses values that were valid.
-    fix: Restore the limit, or make the change in a new API version.
+    fix: Restore the limit.
     variants:
     - id: alone
       levels: [error, warning, info]
@@ -494,7 +494,7 @@ rules:
     affects: requests
     sentence: '{label} must now match {revision}'
     trigger: Strings that do not match the new pattern are refused.
-    fix: Remove the pattern, or make the change in a new API version.
+    fix: Remove the pattern.
   - id: pattern-changed
     levels: [warning, warning, info]
     may_break: true
@@ -513,7 +513,7 @@ rules:
     affects: requests
     sentence: '{label} has a new validation rule: {revision}'
     trigger: A new CEL rule restricts existing fields.
-    fix: Limit the rule to new fields with `has()`, or make the change in a new API version.
+    fix: Limit the rule to new fields with `has()`.
   - id: validation-removed
     levels: [info]
     sentence: 'A validation rule of {label} was removed: {base}'
@@ -552,7 +552,7 @@ rules:
     affects: requests
     sentence: '{label} can no longer be {base}'
     trigger: A choice between fields has lost a member.
-    fix: Keep the member, or make the change in a new API version.
+    fix: Keep the member.
   - id: discriminator-added
     levels: [warning, warning, info]
     may_break: true
@@ -588,7 +588,7 @@ rules:
     affects: requests
     sentence: '{label} must match an additional schema: {revision}'
     trigger: A JSON Schema constraint that has no rule of its own, such as `not`, is new.
-    fix: Remove the constraint, or make the change in a new API version.
+    fix: Remove the constraint.
     variants:
     - id: write-only
       levels: [error, warning, info]

@@ -57,9 +57,8 @@ _INTRODUCTION = """\
 Errors fail the run; warnings and notices do not. A translation gets an error only if it breaks a page or certainly
 changes a value. Drafts and imported translations are checked too, but get errors only once they are published.
 
-The report lists possible changes of meaning before other translation warnings, and shows one finding per glossary
-term. `--verbose` and `--format json` list every finding. Some checks have a name that differs from their id. You can
-write either; JSON has the id in `check` and the name in `name`.
+The report shows one finding per glossary term; `--verbose` lists them all. If a check's name differs from its id, you
+can write either.
 
 ## How reliable the checks of meaning are {#reliability}
 

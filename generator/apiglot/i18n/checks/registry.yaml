@@ -201,8 +201,7 @@ Meaning:
     severity: warning
     content: true
     message: this looks like {language}; translate it into the language of the catalog
-    trigger: The translation is in English, in another script, or in a related language. Ukrainian is told from Russian,
-      Japanese from Chinese, and French, German, Italian, Polish, Portuguese and Spanish from each other.
+    trigger: The translation is in English, in another script, or in a related language.
     fix: Translate the message again.
   commentary-added:
     needs_english: true
@@ -217,8 +216,7 @@ Meaning:
     severity: warning
     content: true
     message: a sentence seems to have no translation, probably “{sentence}”; add it
-    trigger: An English sentence has no counterpart. Sentences are matched by their length and by the names and
-      numbers in them, so you can split and join them.
+    trigger: An English sentence has no counterpart. You may split and join sentences.
     fix: Translate the missing sentence.
   sentence-added:
     needs_english: true
@@ -288,9 +286,8 @@ Meaning:
     severity: warning
     content: true
     message: the translation has {percent}% of the expected length; check for missing or extra text
-    trigger: A translation of 60 or more English characters is much shorter or longer than expected. The limits
-      are learned from the locale's own translations once it has 30 of a similar length; until then, defaults
-      that allow for the script apply. Dismissing it also dismisses `sentence-missing` and `sentence-added`.
+    trigger: A translation is much shorter or longer than is usual for its language.
+      Dismissing this check also dismisses `sentence-missing` and `sentence-added`.
     fix: Translate the missing text, or remove text that the English does not have.
   default-missing:
     needs_english: true
@@ -343,9 +340,8 @@ Code, names and numbers:
     severity: error
     content: true
     trigger: A number or its unit was replaced by another, such as `30s` by `30m`. A number that is only missing
-      or only added is a warning. So are a lost or added minus sign, and a duration that may be converted, such as 60
-      seconds to 1 minute. Translated units, local digits and separators, multipliers such as 5万, and 0, 1 or 2 in words
-      are accepted. Larger numbers in words are compared in Chinese, English, Japanese, Korean and Ukrainian.
+      or only added, a changed sign, and a duration that may be converted are warnings. Translated units, local digits
+      and multipliers such as 5万 are accepted.
     fix: Use the number that the English has.
   number-misplaced:
     needs_english: true
@@ -385,7 +381,7 @@ Code, names and numbers:
     severity: warning
     content: true
     trigger: A URL is missing, added or changed. A link to the same page, or to Wikipedia, in the locale's language
-      is accepted, unless a word touches it and makes its end unclear.
+      is accepted.
     fix: Copy the URL from the English. To show where a URL ends, put it between `<` and `>`.
   tag-different:
     severity: warning
@@ -450,8 +446,7 @@ Terminology:
     content: true
     message: the glossary forbids “{word}” for “{term}”; write {recommended}
     trigger: The translation has a word from the term's `forbidden` column. The word is allowed if it translates
-      another term in the text, or if the English has a word from `unless`. So is a word that the glossary recommends
-      for another term, if every mention of this one is translated correctly.
+      another term in the text, or if the English has a word from `unless`.
     fix: Use the recommended translation.
   phrase-unclear:
     severity: warning
