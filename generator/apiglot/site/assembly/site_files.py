@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import os
 import re
+import stat
 from collections.abc import Iterable, Iterator
 from fnmatch import fnmatch
 from functools import cached_property
@@ -130,13 +131,17 @@ def check_site_folder(project: Path, site_dir: Path) -> None:
 
     Raises:
         OutputError: The folder cannot take a site.
+        OSError: The folder cannot be examined.
     """
     if site_dir == project or site_dir in project.parents:
         raise OutputError("the site would replace the project; choose another folder", where=str(site_dir))
-    if not site_dir.is_dir():
-        if site_dir.exists():
-            raise OutputError("is a file; choose a folder", where=str(site_dir))
+    try:
+        # Since Python 3.14, `is_dir` and `exists` hide every error, such as a name that is too long.
+        mode = site_dir.stat().st_mode
+    except (FileNotFoundError, NotADirectoryError):
         return
+    if not stat.S_ISDIR(mode):
+        raise OutputError("is a file; choose a folder", where=str(site_dir))
     has_site = read_record(site_dir, "site") is not None or (site_dir / POLICY_FILE).is_file()
     for entry in () if has_site else sorted(site_dir.iterdir()):
         if not _belongs_in_web_root(entry):
