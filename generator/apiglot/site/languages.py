@@ -2,15 +2,13 @@
 
 from __future__ import annotations
 
-from importlib import resources
-from pathlib import Path
-
 from apiglot.i18n.locale_matching import find_closest_locale
+from apiglot.site.themes import find_theme_folder
 
 DEFAULT_TITLE = "API reference"
 
 
 def theme_language(locale: str) -> str:
     """Return Material's closest language for a locale: one in the same script, or else English."""
-    languages = Path(str(resources.files("material")), "templates", "partials", "languages")
+    languages = find_theme_folder() / "partials" / "languages"
     return find_closest_locale(locale, sorted(path.stem for path in languages.glob("*.html"))) or "en"

@@ -4,19 +4,30 @@ from __future__ import annotations
 
 import re
 from functools import cache
-from importlib.metadata import version
+from importlib.metadata import PackageNotFoundError, version
 
 from apiglot.errors import ConfigError
+from apiglot.site.themes import MATERIAL, MATERIALX, explain_missing_theme, find_installed_theme
 
-_THEME, _SAFE_THEME = "mkdocs-material", "9.7.7"
+_OLDEST_THEMES = {
+    MATERIAL: ("9.7.7", "lets a search query inject HTML"),
+    MATERIALX: ("10.2.2", "is not tested with Apiglot's search"),
+}
+"""The first release that Apiglot's own sites accept, and the reason."""
 
 
 def require_safe_theme() -> None:
-    """Raise a ConfigError if the installed Material inserts the search query into the page as HTML."""
-    if _is_older(_THEME, _SAFE_THEME):
+    """Raise a ConfigError if the theme is missing, or too old for Apiglot's own sites."""
+    theme = find_installed_theme()
+    package, (oldest, reason) = f"mkdocs-{theme}", _OLDEST_THEMES[theme]
+    try:
+        is_too_old = _is_older(package, oldest)
+    except PackageNotFoundError:
+        raise explain_missing_theme() from None
+    if is_too_old:
         raise ConfigError(
-            f"{_THEME} {version(_THEME)} lets a search query inject HTML, so Apiglot does not build its own site with "
-            f'it; run `pip install "{_THEME}>={_SAFE_THEME}"`'
+            f"{package} {version(package)} {reason}, so Apiglot does not build its own site with it; "
+            f'run `pip install "{package}>={oldest}"`'
         )
 
 

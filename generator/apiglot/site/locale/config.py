@@ -14,8 +14,12 @@ from apiglot.i18n.translations import pseudo
 from apiglot.mkdocs_helpers import get_yaml_loader, yaml_load
 from apiglot.site.languages import theme_language
 from apiglot.site.records import CONFIG_FILE, CONFIG_MISSING, MkDocsOptions, config_path
+from apiglot.site.themes import MATERIALX, THEMES, find_installed_theme
 
 Settings = dict[str, Any]
+
+_SEARCH_PLUGINS = frozenset({"search", "material/search", "materialx/search"})
+_MATERIAL_INDEX_OPTIONS = frozenset({"lang", "separator", "pipeline", "fields", "jieba_dict", "jieba_dict_user"})
 
 
 def read_locale_settings(project: Path, locale: str, options: MkDocsOptions, config: MkDocsConfig) -> Settings:
@@ -44,7 +48,7 @@ def read_locale_settings(project: Path, locale: str, options: MkDocsOptions, con
         settings["site_url"] = _append_locale(options.site_url, locale)
     if options.use_directory_urls is not None:
         settings["use_directory_urls"] = options.use_directory_urls
-    return settings
+    return _adapt_to_materialx(settings) if find_installed_theme() == MATERIALX else settings
 
 
 def read_settings(path: Path, config: MkDocsConfig, *, inherit: bool = True) -> Settings:
@@ -85,6 +89,31 @@ def _localize(shared: Settings, project: Path, locale: str) -> Settings:
     if url := shared.get("site_url"):
         settings["site_url"] = _append_locale(str(url), locale)
     return settings
+
+
+def _adapt_to_materialx(settings: Settings) -> Settings:
+    """Let settings that were written for Material work where MaterialX has taken its place."""
+    theme, plugins = settings.get("theme"), settings.get("plugins")
+    theme = theme if isinstance(theme, dict) else {"name": theme}
+    if theme.get("name") not in THEMES or plugins is None:
+        return settings
+    if isinstance(plugins, list):
+        plugins = [_adapt_search_plugin({each: {}} if isinstance(each, str) else each) for each in plugins]
+    return settings | {"theme": theme | {"name": MATERIALX}, "plugins": _adapt_search_plugin(plugins)}
+
+
+def _adapt_search_plugin(plugins: object) -> object:
+    """Choose MaterialX's search through a worker, which Apiglot can replace, unless the site chooses Pagefind."""
+    if not isinstance(plugins, dict):
+        return plugins
+    adapted = {}
+    for name, options in plugins.items():
+        if name in _SEARCH_PLUGINS and isinstance(options, dict | None):
+            kept = {key: value for key, value in (options or {}).items() if key not in _MATERIAL_INDEX_OPTIONS}
+            adapted["search"] = {"provider": "lunr"} | kept
+        else:
+            adapted[name] = options
+    return adapted
 
 
 def _append_locale(url: str, locale: str) -> str:

@@ -23,8 +23,9 @@ from apiglot.site.cache import InputFiles, digest_values, read_file
 from apiglot.site.coverage import find_hidden_locales, find_template_folders, progress_path
 from apiglot.site.locale.settings import list_snippet_folders
 from apiglot.site.locale.settings_key import IncomparableSettingError, describe_settings
+from apiglot.site.themes import THEMES
 
-_KNOWN_PLUGINS = frozenset({"apiglot", "apiglot.observer", "search", "material/search"})
+_KNOWN_PLUGINS = frozenset({"apiglot", "apiglot.observer", "search", "material/search", "materialx/search"})
 _SELF_CONTAINED_EXTENSION = re.compile(
     r"abbr|admonition|attr_list|def_list|fenced_code|footnotes|md_in_html|nl2br|sane_lists|smarty|tables|toc"
     r"|pymdownx\.(?!b64)[\w.]+"
@@ -44,7 +45,7 @@ class LocaleInputs:
     """The digests of the others, by path: pages, snippets and the statistics of the coverage page."""
     files: InputFiles
     has_standard_theme: bool
-    """Whether all HTML templates are Material's or Apiglot's. Others may print anything about any page."""
+    """Whether all HTML templates are Material's, MaterialX's or Apiglot's. Others may print anything about any page."""
 
 
 def list_inputs(project: Path, locale: str, config: MkDocsConfig) -> LocaleInputs | None:
@@ -134,7 +135,7 @@ def _add_project_files(files: InputFiles, project: Path, locale: str) -> None:
 
 
 def _has_standard_theme(config: MkDocsConfig, theme_files: list[str]) -> bool:
-    if config.theme.name != "material" or config.extra_templates:
+    if config.theme.name not in THEMES or config.extra_templates:
         return False
     has_templates = any(path.endswith((".html", ".xml")) for path in theme_files)
     return not has_templates or is_built_in_theme(config.theme.custom_dir)

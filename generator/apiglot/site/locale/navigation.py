@@ -235,7 +235,8 @@ def iter_pages(items: Iterable[StructureItem]) -> Iterator[Page]:
     for item in items:
         if isinstance(item, Page):
             yield item
-        elif isinstance(item, Section):
+        # mkdocs-section-index makes items that are both.
+        if isinstance(item, Section):
             yield from iter_pages(item.all_children if isinstance(item, _IndexedSection) else item.children)
 
 

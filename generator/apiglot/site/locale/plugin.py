@@ -13,7 +13,7 @@ from urllib.parse import urlsplit
 import jinja2
 from mkdocs.config.base import Config
 from mkdocs.config.defaults import MkDocsConfig
-from mkdocs.plugins import BasePlugin, get_plugin_logger
+from mkdocs.plugins import BasePlugin, CombinedEvent, event_priority, get_plugin_logger
 from mkdocs.structure.files import File, Files
 from mkdocs.structure.nav import Navigation
 from mkdocs.structure.pages import Page
@@ -36,6 +36,7 @@ from apiglot.fragments.tree import (
 )
 from apiglot.i18n.locale_matching import language_tag
 from apiglot.indexes.records import Indexes, PageIndex
+from apiglot.ownership.signatures import is_generated_page
 from apiglot.site.coverage import COVERAGE_PAGE, find_template_folders, read_progress, render_coverage_page
 from apiglot.site.files import write_file
 from apiglot.site.locale.downloads import add_download_links
@@ -64,6 +65,7 @@ _HTML_LANG = re.compile(r'<html lang="[^"]*"')
 _HIGHLIGHTED_SPACE = re.compile(r'<span class="w">( +)</span>')
 """Pygments wraps every space in code, which adds 20 kB to the page of Pod."""
 _LISTED_ANCHORS = 3
+_BEFORE_OTHER_PLUGINS = 100
 _log = get_plugin_logger("apiglot")
 
 
@@ -98,19 +100,32 @@ class LocalePlugin(BasePlugin[NoSettings]):
         self.notices = Notices(self.locale, self.translations.ui)
         return config
 
-    def on_files(self, files: Files, /, *, config: MkDocsConfig) -> Files:
-        """Drop the partials, add the coverage page unless the project has its own, and enable the fast conversion."""
+    @event_priority(_BEFORE_OTHER_PLUGINS)
+    def _declare_generated_pages(self, files: Files, /, *, config: MkDocsConfig) -> None:
+        """Drop the partials, and tell other plugins which pages are generated, so that none asks git about them."""
         for file in [file for file in files if is_partial(file.src_uri)]:
             files.remove(file)
+        for file in files.documentation_pages():
+            # The coverage page is rendered during the build, unless it is on disk.
+            if file.src_uri in self.indexes or (
+                file.src_uri != COVERAGE_PAGE and is_generated_page(file.content_bytes)
+            ):
+                file.generated_by = file.generated_by or "apiglot"
+
+    def _complete_files(self, files: Files, /, *, config: MkDocsConfig) -> Files:
+        """Add the coverage page unless the project has its own, settle the assets, and enable the fast conversion."""
         if read_progress(self.project, self.locale).stats and files.get_file_from_path(COVERAGE_PAGE) is None:
             files.append(File.generated(config, COVERAGE_PAGE, content=""))
         join_tree_modules(files, config)
+        self.search.drop_theme_files(files, config)
         # Other plugins have added their Markdown extensions by now.
         self.converter = PageConverter(config)
         install_fast_pages(files, config, self.converter)
         if self.reuse:
             self.reuse.skip_conversions(files, self.indexes, self.converter)
         return files
+
+    on_files = CombinedEvent(_declare_generated_pages, _complete_files)
 
     def on_nav(self, nav: Navigation, /, *, config: MkDocsConfig, files: Files) -> Navigation:
         """Keep the navigation until the titles of its pages are known."""

@@ -1,7 +1,8 @@
-"""Every use of an undocumented part of MkDocs or Material, with the reason for it.
+"""Every use of an undocumented part of MkDocs, Material or MaterialX, with the reason for it.
 
-mkdocs_helpers.py lists the public helpers that are only imported. pyproject.toml bounds both packages below their next
-major version. tests/site/locale/test_private_api.py fails if a release within the bounds changes one of these parts.
+mkdocs_helpers.py lists the public helpers that are only imported. pyproject.toml bounds MkDocs and Material below their
+next major version. tests/site/locale/test_private_api.py fails if a release within the bounds changes one of these
+parts, and tests/site/test_materialx.py if MaterialX does.
 The search worker's message protocol is the only other such dependency:
 see templates/theme/assets/search/worker.js, which tests/browser/test_search.py drives through the real search box.
 """
@@ -33,8 +34,10 @@ from apiglot.indexes.urls import OPERATIONS, REFERENCE
 from apiglot.mkdocs_helpers import get_relative_url
 from apiglot.site.locale.inputs import loads_other_code
 from apiglot.site.locale.navigation import find_unlisting_section, is_linked_subpage
+from apiglot.site.themes import THEMES
 
 _THEME_WORKER = re.compile(r"assets/javascripts/workers/search\.\w+\.min\.js")
+_THEME_SEARCH_FILES = ("assets/javascripts/lunr/", "assets/javascripts/workers/search.")
 _SHARED_PARTIALS = ("palette", "search", "logo", "top", "copyright", "javascripts/base", "javascripts/palette")
 _SECTION_PARTIALS = ("nav", "path")
 _SHARED_BLOCKS = frozenset({"styles", "fonts", "config", "scripts"})
@@ -91,16 +94,21 @@ def remove_event_handlers(plugins: PluginCollection, events: Iterable[str], *, o
 
 
 def disable_theme_indexing(plugins: PluginCollection) -> bool:
-    """Stop Material's search plugin from indexing, and return whether the site has a search box (Material 9).
+    """Stop the theme's search plugin from indexing, and return whether it has a box for us (Material 9, MaterialX 10).
 
     The theme shows the box only if its plugin is enabled, and the plugin would parse every page for an index that our
-    worker never loads.
+    worker never loads. MaterialX's Pagefind provider has no worker to replace, so it is left alone.
     """
-    search = plugins.get("material/search")
-    if search is None or not search.config.get("enabled", True):
+    search = plugins.get("material/search") or plugins.get("materialx/search")
+    if search is None or not search.config.get("enabled", True) or search.config.get("provider", "lunr") != "lunr":
         return False
     remove_event_handlers(plugins, ("page_context", "post_build"), only=search)
     return True
+
+
+def is_theme_search_file(src_uri: str) -> bool:
+    """Return whether a file of the theme is its search worker, or a language module of that worker (Material 9)."""
+    return src_uri.startswith(_THEME_SEARCH_FILES)
 
 
 def replace_search_worker(html: str, worker: str) -> str | None:
@@ -147,7 +155,7 @@ def cache_sidebar(env: jinja2.Environment, config: MkDocsConfig) -> None:
     `render(nav_item, ...)`, and only if the navigation and its templates are the usual ones.
     """
     is_overridden = config.theme.custom_dir and any(Path(config.theme.custom_dir).glob("partials/nav*.html"))
-    if config.theme.name != "material" or config.nav or is_overridden or env.loader is None:
+    if config.theme.name not in THEMES or config.nav or is_overridden or env.loader is None:
         return
     rendered: dict[tuple[object, ...], str] = {}
 

@@ -8,6 +8,7 @@ from pathlib import Path
 
 from mkdocs.config.defaults import MkDocsConfig
 from mkdocs.plugins import get_plugin_logger
+from mkdocs.structure.files import Files
 from mkdocs.structure.pages import Page
 from mkdocs.structure.toc import AnchorLink
 from msgspec.structs import replace
@@ -18,7 +19,8 @@ from apiglot.indexes.search_files import WORKER, build_search_files
 from apiglot.site.coverage import COVERAGE_PAGE
 from apiglot.site.files import write_file
 from apiglot.site.locale.html_index import index_html
-from apiglot.site.locale.private_api import disable_theme_indexing, replace_search_worker
+from apiglot.site.locale.private_api import disable_theme_indexing, is_theme_search_file, replace_search_worker
+from apiglot.site.themes import find_theme_folder
 
 _UNINDEXED_SECTIONS = ("Operations", "more-types", "example")
 """Sections of a generated page for which the page itself is the search result."""
@@ -36,6 +38,17 @@ class SiteSearch:
         self._warned = False
         self.added_sections: dict[str, tuple[SearchEntry, ...]] = {}
         """The entries that came from the HTML of each generated page, and not from its index."""
+
+    def drop_theme_files(self, files: Files, config: MkDocsConfig) -> None:
+        """Leave out the theme's search worker and its language modules, over 1 MB, if our worker replaces them.
+
+        A site with another search keeps them all, and so does one that loads any of them itself.
+        """
+        if not self.enabled or any(is_theme_search_file(str(script)) for script in config.extra_javascript):
+            return
+        for file in [file for file in files if is_theme_search_file(file.src_uri)]:
+            if file.src_dir and Path(file.src_dir).resolve() == find_theme_folder():
+                files.remove(file)
 
     def add_page(self, page: Page, index: PageIndex | None, added: tuple[SearchEntry, ...] | None = None) -> None:
         """Index a page, unless its front matter excludes it.

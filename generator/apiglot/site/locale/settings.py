@@ -17,6 +17,7 @@ from apiglot.i18n.locale_matching import language_tag
 from apiglot.site.coverage import find_hidden_locales
 from apiglot.site.languages import DEFAULT_TITLE
 from apiglot.site.old_packages import require_safe_theme
+from apiglot.site.themes import require_supported_theme
 
 _EXTENSIONS: dict[str, dict[str, Any]] = {
     "admonition": {},
@@ -54,6 +55,7 @@ def list_snippet_folders(config: MkDocsConfig) -> list[Any]:
 
 def configure_theme(config: MkDocsConfig, project: Path, locale: str, translate: Translator) -> None:
     """Add the built-in theme below the project's own, fill the language switcher, and translate the theme's labels."""
+    require_supported_theme(config)
     require_safe_theme()
     if config.site_name == DEFAULT_TITLE:
         config.site_name = translate(DEFAULT_TITLE)

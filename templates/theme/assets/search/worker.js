@@ -48,14 +48,16 @@ const tellFields = async (query) => {
   postMessage({ type: "fields", data: { query, urls } });
 };
 
-const tell = (query, results) => {
+// MaterialX gives each request an id, and takes only the first reply to it. Material has no ids.
+const tell = (id, query, results) => {
   const suggest = results?.suggestion(query);
-  postMessage({ type: RESULT, data: { items: results?.items ?? [], suggest: suggest ? [suggest] : [] } });
+  const items = results?.items ?? [];
+  postMessage({ id, type: RESULT, data: { items: id === undefined ? items : items.map(adaptToMaterialX), suggest: suggest ? [suggest] : [] } });
 };
 
-const answer = async (query) => {
+const answer = async (id, query) => {
   const turn = (latest += 1);
-  if (!query.trim()) return tell(query);
+  if (!query.trim()) return tell(id, query);
   let results;
   try {
     const index = await once(INDEX, opened);
@@ -63,7 +65,7 @@ const answer = async (query) => {
     if (turn !== latest) return;
     results = new Results(index, query);
     if (!results.certain) {
-      if (results.useful) tell(query, results);
+      if (results.useful && id === undefined) tell(id, query, results);
       await addTexts(index);
       if (turn !== latest) return;
       results = new Results(index, query);
@@ -71,11 +73,12 @@ const answer = async (query) => {
   } catch (error) {
     console.error(`The search index could not be loaded: ${error.message}`);
   }
-  if (turn === latest) tell(query, results);
+  if (turn === latest) tell(id, query, results);
 };
 
-onmessage = ({ data: { type, data } }) => {
-  if (type === SETUP) postMessage({ type: READY });
-  if (type === QUERY) answer(data);
+onmessage = ({ data: { id, type, data } }) => {
+  if (type === SETUP && id !== undefined) importScripts("materialx.js");
+  if (type === SETUP) postMessage({ id, type: READY });
+  if (type === QUERY) answer(id, id === undefined ? data : data.query);
   if (type === "fields") tellFields(data);
 };

@@ -9,7 +9,9 @@
   /** Returns the URL of the worker, or null in another site's theme and with search turned off. */
   function findWorker() {
     const { search } = JSON.parse(document.getElementById("__config")?.textContent ?? "{}");
-    return search?.endsWith(WORKER) && location.protocol.startsWith("http") ? new URL(search, location.href) : null;
+    // Material has the URL itself, and MaterialX the settings of its search provider.
+    const url = typeof search === "string" ? search : search?.options?.workerUrl;
+    return url?.endsWith(WORKER) && location.protocol.startsWith("http") ? new URL(url, location.href) : null;
   }
 
   /** Resolves to the URLs of the entries of the matching fields, best first. */
