@@ -4,8 +4,9 @@ from __future__ import annotations
 
 import posixpath
 import re
-from collections.abc import Mapping
+from collections.abc import Collection, Iterator, Mapping
 from itertools import pairwise
+from typing import Any
 
 from mkdocs.structure import StructureItem
 from mkdocs.structure.files import Files
@@ -46,6 +47,31 @@ def insert_reference(nav: Navigation, files: Files, title: str, titles: Mapping[
             previous.next_page, following.previous_page = following, previous
 
 
+def iter_untitled_entries(nav: object) -> Iterator[str]:
+    """Yield the paths that a `nav` setting lists without a title."""
+    for entry in nav if isinstance(nav, list) else ():
+        if isinstance(entry, str):
+            yield entry
+        elif isinstance(entry, dict):
+            for children in entry.values():
+                yield from iter_untitled_entries(children)
+
+
+def remove_untitled_entries(nav: list[Any], paths: Collection[str]) -> list[Any]:
+    """Return a `nav` setting without the untitled entries of some pages, and without sections that become empty."""
+    kept = []
+    for entry in nav:
+        if isinstance(entry, dict) and len(entry) == 1:
+            [(title, children)] = entry.items()
+            if children and isinstance(children, list):
+                if remaining := remove_untitled_entries(children, paths):
+                    kept.append({title: remaining})
+                continue
+        if not (isinstance(entry, str) and entry in paths):
+            kept.append(entry)
+    return kept
+
+
 def place_subpages(files: Files, parents: Mapping[str, str]) -> None:
     """Let each unlisted subpage open the section of the page that it belongs to. `parents` has that page's path."""
     pages = {file.src_uri: file.page for file in files.documentation_pages()}
@@ -77,7 +103,9 @@ def _ensure_section(directory: str, sections: dict[str, Section], titles: Mappin
 
 
 def _create_root(nav: Navigation, index: Page, title: str) -> Section:
-    """Return a section that contains only the index page."""
+    """Return a section that contains only the index page, or the one that mkdocs-section-index has made of it."""
+    if isinstance(index, Section):
+        return index
     parent = index.parent
     if parent is not None and len(parent.children) == 1 and index.title is None:
         return parent

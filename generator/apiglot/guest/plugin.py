@@ -27,15 +27,23 @@ from apiglot.fragments.tree import move_tree_types_to_files
 from apiglot.guest.assets import ASSETS, SCRIPT, STYLES, read_assets
 from apiglot.guest.extension import ApiglotExtension
 from apiglot.guest.hosts import create_page_file, label_search_entries, site_language, site_root, uses_static_i18n
-from apiglot.guest.navigation import insert_reference, place_subpages, unindent_navigation
+from apiglot.guest.navigation import (
+    insert_reference,
+    iter_untitled_entries,
+    place_subpages,
+    remove_untitled_entries,
+    unindent_navigation,
+)
 from apiglot.guest.reference import load_reference
 from apiglot.guest.stubs import iter_titles, render_stubs
 from apiglot.hosting.directive import embeds_page
 from apiglot.hosting.settings import parse_settings
 from apiglot.mkdocs_helpers import get_relative_url
 from apiglot.site.files import write_file
+from apiglot.site.themes import OVERWRITTEN_FORK, is_overwritten_fork
 
 _BEFORE_OTHER_PLUGINS, _BEFORE_STATIC_I18N, _AFTER_STATIC_I18N = 50, -99, -101
+_AFTER_LITERATE_NAV = -102
 
 
 class _NoOptions(Config):
@@ -59,6 +67,9 @@ class GuestPlugin(BasePlugin[_NoOptions]):
         """Register the directive, the assets and the paths to watch. mkdocs-static-i18n calls this per language."""
         with _reporting_errors():
             self._reference = load_reference(self._settings, site_root(config))
+            if is_overwritten_fork(config):
+                self._reference.warn_once(OVERWRITTEN_FORK)
+        self._listed_by_hand = set(iter_untitled_entries(config.nav))
         extensions: list[Any] = [each for each in config.markdown_extensions if not isinstance(each, ApiglotExtension)]
         extensions.append(ApiglotExtension(self._settings, self._reference))
         config.markdown_extensions = extensions
@@ -124,7 +135,18 @@ class GuestPlugin(BasePlugin[_NoOptions]):
                     "Set the plugin's `path` to another directory."
                 )
 
-    on_files = CombinedEvent(_announce_pages, _withdraw_pages, _add_files)
+    @event_priority(_AFTER_LITERATE_NAV)
+    def _fold_listed_directory(self, _files: Files, /, *, config: MkDocsConfig) -> None:
+        """Reduce literate-nav's listing of the whole reference to the index page, which `on_nav` expands.
+
+        That listing is alphabetical, takes its titles from the names of directories, and has every subpage.
+        """
+        listed = set(iter_untitled_entries(config.nav)) - self._listed_by_hand
+        if config.nav and self._stubs and self._stubs.keys() <= listed:
+            unwanted = (listed & {*self._stubs, *self._forwarding}) - {f"{self._settings.path}/index.md"}
+            config.nav = remove_untitled_entries(config.nav, unwanted)
+
+    on_files = CombinedEvent(_announce_pages, _withdraw_pages, _add_files, _fold_listed_directory)
 
     def on_page_read_source(self, /, *, page: Page, **_: Any) -> str | None:
         """Publish a forwarding page in place of an adopted page that is still on disk."""
