@@ -1,7 +1,11 @@
 # Run `make` to list the targets. Unless a target says otherwise, it needs only Python, make and git.
 
-PYTHON ?= $(shell for each in python3 python3.14 python3.13 python3.12 python3.11; do \
-	"$$each" -c 'import sys; sys.exit(sys.version_info < (3, 11))' 2>/dev/null && echo "$$each" && break; done)
+# Prefer a Python that has a wheel of the CEL library (see pyproject.toml) and can make environments.
+find_python = $(shell for each in python3 python3.14 python3.13 python3.12 python3.11 python3.15; do \
+	"$$each" -c '$(1)' 2>/dev/null && echo "$$each" && break; done)
+HAS_CEL_WHEEL := import ensurepip, sys; sys.exit(not (3, 11) <= sys.version_info < (3, 15) or sys.implementation.name != "cpython")
+IS_NEW_ENOUGH := import sys; sys.exit(sys.version_info < (3, 11))
+PYTHON ?= $(or $(call find_python,$(HAS_CEL_WHEEL)),$(call find_python,$(IS_NEW_ENOUGH)))
 VENV := .venv
 BIN := $(VENV)/bin
 TOOLS := build/python-tools
@@ -10,10 +14,13 @@ ROUNDS ?= 3
 WORKERS ?= auto
 ARGS ?=
 
-NEW_ENOUGH = "$(PYTHON)" -c 'import sys; sys.exit(sys.version_info < (3, 11))' 2>/dev/null
+NEW_ENOUGH = "$(PYTHON)" -c '$(IS_NEW_ENOUGH)' 2>/dev/null
 LOCK = $(TOOLS)/bin/uv pip compile pyproject.toml --universal --python-version 3.11 --generate-hashes \
 	--no-emit-index-url --no-emit-find-links --custom-compile-command "make lock" --quiet
 LOWEST = $(TOOLS)/bin/uv pip install --quiet --resolution lowest-direct --requirement pyproject.toml --editable .
+MATERIALX := mkdocs-materialx mkdocs-git-revision-date-localized-plugin mkdocs-literate-nav mkdocs-section-index
+MATERIALX_PINS ?= mkdocs-materialx==10.2.2 mkdocs-git-revision-date-localized-plugin==1.8.0 mkdocs-literate-nav==0.6.3 \
+	mkdocs-section-index==0.3.12
 PIP = -m pip --disable-pip-version-check --quiet
 # Each test file goes to one worker, so that its fixtures are built once. tests/conftest.py orders the files.
 PYTEST = $(BIN)/python -m pytest --numprocesses $(WORKERS) --dist loadfile --no-loadscope-reorder
@@ -70,6 +77,9 @@ data: ## download the real documents for the tests and the benchmark into build/
 
 .PHONY: lowest
 lowest: build/lowest/.ready ## install the lowest allowed dependencies, for the tests that are marked `lowest`
+
+.PHONY: materialx
+materialx: build/materialx/.ready ## install MaterialX and three MkDocs plugins, for the tests that are marked `materialx`
 
 test-quick: test ## an alias of make test
 
@@ -170,6 +180,13 @@ build/lowest/.ready: pyproject.toml $(TOOLS)/.ready
 	@$(TOOLS)/bin/uv pip uninstall --quiet --python $(@D)/guest cel-expr-python
 	@touch $@
 
+# The fork has the same files as Material, so it needs an environment without it.
+build/materialx/.ready: Makefile pyproject.toml $(TOOLS)/.ready
+	@$(TOOLS)/bin/uv venv --quiet --clear --python "$(PYTHON)" $(@D)
+	@echo mkdocs-material > $(@D)/excludes.txt
+	@$(TOOLS)/bin/uv pip install --quiet --python $(@D) --excludes $(@D)/excludes.txt --editable . $(MATERIALX) $(MATERIALX_PINS)
+	@touch $@
+
 # borgbackup is only for backups, and needs C headers to build.
 build/weblate/.ready: $(TOOLS)/.ready
 	@$(TOOLS)/bin/uv venv --quiet --allow-existing --python 3.12 $(@D)
@@ -184,5 +201,5 @@ build/model/small.gguf:
 
 $(TOOLS)/.ready:
 	@"$(PYTHON)" -m venv --clear $(TOOLS)
-	@$(TOOLS)/bin/python $(PIP) install 'uv>=0.5' 'pip-audit>=2.7'
+	@$(TOOLS)/bin/python $(PIP) install 'uv>=0.10' 'pip-audit>=2.7'
 	@touch $@

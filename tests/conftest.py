@@ -10,13 +10,14 @@ from pathlib import Path
 
 import hypothesis
 import pytest
+from apiglot.schema.cel_support import explain_library_fault, find_library_fault
 
 from tests.data_folder import DATA, NO_DATA, find_missing_downloads
 from tests.shared_folders import Once, common_folder, once_in
 
 ROOT = Path(__file__).parent.parent
-NEVER_SKIPPED_IN_CI = ("browser", "editor", "gettext", "lowest", "renderers", "server")
-EXTENDED = ("browser", "server", "data", "fuzz", "slow", "lowest", "editor", "gettext", "renderers")
+NEVER_SKIPPED_IN_CI = ("browser", "editor", "gettext", "lowest", "materialx", "renderers", "server")
+EXTENDED = ("browser", "server", "data", "fuzz", "slow", "lowest", "materialx", "editor", "gettext", "renderers")
 """The markers of the tests that `make test` leaves out, slowest first."""
 BUILT = {"hostile", "half"}
 """Fixtures that build a large site."""
@@ -75,6 +76,14 @@ def _is_wanted(item: pytest.Item, config: pytest.Config) -> bool:
 
 def _rank(item: pytest.Item) -> int:
     return next((rank for rank, mark in enumerate(EXTENDED) if item.get_closest_marker(mark)), len(EXTENDED))
+
+
+@pytest.hookimpl(tryfirst=True)
+def pytest_runtest_setup(item: pytest.Item) -> None:
+    """Skip a test that needs the CEL library where it is missing. `.ci/run` requires the library."""
+    if item.get_closest_marker("cel") and find_library_fault():
+        stop = pytest.fail if os.environ.get("APIGLOT_REQUIRE_CEL") else pytest.skip
+        stop(f"needs the CEL library: {explain_library_fault()}")
 
 
 @pytest.hookimpl(wrapper=True)

@@ -48,6 +48,7 @@ def schema(*parts):
     return yaml.safe_load("{" + source.replace("STR", "{type: string}").replace("INT", "{type: integer}") + "}")
 
 
+@pytest.mark.cel
 @pytest.mark.parametrize(
     ("name", "level"), [(name, level) for level in PAIR_LEVELS for name in PAIR_LEVELS[level].split()]
 )
@@ -59,6 +60,7 @@ def test_the_most_severe_level_of_a_pair(name, level):
         assert all(each.counterexample for each in changes if each.level == "error")
 
 
+@pytest.mark.cel
 def test_twenty_of_thirty_changes_are_errors_with_a_counterexample():
     changes = compare_pair("thirty-kinds")
     errors = [each for each in changes if each.level == "error"]
@@ -137,6 +139,7 @@ def assert_verdict(expected, changes):
         ]
 
 
+@pytest.mark.cel
 @pytest.mark.parametrize(("shared", "old", "new", "expected"), parse_table(CRD_CHANGES))
 def test_a_crd_change(shared, old, new, expected):
     assert_verdict(expected, compare_crds(schema(shared, old), schema(shared, new)))
@@ -171,6 +174,7 @@ self.count % 4 == 0 | self.count % 2 == 0 | may-break
 """
 
 
+@pytest.mark.cel
 @pytest.mark.parametrize(("old_rule", "new_rule", "expected"), parse_table(CEL_CHANGES))
 def test_a_cel_change_beside_new_fields(old_rule, new_rule, expected):
     old, new = (
@@ -212,6 +216,7 @@ def test_a_moved_or_restated_constraint_is_not_breaking(old, new):
     assert "breaking" != worst_effect(compare_crds(object_with_rules(old), object_with_rules(new)))
 
 
+@pytest.mark.cel
 def test_a_constraint_that_gets_stricter_as_it_moves_is_breaking():
     old = object_with_rules("properties: {a: INT}, RULE(!has(self.a) || self.a <= 5)")
 
@@ -250,6 +255,7 @@ def string_with_rule(rule):
     return {"type": "string", "maxLength": 60, "x-kubernetes-validations": [{"rule": rule}]}
 
 
+@pytest.mark.cel
 @pytest.mark.parametrize(("old", "new"), parse_table(ADDRESS_RULES))
 def test_a_stricter_rule_for_a_url_or_address_has_a_counterexample(old, new):
     assert_verdict("refused", compare_crds(string_with_rule(old), string_with_rule(new)))
@@ -296,6 +302,7 @@ def test_a_fruitless_search_does_not_lower_the_level():
     assert ("error", None) == (change.level, change.counterexample)
 
 
+@pytest.mark.cel
 def test_a_counterexample_for_one_change_does_not_prove_another():
     old, new = schema("type: string, pattern: '^a+$'"), schema("type: string, pattern: '^[ab]+$', minLength: 2")
 
@@ -353,6 +360,7 @@ def rest_api(source, direction, *, named):
     return api(v3(types, {"/lamps": {"post": operation}}))
 
 
+@pytest.mark.cel
 @pytest.mark.parametrize("named", [False, True], ids=["inline", "named"])
 @pytest.mark.parametrize(("old", "new", "in_request", "in_response"), parse_table(REST_CHANGES))
 def test_a_rest_change_in_each_direction(old, new, in_request, in_response, named):
@@ -364,6 +372,7 @@ def test_a_rest_change_in_each_direction(old, new, in_request, in_response, name
     assert [in_request, in_response] == effects
 
 
+@pytest.mark.cel
 def test_a_stricter_rest_pattern_names_a_value_that_it_refuses():
     (change,) = find_changes(
         *(rest_api(f"type: string, pattern: '^({each})://.+$'", "request", named=True) for each in ("ftp|http", "http"))
@@ -423,6 +432,7 @@ def test_a_parameter_encoding_that_format_1_stored_as_raw_keywords_is_no_change(
     assert [] == list(find_changes(old, new))
 
 
+@pytest.mark.cel
 def test_a_rule_with_the_words_of_the_report_gets_a_counterexample():
     rule = {"rule": "self != 'a; message: b'", "message": "is reserved"}
 

@@ -14,6 +14,7 @@ from pathlib import Path
 import click
 import pytest
 from apiglot.cli import main
+from apiglot.schema.cel_support import find_library_fault
 from click.testing import CliRunner
 
 ROOT = Path(__file__).parents[2]
@@ -69,7 +70,10 @@ def test_each_option_says_what_it_does(name: str):
 
 
 def test_the_version_is_the_packages_own():
-    assert re.fullmatch(r"apiglot \d+\.\d+\.\d+\n", CliRunner().invoke(main, ["--version"]).output)
+    version, *notes = CliRunner().invoke(main, ["--version"]).output.splitlines()
+
+    assert re.fullmatch(r"apiglot \d+\.\d+\.\d+", version)
+    assert bool(find_library_fault()) == bool(notes)
 
 
 def test_an_unknown_command_is_wrong_usage():

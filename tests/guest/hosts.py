@@ -106,10 +106,18 @@ def run(root, *command, check=True):
 
 def find_lowest(environment, program):
     """Return a program of an environment that `make lowest` installed, or skip the test."""
-    path = ROOT / "build/lowest" / environment / "bin" / program
-    if not path.is_file():
-        pytest.skip("no environment with the lowest versions; run `make lowest`")
-    return path
+    return _find_installed(ROOT / "build/lowest" / environment / "bin" / program, "lowest")
+
+
+def find_with_materialx(program):
+    """Return a program of the environment that `make materialx` installed, or skip the test."""
+    return _find_installed(ROOT / "build/materialx/bin" / program, "materialx")
+
+
+def _find_installed(program, target):
+    if not program.is_file():
+        pytest.skip(f"the environment is missing; run `make {target}`")
+    return program
 
 
 def create_project(root):

@@ -43,6 +43,7 @@ def read_example(project):
     return yaml.safe_load(generate_example(project.api.resources[0], definitions))["spec"]
 
 
+@pytest.mark.cel
 @pytest.mark.parametrize(("rule", "exception"), [(USUAL, "if initProvider sets it"), (OLDER, "only observed")])
 def test_required_parameters_are_marked_and_set_in_the_example(load_wheel, rule, exception):
     project = load_wheel(*map(rule.format, ("rim", "speed", "tilt")))

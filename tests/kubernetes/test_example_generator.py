@@ -106,6 +106,7 @@ def test_a_value_has_the_type_of_its_field(expected: Any, type_: str):
     assert expected == value(type_)
 
 
+@pytest.mark.cel
 @pytest.mark.parametrize(
     ("expected", "type_", "stated"),
     [
@@ -186,6 +187,7 @@ def test_a_selector_finds_what_the_template_makes(selector: Any, type_: str):
     assert {"selector": selector, "template": template} == parsed(*kind, SELECTOR, TEMPLATE, POD)["spec"]
 
 
+@pytest.mark.cel
 @pytest.mark.parametrize(
     ("expected", "stated"),
     [
@@ -241,6 +243,7 @@ def test_optional_fields_with_an_example_are_included():
     assert {"leaves": [{"veins": 7}]} == parsed(*spec(field("a"), field("leaves", "[]g.v1.Leaf")), leaf)["spec"]
 
 
+@pytest.mark.cel
 def test_a_sample_string_matches_its_pattern():
     pattern = r"^[A-Z]{3}-\d{4}\z"
 
@@ -248,6 +251,7 @@ def test_a_sample_string_matches_its_pattern():
     assert matches(pattern, "AAA-0000")
 
 
+@pytest.mark.cel
 @pytest.mark.parametrize(
     ("rule", "schema", "name"),
     [

@@ -17,6 +17,7 @@ def check(schema, value):
     return validate(build.api(build.crd({"a": schema})), widget({"a": value}) | {"apiVersion": "example.org/v1"})
 
 
+@pytest.mark.cel
 @pytest.mark.parametrize("name", CASES)
 def test_valid_values_pass_and_invalid_ones_fail(name):
     case = CASES[name]
@@ -52,6 +53,7 @@ def test_a_constraint_that_cannot_be_evaluated_is_unchecked(schema, value):
     assert [("spec", "a")] == [problem.path for problem in result.unchecked]
 
 
+@pytest.mark.cel
 def test_a_failed_rule_reports_its_computed_message():
     result = check(rule(INT, "self < 2", messageExpression="'%d is too many'.format([self])"), 3)
 

@@ -197,6 +197,7 @@ def test_too_few_distinct_values_give_a_skeleton():
     assert "skeleton" == build_samples(schema)[0].origin
 
 
+@pytest.mark.cel
 @pytest.mark.parametrize(
     ("rules", "expected"),
     [

@@ -253,6 +253,7 @@ def test_required_fields_that_multiply_give_a_skeleton():
     assert "skeleton" == build_samples(ref("T0"), schemas=schemas | {"T20": STRING})[0].origin
 
 
+@pytest.mark.cel
 @pytest.mark.parametrize(
     ("field", "is_labelled"),
     [

@@ -89,6 +89,7 @@ def draw_value(draw, depth=0):
     return {name: draw_value(draw, depth + 1) for name in draw.sample(["a", "b", "x1"], draw.randrange(4))}
 
 
+@pytest.mark.cel
 @pytest.mark.parametrize(
     "schema",
     [

@@ -49,6 +49,7 @@ def faults(project: Path, text: str, apiglot: Apiglot) -> list[str]:
     return [line.partition("greenhouse-v1.yaml:")[2] for line in told]
 
 
+@pytest.mark.cel
 def test_a_sound_example_passes(garden: Path, apiglot: Apiglot):
     assert [] == faults(garden, SOUND, apiglot)
 
@@ -181,6 +182,7 @@ def test_a_sample_that_is_not_shown_is_reported(publish, content, check, text):
     assert text in checked.stdout
 
 
+@pytest.mark.cel
 def test_a_sample_with_an_unchecked_rule_is_shown_with_its_comments(publish):
     page, checked = publish({"samples/a.yaml": sample("a", "{version: 1.2.3}  # pinned")})
 

@@ -387,11 +387,13 @@ def test_an_unknown_rule_in_the_policy_is_an_error(diff):
     assert "field-removed?" in result.stderr
 
 
+@pytest.mark.cel
 @pytest.mark.parametrize(("form", "shown"), [("text", "value: 11"), ("markdown", "value: 11"), ("json", '"value": 11')])
 def test_each_format_shows_the_counterexample(diff, form, shown):
     assert shown in diff("crd-cel-replaced", "--format", form).stdout
 
 
+@pytest.mark.cel
 def test_a_project_example_proves_what_boundary_values_miss(diff, project):
     pair = [crd(schema(f"a: STR, b: {{type: string, pattern: '{each}'}}")) for each in ("^.+$", r"^[^\x7e]+$")]
     manifest = {"apiVersion": "example.org/v1", "kind": "Widget", "metadata": {"name": "example"}}

@@ -109,6 +109,7 @@ def _pages(version: Version, reference: Path) -> list[str]:
     return [path.read_text(encoding="utf-8") for path in dict.fromkeys((page, *parts))]
 
 
+@pytest.mark.cel
 def test_the_pages_of_the_example(tmp_path: Path, apiglot: Apiglot, golden: Golden):
     """Every trait of a CRD that a page can show."""
     folder = build_project(tmp_path / "project", [EXAMPLE], apiglot) / "docs" / "en" / "reference" / "garden"

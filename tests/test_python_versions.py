@@ -1,0 +1,53 @@
+"""Which Python the Makefile chooses, and what the tests do on one that lacks the CEL library."""
+
+import os
+import shutil
+import subprocess
+import sys
+
+import pytest
+
+pytestmark = pytest.mark.slow
+NEEDS_CEL = "tests/kubernetes/test_validation.py::test_a_failed_rule_reports_its_computed_message"
+
+
+def write_python(path, minor):
+    """Write a program that runs `-c CODE` as a Python of another version would."""
+    code = f"import sys; sys.version_info = (3, {minor}, 0); exec(sys.argv[2])"
+    path.write_text(f"#!/bin/sh\nexec '{sys.executable}' -c '{code}' \"$@\"\n", encoding="utf-8")
+    path.chmod(0o755)
+
+
+@pytest.mark.parametrize(
+    ("installed", "chosen"),
+    [
+        ({"python3": 15, "python3.12": 12}, "python3.12"),
+        ({"python3": 11, "python3.14": 14}, "python3"),
+        ({"python3": 15}, "python3"),
+        ({"python3": 10, "python3.15": 15}, "python3.15"),
+        ({"python3": 10}, ""),
+    ],
+)
+def test_make_prefers_a_python_that_has_the_cel_library(root, tmp_path, installed, chosen):
+    for name, minor in installed.items():
+        write_python(tmp_path / name, minor)
+    command = [shutil.which("make"), "--silent", "--file", "Makefile", "--file", "-", "show"]
+
+    printed = subprocess.check_output(
+        command, input="show: ; $(info $(PYTHON))", cwd=root, env={"PATH": str(tmp_path)}, text=True
+    )
+
+    assert chosen == printed.strip()
+
+
+@pytest.mark.parametrize(("required", "status", "outcome"), [("", 0, "1 skipped"), ("true", 1, "1 error")])
+def test_a_test_that_needs_the_library_is_skipped_unless_it_is_required(root, tmp_path, required, status, outcome):
+    (tmp_path / "sitecustomize.py").write_text('import sys\nsys.modules["cel_expr_python"] = None\n', encoding="utf-8")
+    environment = os.environ | {"PYTHONPATH": str(tmp_path), "APIGLOT_REQUIRE_CEL": required, "CI": "true"}
+    command = [sys.executable, "-m", "pytest", "-p", "no:cacheprovider", NEEDS_CEL]
+
+    result = subprocess.run(command, cwd=root, env=environment, capture_output=True, text=True, check=False)
+
+    assert status == result.returncode
+    assert outcome in result.stdout
+    assert "needs the CEL library: cel-expr-python is not installed" in result.stdout
