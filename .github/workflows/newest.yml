@@ -1,0 +1,43 @@
+# Tries the newest Python and dependencies each week. The lock files hide them from ci.yml, but users install them.
+name: newest
+on:
+  schedule:
+    - cron: "17 4 * * 1"
+  workflow_dispatch:
+permissions: {}
+jobs:
+  test:
+    name: Python ${{ matrix.python }}
+    strategy:
+      fail-fast: false
+      matrix:
+        # The newest Python, and the newest one that has a wheel of the CEL library.
+        python: ["3.x", "3.14"]
+    runs-on: ubuntu-24.04
+    timeout-minutes: 40
+    permissions:
+      contents: read
+    env:
+      # Otherwise the Makefile prefers an older Python of the runner.
+      PYTHON: python
+    steps:
+      - uses: actions/checkout@de0fac2e4500dabe0009e67214ff5f5447ce83dd # v6.0.2
+        with:
+          persist-credentials: false
+      - uses: actions/setup-python@a309ff8b426b58ec0e2a45f0f869d46889d02405 # v6.2.0
+        with:
+          python-version: ${{ matrix.python }}
+          check-latest: true
+      - name: Upgrade the dependencies
+        id: upgrade
+        run: |
+          make lock ARGS=--upgrade
+          git diff --unified=0 requirements.lock | grep -E '^[-+][a-z]' || true
+      - run: make site ARGS=--strict
+      - run: make test
+        if: ${{ !cancelled() && steps.upgrade.outcome == 'success' }}
+      - name: Test with the newest themes, plugins and site generators
+        if: ${{ !cancelled() && steps.upgrade.outcome == 'success' }}
+        run: |
+          make materialx MATERIALX_PINS=
+          make test-extended ARGS="-m 'materialx or not (lowest or data or browser)' tests/guest tests/site/test_materialx.py tests/browser/test_materialx.py"
