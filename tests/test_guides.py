@@ -9,7 +9,6 @@ from pathlib import Path
 import pytest
 from apiglot.cli import main
 from apiglot.config import parse_config
-from apiglot.document.badges import LEGEND
 from apiglot.i18n.checks.registry import CHECKS
 from apiglot.i18n.glossary import COLUMNS
 from apiglot.i18n.grammar import MODIFIERS
@@ -164,13 +163,3 @@ def test_modifiers_in_the_guide_exist(guide: str):
     known = {modifier for signs in MODIFIERS.values() for each in signs.values() for modifier in each}
 
     assert known >= set(re.findall(r"\{kind(?::|\||&#124;)([^}]+)\}", guide))
-
-
-def test_search_knows_each_anchor_under_which_the_guide_explains_a_badge(root):
-    guide = (root / "docs/en/guides/reading.md").read_text(encoding="utf-8")
-    script = (root / "templates/theme/assets/search/query.js").read_text(encoding="utf-8")
-    explained = {row.badge.id for row in LEGEND if f"{{#{row.badge.id}}}" in guide}
-    (known,) = re.findall(r"^const LEGEND = /(.*)/;$", script, re.MULTILINE)
-
-    assert explained
-    assert [name for name in sorted(explained) if not re.match(known, name)] == []

@@ -45,6 +45,7 @@ LAYOUT = [
     "is_webhook",
     "is_default",
     "is_wrong",
+    "is_used",
     "statuses",
     "ParameterGroup.number",
     "Sample.body",
@@ -153,6 +154,8 @@ def facts(node):
         yield from (*node.text.split(". "), getattr(node, "value", ""), *facts(getattr(node, "blocks", ())))
     elif isinstance(node, nodes.ParameterGroup) and node.title:
         yield from facts(node.entries)  # A page shows the title in place of the label.
+    elif isinstance(node, nodes.LegendRow) and not node.is_used:
+        return
     elif isinstance(node, Record):
         yield from facts(tuple(content_attributes(node).values()))
     elif isinstance(node, tuple):

@@ -4,24 +4,44 @@ from __future__ import annotations
 
 import json
 from collections.abc import Iterable, Iterator, Mapping
+from typing import Literal, NamedTuple
 
 from apiglot.document import phrases
 from apiglot.document.constraints import format_default, format_value
-from apiglot.document.nodes import Badge, LegendRow, Phrase
+from apiglot.document.nodes import Badge, Phrase
 from apiglot.kubernetes.badges import Badge as ResolvedBadge
+from apiglot.kubernetes.badges_record import BadgeName
 from apiglot.kubernetes.stages.maturity import History
 from apiglot.kubernetes.stages.tables import format_release
 from apiglot.model.types import Json
 
-FIELD_LABELS = {
-    "default": phrases.DEFAULT_IN_TEXT,
-    "immutable": phrases.IMMUTABLE,
-    "read-only": phrases.READ_ONLY,
-    "deprecated": phrases.DEPRECATED_FIELD,
-    "alpha": phrases.ALPHA,
-    "beta": phrases.BETA,
-    "off-by-default": phrases.OFF_BY_DEFAULT,
+
+class BadgeType(NamedTuple):
+    """How pages show one type of badge."""
+
+    label: Phrase
+    meaning: Phrase
+    """Its explanation in the legend."""
+    is_warning: bool = False
+    placeholder: str = ""
+    """The name of the label's placeholder, if it has one."""
+
+
+BADGE_TYPES: dict[BadgeName | Literal["required", "changed"], BadgeType] = {
+    "required": BadgeType(phrases.REQUIRED_FIELD, phrases.REQUIRED_MEANING),
+    "default": BadgeType(phrases.DEFAULT_IN_TEXT, phrases.DEFAULT_MEANING, placeholder="value"),
+    "immutable": BadgeType(phrases.IMMUTABLE, phrases.IMMUTABLE_MEANING),
+    "read-only": BadgeType(phrases.READ_ONLY, phrases.READ_ONLY_MEANING),
+    "deprecated": BadgeType(phrases.DEPRECATED_FIELD, phrases.DEPRECATED_MEANING, is_warning=True),
+    "alpha": BadgeType(phrases.ALPHA, phrases.ALPHA_MEANING, is_warning=True),
+    "beta": BadgeType(phrases.BETA, phrases.BETA_MEANING, is_warning=True),
+    "off-by-default": BadgeType(phrases.OFF_BY_DEFAULT, phrases.OFF_BY_DEFAULT_MEANING, is_warning=True),
+    "since": BadgeType(phrases.SINCE, phrases.SINCE_MEANING, placeholder="release"),
+    "changed": BadgeType(phrases.CHANGED_IN, phrases.CHANGED_MEANING, placeholder="release"),
 }
+"""The badges that stand beside a name, in the order of the legend. Pages, exports and search need no other list."""
+
+FIELD_LABELS: dict[str, Phrase] = {name: badge_type.label for name, badge_type in BADGE_TYPES.items()}
 # Many languages inflect "deprecated" to agree with its subject.
 PARAMETER_LABELS = FIELD_LABELS | {"deprecated": phrases.DEPRECATED_PARAMETER}
 OPERATION_LABELS = FIELD_LABELS | {"deprecated": phrases.DEPRECATED_OPERATION}
@@ -31,11 +51,10 @@ _IN_KIND = {"default": phrases.DEFAULT_IN, "immutable": phrases.IMMUTABLE_IN, "r
 _OUTSIDE_TEMPLATES = {"immutable": phrases.IMMUTABLE_OUTSIDE, "read-only": phrases.READ_ONLY_OUTSIDE}
 _ELSEWHERE = {"default": phrases.DEFAULT_ELSEWHERE, "immutable": phrases.UPDATES_ELSEWHERE}
 _MAX_DEFAULT_LENGTH = 32
-_WARNINGS = frozenset({"deprecated", "alpha", "beta", "off-by-default"})
 _GATES = {"alpha": phrases.FEATURE_GATE_ALPHA, "beta": phrases.FEATURE_GATE_BETA}
 _UNCONFIRMED = {"alpha": phrases.ALPHA_UNCONFIRMED, "beta": phrases.BETA_UNCONFIRMED}
 _STABLE = {"stable": phrases.STABLE_SINCE, "ungated": phrases.UNGATED_SINCE}
-_AMONG_CONSTRAINTS = frozenset({*_STABLE, "history", "feature-gate", "outdated-status"})
+AMONG_CONSTRAINTS = frozenset({*_STABLE, "history", "feature-gate", "outdated-status"})
 _HISTORIES = {
     ("added",): phrases.HISTORY_ADDED,
     ("added", "off"): phrases.HISTORY_ADDED_OFF,
@@ -47,27 +66,6 @@ _HISTORIES = {
     ("stable",): phrases.HISTORY_STABLE,
 }
 
-LEGEND = tuple(
-    LegendRow(badge=Badge(id=name, label=label, warning=name in _WARNINGS), meaning=meaning)
-    for name, label, meaning in (
-        ("required", phrases.REQUIRED_FIELD, phrases.REQUIRED_MEANING),
-        ("default", phrases.DEFAULT_IN_TEXT.filled(value="…"), phrases.DEFAULT_MEANING),
-        ("immutable", phrases.IMMUTABLE, phrases.IMMUTABLE_MEANING),
-        ("read-only", phrases.READ_ONLY, phrases.READ_ONLY_MEANING),
-        ("deprecated", phrases.DEPRECATED_FIELD, phrases.DEPRECATED_MEANING),
-        ("alpha", phrases.ALPHA, phrases.ALPHA_MEANING),
-        ("beta", phrases.BETA, phrases.BETA_MEANING),
-        ("off-by-default", phrases.OFF_BY_DEFAULT, phrases.OFF_BY_DEFAULT_MEANING),
-        ("since", phrases.SINCE.filled(release="…"), phrases.SINCE_MEANING),
-        ("changed", phrases.CHANGED_IN.filled(release="…"), phrases.CHANGED_MEANING),
-    )
-)
-CUSTOM_LEGEND = tuple(
-    LegendRow(badge=row.badge, meaning=phrases.CUSTOM_ALPHA_MEANING) if row.badge.id == "alpha" else row
-    for row in LEGEND
-)
-"""The legend of an API that is not Kubernetes' own. The alpha version of a CRD is served like any other."""
-
 
 def label_badges(resolved: Iterable[ResolvedBadge], labels: Mapping[str, Phrase] = FIELD_LABELS) -> tuple[Badge, ...]:
     """Return the badges to show beside a name. Feature gates and schema defaults are shown as constraints instead."""
@@ -75,12 +73,12 @@ def label_badges(resolved: Iterable[ResolvedBadge], labels: Mapping[str, Phrase]
         Badge(
             id=each.name,
             label=_label(each, labels),
-            warning=each.name in _WARNINGS,
+            warning=BADGE_TYPES[each.name].is_warning,
             origin=each.origin,
             note=phrases.STATED_IN_TEXT if (each.name, each.origin) == ("default", "inferred") else None,
         )
         for each in resolved
-        if each.name not in _AMONG_CONSTRAINTS and not is_schema_default(each)
+        if each.name not in AMONG_CONSTRAINTS and not is_schema_default(each)
     )
 
 

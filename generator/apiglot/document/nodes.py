@@ -806,6 +806,8 @@ class LegendRow(Record, frozen=True, kw_only=True):
 
     badge: Badge
     meaning: Phrase
+    is_used: bool = True
+    """Whether the API has the badge. The legend keeps only the anchor of an unused one."""
 
 
 class TagGroupRow(Record, frozen=True, kw_only=True):

@@ -11,11 +11,12 @@ from msgspec.structs import replace
 from apiglot.config import ConfigFile
 from apiglot.document import phrases
 from apiglot.document.anchors import anchor_id
-from apiglot.document.badges import CUSTOM_LEGEND, LEGEND, VERSION_LABELS, label_badges
+from apiglot.document.badges import VERSION_LABELS, label_badges
 from apiglot.document.commonmark import find_commonmark_texts, find_illustrated_texts
 from apiglot.document.details import apply_contexts
 from apiglot.document.header import add_header
 from apiglot.document.home import choose_featured, name_release
+from apiglot.document.legend import build_legend
 from apiglot.document.manifests import build_example
 from apiglot.document.nodes import (
     Badge,
@@ -26,6 +27,7 @@ from apiglot.document.nodes import (
     GroupPage,
     GroupRow,
     KindRow,
+    LegendRow,
     Link,
     MovedTypes,
     Outline,
@@ -133,9 +135,10 @@ class _OutlineBuilder:
             *self._overviews,
             *self._discovery_pages(),
             *self._releases.pages(),
-            *self._index_pages(),
         )
         partials = tuple(sorted(self._build_partials(pages), key=lambda partial: partial.name))
+        legend = build_legend((*pages, *partials), is_kubernetes=any(map(is_built_in_kind, self._api.resources)))
+        pages += tuple(self._index_pages(legend))
         tags = TagSplitter({partial.name: partial.entry.details for partial in partials}, self._max_page_size)
         pages = tags.split(pages)
         redirects = (*build_redirects(self._api, self._sitemap, (page.src_uri for page in pages)), *tags.redirects)
@@ -311,7 +314,7 @@ class _OutlineBuilder:
                 source=sources.pop() if len(sources) == 1 else "",
             )
 
-    def _index_pages(self) -> Iterator[Page]:
+    def _index_pages(self, legend: tuple[LegendRow, ...]) -> Iterator[Page]:
         """Every index page."""
         groups = tuple(self._group_pages())
         yield from groups
@@ -334,7 +337,7 @@ class _OutlineBuilder:
             changes=CHANGES if self._api.releases else "",
             release=name_release(self._api, self._settings.release),
             featured=choose_featured(sorted(groups, key=self._rank), self._settings.featured_kinds),
-            legend=LEGEND if any(map(is_built_in_kind, self._api.resources)) else CUSTOM_LEGEND,
+            legend=legend,
         )
 
     def _add_overviews(self, tags: Mapping[Link, Operation]) -> tuple[Link, ...]:

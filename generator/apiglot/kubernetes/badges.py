@@ -14,7 +14,7 @@ from functools import cached_property
 from typing import NamedTuple, get_args
 
 from msgspec import UNSET
-from msgspec.structs import replace
+from msgspec.structs import asdict, replace
 
 from apiglot.kubernetes.badges_context import CORRECTIONS, Context, Embedding, load_known_badges, root_context
 from apiglot.kubernetes.badges_record import STAGES, Badge, BadgeName, Badges, Origin
@@ -41,6 +41,9 @@ __all__ = ["Badge", "BadgeResolver", "FieldPath"]
 FieldPath = tuple[str, ...]
 
 _ORDER: tuple[BadgeName, ...] = get_args(BadgeName)
+_FLAGS = {name.replace("_", "-"): name for name, value in asdict(Facts()).items() if value is False}
+_FLAGS_OF_BADGES = {name: _FLAGS[name] for name in _ORDER if name in _FLAGS}
+"""The attribute of `Facts` that sets a badge, if one has the badge's name."""
 _BADGES_OF_KINDS = frozenset({"deprecated", "off-by-default", *STAGES})
 _NOT_INFERRED: dict[Embedding, tuple[BadgeName, ...]] = {
     Embedding.NONE: (),
@@ -344,10 +347,9 @@ class BadgeResolver:
 
         if _has_immutability_rule(subject):
             badges["immutable"] = Badge(name="immutable", origin="schema")
-        if subject.read_only:
-            badges["read-only"] = Badge(name="read-only", origin="schema")
-        if subject.deprecated:
-            badges["deprecated"] = Badge(name="deprecated", origin="schema")
+        for name, flag in _FLAGS_OF_BADGES.items():
+            if getattr(subject, flag):
+                badges[name] = Badge(name=name, origin="schema")
         return badges
 
     def _may_infer(self, description: str) -> bool:

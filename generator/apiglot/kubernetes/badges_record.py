@@ -24,8 +24,11 @@ BadgeName = Literal[
     "feature-gate",
     "outdated-status",
 ]
-"""In display order. Those after `since` are shown among the constraints, because `document/badges.py` lists them in
-`_AMONG_CONSTRAINTS`. `ungated` takes the place of `stable` in an API version that is not stable itself."""
+"""Every badge, in display order. A flag of `Facts` sets the badge of the same name: `read_only` sets `read-only`.
+
+`document/badges.py` gives each badge its label, and shows those after `since` among the constraints. `ungated` takes
+the place of `stable` in an API version that is not stable itself.
+"""
 STAGES: tuple[BadgeName, ...] = ("alpha", "beta")
 
 

@@ -18,6 +18,8 @@ const SUBRESOURCE = /\/\{name\}\/(\w+)$/;
 // A field adds 1 to the cost of a path. One with a warning badge adds more, and so does `status`, which users do not write.
 const [WARNING_COST, STATUS_COST] = [4, 3];
 const MOST_PATH_WORDS = 4;
+// The start of each anchor in the legend. The name of the badge follows.
+const LEGEND = "Badges-";
 
 // Whether a name of an entry has a word of the query, or its translation, as more than a fragment.
 const matches = ({ answers }, { names }) => names.some((name) => answers[name] > 0.4);
@@ -34,6 +36,8 @@ class SearchIndex {
     this.answered = new Map();
     this.entries = [];
     this.pages = pages.map((page) => this.#page(page));
+    const legend = this.entries.filter(({ page, anchor }) => page.url === REFERENCE && anchor.startsWith(LEGEND));
+    this.badges = new Set(legend.map(({ anchor }) => anchor.slice(LEGEND.length)));
     this.nameTokens = this.tokens.size;
     this.#say({ texts, says }, "text");
     for (const [mark, loud, ...entries] of marks) {

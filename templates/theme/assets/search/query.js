@@ -24,8 +24,6 @@ const MOST_STEPS = 12;
 const MOST_READINGS = 8;
 // Within a kind, a parameter ranks like a field at this depth.
 const PARAMETER_DEPTH = 6;
-// The anchors under which a guide explains the badges.
-const LEGEND = /^(required|default|immutable|read-only|deprecated|alpha|beta|off-by-default|since)$/;
 const REQUEST = /^(?:(GET|PUT|POST|PATCH|DELETE|HEAD|OPTIONS|QUERY)\s+)?(\/[^\s?]*)(\S*)/i;
 // What kubectl calls some operations.
 const VERBS = { __proto__: null, get: ["read", "list"], describe: ["read"], apply: ["patch"], edit: ["patch", "replace"], update: ["replace"], remove: ["delete"] };
@@ -203,7 +201,7 @@ class Query {
       if (score > group.best) {
         group.partial = partial;
         // Guides follow the API, unless the query is the name of a badge that they explain.
-        const explains = page.guide && LEGEND.test(entry.anchor) && this.terms.every((term) => term.optional || matches(term, entry));
+        const explains = page.guide && this.index.badges.has(entry.anchor) && this.terms.every((term) => term.optional || matches(term, entry));
         group.last = page.guide && !explains;
         group.badge = explains && entry.anchor;
       }
@@ -257,7 +255,7 @@ class Query {
     }
     // Such a guide says more than the legend, and takes its place.
     for (const guide of [...groups.values()].filter(({ badge }) => badge)) {
-      const legend = [...groups.values()].find(({ hits }) => [...hits.keys()].some(({ anchor }) => anchor === `Badges-${guide.badge}`));
+      const legend = [...groups.values()].find(({ hits }) => [...hits.keys()].some(({ anchor }) => anchor === LEGEND + guide.badge));
       if (!legend) continue;
       guide.best = Math.max(guide.best, legend.best);
       legend.last = true;
