@@ -14,10 +14,13 @@ from apiglot.writers.template_context import PageMarkdown
 from apiglot.writers.templates import create_environment
 
 from tests.conftest import ROOT
+from tests.guide_runner import parse_blocks
 from tests.writers.fixture import PAGE, document_of, outline, render, to_html
 
 GUIDE = (ROOT / "docs/en/guides/templates.md").read_text(encoding="utf-8")
-TERM, OVERRIDE, STRINGS = re.findall(r"```jinja.*?\n(.*?)```", GUIDE, re.DOTALL)
+EXAMPLES = {block.title: block.text for block in parse_blocks(GUIDE)}
+TERM, OVERRIDE = EXAMPLES["templates/parts/term.md.j2"], EXAMPLES["templates/parts/entry.md.j2"]
+STRINGS = EXAMPLES["In resource.md.j2"]
 CATALOG = r"""
 msgid ""
 msgstr ""
