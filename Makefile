@@ -24,6 +24,8 @@ MATERIALX_PINS ?= mkdocs-materialx==10.2.2 mkdocs-git-revision-date-localized-pl
 PIP = -m pip --disable-pip-version-check --quiet
 # Each test file goes to one worker, so that its fixtures are built once. tests/conftest.py orders the files.
 PYTEST = $(BIN)/python -m pytest --numprocesses $(WORKERS) --dist loadfile --no-loadscope-reorder
+KEYWORD_TESTS = tests/sources/test_schema.py tests/compat/test_model_format.py tests/compat/test_overlays.py tests/writers/test_every_fact.py \
+	tests/document/test_legend.py tests/changes/test_attributes.py tests/changes/test_rules.py tests/i18n/test_interface.py tests/test_docs.py
 
 .DEFAULT_GOAL := help
 .PHONY: help setup site serve test test-extended test-all test-weblate test-quick fuzz check docs golden bench canary wheel lock audit clean
@@ -57,6 +59,10 @@ test-extended: setup ## run the rest: browser, API server, real documents and lo
 
 test-all: setup ## run both
 	@$(PYTEST) $(ARGS)
+
+.PHONY: keyword-tests
+keyword-tests: setup ## run the tests that guard a new schema keyword, badge, diff rule or label
+	@$(BIN)/python -m pytest -m "not extended" $(KEYWORD_TESTS) $(ARGS)
 
 .PHONY: release-check
 release-check: setup ## check what may lag between releases: the Ukrainian and Korean labels and guides

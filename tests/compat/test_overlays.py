@@ -8,10 +8,11 @@ import pytest
 from apiglot import Project
 from apiglot.commands.checking.overlays import check_overlay_effects
 from apiglot.commands.publishing.generating import render_pages
+from apiglot.model.api import Facts
 from apiglot.model.patches import CHILDREN, IDENTITY
 
 from tests.compat.freeze import HERE, write
-from tests.compat.overlay_keys import LAMP, LINKS, MANIFEST, TARGETS
+from tests.compat.overlay_keys import FACTS, LAMP, LINKS, MANIFEST, TARGETS
 from tests.compat.test_releases import commit_sources_then_edit, records_imports, run
 
 RELEASES = sorted(path.name for path in (HERE / "releases").iterdir())
@@ -75,6 +76,10 @@ def try_overlay(folder, page, overlay):
 
 def nest(path, changes):
     return {path[0]: nest(path[1:], changes)} if path else changes
+
+
+def test_the_cases_cover_every_schema_keyword():
+    assert set(Facts.__struct_fields__) - {"xml"} == FACTS.keys(), "add a value to FACTS in overlay_keys.py"
 
 
 @pytest.mark.parametrize("release", RELEASES)
