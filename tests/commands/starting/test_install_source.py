@@ -59,7 +59,7 @@ def pin(clone, url=REMOTE):
 
 
 def read_pins(project):
-    """Return the package of the workflow, then those of the hooks."""
+    """Return the package of the workflow, then those that the hooks give to pip."""
     workflow = yaml.safe_load((project / ".github/workflows/apiglot.yml").read_text())
     hooks = yaml.safe_load((project / ".pre-commit-config.yaml").read_text())["repos"][0]["hooks"]
     dependencies = [package for hook in hooks for package in hook.get("additional_dependencies", ())]
@@ -106,8 +106,21 @@ def test_a_clone_is_pinned_by_its_remote_and_commit_without_credentials(clone, t
 def test_the_workflow_and_the_hooks_install_the_commit_of_the_clone(clone, tmp_path, apiglot):
     result = apiglot("init", tmp_path / "new", "--locales", "en")
 
-    assert [pin(clone)] * 3 == read_pins(tmp_path / "new")
+    (hooks,) = yaml.safe_load((tmp_path / "new/.pre-commit-config.yaml").read_text())["repos"]
+    assert [pin(clone)] == read_pins(tmp_path / "new")
+    assert pin(clone) == f"git+{hooks['repo']}@{hooks['rev']}"
     assert f"installs Apiglot from {pin(clone)}" in result.stderr
+
+
+def test_hooks_from_a_git_url_are_those_of_the_repository(root):
+    files = dict(project_files(NewProject(locales=("en",), below="web site/api/", package=f"git+{REMOTE}@1234")))
+    offered = {hook["id"] for hook in yaml.safe_load((root / ".pre-commit-hooks.yaml").read_text())}
+
+    (repository,) = yaml.safe_load(files[".pre-commit-config.yaml"])["repos"]
+
+    assert (REMOTE, "1234") == (repository["repo"], repository["rev"])
+    assert {hook["id"] for hook in repository["hooks"]} <= offered
+    assert [["--project", "web site/api/"]] * 2 == [hook["args"] for hook in repository["hooks"]]
 
 
 def test_the_remote_that_has_the_commit_is_preferred(clone, tmp_path):
@@ -176,7 +189,7 @@ def test_a_local_wheel_of_a_published_package_is_not_taken_for_the_release(recor
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("package", ["", "./tools/apiglot.whl"])
+@pytest.mark.parametrize("package", ["", "./tools/apiglot.whl", f"git+{REMOTE}@1234#subdirectory=apiglot"])
 def test_hooks_that_cannot_install_apiglot_say_how_to(tmp_path, package):
     files = dict(project_files(NewProject(locales=("en",), package=package)))
     (tmp_path / ".pre-commit-config.yaml").write_text(files[".pre-commit-config.yaml"])
