@@ -100,3 +100,11 @@ def test_the_reference_of_a_fastapi_application_is_generated_and_verified(reader
     check_that_a_change_fails_until_it_is_imported(
         reader, reader.folder / "farm/main.py", "every barn", "each red barn"
     )
+
+
+def test_apiglot_is_fetched_again_after_the_repository_has_moved(reader):
+    reader.folder = reader.folder.rename(reader.folder.with_name("moved"))
+
+    reader.run("make -f apiglot.mk apiglot")
+
+    assert (reader.folder / "bin/apiglot").resolve(strict=True).is_relative_to(reader.folder)
