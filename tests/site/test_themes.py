@@ -37,7 +37,7 @@ def list_theme_search_files(site):
 
 @pytest.mark.parametrize("theme", ["readthedocs", {"name": "mkdocs"}, {"name": None, "custom_dir": "own"}])
 def test_another_theme_is_refused_in_one_line(tmp_path, theme):
-    with pytest.raises(ConfigError, match=r"^mkdocs\.yml: .* set `theme.name` to material\. .*project: \.[^\n]*$"):
+    with pytest.raises(ConfigError, match=r"^mkdocs\.yml: .* set `theme.name` to material\. .*project: DIR[^\n]*$"):
         build(tmp_path, {"own/main.html": "{{ page.content }}"}, theme=theme)
 
     assert not (tmp_path / "site").exists()

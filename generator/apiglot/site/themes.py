@@ -66,6 +66,6 @@ def require_supported_theme(config: MkDocsConfig) -> None:
     if find_theme_folder() not in (Path(folder).resolve() for folder in config.theme.dirs):
         raise ConfigError(
             f"Apiglot's own site needs Material or MaterialX; set `theme.name` to {find_installed_theme()}. "
-            "To keep your theme, embed the reference: write `apiglot: {project: .}` and run `mkdocs build`.",
+            "For another theme, embed the reference in a separate MkDocs site, with `apiglot: {project: DIR}`.",
             where=Path(config.config_file_path or CONFIG_FILE).name,
         )
