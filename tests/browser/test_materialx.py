@@ -1,4 +1,4 @@
-"""Apiglot's search behind the search box of MaterialX."""
+"""Apiglot's search and colours in MaterialX."""
 
 import pytest
 from playwright.sync_api import expect
@@ -58,3 +58,11 @@ def test_the_filter_of_the_tree_reaches_the_search(opened):
     found = page.evaluate("apiglotTree.searchFields('which side swings')")
 
     assert found[0].endswith("hinge")
+
+
+def test_the_current_page_is_readable_in_the_dark_sidebar(opened):
+    page = opened(color_scheme="dark").open(KILN)
+
+    link_colour = page.locator("article a[href$='#Badges']").first.evaluate("link => getComputedStyle(link).color")
+
+    expect(page.locator(".md-nav--primary a.md-nav__link--active").first).to_have_css("color", link_colour)
