@@ -75,7 +75,10 @@ def test_a_text_of_the_api_that_is_a_word_as_well_is_translated_once():
     word, text = Message(msgid="Accepted", domain="ui"), Message(msgid="Accepted", domain="common")
     own, other = Message(msgid="Mine", domain="ui"), Message(msgid="A disk.", domain="storage")
 
-    shipped, needed = (replace(word, locales=locales) for locales in ((), ("de",)))
-    assert (own, other) == combine_messages([text, other], [own, word], package=[shipped])
-    assert (own, needed, other) == combine_messages([text, other], [own, word], package=[needed])
-    assert (word, other) == combine_messages([text, other], [word])
+    shipped = replace(word, locales=())
+    joined = replace(word, comment="Also a text of the API: GET /disks")
+    text = replace(text, comment="GET /disks")
+
+    assert (own, other) == combine_messages([other], [own, word], package=[shipped])
+    assert (own, joined, other) == combine_messages([text, other], [own, word], package=[shipped])
+    assert (joined, other) == combine_messages([text, other], [word])

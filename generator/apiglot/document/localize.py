@@ -129,7 +129,7 @@ class Locale:
         if not source.text:
             return source
         shows_images = has_images and self.shows_images
-        if self.translations.is_native(source.text):
+        if self.translations.stays_as_written(source.text, source.context):
             return replace(source, text=self._read(source, None, resolve, shows_images=shows_images))
         found = self.translations.lookup(source.text, source.context)
         translation = None if found.state == "fallback" else found.text

@@ -75,7 +75,7 @@ class Harvester:
         repetitions: dict[tuple[Path | str, str], list[PageText]] = {}
         paths_by_text: dict[str, set[Path]] = {}
         for description in texts:
-            if not description.text:
+            if not description.text or self._is_untranslated_name(description):
                 continue
             place = description.path or description.label
             repetitions.setdefault((place, description.text), []).append(description)
@@ -92,6 +92,10 @@ class Harvester:
 
         missing = tuple(map(_format_path, self._find_missing(texts)))
         self._pages.append(PageReport(page=page, texts=tuple(outcomes), missing=missing, problem=problem))
+
+    def _is_untranslated_name(self, description: PageText) -> bool:
+        message = self._messages.get(description.path.at(1)) if description.path else None
+        return message is not None and message.is_optional and description.text == message.msgid
 
     def finish(self) -> tuple[PageReport, ...]:
         """Run the translation checks, with length limits learned from all pages, and return the reports."""

@@ -61,11 +61,13 @@ def match_built_in(locale: str, messages: Iterable[Message], *, is_kubernetes: b
         is_kubernetes: False for a REST API, whose "volume" or "node" may mean something else than in Kubernetes.
     """
     own_wordings = _read_own_wordings(locale)
+    titles = _read_titles(language_of(locale)) if has_built_in(locale) else {}
     has_passages = is_kubernetes and has_built_in(locale)
     matches = {}
     for message in messages:
         is_link_title = message.domain == UI and message.msgctxt
-        translation = own_wordings.get("|".join(message.key) if is_link_title else message.msgid, "")
+        name = "|".join(message.key) if is_link_title else message.msgid
+        translation = (titles.get(name) if message.domain == UI else "") or own_wordings.get(name, "")
         if not translation and has_passages and message.domain != UI:
             translation = find_translation(message.msgid, open_passages(language_of(locale)).find)
         if translation:
@@ -100,11 +102,16 @@ def _read_own_wordings(locale: str) -> dict[str, str]:
     return wordings
 
 
+@cache
+def _read_titles(language: str) -> dict[str, str]:
+    """Return the translations of the titles that Apiglot gives to Kubernetes' groups and links."""
+    return msgspec.yaml.decode((built_in_folder(language) / TITLES_FILE).read_bytes(), type=dict[str, str])
+
+
 def _read_sample_wordings(language: str) -> dict[str, str]:
-    """Return the translations of the sample project's descriptions, and of the titles of groups and links."""
-    titles = msgspec.yaml.decode((built_in_folder(language) / TITLES_FILE).read_bytes(), type=dict[str, str])
+    """Return the translations of the sample project's descriptions."""
     # An imported CRD gets its parameters and list types in the wording of the sample model. The archive has the
     # wordings that earlier releases imported.
     sample = read_sample_catalogs((language,)).catalogs
     entries = (entry for catalog in sample if catalog.domain != UI for entry in catalog.by_key.values())
-    return {entry.msgid: entry.msgstr for entry in entries if entry.translated} | titles
+    return {entry.msgid: entry.msgstr for entry in entries if entry.translated}

@@ -6,6 +6,7 @@
 4. PO files record the number too, and can have drafts from known sentences. The msgids are those of format 3.
 5. A fuzzy entry records the English that its text was written for and who wrote it. The msgids are those of format 3.
 6. The descriptions of REST APIs are read as CommonMark, which joins and splits some of their messages.
+   Two extracted comments mark a title that only repeats a name, and a label that is also a text of the API.
    An empty entry with the note `DELETED_DRAFT` gets no new draft. A draft with the note `REVISED` keeps the previous
    msgid for its reviewer, and is not outdated.
 """

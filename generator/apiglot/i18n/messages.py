@@ -15,6 +15,7 @@ from types import MappingProxyType
 from typing import Any
 
 from jinja2 import TemplateError, TemplateSyntaxError
+from msgspec.structs import replace
 
 from apiglot.errors import RenderError
 from apiglot.i18n.entries import CONTINUES_VALUE
@@ -27,6 +28,11 @@ from apiglot.text.blocks import iter_translatable
 from apiglot.text.description import parse_description
 from apiglot.text.inline import rewrite_urls
 from apiglot.text.link_titles import LinkTitle, iter_link_titles
+
+OPTIONAL = "Optional: it only repeats a name."
+"""The hint of a message that `is_optional`. A POT file records that fact in no other way."""
+ALSO_IN_API = "Also a text of the API: "
+"""Starts the hint of a UI string that stands for such a text too. The text's own comment follows."""
 
 
 class Message(Record, frozen=True, kw_only=True):
@@ -50,6 +56,8 @@ class Message(Record, frozen=True, kw_only=True):
     flags: tuple[str, ...] = ()
     locales: tuple[str, ...] | None = None
     """The locales that need to translate it; None for all."""
+    is_optional: bool = False
+    """Whether it only repeats a name wherever it occurs. Only the locales that already have a text for it list it."""
 
     @property
     def key(self) -> MessageKey:
@@ -85,14 +93,17 @@ def _make_api_message(key: MessageKey, texts: list[Described]) -> Message:
     context, msgid = key
     first = texts[0]
     is_pattern = match_pattern(first.text) is not None
+    comment = explain_placeholders(msgid) if is_pattern else first.label
+    is_optional = all(text.is_name for text in texts)
     return Message(
         msgid=msgid,
         msgctxt=context,
         domain=TextPlace.shared_domain({text.place for text in texts}),
-        comment=explain_placeholders(msgid) if is_pattern else first.label,
+        comment=f"{comment}\n{OPTIONAL}" if is_optional else comment,
         paths=tuple(dict.fromkeys(text.path for text in texts)),
         file=first.place.file,
         flags=(FLAG,) if is_pattern else (),
+        is_optional=is_optional,
     )
 
 
@@ -411,13 +422,27 @@ def combine_messages(
     """Return a project's own UI strings, then the built-in ones, then the texts of its API.
 
     Built-in strings concern only the locales that have no built-in translation. An API text that is also a UI string,
-    such as `Accepted`, is translated once, as the UI string.
+    such as `Accepted`, is translated once, as the UI string, which then also concerns the locales of that text.
     """
-    own, shipped = tuple(words), tuple(package)
+    texts = {message.key: message for message in api}
+    own, shipped = ([_join_label(label, texts.get(label.key)) for label in labels] for labels in (words, package))
     brought = {message.key for message in shipped}
     taken = brought | {message.key for message in own}
     return (
         *(message for message in own if message.key not in brought),
         *(message for message in shipped if message.locales != ()),
-        *(message for message in api if message.key not in taken),
+        *(message for message in texts.values() if message.key not in taken),
     )
+
+
+def _join_label(label: Message, text: Message | None) -> Message:
+    """Return a UI string as the message of an equal text. The title of a group or link is a label too, not a text."""
+    if text is None or text.domain == UI:
+        return label
+    locales = None
+    if label.locales is not None and text.locales is not None:
+        locales = tuple(dict.fromkeys((*label.locales, *text.locales)))
+    if text.is_optional:
+        return replace(label, locales=locales)
+    place = text.comment.partition("\n")[0]
+    return replace(label, locales=locales, comment=f"{label.comment}\n{ALSO_IN_API}{place}".lstrip())

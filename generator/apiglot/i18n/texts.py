@@ -13,6 +13,7 @@ from collections.abc import Set as AbstractSet
 from typing import NamedTuple
 from urllib.parse import unquote
 
+from apiglot.i18n.generated_titles import repeats_field_name, repeats_operation_id, repeats_type_name
 from apiglot.model.api import (
     Api,
     Body,
@@ -29,6 +30,7 @@ from apiglot.model.api import (
 )
 from apiglot.model.boilerplate import trim_field_description, trim_operation_description
 from apiglot.model.paths import Stems, safe_segment, to_kebab_case
+from apiglot.model.syntax import is_commonmark_page, list_rest_sources
 from apiglot.model.types import Array, Map, Object, Ref, Type
 from apiglot.record import Record
 
@@ -41,6 +43,8 @@ class Described(NamedTuple):
     place: TextPlace
     label: str
     """What it describes, for the translator: `storage/v1 CSIDriverSpec.attachRequired (boolean)`."""
+    is_name: bool = False
+    """Whether it is a title that only repeats a name."""
 
 
 def iter_descriptions(api: Api) -> Iterator[Described]:
@@ -61,6 +65,19 @@ def find_untrimmed_descriptions(api: Api) -> dict[Path, str]:
         for operation in api.operations()
         if trim_operation_description(operation) != operation.description
     }
+
+
+def collect_rest_owners(api: Api) -> set[str]:
+    """Return the `owner` of each path whose text the authors of a REST API wrote."""
+    sources = list_rest_sources(api)
+    operations = [operation for operation in api.discovery if operation.is_rest]
+    owners = {f"sources/{name}" for name in sources}
+    owners.update(f"operations/{operation.id}" for operation in operations)
+    owners.update(f"parameters/{key}" for operation in operations for key in operation.parameters)
+    for page in api.common:
+        if is_commonmark_page(page, sources):
+            owners.update(definition.name for definition in page.definitions)
+    return owners
 
 
 def _iter_api_texts(api: Api) -> Iterator[Described]:
@@ -115,6 +132,7 @@ def _iter_example_texts(
 
 
 def _iter_payload_texts(payload: Body | Response, where: Path, place: TextPlace, label: str) -> Iterator[Described]:
+    operation_id = where.owner.removeprefix("operations/")
     schemas: dict[str, Facts] = {"schema": payload.facts} if payload.facts else {}
     schemas.update((f"schema.{media.name}", media.facts) for media in payload.content if media.facts)
     if isinstance(payload, Response):
@@ -123,19 +141,33 @@ def _iter_payload_texts(payload: Body | Response, where: Path, place: TextPlace,
         yield Described(payload.description, where, place, label)
     for name, facts in schemas.items():
         yield Described(facts.description, _append_part(where, name), place, f"{label}, {name}")
-        yield from _iter_schema_texts(facts, _append_part(where, name), place, f"{label}, {name}")
+        header = name.removeprefix("header.") if name.startswith("header.") else ""
+        is_name = repeats_field_name(facts.title, header) or repeats_operation_id(facts.title, operation_id)
+        yield from _iter_schema_texts(facts, _append_part(where, name), place, f"{label}, {name}", is_name=is_name)
     yield from _iter_example_texts(payload.examples, where, place, label)
 
 
 def _iter_definition_texts(definition: Definition, place: TextPlace, prefix: str) -> Iterator[Described]:
     label = f"{prefix} {definition.short_name}".strip()
     yield Described(definition.description, Path(owner=definition.name), place, label)
-    yield from _iter_schema_texts(definition, Path(owner=definition.name), place, label)
+    is_name = _has_generated_title(definition)
+    yield from _iter_schema_texts(definition, Path(owner=definition.name), place, label, is_name=is_name)
     for field in definition.documented_fields:
         where = Path(owner=definition.name, field=field.name)
         name = f"{label}.{field.name} ({_type_label(field.type)})"
         yield Described(trim_field_description(field, definition), where, place, name)
-        yield from _iter_schema_texts(field, where, place, name)
+        yield from _iter_schema_texts(field, where, place, name, is_name=repeats_field_name(field.title, field.name))
+
+
+def _has_generated_title(definition: Definition) -> bool:
+    title = definition.title
+    if not title:
+        return False
+    if not definition.heading:
+        return repeats_type_name(title, definition.name) or repeats_type_name(title, definition.short_name)
+    # An inline alternative is named after its title, and not the other way round.
+    last = definition.heading.rpartition(".")[2]
+    return title != last and repeats_field_name(title, last)
 
 
 def _iter_resource_texts(resource: Resource, place: TextPlace, label: str) -> Iterator[Described]:
@@ -147,9 +179,11 @@ def _iter_resource_texts(resource: Resource, place: TextPlace, label: str) -> It
         yield Described(column.description, where, place, f"{label}, column {column.name} of kubectl get")
 
 
-def _iter_schema_texts(facts: Facts, where: Path, place: TextPlace, label: str) -> Iterator[Described]:
-    """Yield the title, the messages of validation rules and the descriptions of items."""
-    yield Described(facts.title, _append_part(where, "title"), place, f"{label}, title")
+def _iter_schema_texts(
+    facts: Facts, where: Path, place: TextPlace, label: str, *, is_name: bool = False
+) -> Iterator[Described]:
+    """Yield the title, the messages of validation rules and the descriptions of items. `is_name` is for the title."""
+    yield Described(facts.title, _append_part(where, "title"), place, f"{label}, title", is_name)
     for number, validation in enumerate(facts.validations, 1):
         part = _append_part(where, f"validation.{number}")
         yield Described(validation.message, part, place, f"{label}, message of validation rule {number}")
@@ -173,7 +207,8 @@ def _iter_parameter_texts(parameter: Parameter, place: TextPlace) -> Iterator[De
     where = Path(owner=f"parameters/{parameter.key}")
     label = f"{parameter.location} parameter {parameter.name} ({_type_label(parameter.type)})"
     yield Described(parameter.description, where, place, label)
-    yield from _iter_schema_texts(parameter, where, place, label)
+    is_name = repeats_field_name(parameter.title, parameter.name)
+    yield from _iter_schema_texts(parameter, where, place, label, is_name=is_name)
 
 
 def _iter_operation_texts(operation: Operation, place: TextPlace) -> Iterator[Described]:

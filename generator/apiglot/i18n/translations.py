@@ -72,6 +72,8 @@ class Translations:
         own_origin: TextOrigin = "project",
         shipped: Iterable[Catalog] = (),
         source: SourceLanguage | None = None,
+        api_labels: frozenset[MessageKey] = frozenset(),
+        names: frozenset[str] = frozenset(),
     ) -> None:
         """Index the catalogs of a locale.
 
@@ -88,6 +90,8 @@ class Translations:
             own_origin: The origin of reviewed entries. Those of the sample project are the built-in translations.
             shipped: Those of the `catalogs` that come with Apiglot, and that no one in the project has reviewed.
             source: The languages that the texts were written in. Default: English.
+            api_labels: The texts of the API that equal a UI string. Its built-in translation is not theirs.
+            names: The titles that only repeat a name. They need no translation, but can have one.
         """
         self.locale = locale
         self.source = source or SourceLanguage()
@@ -101,6 +105,8 @@ class Translations:
         self._drafts = frozenset(drafts)
         self._catalogs = tuple(catalogs)
         self._shipped = tuple(shipped)
+        self._api_labels = api_labels
+        self._names = names
         self._entries: dict[MessageKey, tuple[Catalog, Entry]] = {}
         self._cache: dict[MessageKey, Localized] = {}
         for catalog in self._catalogs:
@@ -118,7 +124,10 @@ class Translations:
                 self._entries.setdefault((context, text), (archive, entry))
 
     def _index(self, catalog: Catalog) -> None:
+        is_shipped = any(catalog is shipped for shipped in self._shipped)
         for key, entry in catalog.by_key.items():
+            if is_shipped and key in self._api_labels:
+                continue
             known = self._entries.get(key)
             if known is None or (entry.translated and not known[1].translated):
                 self._entries[key] = (catalog, entry)
@@ -128,7 +137,7 @@ class Translations:
         return type(self) is type(other) and self._inputs() == other._inputs()
 
     def _inputs(self) -> tuple[object, ...]:
-        names = self.glossary, self.kind_names, self._singulars
+        names = self.glossary, self.kind_names, self._singulars, self._api_labels, self._names
         return self.locale, names, self._catalogs, self.built_in, self.shared, self._drafts, self.source
 
     @property
@@ -139,6 +148,10 @@ class Translations:
     def is_native(self, text: str) -> bool:
         """Return whether one of the API's texts was written in this language, and so needs no translation."""
         return self.source.is_native(self.locale, self.source.of(text))
+
+    def stays_as_written(self, text: str, context: str = "") -> bool:
+        """Return whether a text has no translation and needs none: it is in this language, or only a name."""
+        return self.is_native(text) or (text in self._names and not self.lookup(text, context).origin)
 
     def lookup(self, text: str, context: str = "") -> Localized:
         """Localize one block of a description. Its braces and percent signs are never read as a format."""
@@ -152,11 +165,12 @@ class Translations:
         is_native = self.is_native(text)
         if not is_native:
             for key in dict.fromkeys(((context, text), (context, pattern))):
-                if published := self._published(key):
+                published = self._published(key)
+                if published and not (key in self._api_labels and published[2] == "built-in"):
                     msgstr, state, origin = published
                     shown = self._fill_names(msgstr, values) if values else msgstr
                     return Localized(text=shown, language=self.locale, state=state, key=key, source=text, origin=origin)
-        state = "translated" if is_native else "fallback"
+        state = "translated" if is_native or text in self._names else "fallback"
         return Localized(text=text, language=self.source.of(text), state=state, key=(context, pattern), source=text)
 
     def _published(self, key: MessageKey) -> tuple[str, TextState, TextOrigin] | None:
@@ -197,7 +211,8 @@ class Translations:
         localized = self.lookup(msgid, context)
         if localized.state != "draft":
             return localized.text, localized.language
-        inherited = self.shared.texts.get((context, msgid)) or self.built_in.get((context, msgid))
+        key = context, msgid
+        inherited = self.shared.texts.get(key) or (key not in self._api_labels and self.built_in.get(key))
         return (inherited, self.locale) if inherited else (msgid, self.source.of(msgid))
 
     def proposal(self, text: str, context: str = "") -> str:
@@ -213,9 +228,10 @@ class Translations:
         found = self._entries.get(key)
         if found and found[1].translated:
             return found
-        inherited = self._built_in_labels.by_key.get(key)
-        if inherited and inherited.translated:
-            return self._built_in_labels, inherited
+        for catalog in (*self._shipped, self._built_in_labels):
+            inherited = catalog.by_key.get(key)
+            if inherited and inherited.translated:
+                return catalog, inherited
         return found if found and key in self._drafts and not self._gives_way(found[1]) else None
 
     @cached_property

@@ -2,14 +2,14 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
+from collections.abc import Callable, Container, Iterable, Iterator, Mapping, Sequence
 from functools import cache, cached_property
 from typing import TYPE_CHECKING
 
 from msgspec.structs import replace
 
 from apiglot.bundled import bundled_path
-from apiglot.config import ENGLISH, FILE_NAME, PSEUDO_LOCALE, ConfigFile, language_of
+from apiglot.config import FILE_NAME, PSEUDO_LOCALE, ConfigFile, language_of
 from apiglot.errors import ConfigError, ModelError, SourceError
 from apiglot.file_plan import read_tree
 from apiglot.i18n.built_in import has_built_in, has_own_wordings, match_built_in, open_passages
@@ -35,7 +35,8 @@ from apiglot.i18n.migrations.template_strings import add_released_wordings
 from apiglot.i18n.sentence_drafts import SentenceMemory
 from apiglot.i18n.shared_catalogs import SharedTranslations, match_shared, read_migrated_catalogs
 from apiglot.i18n.source_language import SourceLanguage
-from apiglot.i18n.texts import UI, parse_reference
+from apiglot.i18n.supplied import has_own_text
+from apiglot.i18n.texts import UI, collect_rest_owners, parse_reference
 from apiglot.i18n.texts import Path as MessagePath
 from apiglot.i18n.translations import PseudoTranslations, Translations
 from apiglot.kubernetes.examples import COMMENT_CONTEXT, list_built_in_comments
@@ -55,6 +56,8 @@ if TYPE_CHECKING:
 
 _MODULES = ("generator/apiglot/document/phrases.py", "generator/apiglot/fragments/theme_strings.py")
 _TEMPLATES = (".j2", ".jinja", ".html")
+_ADDED_LABEL = ("", "Valid values:")
+"""A paragraph of the parameters that Apiglot adds to a CRD. It is no team's text, so the equal label translates it."""
 
 
 class Languages:
@@ -101,6 +104,21 @@ class Languages:
             return source
         titles = {title.msgid for title in self.titles} - {group.title for group in config.groups}
         return replace(source, is_kubernetes=bool(self._project.api.resources), english_titles=frozenset(titles))
+
+    def _narrow(self, messages: Iterable[Message], arriving: Mapping[str, Container[MessageKey]]) -> Iterator[Message]:
+        """Yield each optional message only for the locales that have a text for it, or that are about to get one."""
+        for message in messages:
+            if not message.is_optional:
+                yield message
+                continue
+            key, translators = message.key, filter(message.concerns, self.targets)
+            locales = tuple(code for code in translators if key in arriving.get(code, ()) or self._has_text(code, key))
+            if locales:
+                yield replace(message, locales=locales)
+
+    def _has_text(self, locale: str, key: MessageKey) -> bool:
+        entries = (catalog.by_key.get(key) for catalog in self.catalogs.of(locale))
+        return any(entry and has_own_text(entry) for entry in entries)
 
     def _address(self, messages: Iterable[Message]) -> tuple[Message, ...]:
         """Return texts of the API, each for the locales that it was not written in."""
@@ -182,6 +200,7 @@ class Languages:
         shared, built_in = self.shared(locale), self.built_in(locale)
         if unshown and self._uses_built_in(locale):
             built_in = match_built_in(locale, extract_api_messages(unshown), is_kubernetes=True) | built_in
+        has_messages = self.source.needs_catalogs(locale)
         return Translations(
             locale,
             (*own, *shared.labels, *ui_strings),
@@ -195,6 +214,8 @@ class Languages:
             own_origin="built-in" if self._project.is_sample else "project",
             shipped=ui_strings,
             source=self.source,
+            api_labels=self._api_labels if has_messages else frozenset(),
+            names=frozenset(message.msgid for message in self.optional_messages) if has_messages else frozenset(),
         )
 
     def shared(self, locale: str) -> SharedTranslations:
@@ -204,7 +225,7 @@ class Languages:
             return SharedTranslations(texts={})
         if locale not in self._shared:
             catalogs = self._read_shared(locale, lambda: self._project.visible.api)
-            self._shared[locale] = match_shared(catalogs, self.messages)
+            self._shared[locale] = match_shared(catalogs, (*self.messages, *self.optional_messages))
         return self._shared[locale]
 
     def _read_shared(self, locale: str, load_api: Callable[[], Api]) -> tuple[Catalog, ...]:
@@ -219,7 +240,7 @@ class Languages:
         """Return the messages of another version of the model that have a shared or built-in translation."""
         found = set(match_shared(self._read_shared(locale, lambda: api), messages).texts)
         if self._uses_built_in(locale):
-            found |= match_built_in(locale, messages, is_kubernetes=bool(api.resources)).keys()
+            found |= match_built_in(locale, _drop_rest_texts(messages, api), is_kubernetes=bool(api.resources)).keys()
         return found
 
     def built_in(self, locale: str) -> dict[MessageKey, str]:
@@ -234,8 +255,20 @@ class Languages:
             return {}
         keys = [key for pot in shipped_catalogs(self.targets).pots for key in pot.by_key]
         if self._project.config.translations.built_in:
-            keys += [title.key for title in self.titles]
-        return {key: labels[key].msgstr for key in keys if key in labels and labels[key].translated}
+            keys += [title.key for title in self._own_titles]
+        # A label that is also one of the API's texts is the team's to translate.
+        taken = {text.key for text in self._api_texts if not text.is_optional and text.concerns(locale)}
+        return {
+            key: labels[key].msgstr for key in keys if key in labels and labels[key].translated and key not in taken
+        }
+
+    @cached_property
+    def _api_labels(self) -> frozenset[MessageKey]:
+        """The texts of the API that equal one of Apiglot's labels."""
+        if self._project.is_sample:
+            return frozenset()
+        labels = {key for pot in shipped_catalogs(self.targets).pots for key in pot.by_key}
+        return frozenset(text.key for text in self._api_texts if text.key in labels)
 
     def _match_descriptions(self, locale: str) -> dict[MessageKey, str]:
         project = self._project
@@ -243,13 +276,15 @@ class Languages:
             return {}
         # The sample's catalogs are a source of built-in translations, so they have to be complete themselves.
         is_source = project.is_sample and locale in self.targets
-        texts = () if is_source else (*self.api_messages, *self.source_messages)
-        english = [message for message in (*texts, *self.titles) if self.source.has_english(message.msgid)]
+        texts = () if is_source else _drop_rest_texts(self._api_texts, project.visible.api)
+        english = [message for message in (*texts, *self._own_titles) if self.source.has_english(message.msgid)]
         return match_built_in(locale, english, is_kubernetes=bool(project.api.resources))
 
     def find_earlier_text(self, locale: str, key: MessageKey, earlier: MessageKey) -> str:
         """Return the built-in translation of a message's earlier English, unless the message has an inherited one."""
         if not self._uses_built_in(locale) or key in self.built_in(locale) or key in self.shared(locale).texts:
+            return ""
+        if not self._project.api.resources:
             return ""
         message = Message(msgid=earlier[1], domain="")
         matches = match_built_in(locale, [message], is_kubernetes=bool(self._project.api.resources))
@@ -324,27 +359,44 @@ class Languages:
     @cached_property
     def messages(self) -> tuple[Message, ...]:
         """Every message of the project: UI strings, descriptions in model order, and titles."""
+        return self.list_messages({})
+
+    def list_messages(self, arriving: Mapping[str, Container[MessageKey]]) -> tuple[Message, ...]:
+        """Return the `messages` as they will be once some locales, the keys of `arriving`, have texts for more."""
         if self._project.is_sample:
             # The sample's ui.pot is offered to every project, so its own titles stay out of it.
-            return combine_messages(self.api_messages, self._extract_ui())
-        taken = {message.key for message in self.api_messages}
-        titles = (title for title in self.titles if title.key not in taken)
-        texts = self._address((*self.api_messages, *titles, *self.source_messages))
-        return combine_messages(texts, *self._address_labels(texts))
+            return combine_messages(self._api_texts, self._extract_ui())
+        texts = tuple(self._narrow((*self._api_texts, *self._address(self._own_titles)), arriving))
+        return combine_messages(texts, *self._address_labels())
 
-    def _address_labels(self, texts: Sequence[Message]) -> tuple[Iterable[Message], Iterable[Message]]:
+    @cached_property
+    def _api_texts(self) -> tuple[Message, ...]:
+        """The messages of the model and of the sources, including all optional ones."""
+        by_key = {message.key: message for message in (*self.api_messages, *self._source_texts)}
+        if _ADDED_LABEL in by_key and _drop_rest_texts([by_key[_ADDED_LABEL]], self._project.visible.api):
+            del by_key[_ADDED_LABEL]
+        return self._address(by_key.values())
+
+    @cached_property
+    def _own_titles(self) -> tuple[Message, ...]:
+        """The titles of groups and links that are not also a text of the API."""
+        taken = {text.key for text in self._api_texts if not text.is_optional}
+        return tuple(title for title in self.titles if title.key not in taken)
+
+    @cached_property
+    def optional_messages(self) -> tuple[Message, ...]:
+        """The titles that only repeat a name, also those that no locale lists."""
+        titles = {title.key for title in self.titles}
+        return tuple(text for text in self._api_texts if text.is_optional and text.key not in titles)
+
+    def _address_labels(self) -> tuple[Iterable[Message], Iterable[Message]]:
         """Return the project's own UI strings and the built-in ones, without the locales that they were written in."""
         if self.source.is_english:
             return self._extract_ui(), self._built_in_ui()
-        by_key = {text.key: text for text in texts}
 
         def address(label: Message) -> Message:
             translators = self._list_translators(self.source.of_label(label.msgid))
-            locales = {code for code in translators if label.concerns(code)}
-            # A text of the API that is spelled like a label, such as the German "Name", shares its message.
-            if text := by_key.get(label.key):
-                locales |= {code for code in self.targets if text.concerns(code) and language_of(code) == ENGLISH}
-            return replace(label, locales=tuple(code for code in self.targets if code in locales))
+            return replace(label, locales=tuple(filter(label.concerns, translators)))
 
         return map(address, self._extract_ui()), map(address, self._built_in_ui())
 
@@ -365,20 +417,23 @@ class Languages:
 
         return SourceProse(self._project, self._project.read_source_files())
 
-    @cached_property
+    @property
     def source_messages(self) -> tuple[Message, ...]:
         """The texts that only a `source` output shows. Without the sources' files, those of the last update."""
+        return tuple(self._narrow(self._source_texts, {}))
+
+    @cached_property
+    def _source_texts(self) -> tuple[Message, ...]:
         if not self._has_source_texts:
             return ()
-        from apiglot.workspace.source_prose import iter_recorded_messages  # noqa: PLC0415 - as above
+        from apiglot.workspace.source_prose import drop_known_messages, iter_recorded_messages  # noqa: PLC0415
 
         known = (*self.api_messages, *self.titles)
         try:
             return self.source_prose.extract_other_messages(known)
         except (ConfigError, SourceError):
             # The export and `check` report this. Translators can work on, and their texts stay in the catalogs.
-            keys = {message.key for message in known}
-            return tuple(each for each in iter_recorded_messages(self.catalogs.pots) if each.key not in keys)
+            return drop_known_messages(iter_recorded_messages(self.catalogs.pots), known)
 
     @cached_property
     def group_titles(self) -> tuple[Message, ...]:
@@ -394,7 +449,8 @@ class Languages:
 
     def texts(self, api: Api) -> tuple[Message, ...]:
         """Return the messages of another version of the model, without what the project hides."""
-        return self._address(extract_api_messages(self._project.visible_of(api).api, self._project.config.splits))
+        messages = extract_api_messages(self._project.visible_of(api).api, self._project.config.splits)
+        return tuple(self._narrow(self._address(messages), {}))
 
     def _built_in_ui(self) -> Iterator[Message]:
         """Yield Apiglot's own UI strings, each for the locales whose `ui.po` lists it.
@@ -438,6 +494,12 @@ class Languages:
             labels = extract_ui_messages(templates, modules)
             return (*labels, *_extract_rule_sentences(root), *_extract_example_comments(root))
         return extract_ui_messages(templates)
+
+
+def _drop_rest_texts(messages: Iterable[Message], api: Api) -> list[Message]:
+    """Return the messages that no REST document has. Only its own team translates one, whatever its words are."""
+    owners = collect_rest_owners(api)
+    return [message for message in messages if not any(path.owner in owners for path in message.paths)]
 
 
 def list_targets(config: ConfigFile) -> tuple[str, ...]:

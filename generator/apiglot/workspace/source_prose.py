@@ -12,13 +12,14 @@ from functools import cached_property
 from typing import TYPE_CHECKING, NamedTuple
 
 from apiglot.i18n.entries import Catalog
-from apiglot.i18n.messages import FLAG, Message, extract_messages, find_context
-from apiglot.i18n.texts import COMMON, Described, Path, TextPlace, parse_reference
+from apiglot.i18n.generated_titles import repeats_field_name, repeats_operation_id, repeats_type_name
+from apiglot.i18n.messages import ALSO_IN_API, FLAG, OPTIONAL, Message, extract_messages, find_context
+from apiglot.i18n.texts import COMMON, UI, Described, Path, TextPlace, parse_reference
 from apiglot.model.syntax import list_rest_sources
 from apiglot.sources.documents import Document
 from apiglot.sources.keywords import INTERNAL
 from apiglot.sources.prose.files import FileSet
-from apiglot.sources.prose.places import REF, Place, ProseDocument, is_localized_path
+from apiglot.sources.prose.places import REF, Place, ProseDocument, Trail, is_localized_path
 from apiglot.sources.prose.withholding import InternalParts
 from apiglot.text.blocks import iter_texts
 from apiglot.text.commonmark import CommonMark
@@ -91,17 +92,18 @@ class SourceProse:
         return sorted(self._corrections.keys() - self._applied)
 
     def extract_other_messages(self, known: Iterable[Message]) -> tuple[Message, ...]:
-        """Return the messages of the sources that are not among those of the model."""
+        """Return the messages of the sources that are not among those of the model, or are optional only there."""
         descriptions = []
         counts = Counter(document.root.file.document.source for document in self.documents)
         for document in self.documents:
             prefix = (name_document(document),) if counts[document.root.file.document.source] > 1 else ()
+            names = _index_names(document)
             for prose in self.list_prose(document):
                 if not prose.contexts and not is_localized_path(prose.place, self._project.config.source_locale):
                     place = TextPlace(domain=COMMON, file="model/api.yaml")
-                    descriptions.append(Described(prose.english, prose.build_path(prefix), place, prose.place.label))
-        keys = {message.key for message in known}
-        return tuple(message for message in extract_messages(descriptions) if message.key not in keys)
+                    path, is_name = prose.build_path(prefix), _is_generated_title(prose, names)
+                    descriptions.append(Described(prose.english, path, place, prose.place.label, is_name))
+        return drop_known_messages(extract_messages(descriptions), known)
 
     def _read(self, place: Place, document: ProseDocument) -> Prose:
         splits = self._project.config.splits
@@ -167,9 +169,51 @@ class SourceProse:
         return {text: path for text, path in originals.items() if counts[text] == 1}
 
 
+def _index_names(document: ProseDocument) -> dict[Trail, str]:
+    """Return the id of each operation and the name of each parameter."""
+    keys = {"operation": "operationId", "parameter": "name"}
+    names = {}
+    for node in document.iter_nodes():
+        if node.kind in keys and isinstance(node.value, dict):
+            # A header has its name as its key.
+            names[node.trail] = str(node.value.get(keys[node.kind]) or node.trail[-1])
+    return names
+
+
+def _is_generated_title(prose: Prose, names: Mapping[Trail, str]) -> bool:
+    """Return whether a text is the title of a schema, and only repeats a name."""
+    owner, title = prose.place.owner, prose.english
+    if (owner.kind, prose.place.key) != ("schema", "title"):
+        return False
+    match owner.trail:
+        case (*_, "properties", name):
+            return repeats_field_name(title, name)
+        case (*_, "schemas" | "definitions" | "$defs", name):
+            return repeats_type_name(title, name) or repeats_type_name(title, name.rpartition(".")[2])
+        case (*operation, "responses", _, "content", _, "schema" | "itemSchema"):
+            return repeats_operation_id(title, names.get(tuple(operation), ""))
+        case (*parameter, "content", _, "schema") | (*parameter, "schema"):
+            return repeats_field_name(title, names.get(tuple(parameter), ""))
+    return False
+
+
+def drop_known_messages(messages: Iterable[Message], known: Iterable[Message]) -> tuple[Message, ...]:
+    """Return the messages that are not among the `known` ones, and those that are required instead of optional."""
+    is_optional = {message.key: message.is_optional for message in known}
+    return tuple(
+        each for each in messages if each.key not in is_optional or (is_optional[each.key] and not each.is_optional)
+    )
+
+
 def iter_recorded_messages(pots: Iterable[Catalog]) -> Iterator[Message]:
-    """Yield the messages that only the sources had at the last update, for a project whose sources are not at hand."""
+    """Yield the messages that only the sources had at the last update, for a project whose sources are not at hand.
+
+    The texts that equal a label are all included, since their entries do not say whether the model has them.
+    """
     for pot in pots:
+        for entry in pot.entries if pot.domain == UI else ():
+            if place := entry.comment.partition(ALSO_IN_API)[2]:
+                yield Message(msgid=entry.msgid, domain=COMMON, comment=place.partition("\n")[0])
         for entry in pot.entries if pot.domain == COMMON else ():
             paths = tuple(map(parse_reference, entry.references))
             if paths and all(path.owner.startswith("sources/") and path.part.startswith(_PART) for path in paths):
@@ -181,6 +225,7 @@ def iter_recorded_messages(pots: Iterable[Catalog]) -> Iterator[Message]:
                     paths=paths,
                     file="model/api.yaml",
                     flags=flags,
+                    is_optional=OPTIONAL in entry.comment,
                 )
 
 

@@ -70,7 +70,8 @@ def find_unused_labels(project: ProjectState) -> set[MessageKey]:
 def _find_source_labels(project: ProjectState) -> tuple[MessageKey, ...]:
     """Return the texts of the sources that are translated as UI strings, because they equal one."""
     languages = project.languages
-    texts = {message.key for message in (*languages.api_messages, *languages.source_messages)}
+    required = (message for message in languages.api_messages if not message.is_optional)
+    texts = {message.key for message in (*required, *languages.source_messages)}
     return tuple(message.key for message in languages.messages if message.domain == UI and message.key in texts)
 
 
@@ -89,6 +90,7 @@ def _record_labels(project: ProjectState) -> list[MessageKey]:
         trees.build_tree()
     deque(writer.render_partials(), maxlen=0)
     # A description that equals a UI string, such as "Accepted", is translated as that string.
-    descriptions = {message.key for message in project.languages.texts(project.api)}
+    texts = (*project.languages.texts(project.api), *project.languages.source_messages)
+    descriptions = {message.key for message in texts}
     shared = (each.key for each in project.languages.messages if each.domain == UI and each.key in descriptions)
     return [*recorder.keys, *shared]

@@ -160,7 +160,9 @@ class EditedDocuments:
 
     @cached_property
     def _english(self) -> set[str]:
-        return {entry.msgid for pot in self._project.languages.catalogs.pots for entry in pot.entries}
+        languages = self._project.languages
+        listed = {entry.msgid for pot in languages.catalogs.pots for entry in pot.entries}
+        return listed | {message.msgid for message in languages.optional_messages}
 
     @cached_property
     def _notices(self) -> set[str]:

@@ -68,8 +68,8 @@ def plan_harvest(  # noqa: PLR0913 - the last three are options of the command
     languages, api = project.languages, project.visible.api
     languages.require_target(locale)
     credited = read_attributions(project.root, project.config.paths.locales, locale)
-    merged = merge_project(project)
-    harvester = DocumentHarvester(api, languages.messages, languages.check_context(locale))
+    messages = (*languages.messages, *languages.optional_messages)
+    harvester = DocumentHarvester(api, messages, languages.check_context(locale))
     pages, source_pages = tuple(pages), tuple(source_pages)
     twins = Twins(project, locale, pages, source_pages)
     found = list(load_pages(pages, source_pages, ApiIndex(api), documents=twins.paths))
@@ -81,6 +81,7 @@ def plan_harvest(  # noqa: PLR0913 - the last three are options of the command
     found, loaded = found + documents, loaded + documents
     reports = harvester.finish()
     candidates = rank_candidates(reports)
+    merged = merge_project(project, languages.list_messages({locale: candidates}))
     filled = {
         catalog.where: catalog.mapped(lambda entry: store_candidates(entry, candidates.get(entry.key, ())))
         for catalog in merged.catalogs

@@ -50,7 +50,7 @@ def _list_source_messages(base: Side, revision: Side, languages: Languages) -> t
 
 def _add_messages(messages: tuple[Message, ...], others: Iterable[Message]) -> tuple[Message, ...]:
     keys = {message.key for message in messages}
-    return (*messages, *(message for message in others if message.key not in keys))
+    return (*messages, *(message for message in others if message.key not in keys and not message.is_optional))
 
 
 def find_translation_impacts(

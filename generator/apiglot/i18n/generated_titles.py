@@ -1,0 +1,41 @@
+"""Recognize the titles that Pydantic and FastAPI make from names. They say nothing that needs a translation.
+
+Only the generators' own spellings count. "First name" for `first_name` is an author's, and may be the label of a form.
+"""
+
+from __future__ import annotations
+
+import re
+
+_MODE = re.compile(r"-(?:Input|Output)$")
+"""Ends the name of a model that has one schema for requests and another for responses."""
+_NOT_IN_NAME = re.compile(r"[^A-Za-z0-9._-]")
+_PAYLOAD = re.compile(r"(?:Response|Streamitem)(?: (?:\d\w\w|Default))? (?P<operation>.+)")
+
+
+def repeats_field_name(title: str, name: str) -> bool:
+    """Return whether a title is the name of its field, parameter or header: "Station Id" for `station_id`."""
+    return bool(title and name) and title.split() in (
+        name.split(),
+        _capitalize(name),
+        _capitalize(name.replace("-", "_")),
+    )
+
+
+def repeats_type_name(title: str, name: str) -> bool:
+    """Return whether a title is the name of its schema, as `Page[Bike]` is for `Page_Bike_`.
+
+    If two models have one name, their schemas have the module too: `app__v1__Bike`.
+    """
+    spelled, name = _NOT_IN_NAME.sub("_", title), _MODE.sub("", name)
+    return title == name or (" " not in title.replace(", ", ",") and f"__{name}".endswith(f"__{spelled}"))
+
+
+def repeats_operation_id(title: str, operation_id: str) -> bool:
+    """Return whether the title of a response's schema is its operation: "Response 404 Get Bike" for `get_bike`."""
+    match = _PAYLOAD.fullmatch(title)
+    return match is not None and match["operation"].split() == _capitalize(operation_id)
+
+
+def _capitalize(name: str) -> list[str]:
+    return name.title().replace("_", " ").split()
