@@ -15,7 +15,6 @@ from apiglot.i18n.built_in_labels import load_built_in_labels
 from apiglot.i18n.catalogs import Catalogs, Layout, read_catalogs
 from apiglot.i18n.entries import Catalog, MessageKey
 from apiglot.i18n.glossary import Glossary
-from apiglot.i18n.locale_matching import language_tag
 from apiglot.i18n.migrations.template_strings import add_released_wordings
 from apiglot.i18n.migrations.ui_strings import migrate_ui_strings
 from apiglot.i18n.shared_catalogs import read_shared_attributions, read_shared_catalogs
@@ -125,14 +124,6 @@ def language_name(locale: str) -> str:
     except (ValueError, babel.UnknownLocaleError):
         name = None
     return name[:1].upper() + name[1:] if name else locale
-
-
-def text_direction(locale: str) -> str:
-    """Return `rtl` or `ltr`. The theme knows the direction only of the languages that it is translated into."""
-    try:
-        return babel.Locale.parse(language_tag(locale), sep="-").text_direction
-    except (ValueError, babel.UnknownLocaleError):
-        return "ltr"
 
 
 def load_attributions(locale: str, project: Path) -> tuple[Attribution, ...]:

@@ -6,6 +6,7 @@ import re
 
 from apiglot.bundled import bundled_path
 from apiglot.fragments import tree
+from apiglot.fragments.direction import read_direction_script
 from apiglot.fragments.originals import ORIGINALS_SCRIPT, ORIGINALS_STYLES
 from apiglot.ownership.signatures import ASSET_HEADER
 
@@ -19,10 +20,11 @@ _REM = re.compile(r"(?<![\w.-])(-?\d*\.?\d+)rem\b(?=[^{};]*[;}])")
 def read_assets() -> dict[str, str]:
     """Return the assets by their path in `docs_dir`."""
     styles = _concatenate("guest.css", *(f"theme/{name}" for name in (*tree.STYLES, ORIGINALS_STYLES)))
+    scripts = _concatenate(*(f"theme/{name}" for name in (*tree.SCRIPTS, ORIGINALS_SCRIPT)))
     return {
         # The styles assume Material's root font size of 20px, which a guest must not impose on other themes.
         STYLES: _REM.sub(r"calc(\1 * var(--apiglot-rem, 1rem))", styles),
-        SCRIPT: _concatenate(*(f"theme/{name}" for name in (*tree.SCRIPTS, ORIGINALS_SCRIPT))),
+        SCRIPT: f"{scripts}\n{read_direction_script()}",
     }
 
 

@@ -33,6 +33,8 @@ from apiglot.indexes.tree_data import TreeTypes
 from apiglot.indexes.tree_html import format_released_rows
 from apiglot.project import Project
 from apiglot.record import Record
+from apiglot.text.direction import is_right_to_left
+from apiglot.text.isolation import isolate_values
 from apiglot.workspace.documents import build_document
 from apiglot.writers.forwarding import render_forwarding_page
 from apiglot.writers.mkdocs import MkDocsWriter
@@ -118,7 +120,9 @@ class Renderer:
             html += "" if coverage else self._notices.format_built_in_notice()
         html = self._add_originals(html + self._credits, excerpt, placement, has_tree=tree is not None)
         classes = "apiglot untranslated" if coverage and coverage.is_mostly_english else "apiglot"
-        return Fragment(html=f'<div class="{classes}" lang="{self._language}">\n{html}\n</div>', ids=(*ids.values(),))
+        direction = ' dir="rtl"' if is_right_to_left(self._language) else ""
+        html = f'<div class="{classes}" lang="{self._language}"{direction}>\n{html}\n</div>'
+        return Fragment(html=isolate_values(html, self._language), ids=(*ids.values(),))
 
     def render_forwarding_pages(self, settings: GuestSettings) -> dict[str, str]:
         """Return the Markdown of the pages that take the place of adopted ones, by their path in `docs_dir`.

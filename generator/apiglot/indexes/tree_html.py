@@ -10,6 +10,7 @@ from msgspec.structs import replace
 
 from apiglot.indexes.tree_data import TreeBadge, TreeField, TreeLink, TreeSchema, TreeTypes
 from apiglot.record import Record
+from apiglot.text.direction import RIGHT_TO_LEFT_LETTER
 
 ReleasedRow = tuple[str, str, str, str]
 """A row of fields.json: anchor; name, type and badges as HTML; first sentence; its language if it is not the page's."""
@@ -86,7 +87,10 @@ def _format_term(field: TreeField, *, released: bool) -> str:
 
 
 def _format_link(link: TreeLink) -> str:
-    return f'<a href="{escape(link.url)}">{_format_code(link.text)}</a>' if link.url else _format_code(link.text)
+    code = _format_code(link.text)
+    if RIGHT_TO_LEFT_LETTER.search(link.text):
+        code = code.replace("<code>", '<code dir="rtl">', 1)
+    return f'<a href="{escape(link.url)}">{code}</a>' if link.url else code
 
 
 @lru_cache(maxsize=4096)

@@ -1,11 +1,70 @@
-"""Keep the direction of a UI string in a right-to-left language."""
+"""Keep the direction of UI strings and of values in a right-to-left language."""
 
 from __future__ import annotations
 
+import re
 import unicodedata
+from collections.abc import Iterator
+from functools import cache
 
 _RIGHT_TO_LEFT_MARK = "\u200f"
 _RIGHT_TO_LEFT = frozenset({"R", "AL"})
+
+_LETTER = r"A-Za-z\u00b5\u00c0-\u024f"
+_LOCAL_DIGIT = r"\u0660-\u0669\u06f0-\u06f9"
+_ALNUM = rf"{_LETTER}0-9{_LOCAL_DIGIT}"
+_SIGN = r"!#$%&*+,\-./:;<=>?@\\^_`|~\u00a3\u00b0\u00b1\u20ac\u2212\u2264\u2265"
+_OPEN, _CLOSE = r"[(\[{]", r"[)\]}]"
+_INSIDE = rf"[{_ALNUM}{_SIGN} \x22']"
+_BRACKETED = rf"{_OPEN}(?:{_INSIDE}|{_OPEN}(?:{_INSIDE}|{_OPEN}{_INSIDE}*{_CLOSE})*{_CLOSE})*{_CLOSE}"
+_QUOTED = r"\x22(?! )[ !#-~]*(?<! )\x22|'(?! )[ -&(-~]*(?<! )'"
+_PART = rf"[{_ALNUM}{_SIGN}]|{_BRACKETED}|(?<=[{_ALNUM}])'(?=[{_LETTER}])|(?<![{_ALNUM}])(?:{_QUOTED})"
+_JOINERS = ("-", "/", "=", r"\+", "&", r"\|", ">", "<", "--", "->", "<-", "=>", "<=", ">=")
+"""Between words, these belong to the sentence. Browsers mirror arrows and comparisons, as its direction requires."""
+_NOT_AT_START = (
+    r"[,;]|[:!?](?![=:\w])|(?<=[^ (-])[:!?](?![=:])|\.+(?![./\w])",
+    # Hebrew attaches a prefix with a hyphen, as Arabic does after a tatweel. Two hyphens and a word are a flag.
+    r"(?<=[\u05d0-\u05ea\u0640])-(?!-[A-Za-z])",
+    r"(?<=[\u05d0-\u05ea])[./]",
+    rf"(?![<>]=? -?\d)(?:{'|'.join(_JOINERS)}) ",
+)
+_NOT_AT_END = (
+    r"(?<=[.,;:!? ])(?<!/\.\.)",
+    r"(?<=[-/])(?=[\u05d0-\u05ea\u0621-\u064a\u0671-\u06d3])",
+    *(f"(?<= {each})" for each in _JOINERS),
+)
+_WORDS = rf"[{_LETTER}](?:.*[{_LETTER}0-9])?"
+_QUANTITY = rf"\d+(?:[.,:]\d+)*[{_LETTER}0-9 ]*|[{_LOCAL_DIGIT}].*"
+
+# These four are also the expressions of assets/direction.js, so they have only syntax that JavaScript reads alike.
+RIGHT_TO_LEFT_LETTER = re.compile(r"[\u0590-\u065f\u066e-\u06ef\u06fa-\u08ff\ufb1d-\ufdff\ufe70-\ufefc]")
+LATIN_PHRASE = re.compile(
+    rf"(?! |{'|'.join(_NOT_AT_START)})(?:{_PART}|(?<![.,;!? ]) ){{1,300}}(?!{'|'.join(_NOT_AT_END)})", re.ASCII
+)
+"""Words, numbers and signs up to the next right-to-left word or punctuation mark: `kubectl get --all`."""
+SAFE_PHRASE = re.compile(rf"^(?:{_WORDS}|{_QUANTITY}|.|{'|'.join(_JOINERS)})$", re.ASCII)
+"""A phrase that browsers put in the right order by themselves."""
+LATIN_SENTENCE = re.compile(r"[A-Za-z]{2},? [A-Za-z]{2}")
+"""In a text without right-to-left letters, this tells an untranslated sentence from a value that stands alone."""
+
+
+@cache
+def is_right_to_left(locale: str) -> bool:
+    """Return whether a locale is written from right to left. The theme knows that only of its own languages."""
+    import babel  # noqa: PLC0415 - slow to load, and most commands do not need it
+
+    try:
+        return babel.Locale.parse(locale.replace("_", "-"), sep="-").text_direction == "rtl"
+    except (ValueError, babel.UnknownLocaleError):
+        return False
+
+
+def find_values(text: str) -> Iterator[tuple[int, int]]:
+    """Yield the start and end of each value, such as `-1` or `C++`, whose signs right-to-left text would move."""
+    if RIGHT_TO_LEFT_LETTER.search(text) or not LATIN_SENTENCE.search(text):
+        for phrase in LATIN_PHRASE.finditer(text):
+            if not SAFE_PHRASE.match(phrase[0]):
+                yield phrase.span()
 
 
 def mark_direction(text: str) -> str:

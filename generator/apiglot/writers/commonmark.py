@@ -392,6 +392,10 @@ class CommonMarkPage(PageMarkdown):
         is_path = type_text and any(part.src_uri and "." in part.text for part in type_text.parts)
         return super().type(abbreviate(type_text) if type_text and is_path else type_text)
 
+    def _link_type(self, part: Link) -> str:
+        """CommonMark has no attribute lists."""
+        return self.link(part)
+
     def titled(self, level: int, title: str, anchor: str) -> str:
         """Format a heading with an anchor, one level deeper if the file has several pages."""
         return self._heading(level + bool(self._location.prefix), title, self.anchor(anchor))

@@ -150,12 +150,12 @@ def _write_line(text: str, context: _Context) -> str:
 
 
 @lru_cache(maxsize=65_536)
-def code_span(text: str, href: str = "") -> str:
-    """Return a code span, linked if `href` is given. Blank code gives an empty string."""
+def code_span(text: str, href: str = "", attributes: str = "") -> str:
+    """Return a code span with an attribute list, linked if `href` is given. Blank code gives an empty string."""
     content = _one_line(text)
     if not content:
         return ""
-    code = _code(content)
+    code = _code(content) + attributes
     return f"[{code}]({safe_uri(href)})" if href else code
 
 

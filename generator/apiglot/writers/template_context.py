@@ -71,7 +71,7 @@ from apiglot.text.blocks import (
     split_first_sentence,
     unwrap,
 )
-from apiglot.text.direction import mark_direction
+from apiglot.text.direction import RIGHT_TO_LEFT_LETTER, is_right_to_left, mark_direction
 from apiglot.text.inline import plain_text
 from apiglot.text.punctuation import join_parts
 from apiglot.text.stand_ins import make_literal
@@ -493,9 +493,15 @@ class PageMarkdown(ReleasedLayouts):
         for _, group in groupby(spell_type(type_text, self._locale.phrase) if type_text else (), self.href):
             parts = list(group)
             text = "".join(part.text for part in parts)
-            linked = self.link(replace(parts[0], text=text.strip()))
+            linked = self._link_type(replace(parts[0], text=text.strip()))
             pieces += (" " * text.startswith(" "), linked, " " * text.endswith(" "))
         return "".join(pieces)
+
+    def _link_type(self, part: Link) -> str:
+        """Format a part of a type. It is code, but words such as "array of" have the direction of their language."""
+        if RIGHT_TO_LEFT_LETTER.search(part.text) and is_right_to_left(self._locale.translations.locale):
+            return markdown.code_span(part.text, self.href(part), "{dir=rtl}")
+        return self.link(part)
 
     @staticmethod
     def with_short_type(entry: Entry) -> Entry:

@@ -110,7 +110,7 @@
     }
     return pages.get(address.pathname);
   };
-  const ownText = (heading) => [...heading.childNodes].map((node) => (node.nodeType === Node.TEXT_NODE ? node.data : "")).join("");
+  const ownText = (heading) => [...heading.childNodes].map((node) => (["#text", "BDI"].includes(node.nodeName) ? node.textContent : "")).join("");
   const described = (heading) => {
     const section = [];
     for (let next = heading.nextElementSibling; next && !/^H[1-6]$/.test(next.tagName); next = next.nextElementSibling) {

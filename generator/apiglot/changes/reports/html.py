@@ -36,6 +36,8 @@ from apiglot.changes.reports.translation_counts import COLUMNS, count_translatio
 from apiglot.changes.reports.verdict import format_verdict
 from apiglot.changes.reports.words import compare_words
 from apiglot.output import format_count, reveal_hidden_characters
+from apiglot.text.direction import RIGHT_TO_LEFT_LETTER, is_right_to_left
+from apiglot.text.isolation import isolate_code, isolate_values
 
 
 def render_html(report: Report, where: Locator = locate_nothing) -> str:
@@ -88,6 +90,8 @@ def render_html(report: Report, where: Locator = locate_nothing) -> str:
         format_count=format_count,
         link=lambda page, anchor="": _link_page(diff.site_url, page, anchor),
         mark_words=_mark_words,
+        isolate=_isolate,
+        find_direction=_find_direction,
     )
 
 
@@ -110,6 +114,18 @@ def _mark_words(before: Runs, after: Runs) -> dict[str, Markup]:
         new.append(added)
         both.append(removed + added if segment.is_changed else added)
     return {"before": Markup().join(old), "after": Markup().join(new), "both": Markup().join(both)}
+
+
+def _isolate(html: Markup, locale: str) -> Markup:
+    """Keep the values and the code in a right-to-left text as they are written."""
+    if not is_right_to_left(locale):
+        return html
+    return Markup(isolate_code(isolate_values(str(html), locale)))  # noqa: S704 - only tags were added
+
+
+def _find_direction(html: Markup, locale: str) -> str:
+    """Return the `dir` of a text. A translation has that of its language, also if it starts with a Latin name."""
+    return "rtl" if RIGHT_TO_LEFT_LETTER.search(html) and is_right_to_left(locale) else "auto"
 
 
 def _format_runs(runs: Iterable[Run]) -> Markup:

@@ -31,6 +31,7 @@ from apiglot.site.locale.navigation import iter_pages
 from apiglot.site.locale.printable import Article, PrintView, build_print_views, find_group, find_tag
 from apiglot.site.locale.private_api import create_theme_context
 from apiglot.site.records import SCHEMAS
+from apiglot.text.isolation import isolate_values
 from apiglot.writers import markdown
 from apiglot.writers.plain_markdown import to_plain_markdown
 from apiglot.writers.snippets import Snippet
@@ -164,7 +165,7 @@ class Extras:
             "language": language_tag(self._locale),
             "languages": tuple(self._link_other_languages(view, config)),
         }
-        return self._env.get_template("print.html").render(context)
+        return isolate_values(self._env.get_template("print.html").render(context), self._locale)
 
     def _link_other_languages(self, view: PrintView, config: MkDocsConfig) -> Iterator[dict[str, str]]:
         """Link to the group's view in each locale. Whether a kind has a view of its own depends on the locale."""

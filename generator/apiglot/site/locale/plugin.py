@@ -21,6 +21,7 @@ from mkdocs.utils.templates import TemplateContext
 from msgspec.structs import replace
 
 from apiglot.fragments.conversion.page import PageConverter, install_fast_pages
+from apiglot.fragments.direction import install_direction_script
 from apiglot.fragments.forwarded_links import accept_forwarded_links
 from apiglot.fragments.notices import Notices, mark_untranslated
 from apiglot.fragments.originals import encode_originals, number_marks
@@ -57,6 +58,7 @@ from apiglot.site.locale.reuse import PageReuse
 from apiglot.site.locale.search import SiteSearch
 from apiglot.site.locale.settings import add_page_requirements, configure_theme
 from apiglot.site.old_packages import adapt_snippet_ranges
+from apiglot.text.isolation import isolate_values
 from apiglot.writers.bytecode import get_bytecode_cache
 from apiglot.writers.mkdocs import is_partial
 from apiglot.writers.templates import create_environment
@@ -117,6 +119,7 @@ class LocalePlugin(BasePlugin[NoSettings]):
         if read_progress(self.project, self.locale).stats and files.get_file_from_path(COVERAGE_PAGE) is None:
             files.append(File.generated(config, COVERAGE_PAGE, content=""))
         join_tree_modules(files, config)
+        install_direction_script(files, config, self.locale)
         self.search.drop_theme_files(files, config)
         # Other plugins have added their Markdown extensions by now.
         self.converter = PageConverter(config)
@@ -253,7 +256,7 @@ class LocalePlugin(BasePlugin[NoSettings]):
                     self._write_data(page, f"{page.url}{name}", content, config)
                 output = insert_field_tree(output, index.tree, page, self.env, config) if index.tree else output
                 output = insert_body_trees(output, page, self.env) if index.methods and index.fields else output
-        return self.search.install_worker(output)
+        return isolate_values(self.search.install_worker(output), self.locale)
 
     def _add_originals(self, output: str, page: Page, index: PageIndex, config: MkDocsConfig) -> str:
         output = number_marks(output, index.originals)

@@ -11,13 +11,14 @@ from mkdocs.config.defaults import MkDocsConfig
 
 from apiglot.bundled import bundled_path
 from apiglot.config import FILE_NAME, load_config
-from apiglot.fragments.theme_strings import Translator, language_name, text_direction
+from apiglot.fragments.theme_strings import Translator, language_name
 from apiglot.fragments.tree import STYLES
 from apiglot.i18n.locale_matching import language_tag
 from apiglot.site.coverage import find_hidden_locales
 from apiglot.site.languages import DEFAULT_TITLE
 from apiglot.site.old_packages import require_safe_theme
 from apiglot.site.themes import require_supported_theme
+from apiglot.text.direction import is_right_to_left
 
 _EXTENSIONS: dict[str, dict[str, Any]] = {
     "admonition": {},
@@ -67,7 +68,7 @@ def configure_theme(config: MkDocsConfig, project: Path, locale: str, translate:
     hidden = {f"/{each}/" for each in find_hidden_locales(project) - {locale}}
     languages = list_languages(project, config.extra.get("alternate"))
     config.extra["alternate"] = [each for each in languages if each.get("link") not in hidden]
-    if text_direction(locale) == "rtl" and not config.theme.get("direction"):
+    if is_right_to_left(locale) and not config.theme.get("direction"):
         config.theme["direction"] = "rtl"
     palettes = config.theme.get("palette")
     for palette in palettes if isinstance(palettes, list) else ():

@@ -3,6 +3,7 @@
 {
   const { element, link } = window.apiglotTree;
   const STYLED_BADGES = ["since", "deprecated", "alpha"];
+  const RIGHT_TO_LEFT_LETTER = /[\u0590-\u08ff]/;
   const FAMILIES = new Map(
     Object.entries({ string: "string", integer: "number", number: "number", boolean: "boolean", object: "object" }),
   );
@@ -26,16 +27,23 @@
     return labels;
   }
 
+  /** A type is code, but words such as "array of" have the direction of their language. */
+  function createTypeCode(text) {
+    const created = element("code", "", text);
+    if (RIGHT_TO_LEFT_LETTER.test(text)) created.dir = "rtl";
+    return created;
+  }
+
   /** Returns a type as text. The style sheet gives each family of types a colour. */
   function createType({ type, itemType, field }) {
-    const created = element("code", "", type);
+    const created = createTypeCode(type);
     created.dataset.family = field.value ? "string" : (FAMILIES.get(itemType) ?? (field.targets.length ? "object" : "other"));
     return created;
   }
 
   /** Returns the parts of a type, linked where they have a section. */
   function createTypeLinks({ type }) {
-    return type.map(({ text, url }) => (url ? link(url, element("code", "", text)) : element("code", "", text)));
+    return type.map(({ text, url }) => (url ? link(url, createTypeCode(text)) : createTypeCode(text)));
   }
 
   Object.assign(window.apiglotTree, { badgeText, createLabels, createType, createTypeLinks });
