@@ -2,17 +2,20 @@
 
 Enum values are matched by name. Translators often join or split the other blocks, so these are aligned by dynamic
 programming: each English block gets a run of fragments, at a cost that grows with differences in length, sentence
-count, structure and untranslated names. A block is doubtful if another split is almost as cheap.
+count, structure and untranslated names. A block is doubtful if another split is almost as cheap. A long description is
+first cut at the blocks that certainly translate each other (anchoring.py).
 """
 
 from __future__ import annotations
 
 import math
 import re
+from collections import Counter
 from collections.abc import Iterable, Iterator, Sequence
 from itertools import groupby, pairwise
 from typing import NamedTuple
 
+from apiglot.harvest.anchoring import Pair, Shape, pair_blocks
 from apiglot.i18n.checks.length import weighted_length
 from apiglot.text.blocks import iter_translatable
 from apiglot.text.description import parse_description
@@ -38,7 +41,9 @@ _NON_LATIN_LETTER = re.compile(r"[^\W\x00-\u024f\u1e00-\u1eff]")
 _CODE_LIKE = re.compile(r'"[^"]*"|\b\w+[A-Z]\w*|\d+')
 
 _MAX_SPANS = 100_000
-"""The most pairs of a block and a run of fragments that are priced for one description."""
+"""The most pairs of a block and a run of fragments that are priced together."""
+_MIN_PAIRS = 3
+"""With fewer blocks, a missing one cannot be told from one that was merged into its neighbour."""
 _SMOOTHING = 25
 """Characters added to both lengths, because short texts vary a lot."""
 
@@ -56,6 +61,9 @@ _MIN_MARGIN = 1.5
 _MAX_DEVIATION = math.log(2)
 _MAX_REGROUPED_DEVIATION = math.log(1.45)
 """The stricter limit for a text that was cut out of the page's blocks, or joined from several."""
+
+_UNCLEAR = "the page has different paragraphs, and it is unclear where this one starts or ends"
+_TOO_LONG = "the description is too long to align reliably"
 
 _Span = tuple[int, int]
 """The start and end of a run of fragments, as in a slice. It is empty for a block that the page lacks."""
@@ -203,11 +211,13 @@ def _restore_item_order(english: Sequence[Block], translated: list[Block]) -> li
     """Put list items that start with a unique value into the order of the English. Other blocks keep their places."""
     english_values = [_split_value(block).value for block in english]
     translated_values = [_split_value(block).value for block in translated]
+    english_counts, translated_counts = Counter(english_values), Counter(translated_values)
+    indexes = {value: index for index, value in enumerate(translated_values)}
     positions = []
     for value in filter(None, english_values):
-        is_unique = english_values.count(value) == 1 and translated_values.count(value) == 1
+        is_unique = english_counts[value] == translated_counts[value] == 1
         if is_unique:
-            positions.append(translated_values.index(value))
+            positions.append(indexes[value])
 
     reordered = list(translated)
     for new_position, old_position in zip(sorted(positions), positions, strict=True):
@@ -220,15 +230,59 @@ def _align_prose(english: Sequence[Block], translated: Sequence[Block]) -> list[
         return [Aligned()] * len(english)
     if len(english) == len(translated) == 1:
         return [Aligned(translated[0].text)]
-    fragments = list(_split_fragments(translated))
-    if len(english) * len(fragments) ** 2 <= 2 * _MAX_SPANS:
-        return _Aligner(english, fragments).solve()
+    aligned = _align_fragments(english, translated)
+    is_off_by_one = abs(len(english) - len(translated)) == 1 and min(len(english), len(translated)) >= _MIN_PAIRS
+    if aligned and not (is_off_by_one and sum(bool(each.doubt or not each.text) for each in aligned) > 1):
+        return aligned
 
-    doubt = "the description is too long to align reliably"
-    if len(english) == len(translated):
-        return [Aligned(block.text, doubt, is_too_long=True) for block in translated]
-    whole_text = join_sentences(block.text for block in translated)
-    return [Aligned(whole_text, doubt, is_too_long=True)] + [Aligned()] * (len(english) - 1)
+    pairs = pair_blocks(*_measure_blocks(english, translated))
+    # Aligning by sentences must use every fragment, so one extra block can unsettle all its neighbours.
+    if aligned and sum(pair.is_certain for pair in pairs) < min(len(english), len(translated)):
+        return aligned
+    return list(_align_between_pairs(english, translated, pairs))
+
+
+def _align_fragments(english: Sequence[Block], translated: Sequence[Block]) -> list[Aligned] | None:
+    """Return the alignment by sentences and clauses, or None if it would take too long."""
+    if not english or not translated:
+        return [Aligned()] * len(english)
+    fragments = list(_split_fragments(translated))
+    return _Aligner(english, fragments).solve() if len(english) * len(fragments) ** 2 <= 2 * _MAX_SPANS else None
+
+
+def _align_between_pairs(
+    english: Sequence[Block], translated: Sequence[Block], pairs: Sequence[Pair]
+) -> Iterator[Aligned]:
+    """Take the certain pairs as they are, and align each run of blocks between them by itself."""
+    likely = {pair.source: translated[pair.translation].text for pair in pairs}
+    certain = [pair for pair in pairs if pair.is_certain]
+    start, translated_start = 0, 0
+    for end, translated_end, _ in (*certain, Pair(len(english), len(translated), is_certain=True)):
+        run = translated[translated_start:translated_end]
+        if len(english) == len(translated) and (start, end) == (translated_start, translated_end):
+            yield from (Aligned(block.text, _TOO_LONG, is_too_long=True) for block in run)
+        else:
+            guesses = (Aligned(likely.get(index, ""), _UNCLEAR) for index in range(start, end))
+            yield from _align_fragments(english[start:end], run) or guesses
+        if end < len(english):
+            yield Aligned(translated[translated_end].text)
+        start, translated_start = end + 1, translated_end + 1
+
+
+def _measure_blocks(english: Sequence[Block], translated: Sequence[Block]) -> tuple[list[Shape], list[Shape]]:
+    def measure(blocks: Sequence[Block], others: Sequence[Block]) -> list[Shape]:
+        is_latin = not any(_NON_LATIN_LETTER.search(block.text) for block in blocks)
+        shared = _find_names(" ".join(block.text for block in others))
+        shapes = []
+        for kind, text in blocks:
+            names = frozenset(_find_untranslated_names(text, is_latin=is_latin) & shared)
+            form = text.partition(" ")[0] if text.startswith("#") else kind
+            shapes.append(
+                Shape(form, weighted_length(text), count_sentences(text), frozenset(_find_names(text)), names)
+            )
+        return shapes
+
+    return measure(english, translated), measure(translated, english)
 
 
 def _split_fragments(blocks: Sequence[Block]) -> Iterator[_Fragment]:
@@ -400,7 +454,7 @@ class _Aligner:
         if start == end:
             return ""
         if margin < _MIN_MARGIN:
-            return "the page has different paragraphs, and it is unclear where this one starts or ends"
+            return _UNCLEAR
 
         may_be_merged = block.kind == PARAGRAPH or self._count_sentences(start, end) > count_sentences(block.text)
         if may_be_merged and _has_empty_neighbor(spans, index):

@@ -324,7 +324,7 @@ def test_any_change_since_the_original_makes_a_translation_outdated(team: Run) -
 
 
 @pytest.mark.parametrize(("paragraphs", "is_doubtful"), [(60, False), (59, True)])
-def test_a_long_description_needs_no_alignment_if_it_has_the_same_paragraphs(
+def test_a_long_description_is_taken_as_far_as_it_is_translated(
     team: Run, paragraphs: int, *, is_doubtful: bool
 ) -> None:
     english = "\n\n".join(f"The lamp has {number} bulbs." for number in range(60))
@@ -333,7 +333,10 @@ def test_a_long_description_needs_no_alignment_if_it_has_the_same_paragraphs(
     edit("uk.yaml", "Бажаний колір.", json.dumps(ukrainian))
     team("import", "en.yaml")
 
-    assert is_doubtful == ("too long to align" in team(*HARVEST, "--format", "json").stdout)
+    report = team(*HARVEST, "--accept", "--format", "json").stdout
+
+    assert is_doubtful == ("no translation for 1 of 60 messages" in report)
+    assert sum(entry.translated() for msgid, entry in read_catalogs().items() if "bulbs" in msgid) == paragraphs
 
 
 def test_without_the_original_the_text_is_unverified(team: Run) -> None:

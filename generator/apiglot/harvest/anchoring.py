@@ -1,0 +1,123 @@
+"""Pair the whole blocks of a description and its translation, in time proportional to their number.
+
+The pairs that are certain divide a long description into short runs, which alignment.py can afford to cut by sentences.
+"""
+
+from __future__ import annotations
+
+import math
+from collections.abc import Iterator, Sequence
+from statistics import fmean
+from typing import NamedTuple
+
+_MIN_BAND, _MAX_BAND = 4, 40
+"""How far a pair can be from the diagonal, in blocks."""
+_SMOOTHING = 25
+_FEW_BLOCKS = 8
+
+_LENGTH_COST = 12.0  # times the squared deviation in length
+_NAME_COST = 2.5  # for each name that one side lacks
+_MAX_NAMES = 3
+_SENTENCE_COST = 0.7  # for each sentence too many or too few
+_KIND_COST = 2.0  # for pairing a heading, a list item or a cell with something else
+_JOIN_COST = 2.0  # for pairing one block with two, and again if one of those has enough sentences alone
+_SKIP_COST = 2.5  # for a block without a counterpart
+_MIN_MARGIN = 1.5
+"""A pair is certain if every alignment without it costs this much more."""
+
+_STEPS = ((1, 1), (1, 0), (0, 1), (1, 2), (2, 1))
+"""How many blocks of each side go together."""
+
+_Cell = tuple[int, int]
+"""The numbers of blocks that are used up on both sides."""
+
+
+class Shape(NamedTuple):
+    """What can be compared of a block in any language."""
+
+    kind: str
+    length: float
+    sentences: int
+    words: frozenset[str]
+    """All its ASCII words and numbers."""
+    names: frozenset[str]
+    """Those of them that a translation keeps, and that the other side has somewhere."""
+
+
+class Pair(NamedTuple):
+    """The positions of two blocks that the cheapest alignment puts together."""
+
+    source: int
+    translation: int
+    is_certain: bool
+
+
+def pair_blocks(sources: Sequence[Shape], translations: Sequence[Shape]) -> list[Pair]:
+    """Return the blocks that translate each other one to one, in order. Neither side may be empty."""
+    moves = list(_iter_moves(sources, translations))
+    end = (len(sources), len(translations))
+
+    before: dict[_Cell, float] = {(0, 0): 0.0}
+    for start, target, cost in moves:
+        before[target] = min(before.get(target, math.inf), before.get(start, math.inf) + cost)
+    after: dict[_Cell, float] = {end: 0.0}
+    for start, target, cost in reversed(moves):
+        after[start] = min(after.get(start, math.inf), cost + after.get(target, math.inf))
+
+    # Every alignment has exactly one move that uses up a given block of the source.
+    options: list[list[tuple[float, _Cell, _Cell]]] = [[] for _ in sources]
+    for start, target, cost in moves:
+        total = before.get(start, math.inf) + cost + after.get(target, math.inf)
+        if total < after.get((0, 0), math.inf) + _MIN_MARGIN:
+            for index in range(start[0], target[0]):
+                options[index].append((total, start, target))
+
+    pairs: list[Pair] = []
+    for close in filter(None, options):
+        _, (row, column), target = min(close)
+        if target == (row + 1, column + 1) and (not pairs or column > pairs[-1].translation):
+            pairs.append(Pair(row, column, is_certain=len(close) == 1))
+    return pairs
+
+
+def _iter_moves(sources: Sequence[Shape], translations: Sequence[Shape]) -> Iterator[tuple[_Cell, _Cell, float]]:
+    """Yield each step from a cell near the diagonal with its cost. A cell comes after all that lead to it."""
+    rows, columns = len(sources), len(translations)
+    band = min(_MIN_BAND + abs(rows - columns), _MAX_BAND) + columns // rows
+    scale = _estimate_scale(sources, translations)
+    for row in range(rows + 1):
+        middle = row * columns // rows
+        for column in range(max(middle - band, 0), min(middle + band, columns) + 1):
+            for down, right in _STEPS:
+                if row + down <= rows and column + right <= columns:
+                    cost = _price(sources[row : row + down], translations[column : column + right], scale)
+                    yield (row, column), (row + down, column + right), cost
+
+
+def _estimate_scale(sources: Sequence[Shape], translations: Sequence[Shape]) -> float:
+    """Return how much longer the source's average block is. Few blocks say little, so they give a value near 1."""
+    one, other = (fmean(each.length for each in shapes) + 1 for shapes in (sources, translations))
+    count = min(len(sources), len(translations))
+    return math.pow(one / other, count / (count + _FEW_BLOCKS))
+
+
+def _price(source: Sequence[Shape], translation: Sequence[Shape], scale: float) -> float:
+    if not source or not translation:
+        return _SKIP_COST
+    one, other = _join(source), _join(translation)
+    deviation = math.log((other.length * scale + _SMOOTHING) / (one.length + _SMOOTHING))
+    names = len(one.names - other.words) + len(other.names - one.words)
+    cost = _LENGTH_COST * deviation**2 + _NAME_COST * min(names, _MAX_NAMES)
+    cost += _SENTENCE_COST * abs(one.sentences - other.sentences) + _KIND_COST * (one.kind != other.kind)
+    for parts, whole in ((source, other), (translation, one)):
+        if len(parts) > 1:
+            cost += _JOIN_COST * (1 + any(part.sentences >= whole.sentences for part in parts))
+    return cost
+
+
+def _join(shapes: Sequence[Shape]) -> Shape:
+    first, last = shapes[0], shapes[-1]
+    if len(shapes) == 1:
+        return first
+    words, names = first.words | last.words, first.names | last.names
+    return Shape(first.kind, first.length + last.length, first.sentences + last.sentences, words, names)
