@@ -9,12 +9,13 @@ from __future__ import annotations
 import json
 import re
 from collections import Counter, deque
-from collections.abc import Hashable, Iterator, Sequence
+from collections.abc import Callable, Hashable, Iterator, Sequence
 from typing import Any, NamedTuple
 
 from apiglot.sources.prose.files import Pointer, SourceFile
 from apiglot.sources.prose.places import (
     LIST,
+    METHODS,
     REF,
     TEXTS,
     Node,
@@ -63,11 +64,15 @@ class Pairing:
         self._operations: list[tuple[Node, Node]] = []
         self._tag_names: dict[str, str] = {}
         """The name in the first document of each tag in the second."""
+        self._strays: tuple[list[Node], list[Node]] = [], []
+        """The operations of each document that the other lacks at that path and method."""
+        self._operations_are_settled = False
         self._seen: set[tuple[SourceFile, Pointer, SourceFile, Pointer]] = set()
 
         # Tags are known only by their operations, so they wait for those.
         postponed: list[tuple[Node, Node]] = []
         self._walk([(first.root, second.root)], postponed)
+        self._walk(self._match_strays(), postponed)
         self._match_tags()
         self._walk(postponed, None)
         # A tag's display name is found both as a key and as its title.
@@ -169,15 +174,21 @@ class Pairing:
             else:
                 missing.append(child)
 
+        extra = list(unmatched.values())
+        if parent.trail == ("paths",):
+            for identify in (_identify_without_slash, _list_operation_ids):
+                for one, other in _take_unique_pairs(missing, extra, identify):
+                    self._note(one.trail, one.trail[-1], other.trail[-1])
+                    yield one, other
+
         # One item that differs in an otherwise equal list is the same item with drift, such as a translated enum.
-        if isinstance(parent.value, list) and len(missing) == len(unmatched) == 1:
-            (extra,) = unmatched.values()
-            if self._is_variant(missing[0], extra):
-                yield missing[0], extra
-                return
+        is_only_item = isinstance(parent.value, list) and len(missing) == len(extra) == 1
+        if is_only_item and self._is_variant(missing[0], extra[0]):
+            yield missing[0], extra[0]
+            return
         for child in missing:
             self._note_unmatched(child, self._first)
-        for child in unmatched.values():
+        for child in extra:
             self._note_unmatched(child, self._second)
 
     def _note_unmatched(self, node: Node, document: ProseDocument) -> None:
@@ -186,8 +197,25 @@ class Pairing:
             return
         members = document.list_children(node) if node.kind in (LIST + "parameter", "path") else [node]
         for member in members:
-            values = (member.value, _ABSENT) if document is self._first else (_ABSENT, member.value)
-            self._note(member.trail, *values)
+            if member.kind == "operation" and _find_operation_id(member) and not self._operations_are_settled:
+                self._strays[document is self._second].append(member)
+            else:
+                self._note_absence(member, document)
+
+    def _note_absence(self, node: Node, document: ProseDocument) -> None:
+        values = (node.value, _ABSENT) if document is self._first else (_ABSENT, node.value)
+        self._note(node.trail, *values)
+
+    def _match_strays(self) -> list[tuple[Node, Node]]:
+        """Return the operations that have the same `operationId` at another path or method."""
+        self._operations_are_settled = True
+        pairs = _take_unique_pairs(*self._strays, _find_operation_id)
+        for one, other in pairs:
+            self._note(one.trail, format_trail(one.trail), format_trail(other.trail))
+        for nodes, document in zip(self._strays, (self._first, self._second), strict=True):
+            for node in nodes:
+                self._note_absence(node, document)
+        return pairs
 
     def _identify(self, node: Node, document: ProseDocument) -> Hashable:
         """Return what tells a node from its siblings, in any language."""
@@ -256,11 +284,44 @@ def _list_parts(document: ProseDocument) -> set[str]:
     for node in document.iter_nodes():
         request, rest = split_request(node.trail)
         if request and not rest:
-            parts.add(_VARIABLE.sub("{}", request))
+            parts.add(_VARIABLE.sub("{}", request).rstrip("/"))
+            if operation_id := _find_operation_id(node):
+                parts.add(f"operationId {operation_id}")
         match [step for step in node.trail if step != REF]:
             case ["components", "schemas", name] | ["definitions", name]:
                 parts.add(name)
     return parts
+
+
+def _take_unique_pairs(
+    own: list[Node], others: list[Node], identify: Callable[[Node], Hashable]
+) -> list[tuple[Node, Node]]:
+    """Remove the nodes that have an identity which occurs once in each list, and return them in pairs."""
+    groups: dict[Hashable, tuple[list[Node], list[Node]]] = {}
+    for side, nodes in enumerate((own, others)):
+        for node in nodes:
+            groups.setdefault(identify(node), ([], []))[side].append(node)
+    pairs = [(one[0], other[0]) for key, (one, other) in groups.items() if key and len(one) == len(other) == 1]
+
+    taken = {id(node) for pair in pairs for node in pair}
+    for nodes in (own, others):
+        nodes[:] = [node for node in nodes if id(node) not in taken]
+    return pairs
+
+
+def _identify_without_slash(path: Node) -> str:
+    return _VARIABLE.sub("{}", path.trail[-1]).rstrip("/")
+
+
+def _list_operation_ids(path: Node) -> frozenset[tuple[str, str]]:
+    """Return the method and the `operationId` of each operation of a path, or nothing unless all have one."""
+    operations = {method: value for method, value in _as_mapping(path.value).items() if method in METHODS}
+    ids = {method: str(_as_mapping(value).get("operationId", "")) for method, value in operations.items()}
+    return frozenset(ids.items() if all(ids.values()) else ())
+
+
+def _find_operation_id(operation: Node) -> str:
+    return str(_as_mapping(operation.value).get("operationId") or "")
 
 
 def _find_parent(tags: dict[str, Place], name: str) -> str:
