@@ -12,6 +12,7 @@ from random import Random
 import pytest
 from apiglot.text.blocks import iter_texts
 from apiglot.text.description import parse_description
+from apiglot.text.heading_slugs import create_redoc_slug
 from apiglot.text.inserting import insert_translations
 from playwright.sync_api import Browser, Page
 
@@ -86,6 +87,26 @@ def test_translations_run_nothing_and_read_as_written(browser: Browser, tmp_path
         assert page.evaluate(FIND_ACTIVE) == page.evaluate("ran") == []
         assert [text for text in texts if squeezed(text) not in descriptions] == []
         assert [name for name, text in places.items() if text not in shown] == ["Schema title"]  # Redoc omits it.
+
+
+def test_a_link_to_a_translated_heading_has_the_address_that_redoc_gives_it(browser: Browser, tmp_path: Path):
+    titles = [
+        "Größe & Maße",
+        "Обмеження частоти",
+        "Ще їх (два)",
+        "速率限制",
+        "API 概要",
+        "요청 한도",
+        "Όρια",
+        "Giới hạn",
+    ]
+    description = "\n\n".join(f"# {title}\n\nText." for title in titles)
+    document = {"openapi": "3.0.3", "info": {"title": "Kiln", "version": "1", "description": description}, "paths": {}}
+
+    with open_redoc(browser, tmp_path, json.dumps(document)) as page:
+        ids = page.locator("[data-section-id]").evaluate_all("(all) => all.map((each) => each.dataset.sectionId)")
+
+    assert set(ids) == {f"section/{create_redoc_slug(title)}" for title in titles}
 
 
 def test_no_markup_gets_past_redocs_own_parser(browser: Browser, tmp_path: Path):

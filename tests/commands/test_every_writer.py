@@ -280,5 +280,6 @@ def test_only_the_modules_that_parse_a_file_claim_to_have_taken_it_in(root):
     assert claiming - {"file_plan.py", "outputs.py"} == {
         *("updating.py", "draft_store.py", "archiving.py"),  # Apiglot's catalogs
         *("model_writing.py", "in_memory.py", "adopting.py", "harvesting.py"),  # YAML that keeps its comments
+        "separating.py",  # the same
         *("generating.py", "hand_edited.py", "document_edits.py"),  # harvested pages, whose other text is archived
     }

@@ -128,6 +128,11 @@ def _report_omissions(run: Run, result: Harvest) -> None:
     if count := sum(text.needs_source_output for page in result.pages for text in page.texts):
         advice = "to keep them, add an output with `format: source` to apiglot.yml, and harvest again"
         print_to_stderr(f"warning: {format_count(count, 'text')} that pages do not show had no message; {advice}")
+    if result.divided:
+        run.info(
+            f"{format_count(result.divided, 'text')} had different translations at different places, or none at some; "
+            "each translation now has its own entry"
+        )
     if result.skipped:
         run.info(f"skipped {format_count(result.skipped, 'page')} that Apiglot generated")
     for place in result.unused_edits:

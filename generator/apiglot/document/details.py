@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Mapping
+from collections.abc import Iterator
 from functools import lru_cache
 
 from msgspec import UNSET
@@ -27,7 +27,6 @@ from apiglot.document.values import describe_discriminator, tabulate_values
 from apiglot.kubernetes.badges import Badge as ResolvedBadge
 from apiglot.model.api import Definition, Facts, Field, Parameter
 from apiglot.model.types import Map
-from apiglot.text.blocks import with_contexts
 from apiglot.text.description import parse_description
 
 
@@ -84,11 +83,3 @@ def _items(of: Facts) -> Iterator[Facts]:
     while of.items is not None:
         of = of.items
         yield of
-
-
-def apply_contexts(details: Details, contexts: Mapping[str, str]) -> Details:
-    """Attach a msgctxt to each text that has one in `contexts`."""
-    if not contexts:
-        return details
-    values = with_contexts((details.values,), contexts)[0] if details.values else None
-    return replace(details, blocks=with_contexts(details.blocks, contexts), values=values)

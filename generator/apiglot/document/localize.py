@@ -48,10 +48,11 @@ from apiglot.i18n.collation import collation_key, has_alphabet
 from apiglot.i18n.group_titles import translate_group_title
 from apiglot.i18n.locale_matching import language_tag
 from apiglot.i18n.punctuation import find_punctuation
-from apiglot.i18n.translations import Translations
+from apiglot.i18n.translations import Localized, Translations
 from apiglot.kubernetes.manifest_yaml import replace_comments
 from apiglot.text.blocks import Block, Paragraph, iter_texts, iter_translatable, map_texts
 from apiglot.text.commonmark.inline import LinkResolver, keep_target, read_inline
+from apiglot.text.contexts import add_contexts
 from apiglot.text.description import parse_description
 from apiglot.text.emphasis import settle_unspaced_bold
 from apiglot.text.inline import plain_text, rewrite_urls
@@ -108,7 +109,7 @@ class Locale:
         if values.get("subresource") in phrases.SUBRESOURCE_NAMES:
             values["subresource"] = self.phrase(phrases.SUBRESOURCE_NAMES[values["subresource"]])
         if "authors_title" in values:
-            values["authors_title"] = self.translate_title(values["authors_title"])
+            values["authors_title"] = self.translate_title(dict(phrase.values)["authors_title"][0])
         # A sentence is prose. A title or label keeps the Latin name.
         if "kind" in values and phrase.msgid.endswith("."):
             values["kind"] = self.translations.kind_names.in_prose(values["kind"])
@@ -162,16 +163,19 @@ class Locale:
     def translate_title(self, title: str) -> str:
         """Return the title of a tag or of an alternative in this language."""
         # The message of `1. Basics` is `Basics`, as in any description.
-        parts = [self.translations.lookup(text) for text in iter_texts(parse_description(title).blocks)]
+        parts = self._look_up_title(title)
         for part in parts:
             title = title.replace(part.source, part.text, 1)
-        return self.label_title(title, is_draft=any(part.state == "draft" for part in parts))
+        return self.label_title(str(title), is_draft=any(part.state == "draft" for part in parts))
+
+    def _look_up_title(self, title: str) -> list[Localized]:
+        nodes = iter_translatable(parse_description(title).blocks)
+        return [self.translations.lookup(node.text, node.context) for _, node in nodes]
 
     def find_title_lang(self, title: str) -> str:
         """Return the `lang` of a title that stays in a source language other than English, or else an empty string."""
-        for text in iter_texts(parse_description(title).blocks):
-            found = self.translations.lookup(text)
-            if found.state == "fallback" and not self.translations.source.has_english(text):
+        for found in self._look_up_title(title):
+            if found.state == "fallback" and not self.translations.source.has_english(found.source):
                 return language_tag(found.language)
         return ""
 
@@ -318,7 +322,8 @@ class Document:
             (summary,) = changes["summary"]
             title = self.locale.label_title(plain_text(summary.text), is_draft=summary.state == "draft")
             changes["title"] = node.title.filled(text=title)
-            changes["title_lang"] = self.locale.find_title_lang(summary.msgid) if summary.lang else ""
+            original = add_contexts(summary.msgid, (summary.context,))
+            changes["title_lang"] = self.locale.find_title_lang(original) if summary.lang else ""
         elif isinstance(node, Entry) and node.title:
             changes["name"] = self._name_alternative(node.title)
         elif isinstance(node, Topic) and node.alternative:
@@ -397,7 +402,11 @@ class Document:
 
     def _translate_tags(self, page: DiscoveryPage | ReferencePage) -> dict[str, Any]:
         """Return the attributes of a page that have the titles of tags or of their groups, translated."""
-        translate = self.locale.translate_title
+        tags = {str(title): title for title in self.outline.tag_titles}
+        tag_groups = {str(title): title for title in self.outline.tag_group_titles}
+
+        def translate(title: str, with_contexts: Mapping[str, str] = tags) -> str:
+            return self.locale.translate_title(with_contexts.get(title, title))
 
         def translate_links(links: tuple[Link, ...]) -> tuple[Link, ...]:
             pages = ((link, self._sources[link.src_uri]) for link in links)
@@ -408,10 +417,15 @@ class Document:
         if isinstance(page, DiscoveryPage):
             if not page.has_tag_title:
                 return {}
-            lang = self.locale.find_title_lang(page.title)
-            return {"title": translate(page.title), "title_lang": lang, "tag_group": translate(page.tag_group)}
+            lang = self.locale.find_title_lang(tags.get(page.title, page.title))
+            return {
+                "title": translate(page.title),
+                "title_lang": lang,
+                "tag_group": translate(page.tag_group, tag_groups),
+            }
         groups = (
-            replace(each, title=translate(each.title), tags=translate_links(each.tags)) for each in page.tag_groups
+            replace(each, title=translate(each.title, tag_groups), tags=translate_links(each.tags))
+            for each in page.tag_groups
         )
         return {"tags": translate_links(page.tags), "tag_groups": tuple(groups)}
 

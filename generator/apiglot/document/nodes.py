@@ -884,3 +884,7 @@ class Outline(Record, frozen=True, kw_only=True):
     """The places that those texts can link to. See `links.resolve_link`."""
     is_compact: bool = False
     """Whether it has the compact layout."""
+    tag_titles: tuple[str, ...] = ()
+    """The titles of tags that have a msgctxt, each as a `Contextual`."""
+    tag_group_titles: tuple[str, ...] = ()
+    """The same for the groups of tags."""

@@ -15,7 +15,8 @@ from msgspec.structs import replace
 from apiglot.document import phrases
 from apiglot.document.anchors import anchor_id
 from apiglot.document.badges import OPERATION_LABELS, label_badges
-from apiglot.document.details import apply_contexts, build_details
+from apiglot.document.contexts import attach_parameter_contexts
+from apiglot.document.details import build_details
 from apiglot.document.nodes import (
     Details,
     Entry,
@@ -35,9 +36,10 @@ from apiglot.document.operation_titles import (
 from apiglot.document.rest.operations import RestSections
 from apiglot.document.rest.payloads import is_undescribed
 from apiglot.document.rest.tags import Tags
-from apiglot.document.sections import Contexts, TypeSections
+from apiglot.document.sections import TypeSections
 from apiglot.document.sitemap import SiteMap
 from apiglot.document.type_words import abbreviate
+from apiglot.i18n.contexts import Contexts
 from apiglot.kubernetes.badges import BadgeResolver
 from apiglot.kubernetes.commands import CONNECTION_SETUP, kubectl_names, raw_commands, replaces_lists, resource_commands
 from apiglot.kubernetes.rbac import RbacRule, rbac_rule
@@ -139,7 +141,8 @@ class OperationSections:
         return replace(section, groups=tuple(groups))
 
     def _build_groups(self, operation: Operation, anchor: str) -> Iterator[ParameterGroup]:
-        parameters = [self._parameters[key] for key in operation.parameters]
+        shared = (self._parameters[key] for key in operation.parameters)
+        parameters = [attach_parameter_contexts(parameter, operation, self._contexts) for parameter in shared]
         side: Side = "response" if operation.webhook else "request"
         for location, label in _GROUPS.items():
             rows = [row for row in parameters if row.location == location]
@@ -198,9 +201,8 @@ class OperationSections:
 
     def _build_rest_parameter(self, parameter: Parameter, anchor: str) -> Entry:
         entry = self.entry(parameter, anchor=anchor, is_rest=True)
-        contexts = self._contexts.get((f"parameters/{partial_name(parameter)}", ""), {})
         details = self._rest.examples.label(entry.details, parameter, is_text=True)
-        return replace(entry, type=abbreviate(entry.type), details=apply_contexts(details, contexts))
+        return replace(entry, type=abbreviate(entry.type), details=details)
 
     def _build_body(self, body: Body, operation: Operation, anchor: str) -> Entry:
         blocks = parse_description(body.description).blocks

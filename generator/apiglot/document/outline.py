@@ -13,7 +13,7 @@ from apiglot.document import phrases
 from apiglot.document.anchors import anchor_id
 from apiglot.document.badges import VERSION_LABELS, label_badges
 from apiglot.document.commonmark import find_commonmark_texts, find_illustrated_texts
-from apiglot.document.details import apply_contexts
+from apiglot.document.contexts import attach_contexts, list_tag_titles
 from apiglot.document.header import add_header
 from apiglot.document.home import choose_featured, name_release
 from apiglot.document.legend import build_legend
@@ -63,8 +63,8 @@ from apiglot.document.sitemap import (
 )
 from apiglot.document.splitting import MAX_PAGE_SIZE, Part
 from apiglot.document.website.names import is_built_in_kind
+from apiglot.i18n.contexts import Contexts
 from apiglot.i18n.group_titles import group_title
-from apiglot.i18n.messages import split_texts
 from apiglot.i18n.source_language import SourceLanguage
 from apiglot.kubernetes.badges import BadgeResolver
 from apiglot.kubernetes.kinds import known_kind
@@ -79,13 +79,14 @@ from apiglot.text.description import parse_description
 _STAGES = {"": phrases.STABLE_VERSION, "alpha": phrases.ALPHA_VERSION, "beta": phrases.BETA_VERSION}
 
 
-def build_outline(
+def build_outline(  # noqa: PLR0913 - all but the model are optional
     api: Api,
     settings: ConfigFile | None = None,
     *,
     max_page_size: int = MAX_PAGE_SIZE,
     whole: Api | None = None,
     subsets: Mapping[str, Subset] | None = None,
+    contexts: Contexts | None = None,
 ) -> Outline:
     """Return the outline of the whole reference.
 
@@ -95,20 +96,30 @@ def build_outline(
         max_page_size: The estimated bytes of HTML above which a page is split into subpages.
         whole: The model with those elements, which examples must satisfy. Default: `api`.
         subsets: The types whose fields another type describes, by full name.
+        contexts: The message contexts. Default: those of the settings.
     """
-    shown = copy_named_values(api)
-    return _OutlineBuilder(shown, settings or ConfigFile(), max_page_size, whole or shown, subsets or {}).build()
+    settings = settings or ConfigFile()
+    contexts = contexts or Contexts(settings.splits)
+    shown = copy_named_values(attach_contexts(api, contexts))
+    return _OutlineBuilder(shown, settings, max_page_size, whole or shown, subsets or {}, contexts=contexts).build()
 
 
 class _OutlineBuilder:
-    def __init__(
-        self, api: Api, settings: ConfigFile, max_page_size: int, whole: Api, subsets: Mapping[str, Subset]
+    def __init__(  # noqa: PLR0913 - the arguments of `build_outline`
+        self,
+        api: Api,
+        settings: ConfigFile,
+        max_page_size: int,
+        whole: Api,
+        subsets: Mapping[str, Subset],
+        *,
+        contexts: Contexts,
     ) -> None:
         self._api = api
         self._max_page_size = max_page_size
         self._overviews = tuple(build_overviews(api))
         self._common_names = Counter(page.definitions[0].short_name for page in api.common)
-        self._contexts = split_texts(api, settings.splits)
+        self._contexts = contexts
         self._settings = settings
         self._tags = Tags(api)
         self._tagged = list_tagged_operations(api)
@@ -122,7 +133,7 @@ class _OutlineBuilder:
         self._badges = BadgeResolver(
             api, infer=settings.texts.infer_badges, release=settings.release, is_english=source.has_english
         )
-        self._types = TypeSections(api, self._sitemap, self._references, self._contexts, self._badges, subsets=subsets)
+        self._types = TypeSections(api, self._sitemap, self._references, self._badges, subsets=subsets)
         self._operations = OperationSections(api, self._sitemap, self._badges, self._types, self._contexts)
         self._definitions = {definition.name: definition for definition in api.definitions()}
         self._whole = {definition.name: definition for definition in whole.definitions()}
@@ -150,6 +161,8 @@ class _OutlineBuilder:
             commonmark=commonmark,
             illustrated=find_illustrated_texts(self._api, commonmark),
             link_targets=tuple(sorted(find_link_targets(self._api, pages).items())),
+            tag_titles=list_tag_titles(self._api, self._contexts, of_groups=False),
+            tag_group_titles=list_tag_titles(self._api, self._contexts, of_groups=True),
             is_compact=self._settings.layout == "compact",
             redirects=tuple(sorted(redirects, key=lambda redirect: redirect.uri)),
         )
@@ -162,8 +175,7 @@ class _OutlineBuilder:
         for parameter in self._api.parameters:
             if not is_inline(parameter):
                 name, entry = partial_name(parameter), self._operations.entry(parameter)
-                details = apply_contexts(entry.details, self._contexts.get((f"parameters/{name}", ""), {}))
-                yield Partial(name=name, entry=replace(entry, details=details), repeated=name in repeated)
+                yield Partial(name=name, entry=entry, repeated=name in repeated)
 
     def _resource_pages(self) -> Iterator[Page]:
         for family in self._sitemap.families:

@@ -14,7 +14,7 @@ from apiglot.document.badges import explain_missing_badges
 from apiglot.document.constraints import (
     fixed_values,
 )
-from apiglot.document.details import apply_contexts, build_details
+from apiglot.document.details import build_details
 from apiglot.document.field_paths import find_field_paths
 from apiglot.document.nodes import Badge, Details, Entry, Link, PathFacts, Phrase, Section, Shape, TypeText, Uses
 from apiglot.document.object_references import ObjectReferences
@@ -37,19 +37,15 @@ _WRITE_ONLY = Json({"writeOnly": True})
 _STRING = Scalar("string")
 _SHAPES: dict[type[Type], Shape] = {Array: "list", Map: "map"}
 
-Contexts = Mapping[tuple[str, str], Mapping[str, str]]
-"""The msgctxt of each text that has one, by (type, field) or (`parameters/<key>`, "")."""
-
 
 class TypeSections:
     """Builds the type sections of one API."""
 
-    def __init__(  # noqa: PLR0913 - each is a part of the outline's builder
+    def __init__(
         self,
         api: Api,
         sitemap: SiteMap,
         references: ObjectReferences,
-        contexts: Contexts,
         badges: BadgeResolver,
         *,
         subsets: Mapping[str, Subset],
@@ -63,7 +59,6 @@ class TypeSections:
         self._sitemap = sitemap
         self._path_details: dict[tuple[str, str, tuple[ResolvedBadge, ...]], Details] = {}
         self._references = references
-        self._contexts = contexts
         self._paths = find_field_paths(api.resources, sitemap)
         self._uses = find_back_references(api, sitemap, references, self._paths)
         self._changed, self._removed = find_changed_fields(api), find_removed_fields(api)
@@ -208,7 +203,7 @@ class TypeSections:
             shape=_SHAPES.get(type(field.type), ""),
             type=type_,
             required=phrases.REQUIRED_FIELD if is_needed else None,
-            details=apply_contexts(details, self._contexts.get((owner.name, field.name), {})),
+            details=details,
             only_in=self._find_side(field),
             requirements=requirements,
             unusable_in=self._badges.list_unusable_releases(field, owner),

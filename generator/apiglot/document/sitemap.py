@@ -280,7 +280,9 @@ class SiteMap:
         is_inline = name in self._inline
         if is_inline and link.text.endswith(")"):
             short = self.name_alternative(name)
-            return (_title_word(short, link) if short == definition.title else replace(link, text=short),)
+            return (
+                _title_word(definition.title, link) if short == str(definition.title) else replace(link, text=short),
+            )
         if definition.documented_fields:
             return (TypeWord(phrase=phrases.OBJECT, link=link) if is_inline else link,)
         if not (is_inline or isinstance(definition.type, Array)) and self._may_have_fields(name):

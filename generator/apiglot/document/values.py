@@ -27,7 +27,9 @@ def tabulate_values(of: Facts) -> EnumTable | None:
 def _build_row(of: DocumentedValue) -> EnumValue:
     blocks = (*parse_description(of.title).blocks, *parse_description(of.description).blocks)
     if blocks and isinstance(blocks[0], Paragraph):
-        return EnumValue(value=format_value(of.value), text=blocks[0].text, blocks=blocks[1:])
+        return EnumValue(
+            value=format_value(of.value), text=blocks[0].text, context=blocks[0].context, blocks=blocks[1:]
+        )
     return EnumValue(value=format_value(of.value), blocks=blocks)
 
 

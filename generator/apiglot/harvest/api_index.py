@@ -31,6 +31,8 @@ class PageText(Record, frozen=True, kw_only=True):
     """In the syntax of descriptions. Empty if the page should have this description but none was found."""
     english: str = ""
     """The English that the text was translated from, if known."""
+    trail: tuple[str, ...] = ()
+    """In a CRD, the kind's type and the keys that lead to the schema. Several schemas can share one `path`."""
 
 
 class ApiIndex:

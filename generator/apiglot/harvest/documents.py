@@ -7,20 +7,22 @@ from __future__ import annotations
 
 import re
 from collections.abc import Iterable, Iterator, Mapping, Sequence
+from itertools import chain
 from pathlib import Path
 from typing import NamedTuple, Protocol
 
 from msgspec.structs import replace
 
 from apiglot.errors import ConfigError
-from apiglot.harvest.alignment import Block, split_blocks
+from apiglot.harvest.alignment import Block, align, split_blocks
 from apiglot.harvest.api_index import PageText
 from apiglot.harvest.corrections import match_corrections
 from apiglot.harvest.matching import Match, fingerprint
 from apiglot.harvest.outcomes import Harvester
 from apiglot.harvest.results import Candidate, Drift, Outcome
 from apiglot.i18n.checks.finding import Context
-from apiglot.i18n.messages import FLAG, Message, match_pattern
+from apiglot.i18n.contexts import Spot, list_spots
+from apiglot.i18n.messages import FLAG, Message, list_msgids, match_pattern
 from apiglot.i18n.texts import Path as MessagePath
 from apiglot.model.api import Api
 from apiglot.model.limits import Limits
@@ -28,9 +30,10 @@ from apiglot.sources.documents import Document
 from apiglot.sources.gate import Gate
 from apiglot.sources.prose.files import FileSet, Pointer, SourceFile, is_openapi
 from apiglot.sources.prose.pairing import Pairing, count_shared_parts
-from apiglot.sources.prose.places import Place, ProseDocument, is_localized_path, localize_path
+from apiglot.sources.prose.places import Place, ProseDocument, find_heading_scope, is_localized_path, localize_path
 from apiglot.text.commonmark import CommonMark, copy_syntax
 from apiglot.text.escaping import unescape_markup
+from apiglot.text.heading_links import HeadingLinks
 from apiglot.text.inserting import Syntax
 
 _SUFFIXES = (".json", ".yaml", ".yml")
@@ -46,6 +49,12 @@ class English(NamedTuple):
     text: str
     blocks: Sequence[tuple[str, str]]
     """The msgctxt and the text of each block."""
+    path: MessagePath
+    """The path of the place that does not depend on the model."""
+
+    def list_spots(self) -> list[Spot]:
+        """Return the spot of each block."""
+        return list_spots(self.path, list_msgids(self.text))
 
 
 class Edits(Protocol):
@@ -113,11 +122,17 @@ def require_original(twin: ProseDocument, originals: Sequence[ProseDocument]) ->
 class DocumentHarvester(Harvester):
     """Also takes OpenAPI documents. Their places get paths of their own, since the model lacks some of them."""
 
-    def __init__(self, api: Api, messages: Sequence[Message], context: Context) -> None:
+    def __init__(
+        self, api: Api, messages: Sequence[Message], context: Context, kinds: Mapping[tuple[str, ...], English]
+    ) -> None:
+        """`kinds` has the descriptions in the project's CRDs by their `PageText.trail`, if those are exported."""
         super().__init__(api, messages, context)
+        self._kinds = kinds
+        self._registered: dict[MessagePath | None, English] = {}
         self._messages_by_key = {message.key: message for message in messages}
         self._is_reading_document = False
         self._edits: Edits | None = None
+        self._headings = HeadingLinks()
         self._commonmark_paths: set[MessagePath] = set()
         self._written: dict[MessagePath | None, list[Block]] = {}
         """The blocks that Apiglot wrote at each edited place of the current document."""
@@ -176,9 +191,14 @@ class DocumentHarvester(Harvester):
         missing = [place.label for place in _list_texts(current, source_locale) if _position(place) not in covered]
         if edits:
             orphans, missing = [place for place in orphans if edits.read(place)], []
+        else:
+            # What the original lacks is not left untranslated; it is new.
+            known_places = chain.from_iterable(successors.values()) if original else _list_texts(current, source_locale)
+            for position in english.keys() & map(_position, known_places):
+                self.seen.update(english[position].list_spots())
         texts += [PageText(label=place.label, path=None, text=place.text) for place in orphans]
 
-        self._is_reading_document, self._edits = True, edits
+        self._is_reading_document, self._edits, self._headings = True, edits, _pair_headings(pairing.places)
         self.add_page(twin.root.file.document.name, texts)
         self._is_reading_document, self._written = False, {}
         self._pages[-1] = replace(self._pages[-1], missing=tuple(missing), drift=tuple(drift), is_document=True)
@@ -186,6 +206,7 @@ class DocumentHarvester(Harvester):
     def _register(self, place: Place, english: English, syntax: Syntax) -> MessagePath:
         """Give a place a path under which the base class finds its English and its messages."""
         path = MessagePath(owner=place.file.document.name, part=place.label)
+        self._registered[path] = english
         self._shown_english[path] = self._full_english[path] = english.text
         if syntax == "commonmark":
             self._commonmark_paths.add(path)
@@ -194,6 +215,27 @@ class DocumentHarvester(Harvester):
             if message := self._messages_by_key.get((context, pattern)):
                 self._messages[path.at(number)] = message
         return path
+
+    def _mark_as_seen(self, texts: Sequence[PageText]) -> None:
+        if self._is_reading_document:
+            return
+        super()._mark_as_seen(texts)
+        roots = {text.trail[0] for text in texts if text.trail}
+        for trail, english in self._kinds.items() if roots else ():
+            if trail[0] in roots:
+                self.seen.update(english.list_spots())
+
+    def _list_spots(self, description: PageText) -> list[Spot]:
+        if english := self._registered.get(description.path):
+            return english.list_spots()
+        spots = super()._list_spots(description)
+        english = self._kinds.get(description.trail)
+        if english is None or description.path is None:
+            return spots
+        # The CRD can have boilerplate that the message omits.
+        msgids = list_msgids(self._shown_english.get(description.path, ""))
+        known, pairs = set(english.list_spots()), zip(list_spots(english.path, msgids), spots, strict=True)
+        return [in_source if in_source in known else in_model for in_source, in_model in pairs]
 
     def _match(self, description: PageText, paths_with_same_text: set[MessagePath]) -> Outcome:
         outcome = super()._match(description, paths_with_same_text)
@@ -205,9 +247,9 @@ class DocumentHarvester(Harvester):
 
         english = self._full_english[description.path]
         text, original = copy_syntax(english, description.text), copy_syntax(english, description.english)
-        candidates = [_verify_exactly(candidate, original) for candidate in outcome.found]
+        candidates = list(_verify_exactly(outcome.found, original))
         if description.path in self._commonmark_paths:
-            candidates = [replace(each, msgstr=unescape_markup(each.msgstr, english)) for each in candidates]
+            candidates = [self._read_markup(candidate, english) for candidate in candidates]
         # The same sequence of paragraphs, items and cells leaves nothing to align.
         if _list_kinds(text) == _list_kinds(original or english):
             candidates = [
@@ -216,6 +258,11 @@ class DocumentHarvester(Harvester):
         if self._edits:
             candidates = list(filter(self._edits.is_new, candidates))
         return replace(outcome, found=tuple(candidates))
+
+    def _read_markup(self, candidate: Candidate, english: str) -> Candidate:
+        """Undo what an export does to a translation: its escapes, and its links to translated headings."""
+        _, msgid = candidate.key
+        return replace(candidate, msgstr=self._headings.restore(unescape_markup(candidate.msgstr, english), msgid))
 
     def _select_new_text(self, description: PageText) -> str:
         written = {block.text for block in self._written.get(description.path, ())}
@@ -257,6 +304,19 @@ def _list_written(edits: Edits, place: Place, english: English) -> list[Block]:
     return list(map(Block, _list_kinds(english.text), edits.list_published(english)))
 
 
+def _pair_headings(places: Iterable[tuple[Place, Place]]) -> HeadingLinks:
+    """Return the headings of a translated document, with those of its original as their counterparts."""
+    headings = HeadingLinks()
+    for source, translation in places:
+        if (tag := find_heading_scope(source)) is not None:
+            blocks, translated = (split_blocks(CommonMark(place.text)) for place in (source, translation))
+            if any(block.text.startswith("#") for block in blocks):
+                pairs = zip(align(blocks, translated), blocks, strict=True)
+                texts = [(aligned.text, block.text) for aligned, block in pairs]
+                headings.add(texts, (find_heading_scope(translation) or "", tag))
+    return headings
+
+
 def _list_kinds(description: str) -> list[str]:
     return [block.kind for block in split_blocks(description)]
 
@@ -294,12 +354,14 @@ def _find_successors(
     return successors
 
 
-def _verify_exactly(candidate: Candidate, original: str) -> Candidate:
+def _verify_exactly(candidates: Iterable[Candidate], original: str) -> Iterator[Candidate]:
     """Treat any change of the English as one. Pages are compared more loosely, because they lose punctuation."""
-    _, msgid = candidate.key
     blocks = [block.text for block in split_blocks(original)]
-    patterns = [match[0] for match in map(match_pattern, blocks) if match]
-    if not candidate.verified or msgid in blocks or msgid in patterns:
-        return candidate
-    previous = next((text for text in blocks if fingerprint(text) == fingerprint(msgid)), " ".join(blocks))
-    return replace(candidate, verified=False, previous=previous)
+    msgids = {*blocks, *list_msgids(original)}
+    similar = {fingerprint(text): text for text in reversed(blocks)}
+    for candidate in candidates:
+        _, msgid = candidate.key
+        if not candidate.verified or msgid in msgids:
+            yield candidate
+        else:
+            yield replace(candidate, verified=False, previous=similar.get(fingerprint(msgid)) or " ".join(blocks))

@@ -66,27 +66,31 @@ def _read_crd(translated: dict[str, Any], file: str, definition: Any, index: Api
         name = str(_mapping(version).get("name", ""))
         root = index.find_custom_resource(str(spec.get("group", "")), name, str(plural))
         schema = _mapping(_mapping(_mapping(version).get("schema")).get("openAPIV3Schema"))
+        trail = (root.name,) if root else ()
         if text := _description(schema):
-            yield PageText(label=f"{plural} {name}", path=Path(owner=root.name) if root else None, text=text)
-        yield from _read_properties(schema, root, "", index)
+            path = Path(owner=root.name) if root else None
+            yield PageText(label=f"{plural} {name}", path=path, text=text, trail=trail)
+        yield from _read_properties(schema, root, "", index, trail)
 
 
 def _read_properties(
-    schema: dict[str, Any], root: Definition | None, parent: str, index: ApiIndex
+    schema: dict[str, Any], root: Definition | None, parent: str, index: ApiIndex, trail: tuple[str, ...]
 ) -> Iterator[PageText]:
     for name, value in _mapping(schema.get("properties")).items():
         field = _mapping(value)
         dotted = f"{parent}.{name}".strip(".")
         found = index.find_field(root, dotted) if root else None
         path = found[0] if found else None
+        own = (*trail, "properties", str(name))
         if text := _description(field):
-            yield PageText(label=dotted, path=path, text=text)
-        inner = _mapping(field.get("items")) or _mapping(field.get("additionalProperties"))
+            yield PageText(label=dotted, path=path, text=text, trail=own)
+        key = "items" if _mapping(field.get("items")) else "additionalProperties"
+        inner = _mapping(field.get(key))
         if text := _description(inner):
             part = Path(owner=path.owner, field=path.field, part="items") if path else None
-            yield PageText(label=f"{dotted}, each item", path=part, text=text)
-        for each in (field, inner):
-            yield from _read_properties(each, root, dotted, index)
+            yield PageText(label=f"{dotted}, each item", path=part, text=text, trail=(*own, key))
+        yield from _read_properties(field, root, dotted, index, own)
+        yield from _read_properties(inner, root, dotted, index, (*own, key))
 
 
 def _description(schema: dict[str, Any]) -> str:

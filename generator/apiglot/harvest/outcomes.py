@@ -17,8 +17,9 @@ from apiglot.i18n.checks.formatting import apply_safe_fixes
 from apiglot.i18n.checks.length import LengthLimits
 from apiglot.i18n.checks.locale import check_translation
 from apiglot.i18n.checks.pair import MaskedText, Pair
+from apiglot.i18n.contexts import Spot, list_spots
 from apiglot.i18n.entries import Entry, MessageKey
-from apiglot.i18n.messages import Message, match_pattern
+from apiglot.i18n.messages import Message, list_msgids, match_pattern
 from apiglot.i18n.texts import Path, find_untrimmed_descriptions, iter_descriptions
 from apiglot.model.api import Api
 
@@ -47,9 +48,14 @@ _Translation = tuple[MessageKey, str]
 
 
 class Harvester:
-    """Collect the pages of one locale with `add_page`, then check them together with `finish`."""
+    """Collect the pages of one locale with `add_page`, then check them together with `finish`.
+
+    Attributes:
+        seen: The blocks that the pages have or should have, translated or not.
+    """
 
     def __init__(self, api: Api, messages: Iterable[Message], context: Context) -> None:
+        self.seen: set[Spot] = set()
         self._shown_english = {description.path: description.text for description in iter_descriptions(api)}
         self._full_english = self._shown_english | find_untrimmed_descriptions(api)
         """The descriptions with the boilerplate that Apiglot's pages omit, but other pages have."""
@@ -72,12 +78,12 @@ class Harvester:
             texts: The descriptions that were read from it.
             problem: A remark on the page as a whole, which its report repeats.
         """
-        repetitions: dict[tuple[Path | str, str], list[PageText]] = {}
+        repetitions: dict[tuple[object, str], list[PageText]] = {}
         paths_by_text: dict[str, set[Path]] = {}
         for description in texts:
             if not description.text or self._is_untranslated_name(description):
                 continue
-            place = description.path or description.label
+            place = description.trail or description.path or description.label
             repetitions.setdefault((place, description.text), []).append(description)
             paths = paths_by_text.setdefault(description.text, set())
             if description.path:
@@ -90,12 +96,22 @@ class Harvester:
             candidates = [replace(candidate, page=page, count=len(copies)) for candidate in outcome.found]
             outcomes.append(replace(outcome, found=tuple(candidates)))
 
-        missing = tuple(map(_format_path, self._find_missing(texts)))
+        missing_paths = list(self._find_missing(texts))
+        self._mark_as_seen([*texts, *(PageText(label="", path=path, text="") for path in missing_paths)])
+        missing = tuple(map(_format_path, missing_paths))
         self._pages.append(PageReport(page=page, texts=tuple(outcomes), missing=missing, problem=problem))
 
     def _is_untranslated_name(self, description: PageText) -> bool:
         message = self._messages.get(description.path.at(1)) if description.path else None
         return message is not None and message.is_optional and description.text == message.msgid
+
+    def _mark_as_seen(self, texts: Sequence[PageText]) -> None:
+        for description in texts:
+            self.seen.update(self._list_spots(description))
+
+    def _list_spots(self, description: PageText) -> list[Spot]:
+        path = description.path
+        return list_spots(path, list_msgids(self._shown_english.get(path, ""))) if path else []
 
     def finish(self) -> tuple[PageReport, ...]:
         """Run the translation checks, with length limits learned from all pages, and return the reports."""
@@ -168,6 +184,7 @@ class Harvester:
 
         placement_doubt = self._check_placement(description.text, path, paths_with_same_text)
         matches = self._match_blocks(description, path)
+        spots = self._list_spots(description)
         candidates = []
         message_count = 0
         for block_number, match in enumerate(matches, 1):
@@ -177,7 +194,7 @@ class Harvester:
             message_count += 1
             if match.translation and not _is_english_prose(match.translation, match.english):
                 placed = match._replace(doubt=placement_doubt, is_too_long=False) if placement_doubt else match
-                candidates.append(self._create_candidate(message, placed))
+                candidates.append(replace(self._create_candidate(message, placed), spot=spots[block_number - 1]))
 
         untranslated = message_count - len(candidates)
         if untranslated:

@@ -63,7 +63,16 @@ def _record_path(locales_folder: str, locale: str) -> str:
 
 def _parse_record(content: bytes, where: str) -> dict[str, str]:
     """Skip lines that are no entry, so that the conflict markers of a merge leave the pages of both branches."""
+    return dict(_LINE.findall(decode_record(content, where, FORMAT)))
+
+
+def decode_record(content: bytes, where: str, known_format: int) -> str:
+    """Return the text of a record whose first line ends with its format.
+
+    Raises:
+        CatalogError: That format is newer than the known one.
+    """
     text = content.decode("utf-8-sig", errors="replace")
-    if (header := _FORMAT.search(text)) and int(header[1]) > FORMAT:
+    if (header := _FORMAT.search(text)) and int(header[1]) > known_format:
         raise CatalogError("was written by a newer release; upgrade Apiglot", where=where)
-    return dict(_LINE.findall(text))
+    return text

@@ -6,6 +6,7 @@ from collections import Counter
 from collections.abc import Sequence
 from typing import Literal, get_args
 
+from apiglot.i18n.contexts import Spot
 from apiglot.i18n.entries import MessageKey
 from apiglot.record import Record
 
@@ -18,6 +19,8 @@ class Candidate(Record, frozen=True, kw_only=True):
 
     key: MessageKey
     msgstr: str
+    spot: Spot = Spot("", "")
+    """The block that it translates."""
     page: str = ""
     count: int = 1
     """How often the page has it."""
@@ -95,6 +98,8 @@ class Harvest(Record, frozen=True, kw_only=True):
     """The number of messages from these pages that still need a review despite that request."""
     skipped: int = 0
     """The number of generated pages that were not read."""
+    divided: int = 0
+    """The number of messages that were divided, because their places have different translations."""
     unused_edits: tuple[str, ...] = ()
     """The descriptions that differ from the catalogs, on pages that changed since their harvest: `page: label`."""
 

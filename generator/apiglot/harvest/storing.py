@@ -14,7 +14,11 @@ from apiglot.i18n.proposals import add_proposal, proposal_note, takes_proposal
 
 def rank_candidates(pages: Iterable[PageReport]) -> dict[MessageKey, list[Candidate]]:
     """Return the distinct translations of each message: usable ones first, then verified, then more frequent ones."""
-    candidates = [candidate for page in pages for text in page.texts for candidate in text.found]
+    return rank_candidates_of([candidate for page in pages for text in page.texts for candidate in text.found])
+
+
+def rank_candidates_of(candidates: Sequence[Candidate]) -> dict[MessageKey, list[Candidate]]:
+    """Return the same for some candidates."""
     counts: Counter[tuple[MessageKey, str]] = Counter()
     for each in candidates:
         counts[each.key, each.msgstr] += each.count

@@ -18,6 +18,11 @@ def is_cosmetic_change(old: str, new: str, field: str = "") -> bool:
     return _normalize(old, field) == _normalize(new, field)
 
 
+def normalize_wording(text: str) -> str:
+    """Return a text without its case, spacing and final punctuation."""
+    return _normalize(text, "")
+
+
 def changes_literal(old: str, new: str) -> bool:
     """Return whether two texts differ in what they quote: code, a value or a URL."""
     return _list_literals(old) != _list_literals(new)

@@ -64,7 +64,8 @@ KNOWN_SENTENCE = "Known sentence: "
 CONTINUES_VALUE = (
     "Continues the value, which pages show first. A colon comes between them unless this starts in lower case."
 )
-HINTS = (CONTINUES_VALUE, HAS_BUILT_IN, HAS_SHARED, BUILT_IN_TEXT, KNOWN_SENTENCE)
+SEVERAL_ENTRIES = "Harvested in several ways or in part, so each entry of this text is only for some places."
+HINTS = (CONTINUES_VALUE, SEVERAL_ENTRIES, HAS_BUILT_IN, HAS_SHARED, BUILT_IN_TEXT, KNOWN_SENTENCE)
 UNUSED_LABEL = "Unused: this site does not show this label."
 """The first line of the extracted comment of a UI string that needs no translation for now."""
 

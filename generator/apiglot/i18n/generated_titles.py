@@ -28,7 +28,7 @@ def repeats_type_name(title: str, name: str) -> bool:
     If two models have one name, their schemas have the module too: `app__v1__Bike`.
     """
     spelled, name = _NOT_IN_NAME.sub("_", title), _MODE.sub("", name)
-    return title == name or (" " not in title.replace(", ", ",") and f"__{name}".endswith(f"__{spelled}"))
+    return str(title) == name or (" " not in title.replace(", ", ",") and f"__{name}".endswith(f"__{spelled}"))
 
 
 def repeats_operation_id(title: str, operation_id: str) -> bool:

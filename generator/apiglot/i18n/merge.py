@@ -29,6 +29,7 @@ from apiglot.i18n.archive import (
 )
 from apiglot.i18n.built_in_review import make_copy
 from apiglot.i18n.catalogs import Layout, message_flags
+from apiglot.i18n.contexts import HARVESTED
 from apiglot.i18n.cosmetic import carry_translation
 from apiglot.i18n.entries import (
     DELETED_DRAFT,
@@ -46,10 +47,18 @@ from apiglot.i18n.late_files import find_late_predecessors
 from apiglot.i18n.messages import Message
 from apiglot.i18n.plurals import plural_rule
 from apiglot.i18n.predecessors import Predecessor, find_predecessors
-from apiglot.i18n.provenance import carry_record, is_unedited_machine_draft, mark_outdated, restore_original
+from apiglot.i18n.provenance import (
+    carry_record,
+    is_unedited_machine_draft,
+    mark_outdated,
+    record_text,
+    restore_original,
+)
 from apiglot.i18n.supplied import clear_supplied, has_own_text, is_unedited_copy
 from apiglot.i18n.texts import ARCHIVE
 from apiglot.record import Record
+
+_FOR_OTHER_PLACES = f"{DOUBTFUL}this was the translation for only some places with this text."
 
 EarlierText = Callable[[str, MessageKey, MessageKey], str]
 """Takes a locale, a message and the one that it replaced. Returns the built-in translation of the latter, or an empty
@@ -278,7 +287,12 @@ class _LocaleMerge:
             if msgstr is not None:
                 previous = message.msgid if entry.previous == entry.msgid else entry.previous
                 carried = carry_record(entry, replace(entry, msgid=message.msgid, msgstr=msgstr, previous=previous))
-                self._inherit(message, entry.key, carried, "carried")
+                if entry.translated and entry.msgctxt.startswith(HARVESTED) and entry.msgctxt != message.msgctxt:
+                    # It was harvested for some places only, and the new message can have others.
+                    doubted = record_text(carried.as_fuzzy(), message.msgid, "person").with_notes(_FOR_OTHER_PLACES)
+                    self._inherit(message, entry.key, doubted, "fuzzy")
+                else:
+                    self._inherit(message, entry.key, carried, "carried")
                 return True
         if not candidates:
             return self._inherit_built_in(message)

@@ -1,6 +1,6 @@
 """Extract messages from the API, the templates and the Python modules.
 
-Identical texts share one message, unless the `split` setting gives a path its own msgctxt. Texts that differ only in a
+Identical texts share one message, unless a place has its own msgctxt (contexts.py). Texts that differ only in a
 name share a message with a placeholder (PATTERNS; `a {kind}` also matches `an {kind}`). grammar.py fills placeholders,
 because gettext's formatting would read any % in a description as a directive.
 """
@@ -9,22 +9,23 @@ from __future__ import annotations
 
 import io
 import re
-from collections.abc import Iterable, Iterator, Mapping
+from collections.abc import Iterable, Iterator, Mapping, Sequence
 from functools import cache, lru_cache
-from types import MappingProxyType
 from typing import Any
 
 from jinja2 import TemplateError, TemplateSyntaxError
 from msgspec.structs import replace
 
 from apiglot.errors import RenderError
-from apiglot.i18n.entries import CONTINUES_VALUE
+from apiglot.i18n.contexts import HARVESTED, Contexts, Splits
+from apiglot.i18n.entries import CONTINUES_VALUE, SEVERAL_ENTRIES
 from apiglot.i18n.grammar import PLACEHOLDER
 from apiglot.i18n.po import MessageKey
-from apiglot.i18n.texts import UI, Described, Path, TextPlace, iter_descriptions
+from apiglot.i18n.texts import UI, Described, Path, TextPlace, iter_descriptions, iter_parameter_uses
 from apiglot.model.api import Api
 from apiglot.record import Record
 from apiglot.text.blocks import iter_translatable
+from apiglot.text.contexts import add_contexts, read_contexts
 from apiglot.text.description import parse_description
 from apiglot.text.inline import rewrite_urls
 from apiglot.text.link_titles import LinkTitle, iter_link_titles
@@ -74,19 +75,61 @@ class Message(Record, frozen=True, kw_only=True):
         return self.locales is None or locale in self.locales
 
 
-def extract_api_messages(api: Api, splits: Splits = MappingProxyType({})) -> tuple[Message, ...]:
+def extract_api_messages(api: Api, contexts: Contexts | None = None) -> tuple[Message, ...]:
     """Return each distinct text of the API in page order: types, then parameters, then operations."""
-    return extract_messages(iter_descriptions(api), splits)
+    return extract_messages(iter_placed_descriptions(api, contexts) if contexts else iter_descriptions(api))
 
 
-def extract_messages(descriptions: Iterable[Described], splits: Splits = MappingProxyType({})) -> tuple[Message, ...]:
+def iter_placed_descriptions(api: Api, contexts: Contexts, *, every_use: bool = False) -> Iterator[Described]:
+    """Yield the texts of an API with their contexts.
+
+    A parameter's text has the path of its use in a REST operation if it has a context there, or with `every_use`.
+    """
+    uses: dict[Path, list[tuple[Described, Path]]] = {}
+    for described, use in iter_parameter_uses(api) if every_use or contexts.harvested else ():
+        uses.setdefault(described.path, []).append((described, use))
+
+    for described in iter_descriptions(api):
+        path, msgids = described.path, list_msgids(described.text)
+        own = [each for each in uses.get(path, ()) if every_use or any(contexts.list_harvested(each[1:], msgids))]
+        if not own or len(own) < len(uses[path]):
+            yield described._replace(text=add_contexts(described.text, contexts.list_for(path, msgids)))
+        for used, use in own:
+            yield used._replace(text=add_contexts(used.text, contexts.list_for(path, msgids, use)), path=use)
+
+
+def list_msgids(description: str) -> list[str]:
+    """Return the msgid of each block of a description."""
+    return [find_msgid(text) for _, text in _label_blocks(description)]
+
+
+def find_msgid(text: str) -> str:
+    """Return the msgid of a block: its text, or the pattern that it matches."""
+    match = match_pattern(text)
+    return match[0] if match else text
+
+
+def extract_messages(descriptions: Iterable[Described]) -> tuple[Message, ...]:
     """Return a message for each distinct block of some descriptions, in their order."""
     found: dict[MessageKey, list[Described]] = {}
     for described in descriptions:
-        for text in _iter_blocks(described):
-            match = match_pattern(text.text)
-            found.setdefault((find_context(splits, text.path), match[0] if match else text.text), []).append(text)
+        contexts = read_contexts(described.text)
+        for index, text in enumerate(_iter_blocks(described)):
+            found.setdefault((contexts[index] if contexts else "", find_msgid(text.text)), []).append(text)
     return tuple(_make_api_message(key, texts) for key, texts in found.items())
+
+
+def explain_harvested_contexts(messages: Sequence[Message]) -> tuple[Message, ...]:
+    """Return the messages, with a hint on those whose text `harvest` has given several entries."""
+    divided = {message.msgid for message in messages if message.msgctxt.startswith(HARVESTED)}
+    explained = []
+    for message in messages:
+        # A message that was read back from a POT file has the hint already.
+        comment = message.comment.removesuffix(f"\n{SEVERAL_ENTRIES}")
+        explained.append(
+            replace(message, comment=f"{comment}\n{SEVERAL_ENTRIES}") if message.msgid in divided else message
+        )
+    return tuple(explained)
 
 
 def _make_api_message(key: MessageKey, texts: list[Described]) -> Message:
@@ -127,36 +170,11 @@ def _label_blocks(description: str) -> tuple[tuple[str, str], ...]:
     return tuple(found)
 
 
-Splits = Mapping[str, str]
-"""The `split` setting: the msgctxt of a block, or of a whole description, by its path."""
-
-
-def find_context(splits: Splits, path: Path) -> str:
-    """Return the msgctxt of a block. A rule for the block overrides one for the whole description."""
-    reference = str(path) if splits else ""
-    return splits.get(reference) or splits.get(reference.rpartition(":")[0], "")
-
-
-def _iter_splittable_blocks(api: Api) -> Iterator[Described]:
-    """Yield the blocks that `split` can address: those of fields and parameters."""
-    for described in iter_descriptions(api):
-        where = described.path
-        if not where.part and (where.field or where.owner.startswith("parameters/")):
-            yield from _iter_blocks(described)
-
-
-def split_texts(api: Api, splits: Splits) -> Mapping[tuple[str, str], Splits]:
-    """Map (definition, field) or (`parameters/<key>`, "") to the msgctxt of each text that has one."""
-    found: dict[tuple[str, str], dict[str, str]] = {}
-    for text in _iter_splittable_blocks(api) if splits else ():
-        if context := find_context(splits, text.path):
-            found.setdefault((text.path.owner, text.path.field), {})[text.text] = context
-    return found
-
-
 def unused_splits(api: Api, splits: Splits) -> tuple[str, ...]:
-    """Return the sorted paths in `split` that match no text."""
-    blocks = {str(text.path) for text in _iter_splittable_blocks(api)} if splits else set()
+    """Return the sorted paths in `message_contexts` that match no text."""
+    blocks: set[str] = set()
+    for described in iter_descriptions(api) if splits else ():
+        blocks.update(str(text.path) for text in _iter_blocks(described))
     return tuple(sorted(splits.keys() - blocks - {block.rpartition(":")[0] for block in blocks}))
 
 

@@ -16,9 +16,10 @@ from apiglot.config import FILE_NAME, load_config
 from apiglot.errors import CatalogError, ConfigError
 from apiglot.i18n.attribution import Attribution, read_attributions
 from apiglot.i18n.catalogs import Catalogs
+from apiglot.i18n.contexts import Splits
 from apiglot.i18n.entries import Catalog, MessageKey
 from apiglot.i18n.formats import FORMAT_HEADER
-from apiglot.i18n.messages import Message, Splits
+from apiglot.i18n.messages import Message
 from apiglot.i18n.migrations.msgids import migrate_catalogs
 from apiglot.i18n.passages import Match, describe_case, digest_text, find_translation
 from apiglot.i18n.po import read_po

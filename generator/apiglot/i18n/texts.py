@@ -80,6 +80,29 @@ def collect_rest_owners(api: Api) -> set[str]:
     return owners
 
 
+def iter_parameter_use(parameter: Parameter, operation: Operation) -> Iterator[tuple[Described, Path]]:
+    """Yield each text of a parameter, with the path that it has in one of the operations that use it."""
+    use = Path(owner=f"operations/{operation.id}", part=f"parameter.{parameter.location}.{parameter.name}")
+    for each in _iter_parameter_texts(parameter, _PARAMETERS):
+        if each.text:
+            labelled = each._replace(label=f"{operation.request}, {each.label}")
+            yield labelled, _append_part(use, each.path.part) if each.path.part else use
+
+
+def iter_parameter_uses(api: Api) -> Iterator[tuple[Described, Path]]:
+    """Yield the results of `iter_parameter_use` for all REST operations, whose pages show each use in full."""
+    parameters = {parameter.key: parameter for parameter in api.parameters}
+    for operation in api.discovery:
+        for key in operation.parameters if operation.is_rest else ():
+            yield from iter_parameter_use(parameters[key], operation)
+
+
+def is_tag_title(path: Path) -> bool:
+    """Return whether a path is that of the title of a tag, or of a group of tags."""
+    is_title = path.part.startswith("tag-group.") or (path.part.startswith("tag.") and path.part.endswith(".title"))
+    return is_title and path.owner.startswith("sources/")
+
+
 def _iter_api_texts(api: Api) -> Iterator[Described]:
     places = TextPlaces(api)
     for page in api.pages():
@@ -160,7 +183,7 @@ def _iter_definition_texts(definition: Definition, place: TextPlace, prefix: str
 
 
 def _has_generated_title(definition: Definition) -> bool:
-    title = definition.title
+    title = str(definition.title)
     if not title:
         return False
     if not definition.heading:
@@ -269,12 +292,15 @@ class TextPlace(Record, frozen=True, kw_only=True):
         return CORE if groups == {CORE} else COMMON
 
 
+_PARAMETERS = TextPlace(domain=COMMON, file=f"{_MODEL}/parameters.yaml")
+
+
 class TextPlaces:
     """The places of an API's pages; model files are named relative to the project."""
 
     def __init__(self, api: Api) -> None:
         self._stems = Stems(api)
-        self.parameters = TextPlace(domain=COMMON, file=f"{_MODEL}/parameters.yaml")
+        self.parameters = _PARAMETERS
         self.sources = TextPlace(domain=COMMON, file=f"{_MODEL}/api.yaml")
         self.discovery = TextPlace(domain=COMMON, file=f"{_MODEL}/discovery.yaml")
 

@@ -13,6 +13,7 @@ import msgspec
 
 from apiglot.model.api import Api, Definition, Field, Operation
 from apiglot.record import Record
+from apiglot.text.contexts import add_contexts, read_contexts
 from apiglot.text.description import strip_internal_notes
 
 _TEXTS = frozenset({"title", "description", "message", "deprecation_warning"})
@@ -60,10 +61,12 @@ def trim_field_description(field: Field, owner: Definition) -> str:
     if field.name != "metadata":
         return field.description
     rest = _METADATA.sub("", field.description, count=1)
-    return _CONVENTIONS.sub("", rest).strip()
+    return add_contexts(_CONVENTIONS.sub("", rest).strip(), read_contexts(field.description))
 
 
 def trim_operation_description(operation: Operation) -> str:
     """Return the description of a Kubernetes operation without a first sentence that repeats its title."""
     said = _TITLE.match(operation.description) if operation.action else None
-    return operation.description[said.end() :] if said else operation.description
+    if not said:
+        return operation.description
+    return add_contexts(operation.description[said.end() :], read_contexts(operation.description))

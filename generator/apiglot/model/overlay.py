@@ -38,6 +38,8 @@ from apiglot.model.yaml_reader import escape_pointer, parse_yaml
 from apiglot.model.yaml_records import ConversionError, convert_data, locate_error
 from apiglot.record import Record
 
+HARVESTED_CONTEXTS = "overlay/harvested.yaml"
+"""The file in the model folder in which `apiglot harvest` lists message contexts."""
 FOLDER = "overlay/"
 
 
@@ -107,7 +109,7 @@ def load_overlays(texts: Mapping[str, str], *, folder: str = "model") -> tuple[O
     """
     overlays: dict[str, Overlay] = {}
     for path, text in sorted(texts.items()):
-        if not path.startswith(FOLDER) or path == adoption.IN_MODEL:
+        if not path.startswith(FOLDER) or path in (adoption.IN_MODEL, HARVESTED_CONTEXTS):
             continue
         where = f"{folder}/{path}" if folder else path
         page, _, extension = path.removeprefix(FOLDER).rpartition(".")

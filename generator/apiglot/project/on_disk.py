@@ -484,7 +484,9 @@ class Project(ProjectState):
             return plan, result
 
         with self.writing():
-            written = retry_if_changed(write_catalogs, self.languages.reload_catalogs)
+            written = retry_if_changed(write_catalogs, self._forget_model)
+        if written[1].divided:
+            self._forget_model()
         self.languages.reload_catalogs()
         return written
 

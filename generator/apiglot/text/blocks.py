@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import re
-from collections.abc import Callable, Iterator, Mapping
+from collections.abc import Callable, Iterable, Iterator
 from typing import Any, Literal
 
 from msgspec.structs import replace
@@ -177,9 +177,14 @@ def iter_texts(blocks: tuple[Block, ...]) -> Iterator[str]:
     return (each.text for _, each in iter_translatable(blocks))
 
 
-def with_contexts(blocks: tuple[Block, ...], contexts: Mapping[str, str]) -> tuple[Block, ...]:
-    """Return the blocks with a msgctxt on each text that `contexts` lists."""
-    return map_texts(blocks, lambda each: replace(each, context=contexts.get(each.text, "")))
+def with_contexts(blocks: tuple[Block, ...], contexts: Iterable[str]) -> tuple[Block, ...]:
+    """Return the blocks with a msgctxt on each text, in the order of `iter_texts`."""
+    remaining = iter(contexts)
+
+    def attach(node: Paragraph | Item | EnumValue) -> Paragraph | Item | EnumValue:
+        return replace(node, context=next(remaining, "")) if node.text or isinstance(node, Paragraph) else node
+
+    return map_texts(blocks, attach)
 
 
 def map_texts(blocks: tuple[Block, ...], change: Callable[[Any], Any]) -> tuple[Block, ...]:

@@ -5,9 +5,12 @@ from __future__ import annotations
 import re
 from functools import lru_cache
 
+from msgspec.structs import replace
+
 from apiglot.record import Record
-from apiglot.text.blocks import Block
+from apiglot.text.blocks import Block, with_contexts
 from apiglot.text.commonmark import CommonMark
+from apiglot.text.contexts import drop_contexts, read_contexts
 from apiglot.text.go_comments import parse_go_comment
 from apiglot.text.lines import normalize_text, split_internal_lines
 
@@ -35,6 +38,9 @@ def strip_internal_notes(description: str) -> str:
 @lru_cache(maxsize=32_768, typed=True)
 def parse_description(description: str) -> Description:
     """Return the blocks of a description, by its syntax. The text of each block is a msgid."""
+    if contexts := read_contexts(description):
+        parsed = parse_description(drop_contexts(description))
+        return replace(parsed, blocks=with_contexts(parsed.blocks, contexts))
     text = normalize_text(description).strip(" \n")
     if not text:
         return Description()

@@ -24,6 +24,7 @@ from apiglot.i18n.messages import (
     PATTERNS,
     Message,
     combine_messages,
+    explain_harvested_contexts,
     extract_api_messages,
     extract_group_titles,
     extract_link_titles,
@@ -375,7 +376,7 @@ class Languages:
         by_key = {message.key: message for message in (*self.api_messages, *self._source_texts)}
         if _ADDED_LABEL in by_key and _drop_rest_texts([by_key[_ADDED_LABEL]], self._project.visible.api):
             del by_key[_ADDED_LABEL]
-        return self._address(by_key.values())
+        return self._address(explain_harvested_contexts(list(by_key.values())))
 
     @cached_property
     def _own_titles(self) -> tuple[Message, ...]:
@@ -403,7 +404,7 @@ class Languages:
     @cached_property
     def api_messages(self) -> tuple[Message, ...]:
         """The descriptions, in model order."""
-        return extract_api_messages(self._project.visible.api, self._project.config.splits)
+        return extract_api_messages(self._project.visible.api, self._project.contexts)
 
     @cached_property
     def source_prose(self) -> SourceProse:
@@ -449,7 +450,7 @@ class Languages:
 
     def texts(self, api: Api) -> tuple[Message, ...]:
         """Return the messages of another version of the model, without what the project hides."""
-        messages = extract_api_messages(self._project.visible_of(api).api, self._project.config.splits)
+        messages = extract_api_messages(self._project.visible_of(api).api, self._project.contexts)
         return tuple(self._narrow(self._address(messages), {}))
 
     def _built_in_ui(self) -> Iterator[Message]:

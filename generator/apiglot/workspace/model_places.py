@@ -7,7 +7,7 @@ from collections.abc import Iterator, Sequence
 from apiglot.i18n.texts import Path, find_untrimmed_descriptions, iter_descriptions
 from apiglot.model.api import Api, Operation
 from apiglot.model.types import Array, Map, OneOf, Ref, Type
-from apiglot.sources.prose.places import DISPLAY_NAME, REF, Place, ProseDocument, split_request
+from apiglot.sources.prose.places import DISPLAY_NAME, REF, Node, Place, ProseDocument, split_request
 
 
 def index_texts(api: Api) -> dict[Path, str]:
@@ -44,6 +44,17 @@ class ModelPlaces:
         else:
             owner, part = f"sources/{document.root.file.document.source}", _find_source_part([*trail, place.key])
         return [] if part is None else [Path(owner=owner, part=part)]
+
+    def find_column(self, column: Node, document: ProseDocument) -> Iterator[Path]:
+        """Yield the path of the description of a CRD's printer column."""
+        *version, _, name = column.trail
+        if kind := self.locate_in_kind((*version, "schema", "openAPIV3Schema"), document):
+            yield Path(owner=kind[0], part=f"column.{name}")
+
+    def locate_in_kind(self, trail: Sequence[str], document: ProseDocument) -> tuple[str, ...]:
+        """Return the root type of a CRD's version and the steps to a schema inside it, or nothing for another trail."""
+        type_, steps = self._find_start(trail, document) if document.root.kind == "crd" else (None, ())
+        return (type_.name, *steps) if isinstance(type_, Ref) else ()
 
     def _find_operation(self, trail: Sequence[str]) -> tuple[Operation | None, list[str]]:
         """Return the operation that a trail starts with, and the rest of the trail."""

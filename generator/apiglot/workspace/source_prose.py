@@ -11,11 +11,12 @@ from collections.abc import Iterable, Iterator, Mapping
 from functools import cached_property
 from typing import TYPE_CHECKING, NamedTuple
 
+from apiglot.i18n.contexts import find_context
 from apiglot.i18n.entries import Catalog
 from apiglot.i18n.generated_titles import repeats_field_name, repeats_operation_id, repeats_type_name
-from apiglot.i18n.messages import ALSO_IN_API, FLAG, OPTIONAL, Message, extract_messages, find_context
+from apiglot.i18n.messages import ALSO_IN_API, FLAG, OPTIONAL, Message, extract_messages, list_msgids
 from apiglot.i18n.texts import COMMON, UI, Described, Path, TextPlace, parse_reference
-from apiglot.model.syntax import list_rest_sources
+from apiglot.model.syntax import list_rest_sources, mark_commonmark
 from apiglot.sources.documents import Document
 from apiglot.sources.keywords import INTERNAL
 from apiglot.sources.prose.files import FileSet
@@ -23,8 +24,10 @@ from apiglot.sources.prose.places import REF, Place, ProseDocument, Trail, is_lo
 from apiglot.sources.prose.withholding import InternalParts
 from apiglot.text.blocks import iter_texts
 from apiglot.text.commonmark import CommonMark
+from apiglot.text.contexts import add_contexts
 from apiglot.text.description import parse_description
 from apiglot.workspace.model_places import ModelPlaces, index_texts
+from apiglot.workspace.place_links import PlaceLinks, Position
 
 if TYPE_CHECKING:
     from apiglot.workspace.state import ProjectState
@@ -65,6 +68,7 @@ class SourceProse:
         file_set = FileSet(files, project.config.limits)
         self.documents = [ProseDocument(root, file_set, project.config.texts.prose_keys) for root in file_set.roots]
         self._prose: dict[ProseDocument, list[Prose]] = {}
+        self._links: dict[ProseDocument, dict[Position, list[Path]]] = {}
         self._applied: set[Path] = set()
 
     @cached_property
@@ -82,8 +86,47 @@ class SourceProse:
             internal = self.internal_parts.get(document)
             places = document.collect_places(internal.is_removed if internal else None)
             found = (self._read(place, document) for place in places)
-            self._prose[document] = [prose for prose in found if prose.english.strip() or prose.place.text.strip()]
+            texts = [prose for prose in found if prose.english.strip() or prose.place.text.strip()]
+            # The links to the model need all texts of the document.
+            self._prose[document] = texts
+            if self._project.contexts.harvested:
+                self._prose[document] = [self._add_harvested_contexts(prose, document) for prose in texts]
         return self._prose[document]
+
+    def locate(self, prose: Prose, document: ProseDocument) -> Path:
+        """Return the path of a text that does not depend on the model."""
+        has_siblings = self._document_counts[document.root.file.document.source] > 1
+        return prose.build_path((name_document(document),) if has_siblings else ())
+
+    def list_links(self, prose: Prose, document: ProseDocument) -> list[Path]:
+        """Return the texts of the model that a text of a document became."""
+        if document not in self._links:
+            texts = self.list_prose(document)
+            msgids = {(each.place.file, each.place.pointer): list_msgids(each.english) for each in texts}
+            self._links[document] = self._place_links.link(document, msgids)
+        return self._links[document].get((prose.place.file, prose.place.pointer), [])
+
+    def locate_in_kind(self, prose: Prose, document: ProseDocument) -> tuple[str, ...]:
+        """Return the root type and the steps to the schema that a CRD's description is in, or else nothing."""
+        is_schema = (prose.place.owner.kind, prose.place.key) == ("schema", "description")
+        return self._model_places.locate_in_kind(prose.place.owner.trail, document) if is_schema else ()
+
+    def _add_harvested_contexts(self, prose: Prose, document: ProseDocument) -> Prose:
+        contexts, msgids = self._project.contexts, list_msgids(prose.english)
+        if not contexts.has_harvested(msgids):
+            return prose
+        harvested = contexts.list_harvested([self.locate(prose, document), *self.list_links(prose, document)], msgids)
+        combined = tuple(context or other for (context, _), other in zip(prose.list_blocks(), harvested, strict=True))
+        return prose._replace(contexts=combined if any(combined) else ())
+
+    @cached_property
+    def _place_links(self) -> PlaceLinks:
+        whole = mark_commonmark(self._project.api, self._rest_sources)
+        return PlaceLinks(self._model_places, (whole, self._project.visible.api))
+
+    @cached_property
+    def _document_counts(self) -> Counter[str]:
+        return Counter(document.root.file.document.source for document in self.documents)
 
     def list_unplaced_corrections(self) -> list[Path]:
         """Return the texts that overlays change, but that have no place in any source."""
@@ -94,15 +137,15 @@ class SourceProse:
     def extract_other_messages(self, known: Iterable[Message]) -> tuple[Message, ...]:
         """Return the messages of the sources that are not among those of the model, or are optional only there."""
         descriptions = []
-        counts = Counter(document.root.file.document.source for document in self.documents)
         for document in self.documents:
-            prefix = (name_document(document),) if counts[document.root.file.document.source] > 1 else ()
             names = _index_names(document)
             for prose in self.list_prose(document):
-                if not prose.contexts and not is_localized_path(prose.place, self._project.config.source_locale):
+                if not is_localized_path(prose.place, self._project.config.source_locale):
                     place = TextPlace(domain=COMMON, file="model/api.yaml")
-                    path, is_name = prose.build_path(prefix), _is_generated_title(prose, names)
-                    descriptions.append(Described(prose.english, path, place, prose.place.label, is_name))
+                    text, is_name = add_contexts(prose.english, prose.contexts), _is_generated_title(prose, names)
+                    descriptions.append(
+                        Described(text, self.locate(prose, document), place, prose.place.label, is_name)
+                    )
         return drop_known_messages(extract_messages(descriptions), known)
 
     def _read(self, place: Place, document: ProseDocument) -> Prose:
@@ -220,6 +263,7 @@ def iter_recorded_messages(pots: Iterable[Catalog]) -> Iterator[Message]:
                 flags = (FLAG,) if FLAG in entry.flags else ()
                 yield Message(
                     msgid=entry.msgid,
+                    msgctxt=entry.msgctxt,
                     domain=COMMON,
                     comment=entry.comment,
                     paths=paths,

@@ -13,6 +13,7 @@ from apiglot.bundled import bundled_path, is_sample_project
 from apiglot.config import ConfigFile, load_config
 from apiglot.errors import ConfigError
 from apiglot.file_plan import read_tree
+from apiglot.i18n.contexts import Contexts, parse_harvested_contexts
 from apiglot.kubernetes.stages.release import add_recognized_release
 from apiglot.model.adoption import IN_MODEL, Adoption, apply_adoption, parse_adoption
 from apiglot.model.api import Api
@@ -20,7 +21,7 @@ from apiglot.model.boilerplate import strip_internal_texts
 from apiglot.model.files import load_model
 from apiglot.model.hiding import Visible
 from apiglot.model.idioms import resolve_idioms
-from apiglot.model.overlay import Overlay, apply_overlays, follow_renames, load_overlays
+from apiglot.model.overlay import HARVESTED_CONTEXTS, Overlay, apply_overlays, follow_renames, load_overlays
 from apiglot.model.syntax import list_rest_sources, mark_commonmark
 from apiglot.model.withholding import Withheld, withhold_internal
 from apiglot.workspace.abridging import abridge_model
@@ -118,6 +119,16 @@ class ProjectState:
         return parse_adoption(self.read_adoption_text(), self.adoption_name)
 
     @cached_property
+    def contexts(self) -> Contexts:
+        """The message contexts: those of the settings, and those that `harvest` found.
+
+        Raises:
+            ModelError: The file of the latter is invalid.
+        """
+        text, name = self.model_texts.get(HARVESTED_CONTEXTS, ""), f"{self.config.paths.model}/{HARVESTED_CONTEXTS}"
+        return Contexts(self.config.splits, parse_harvested_contexts(text, name))
+
+    @cached_property
     def whole(self) -> Api:
         """The model for validation and schemas: `visible` before anything is hidden, linked or merged."""
         config = self.config
@@ -173,7 +184,8 @@ class ProjectState:
         from apiglot.kubernetes.samples import add_samples  # noqa: PLC0415
 
         shown = self.visible
-        return build_outline(add_samples(shown.api, self.samples), self.config, whole=self.whole, subsets=shown.subsets)
+        api = add_samples(shown.api, self.samples)
+        return build_outline(api, self.config, whole=self.whole, subsets=shown.subsets, contexts=self.contexts)
 
     @cached_property
     def forwarding_pages(self) -> tuple[ForwardingPage, ...]:

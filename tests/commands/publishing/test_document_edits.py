@@ -413,20 +413,18 @@ def test_a_split_paragraph_is_not_cut_short(harbour):
     assert list_translations() == {SORTED: "Die Liste ist nach dem Namen des Platzes sortiert. Von A bis Z."}
 
 
-def test_different_edits_of_a_shared_text_are_each_quoted_once(run):
+def test_different_edits_of_a_shared_text_each_stay_at_their_place(run):
     start(run, {"openapi.yaml": ENGLISH.replace("The boats were", "The berths were")}, "openapi.{locale}.yaml")
     translate("The berths were found.", "Die Plätze wurden gefunden.")
     run("generate")
     write(Path(), {DOCUMENT: read(DOCUMENT).replace("Plätze", "Liegeplätze", 1).replace("Plätze", "Stege", 1)})
+    edited = read(DOCUMENT)
 
     follow_advice(run)
 
-    entry = find_entry("The berths were found.")
-    assert entry.msgstr == "Die Liegeplätze wurden gefunden."
-    assert sorted(entry.tcomment.splitlines()) == [
-        "Also translated as: Die Plätze wurden gefunden.",
-        "Also translated as: Die Stege wurden gefunden.",
-    ]
+    assert read(DOCUMENT) == edited
+    entries = [entry for entry in polib.pofile("locales/de/LC_MESSAGES/common.po") if entry.msgctxt]
+    assert [entry.tcomment for entry in entries] == ["Also translated as: Die Plätze wurden gefunden."] * 2
 
 
 def test_a_correction_keeps_a_quoted_text_that_starts_like_it(harbour):

@@ -41,7 +41,12 @@ def lay_out_export(project: ProjectState, output: Output) -> ExportLayout:
     # The English pages are made from the whole API, so hiding a kind must not move any type.
     owners = Owners(project.api)
     website = build_website_outline(
-        add_samples(api, project.samples), owners, project.config, whole=project.whole, subsets=project.visible.subsets
+        add_samples(api, project.samples),
+        owners,
+        project.config,
+        whole=project.whole,
+        subsets=project.visible.subsets,
+        contexts=project.contexts,
     )
     layout = WebsiteLayout(api, owners, project.config)
     return ExportLayout(outline=website, locations=layout.locate(website, outline, build_navigation(website)))

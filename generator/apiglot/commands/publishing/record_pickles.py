@@ -19,6 +19,8 @@ _OTHER_NAMES = frozenset(
         ("apiglot.model.types", "Json"),
         ("apiglot.model.types", "parse_type"),
         ("apiglot.text.commonmark", "CommonMark"),
+        ("apiglot.text.contexts", "Contextual"),
+        ("apiglot.text.contexts", "ContextualCommonMark"),
         ("msgspec._core", "UNSET"),
         ("msgspec._utils", "rebuild"),
     }

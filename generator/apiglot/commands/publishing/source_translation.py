@@ -12,9 +12,19 @@ from apiglot.i18n.attribution import Attribution
 from apiglot.i18n.headers import primary_language
 from apiglot.i18n.translations import Localized, Translations
 from apiglot.sources.prose.files import Pointer, SourceFile
-from apiglot.sources.prose.places import DISPLAY_NAME, Node, Place, ProseDocument, is_localized_path, localize_path
+from apiglot.sources.prose.places import (
+    DISPLAY_NAME,
+    Node,
+    Place,
+    ProseDocument,
+    find_heading_scope,
+    is_localized_path,
+    localize_path,
+)
 from apiglot.sources.prose.rewriting import apply_edits
+from apiglot.text.commonmark import CommonMark, copy_syntax
 from apiglot.text.escaping import escape_markup
+from apiglot.text.heading_links import HeadingLinks, list_headings
 from apiglot.text.inserting import Syntax, insert_translations
 from apiglot.text.lines import normalize_text
 from apiglot.text.rendered_markup import SourceMarkup
@@ -48,9 +58,10 @@ class SourceTranslation:
     def _translate_document(self, document: ProseDocument) -> None:
         used: list[Localized] = []
         undeclared_tags: list[dict[str, str]] = []
-        for prose in self._sources.list_prose(document):
+        texts = self._sources.list_prose(document)
+        translated = [self._translate(prose, document.find_syntax(prose.place), used) for prose in texts]
+        for prose, text in zip(texts, _relink_headings(texts, translated), strict=True):
             place = prose.place
-            text = self._translate(prose, document.find_syntax(place), used)
             if place.owner is document.root and place.key.endswith(DISPLAY_NAME):
                 undeclared_tags.append({"name": place.text} | ({DISPLAY_NAME: text} if text != place.text else {}))
             elif text != place.text:
@@ -143,6 +154,17 @@ class SourceTranslation:
                 limit, advice = exceeded[0]
                 name = (root.value.get("metadata") or {}).get("name", "the CRD")
                 yield root.file, f"{name} grows to {after:,} bytes, more than the {limit:,} that {advice}"
+
+
+def _relink_headings(texts: Sequence[Prose], translated: Sequence[str]) -> list[str]:
+    """Return the translated texts of a document, with the addresses that its headings now have in their links."""
+    headings = HeadingLinks()
+    for prose, translation in zip(texts, translated, strict=True):
+        if (tag := find_heading_scope(prose.place)) is not None and translation != prose.english:
+            old, new = (list_headings(copy_syntax(prose.english, text)) for text in (prose.english, translation))
+            headings.add(zip(old, new, strict=True) if len(old) == len(new) else (), (tag, tag))
+    pairs = zip(texts, translated, strict=True)
+    return [headings.translate(text) if isinstance(prose.english, CommonMark) else text for prose, text in pairs]
 
 
 def list_possible_notices(project: ProjectState, locale: str) -> list[str]:

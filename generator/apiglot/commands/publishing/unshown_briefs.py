@@ -52,7 +52,7 @@ def _describe_types(project: ProjectState, locale: str, api: Api, config: Config
     if not api.pages():
         return {}
     translations = project.languages.translations(locale, unshown=api)
-    outline = build_outline(api, config, whole=project.whole)
+    outline = build_outline(api, config, whole=project.whole, contexts=project.contexts)
     return build_briefs(localize(outline, Locale(translations, locale, config.address_links)))
 
 

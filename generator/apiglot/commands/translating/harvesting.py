@@ -8,6 +8,7 @@ from pathlib import Path
 
 from msgspec.structs import replace
 
+from apiglot.commands.translating.separating import Separation
 from apiglot.commands.translating.twins import Twins
 from apiglot.commands.translating.updating import merge_project, plan_catalogs
 from apiglot.errors import ConfigError
@@ -15,6 +16,7 @@ from apiglot.file_plan import Plan, merge_plans, plan_files, read_files
 from apiglot.harvest.api_index import ApiIndex
 from apiglot.harvest.documents import DocumentHarvester
 from apiglot.harvest.files import Page, load_pages
+from apiglot.harvest.readings import Readings
 from apiglot.harvest.record import plan_record, read_harvested
 from apiglot.harvest.results import Candidate, Harvest, PageReport
 from apiglot.harvest.storing import is_stored, mark_kept, rank_candidates, store_candidates
@@ -69,9 +71,9 @@ def plan_harvest(  # noqa: PLR0913 - the last three are options of the command
     languages.require_target(locale)
     credited = read_attributions(project.root, project.config.paths.locales, locale)
     messages = (*languages.messages, *languages.optional_messages)
-    harvester = DocumentHarvester(api, messages, languages.check_context(locale))
     pages, source_pages = tuple(pages), tuple(source_pages)
     twins = Twins(project, locale, pages, source_pages)
+    harvester = DocumentHarvester(api, messages, languages.check_context(locale), twins.index_kinds())
     found = list(load_pages(pages, source_pages, ApiIndex(api), documents=twins.paths))
     loaded = [page for page in found if not _is_skipped(page, project, locale, accept=accept)]
     for page in loaded:
@@ -79,9 +81,14 @@ def plan_harvest(  # noqa: PLR0913 - the last three are options of the command
     found += twins.generated
     documents = twins.add_to(harvester)
     found, loaded = found + documents, loaded + documents
-    reports = harvester.finish()
+
+    readings = Readings(project.root, project.config.paths.locales, locale)
+    separation = Separation(project, locale, merge_project(project), twins)
+    separated = separation.separate(harvester.finish(), harvester.seen, readings.stored)
+    project, merged, reports = separated.project, separated.merged, separated.reports
+    languages = project.languages
+
     candidates = rank_candidates(reports)
-    merged = merge_project(project, languages.list_messages({locale: candidates}))
     filled = {
         catalog.where: catalog.mapped(lambda entry: store_candidates(entry, candidates.get(entry.key, ())))
         for catalog in merged.catalogs
@@ -96,7 +103,11 @@ def plan_harvest(  # noqa: PLR0913 - the last three are options of the command
     earlier = {entry.key: entry for catalog in merged.catalogs if catalog.where in filled for entry in catalog.entries}
     kept = {key: entry for key, entry in earlier.items() if entry.msgstr == entries[key].msgstr}
     unused_edits = tuple(_find_unused_edits(zip(loaded, reports, strict=True), recorded, twins.edited_names, kept))
-    result = Harvest(locale=locale, pages=reports, skipped=len(found) - len(loaded), unused_edits=unused_edits)
+    reports = tuple(map(_explain_refusal, loaded, reports))
+    skipped = len(found) - len(loaded)
+    result = Harvest(
+        locale=locale, pages=reports, skipped=skipped, divided=separated.divided, unused_edits=unused_edits
+    )
     if accept:
         filled, result = _accept_pages(filled, result, languages.check_context(locale))
     changes = plan_catalogs(project, replace(merged, catalogs=tuple(filled.get(c.where, c) for c in merged.catalogs)))
@@ -105,6 +116,7 @@ def plan_harvest(  # noqa: PLR0913 - the last three are options of the command
     }
     replaceable |= twins.list_referenced_files(replaceable)
     changes = merge_plans(changes, plan_record(project.root, project.config.paths.locales, locale, replaceable))
+    changes = merge_plans(changes, separated.plan, readings.plan_adding(separation.partial))
     if candidates and attribution is not None and attribution not in credited:
         credit = _plan_attribution(project, locale, attribution)
         changes = merge_plans(changes, credit)
@@ -171,6 +183,14 @@ def _accept_pages(
 
 def _count_fuzzy(catalogs: Iterable[Catalog]) -> int:
     return sum(entry.fuzzy for catalog in catalogs for entry in catalog.entries)
+
+
+def _explain_refusal(page: Page, report: PageReport) -> PageReport:
+    """Say why harvesting a document does not let `generate` replace it."""
+    if not (report.is_document and report.texts) or _is_replaceable(page, report):
+        return report
+    advice = "give it the paths or the operationIds of the source and harvest it again, or move it away"
+    return replace(report, problem=f"most of its texts have no place in the API, so no export replaces it; {advice}")
 
 
 def _is_replaceable(page: Page, report: PageReport) -> bool:

@@ -2,16 +2,21 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping, Sequence
+from collections.abc import Iterator, Mapping, Sequence
+from contextlib import suppress
 from pathlib import Path
 
 from apiglot.commands.translating.edited_documents import EditedDocuments
-from apiglot.errors import ConfigError
+from apiglot.errors import ConfigError, SourceError
+from apiglot.harvest.dividing import Occurrence
 from apiglot.harvest.documents import DocumentHarvester, English, choose_counterpart, load_documents, require_original
 from apiglot.harvest.files import Page
 from apiglot.harvest.record import digest_page
+from apiglot.i18n.contexts import list_spots
+from apiglot.i18n.entries import MessageKey
+from apiglot.i18n.messages import list_msgids
 from apiglot.sources.prose.places import ProseDocument
-from apiglot.workspace.source_prose import Prose, name_document
+from apiglot.workspace.source_prose import Prose, SourceProse, name_document
 from apiglot.workspace.state import ProjectState
 
 
@@ -51,6 +56,33 @@ class Twins:
             Page(twin.root.file.document.name, [], "") for twin in found if twin.root.file.path not in read
         ]
 
+        self._read: dict[ProseDocument, SourceProse] = {}
+        """The sources whose places can need a message context."""
+        if config.exports_sources:
+            with suppress(ConfigError, SourceError):  # The export reports these.
+                sources = project.languages.source_prose
+                self._read = dict.fromkeys(sources.documents, sources)
+
+    def index_kinds(self) -> dict[tuple[str, ...], English]:
+        """Return the descriptions in the exported CRDs, by the kind's type and the keys inside its schema."""
+        found = {}
+        for document, sources in self._read.items():
+            for prose in sources.list_prose(document):
+                if trail := sources.locate_in_kind(prose, document):
+                    found[trail] = _describe(prose, document, sources)
+        return found
+
+    def iter_occurrences(self) -> Iterator[tuple[MessageKey, Occurrence]]:
+        """Yield each block of the exported sources, and of those whose translations were read, with its message."""
+        for document, sources in self._read.items():
+            for prose in sources.list_prose(document):
+                english, msgids = _describe(prose, document, sources), list_msgids(prose.english)
+                links = [list_spots(path, msgids) for path in sources.list_links(prose, document)]
+                for index, spot in enumerate(english.list_spots()):
+                    context, _ = english.blocks[index]
+                    label = _name_place(prose, document)
+                    yield (context, msgids[index]), Occurrence(spot, label, tuple(each[index] for each in links))
+
     def add_to(self, harvester: DocumentHarvester) -> list[Page]:
         """Give each translated document to a harvester, and return a page for each, in the same order.
 
@@ -62,9 +94,11 @@ class Twins:
             file, edits = twin.root.file.document, self._edits if twin in self._edited else None
             original = None if twin.root.kind == "crd" else require_original(twin, self._originals)
             if current := self._find_current(twin, original):
-                document, prose = current
+                document, sources = current
+                self._read[document] = sources
                 english = {
-                    (each.place.file, each.place.pointer): English(each.english, each.list_blocks()) for each in prose
+                    (each.place.file, each.place.pointer): _describe(each, document, sources)
+                    for each in sources.list_prose(document)
                 }
                 harvester.add_document(twin, original, document, english, edits)
                 pages.append(Page(file.name, [], "", digest=digest_page(file.data), is_reference=True))
@@ -75,8 +109,8 @@ class Twins:
 
     def _find_current(
         self, twin: ProseDocument, original: ProseDocument | None
-    ) -> tuple[ProseDocument, list[Prose]] | None:
-        """Return the source that a translation belongs to, with its texts."""
+    ) -> tuple[ProseDocument, SourceProse] | None:
+        """Return the source that a translation belongs to, with the reader of its texts."""
         try:
             sources = self._project.languages.source_prose
         except ConfigError:
@@ -84,12 +118,12 @@ class Twins:
                 message = "needs its original; pass it with --source-pages"
                 raise ConfigError(message, where=twin.root.file.document.name) from None
             # Whatever the model still has of the original is found by its text.
-            return original, [Prose(place, place.text) for place in original.collect_places()]
+            return original, SourceProse(self._project, ())
         if twin.root.kind == "crd":
             current = next((each for each in sources.documents if name_document(each) == name_document(twin)), None)
         else:
             current = choose_counterpart(twin, sources.documents)
-        return (current, sources.list_prose(current)) if current else None
+        return (current, sources) if current else None
 
     def list_referenced_files(self, replaceable: Mapping[str, str]) -> dict[str, str]:
         """Return the further files of the documents that an export may replace, as names by digest.
@@ -101,3 +135,17 @@ class Twins:
             if digest_page(twin.root.file.document.data) in replaceable:
                 names |= {digest_page(file.document.data): file.document.name for file in twin.list_files()}
         return names
+
+
+def _describe(prose: Prose, document: ProseDocument, sources: SourceProse) -> English:
+    return English(prose.english, prose.list_blocks(), sources.locate(prose, document))
+
+
+def _name_place(prose: Prose, document: ProseDocument) -> str:
+    """Return a short name for a place: `GET /pets summary`, `Pet.name` or `widgets v1 spec.size`."""
+    label = prose.place.label.removesuffix(".description").removesuffix(" description")
+    label = label.removeprefix("components.schemas.").replace(".properties.", ".")
+    if document.root.kind != "crd":
+        return label
+    label = label.removeprefix("spec.versions.").replace(".schema.openAPIV3Schema.", " ")
+    return f"{name_document(document).partition('.')[0]} {label.removesuffix('.schema.openAPIV3Schema')}"

@@ -34,7 +34,6 @@ from apiglot.i18n.drafts import Skipped, accept_drafts
 from apiglot.i18n.glossary_export import export_tbx
 from apiglot.i18n.lost_flags import check_lost_flags
 from apiglot.i18n.merge import Merged, MergeReport, merge_catalogs
-from apiglot.i18n.messages import Message
 from apiglot.i18n.po import Catalog, Entry, MessageKey, format_po, read_po
 from apiglot.i18n.po_update import differ_only_in_hints, update_po
 from apiglot.i18n.proposals import with_proposals
@@ -198,14 +197,13 @@ def _add_line_numbers(uses: Iterable[TermUse], project: ProjectState, plan: Plan
         yield replace(use, line=catalog.by_key[use.key].lineno)
 
 
-def merge_project(project: ProjectState, messages: Sequence[Message] = ()) -> Merged:
-    """Merge some messages, by default the project's own, into its catalogs in memory."""
+def merge_project(project: ProjectState) -> Merged:
+    """Merge a project's messages into its catalogs, in memory."""
     languages = project.languages
     refuse_reordered_locales(project.root, languages)
     stored = languages.catalogs.readable()
     catalogs = mark_mixed_entries(project.root, stored)
-    messages = messages or languages.messages
-    return merge_catalogs(stored.pots, catalogs, messages, languages.layout, languages.find_earlier_text)
+    return merge_catalogs(stored.pots, catalogs, languages.messages, languages.layout, languages.find_earlier_text)
 
 
 def plan_catalogs(

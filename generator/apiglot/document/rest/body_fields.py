@@ -179,7 +179,11 @@ class BodyFieldFinder:
         details = self._section(type_name).details
         # A discriminator value has taken the place of the title, unless that only repeats a name.
         written = self._definitions[type_name].title
-        has_title = written not in {alternative.title, alternative.name, self._sitemap.name_alternative(type_name)}
+        has_title = str(written) not in {
+            str(alternative.title),
+            alternative.name,
+            self._sitemap.name_alternative(type_name),
+        }
         return Entry(
             anchor=claim_anchor(taken, f"{anchor}-{anchor_id(self._sitemap.name_alternative(type_name))}"),
             name=alternative.name,

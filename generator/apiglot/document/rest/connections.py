@@ -11,6 +11,7 @@ from apiglot.document.rest.curl import CurlCommand
 from apiglot.document.type_words import read_short_title
 from apiglot.model.api import Parameter, Server
 from apiglot.text.blocks import Paragraph
+from apiglot.text.contexts import add_contexts
 from apiglot.text.description import parse_description
 
 _MAX_COMBINATIONS = 64
@@ -60,6 +61,6 @@ def _list_values(server: Server) -> list[dict[str, str]]:
 def _read_title(server: Server) -> str:
     """Return the description of a server, if it is short enough for a menu."""
     match parse_description(server.description).blocks:
-        case [Paragraph(text=text)] if read_short_title(text) and "<br" not in text.lower():
-            return text
+        case [Paragraph(text=text, context=context)] if read_short_title(text) and "<br" not in text.lower():
+            return add_contexts(text, (context,))
     return ""

@@ -26,10 +26,11 @@ def add_summary(section: OperationSection, summary: str) -> OperationSection:
     match blocks:
         case [Paragraph(text=text)] if _fits_heading(text):
             return replace(section, summary=blocks, title=phrases.VERBATIM.filled(text=plain_text(text)))
-        case [ListBlock(items=[Item(text=text, blocks=[])])] if _fits_heading(text):
+        case [ListBlock(items=[Item(text=text, context=context, blocks=[])])] if _fits_heading(text):
             number = _NUMBER.match(summary)
             title = Phrase(msgid=f"{number[1]} {{text}}") if number else phrases.VERBATIM
-            return replace(section, summary=(Paragraph(text=text),), title=title.filled(text=plain_text(text)))
+            heading = Paragraph(text=text, context=context)
+            return replace(section, summary=(heading,), title=title.filled(text=plain_text(text)))
     return replace(section, blocks=blocks + section.blocks)
 
 

@@ -16,6 +16,7 @@ from apiglot.document.splitting import MAX_PAGE_SIZE, estimate_page_size
 from apiglot.document.website.names import find_api_groups, is_built_in_kind, parse_type_name, parse_type_names
 from apiglot.document.website.operations import sort_operations
 from apiglot.document.website.owners import Owners
+from apiglot.i18n.contexts import Contexts
 from apiglot.model.api import Api
 from apiglot.model.boilerplate import trim_field_description
 from apiglot.model.repeats import Subset
@@ -32,19 +33,21 @@ class GroupVersionsPage(Page, frozen=True, kw_only=True):
     """Each group with its versions, the preferred one first."""
 
 
-def build_website_outline(
+def build_website_outline(  # noqa: PLR0913 - the arguments of `build_outline`
     api: Api,
     owners: Owners,
     settings: ConfigFile,
     *,
     whole: Api | None = None,
     subsets: Mapping[str, Subset] | None = None,
+    contexts: Contexts | None = None,
 ) -> Outline:
     """Return the outline of an API that has built-in kinds, with their types and operations where the site has them."""
     moved = owners.move_types(api)
     # The site never splits a kind into subpages.
     sizes = (estimate_page_size(resource) for resource in moved.resources if is_built_in_kind(resource))
-    outline = build_outline(moved, settings, max_page_size=max((MAX_PAGE_SIZE, *sizes)), whole=whole, subsets=subsets)
+    limit = max((MAX_PAGE_SIZE, *sizes))
+    outline = build_outline(moved, settings, max_page_size=limit, whole=whole, subsets=subsets, contexts=contexts)
     descriptions = dict(_find_standard_descriptions(api))
     pages = [_adapt_page(page, descriptions) for page in outline.pages]
     pages.append(_build_group_versions(api))

@@ -10,8 +10,8 @@ import re
 from collections.abc import Collection, Iterator, Mapping, Sequence
 from typing import NamedTuple
 
+from apiglot.i18n.contexts import Splits, find_context
 from apiglot.i18n.entries import MessageKey
-from apiglot.i18n.messages import Splits, find_context
 from apiglot.i18n.migrations.msgid_rewrites import BLOCK_MARKUP
 from apiglot.i18n.texts import Described, find_untrimmed_descriptions, iter_descriptions
 from apiglot.model.api import Api

@@ -19,11 +19,12 @@ from functools import cache
 from msgspec.structs import replace
 
 from apiglot.i18n.catalogs import Catalogs
+from apiglot.i18n.contexts import Splits
 from apiglot.i18n.entries import PROPOSED_FROM, Catalog, Entry, MessageKey
 from apiglot.i18n.formats import expects_first_format, read_format
 from apiglot.i18n.glossary import Glossary
 from apiglot.i18n.grammar import fill_placeholders
-from apiglot.i18n.messages import FLAG, Splits, match_pattern
+from apiglot.i18n.messages import FLAG, match_pattern
 from apiglot.i18n.migrations.msgid_changes import MsgidChange, find_msgid_changes
 from apiglot.i18n.migrations.msgid_commonmark import (
     ReparsedDescription,

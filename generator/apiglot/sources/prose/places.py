@@ -336,6 +336,13 @@ def list_operation_tags(node: Node) -> list[str]:
     return [tag for tag in tags if isinstance(tag, str)] if isinstance(tags, list) else []
 
 
+def find_heading_scope(place: Place) -> str | None:
+    """Return the tag whose description a place is, or "" for that of the API. Only their headings have addresses."""
+    if place.key != "description" or place.owner.kind not in ("info", "tag"):
+        return None
+    return str(place.owner.value.get("name", "")) if place.owner.kind == "tag" else ""
+
+
 def is_localized_path(place: Place, source: str) -> bool:
     """Return whether a place has the path of a page in the source locale, as `x-mint.href` does, instead of words."""
     text = place.text

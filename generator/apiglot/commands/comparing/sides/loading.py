@@ -25,13 +25,14 @@ from apiglot.config import FILE_NAME, ConfigFile, load_config
 from apiglot.errors import ApiglotError, CatalogError, ConfigError, ModelError, SourceError
 from apiglot.file_plan import read_tree
 from apiglot.i18n.catalogs import Catalogs, Layout, read_catalogs
+from apiglot.i18n.contexts import parse_harvested_contexts
 from apiglot.i18n.migrations.msgids import migrate_catalogs
 from apiglot.model import baseline
 from apiglot.model.adoption import IN_MODEL, parse_adoption
 from apiglot.model.api import Api, Omission
 from apiglot.model.files import load_model
 from apiglot.model.overlay import FOLDER as OVERLAYS
-from apiglot.model.overlay import apply_overlays, follow_renames, load_overlays
+from apiglot.model.overlay import HARVESTED_CONTEXTS, apply_overlays, follow_renames, load_overlays
 from apiglot.record import Record
 from apiglot.sources import Document, ImportOptions, import_documents
 from apiglot.workspace.decoding import decode_yaml_files
@@ -291,6 +292,7 @@ def _parse_model(name: str, files: Mapping[str, bytes], current: ProjectState | 
     imported = load_model(texts, folder=name)
     overlays = follow_renames(imported, load_overlays(texts, folder=name))
     parse_adoption(texts.get(IN_MODEL, ""), f"{name}/{IN_MODEL}")
+    parse_harvested_contexts(texts.get(HARVESTED_CONTEXTS, ""), f"{name}/{HARVESTED_CONTEXTS}")
     return Side(name=name, api=apply_overlays(imported, overlays), texts=texts, imported=imported if overlays else None)
 
 

@@ -1,0 +1,248 @@
+"""Keep each harvested translation at its places: plan the message contexts that a harvest adds."""
+
+from __future__ import annotations
+
+from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
+from copy import copy
+from typing import NamedTuple
+
+from msgspec.structs import replace
+
+from apiglot.commands.translating.twins import Twins
+from apiglot.file_plan import Plan, plan_files
+from apiglot.harvest.dividing import (
+    UNTRANSLATED,
+    Division,
+    Occurrence,
+    divide_message,
+    read_occurrences,
+    reduce_text,
+)
+from apiglot.harvest.readings import Reading, sign_reading
+from apiglot.harvest.results import Candidate, PageReport
+from apiglot.harvest.storing import rank_candidates, rank_candidates_of
+from apiglot.i18n.contexts import Spot, format_harvested_contexts, list_spots
+from apiglot.i18n.entries import Catalog, Entry, MessageKey
+from apiglot.i18n.merge import Merged, merge_catalogs
+from apiglot.i18n.messages import iter_placed_descriptions, list_msgids
+from apiglot.i18n.supplied import has_own_text
+from apiglot.i18n.texts import ARCHIVE
+from apiglot.model.overlay import HARVESTED_CONTEXTS
+from apiglot.text.contexts import read_contexts
+from apiglot.workspace.languages import Languages
+from apiglot.workspace.state import ProjectState
+
+
+class Separated(NamedTuple):
+    """A harvest after its messages were divided."""
+
+    project: ProjectState
+    """The project with the new contexts, which are not written yet."""
+    merged: Merged
+    reports: tuple[PageReport, ...]
+    plan: Plan
+    divided: int = 0
+    """The number of messages that were divided."""
+
+
+class Separation:
+    """Compares the translations that the places of each message were given.
+
+    Attributes:
+        partial: What was read of the messages that have further places, for a later harvest of those.
+    """
+
+    def __init__(self, project: ProjectState, locale: str, merged: Merged, twins: Twins) -> None:
+        self.partial: set[Reading] = set()
+        self._project, self._locale, self._merged, self._twins = project, locale, merged, twins
+        self._entries = _index_entries(merged.catalogs, locale)
+        self._occurrences: dict[MessageKey, list[Occurrence]] = {}
+        for key, occurrence in (*twins.iter_occurrences(), *_iter_model_occurrences(project)):
+            self._occurrences.setdefault(key, []).append(occurrence)
+        self._keys = {each.spot: key for key, occurrences in self._occurrences.items() for each in occurrences}
+        self._taken = set(self._occurrences) | {key for catalog in merged.catalogs for key in catalog.by_key}
+
+    def separate(self, reports: tuple[PageReport, ...], seen: Iterable[Spot], earlier: set[Reading]) -> Separated:
+        """Divide the messages that need it.
+
+        Args:
+            reports: The pages of the harvest.
+            seen: The blocks that the pages have, or should have had.
+            earlier: The `partial` of earlier harvests.
+        """
+        # A CRD is read through the model, which can have one message for places that the source tells apart.
+        reports = _move_candidates(reports, self._keys)
+        found, edited = self._collect_translations(reports, seen)
+        divisions = {}
+        for key, occurrences in self._occurrences.items():
+            context, _ = key
+            # The places that share a context of the settings do so on purpose.
+            is_configured = context in self._project.contexts.splits.values()
+            if not is_configured and (division := self._divide(key, occurrences, found, edited, earlier)):
+                divisions[key] = division
+
+        keys: dict[Spot, MessageKey] = {}
+        for (_, msgid), division in divisions.items():
+            keys |= {spot: (context, msgid) for spot, context in division.contexts.items()}
+        reports = _move_candidates(reports, keys)
+        project = self._add_contexts(divisions) if divisions else self._project
+        plan = self._plan_file(project) if divisions else Plan()
+        return Separated(project, self._merge(project.languages, divisions, reports), reports, plan, len(divisions))
+
+    def _merge(
+        self, languages: Languages, divisions: Mapping[MessageKey, Division], reports: Sequence[PageReport]
+    ) -> Merged:
+        """Return the catalogs with an entry for each new context, and for each optional message that gets a text."""
+        pots = [_add_entries(pot, divisions) for pot in self._merged.pots]
+        catalogs = [
+            _add_entries(catalog, divisions, is_harvested=catalog.locale == self._locale)
+            for catalog in self._merged.catalogs
+        ]
+        with_text = {self._locale: set(rank_candidates(reports))}
+        for catalog in catalogs:
+            keys = (key for key, entry in catalog.by_key.items() if has_own_text(entry))
+            with_text.setdefault(catalog.locale, set()).update(keys)
+
+        messages = languages.list_messages(with_text)
+        if messages == self._project.languages.messages:
+            return self._merged
+        return merge_catalogs(pots, catalogs, messages, languages.layout, languages.find_earlier_text)
+
+    def _collect_translations(
+        self, reports: Sequence[PageReport], seen: Iterable[Spot]
+    ) -> tuple[dict[Spot, str], set[Spot]]:
+        """Return the translation of each block that was read, and those that are edits of a generated document."""
+        candidates: dict[Spot, list[Candidate]] = {}
+        edited = set()
+        for page in reports:
+            for candidate in (candidate for text in page.texts for candidate in text.found):
+                candidates.setdefault(candidate.spot, []).append(candidate)
+                if page.page in self._twins.edited_names:
+                    edited.add(candidate.spot)
+
+        found = dict.fromkeys(seen, UNTRANSLATED)
+        for spot, alternatives in candidates.items():
+            ((best, *_), *_) = rank_candidates_of(alternatives).values()
+            if best.previous and spot not in edited:
+                found.pop(spot, None)  # It translates another text, and so says nothing about this one.
+            else:
+                text = reduce_text(best.msgstr)
+                found[spot] = UNTRANSLATED if text == reduce_text(best.key[1]) else text
+        return found, edited
+
+    def _divide(
+        self,
+        key: MessageKey,
+        occurrences: Sequence[Occurrence],
+        found: Mapping[Spot, str],
+        edited: Collection[Spot],
+        earlier: set[Reading],
+    ) -> Division | None:
+        readings = read_occurrences(occurrences, found)
+        if not readings:
+            return None
+        entry, (_, msgid) = self._entries.get(key), key
+        stored = reduce_text(entry.msgstr) if entry and has_own_text(entry) and not entry.has_english else UNTRANSLATED
+
+        # A text of the model is no further place if the documents that it comes from were read.
+        in_sources = [each.spot for each in occurrences if each.links is not None]
+        in_model = [each.spot for each in occurrences if each.links is None]
+        is_from_sources = any(spot in found for spot in in_sources)
+        unread = [spot for spot in (in_sources if is_from_sources else in_model) if spot not in readings]
+        edits = [spot for spot in readings if spot in edited]
+        if unread and not edits:
+            self.partial.update(sign_reading(spot.place, msgid, found[spot]) for spot in readings if spot in found)
+
+        known: dict[Spot, str] = {}
+        for spot in (each.spot for each in occurrences):
+            for text in (stored, UNTRANSLATED):
+                if sign_reading(spot.place, msgid, text) in earlier:
+                    known.setdefault(spot, text)
+        readings = read_occurrences(occurrences, known) | readings
+        if edits:
+            # The other places of a generated document have the translation of the catalog.
+            readings |= dict.fromkeys(unread, stored)
+            stored = stored if stored in readings.values() else UNTRANSLATED
+
+        division = divide_message(key, occurrences, readings, stored, self._taken)
+        if division:
+            # Only `--accept` lets an edit replace the text that it corrects.
+            division.inheriting.update(division.contexts[spot] for spot in edits)
+        return division
+
+    def _add_contexts(self, divisions: Mapping[MessageKey, Division]) -> ProjectState:
+        mixed = self._find_mixed_links()
+        changes: dict[Spot, MessageKey] = {}
+        for (old, msgid), (contexts, _) in divisions.items():
+            changes |= {spot: (context, msgid) for spot, context in contexts.items() if spot not in mixed}
+            for spot, _, links in self._occurrences[old, msgid]:
+                # A place of a source needs no entry if the text that it became has one, and then follows that text.
+                if contexts[spot] in (contexts.get(link) for link in links or () if link not in mixed):
+                    changes[spot] = ("", msgid)
+        project = copy(self._project)
+        project.contexts = self._project.contexts.reassign(changes)
+        project.languages = Languages(project)
+        project.languages.catalogs = self._project.languages.catalogs
+        return project
+
+    def _find_mixed_links(self) -> set[Spot]:
+        """Return the blocks of the model that stand for places with different messages. They keep their context."""
+        keys: dict[Spot, set[MessageKey]] = {}
+        for key, occurrences in self._occurrences.items():
+            for link in (link for each in occurrences for link in each.links or ()):
+                keys.setdefault(link, set()).add(key)
+        return {link for link, found in keys.items() if len(found) > 1}
+
+    def _plan_file(self, project: ProjectState) -> Plan:
+        path = f"{project.config.paths.model}/{HARVESTED_CONTEXTS}"
+        content = project.model_files.get(HARVESTED_CONTEXTS)
+        existing = {} if content is None else {path: content}
+        text = format_harvested_contexts(project.contexts, project.model_texts.get(HARVESTED_CONTEXTS, ""))
+        return plan_files({path: text}, existing, taken_in=existing)
+
+
+def _index_entries(catalogs: Iterable[Catalog], locale: str) -> dict[MessageKey, Entry]:
+    entries: dict[MessageKey, Entry] = {}
+    for catalog in catalogs:
+        if catalog.locale == locale and catalog.domain != ARCHIVE:
+            entries |= catalog.by_key
+    return entries
+
+
+def _iter_model_occurrences(project: ProjectState) -> Iterator[tuple[MessageKey, Occurrence]]:
+    for described in iter_placed_descriptions(project.visible.api, project.contexts, every_use=True):
+        msgids = list_msgids(described.text)
+        contexts = read_contexts(described.text) or [""] * len(msgids)
+        for context, msgid, spot in zip(contexts, msgids, list_spots(described.path, msgids), strict=True):
+            yield (context, msgid), Occurrence(spot, described.label)
+
+
+def _add_entries(catalog: Catalog, divisions: Mapping[MessageKey, Division], *, is_harvested: bool = False) -> Catalog:
+    """Replace the entry of each divided message with one for each context. Other languages keep their translation."""
+    if catalog.domain == ARCHIVE:
+        return catalog
+    entries = []
+    for entry in catalog.entries:
+        if entry.obsolete or entry.key not in divisions:
+            entries.append(entry)
+            continue
+        contexts, inheriting = divisions[entry.key]
+        for context in dict.fromkeys((entry.msgctxt, *filter(None, contexts.values()))):
+            if not is_harvested or context in inheriting or (context == entry.msgctxt and not has_own_text(entry)):
+                entries.append(replace(entry, msgctxt=context))
+            else:
+                entries.append(Entry(msgctxt=context, msgid=entry.msgid))
+    return replace(catalog, entries=tuple(entries))
+
+
+def _move_candidates(reports: Iterable[PageReport], keys: Mapping[Spot, MessageKey]) -> tuple[PageReport, ...]:
+    """Give each candidate the context of its block."""
+
+    def move(candidate: Candidate) -> Candidate:
+        context, _ = keys.get(candidate.spot, candidate.key)
+        return replace(candidate, key=(context, candidate.key[1]))
+
+    def move_all(page: PageReport) -> PageReport:
+        return replace(page, texts=tuple(replace(text, found=tuple(map(move, text.found))) for text in page.texts))
+
+    return tuple(map(move_all, reports))

@@ -1,0 +1,92 @@
+"""Attach the message contexts to the texts of a model, from where they reach the blocks of every page."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Container, Iterator
+from typing import Any, TypeVar
+
+from msgspec.structs import replace
+
+from apiglot.i18n.contexts import Contexts
+from apiglot.i18n.messages import list_msgids
+from apiglot.i18n.texts import (
+    find_untrimmed_descriptions,
+    is_tag_title,
+    iter_descriptions,
+    iter_parameter_use,
+)
+from apiglot.model.api import Api, Definition, Operation, Parameter, Source, Tag, TagGroup
+from apiglot.record import Record
+from apiglot.text.contexts import Contextual, create_contextual, read_contexts
+
+_TEXTS = frozenset({"description", "title", "summary", "message", "label", "deprecation_warning"})
+_Node = TypeVar("_Node", Api, Parameter)
+
+
+def attach_contexts(api: Api, contexts: Contexts) -> Api:
+    """Return a model whose texts carry their contexts, except the titles of tags. See `list_tag_titles`."""
+
+    def iter_texts(model: Api) -> Iterator[tuple[str, tuple[str, ...]]]:
+        untrimmed = find_untrimmed_descriptions(model)
+        for each in iter_descriptions(model):
+            if not is_tag_title(each.path):
+                yield untrimmed.get(each.path, each.text), contexts.list_for(each.path, list_msgids(each.text))
+
+    return _attach(api, iter_texts) if contexts else api
+
+
+def attach_parameter_contexts(parameter: Parameter, operation: Operation, contexts: Contexts) -> Parameter:
+    """Return a parameter as one REST operation has it. The model stores equal parameters once."""
+
+    def iter_texts(node: Parameter) -> Iterator[tuple[str, tuple[str, ...]]]:
+        for each, use in iter_parameter_use(node, operation):
+            msgids = list_msgids(each.text)
+            has_own = any(contexts.list_harvested([use], msgids))
+            yield each.text, contexts.list_for(each.path, msgids, use) if has_own else read_contexts(each.text)
+
+    return _attach(parameter, iter_texts) if contexts.harvested and operation.is_rest else parameter
+
+
+def list_tag_titles(api: Api, contexts: Contexts, *, of_groups: bool) -> tuple[str, ...]:
+    """Return the titles of tags, or of their groups, that have a context. Pages keep those titles as plain strings."""
+    found = []
+    for each in iter_descriptions(Api(sources=api.sources, discovery=api.discovery)) if contexts else ():
+        if is_tag_title(each.path) and each.path.part.startswith("tag-group.") == of_groups:
+            own = contexts.list_for(each.path, list_msgids(each.text))
+            found += [create_contextual(each.text, own)] if any(own) else []
+    return tuple(found)
+
+
+def _attach(node: _Node, iter_texts: Callable[[_Node], Iterator[tuple[str, tuple[str, ...]]]]) -> _Node:
+    """Give each occurrence of a text an object of its own, so that `iter_texts` can tell which one is at which path."""
+    affected = {str(text) for text, contexts in iter_texts(node) if any(contexts)}
+    if not affected:
+        return node
+    copy: _Node = _copy_texts(node, affected)
+    for text, contexts in iter_texts(copy):
+        if isinstance(text, Contextual) and any(contexts):
+            text.contexts = contexts
+    return copy
+
+
+def _copy_texts(value: Any, affected: Container[str]) -> Any:
+    if isinstance(value, tuple):
+        return tuple(_copy_texts(item, affected) for item in value)
+    if not isinstance(value, Record) or isinstance(value, TagGroup):
+        return value
+
+    changes: dict[str, Any] = {}
+    for name in value.__struct_fields__:
+        child = getattr(value, name)
+        if not isinstance(child, str):
+            changes[name] = _copy_texts(child, affected)
+        elif _is_message(value, name) and str(child) in affected:
+            changes[name] = create_contextual(child, read_contexts(child))
+    return replace(value, **changes)
+
+
+def _is_message(owner: Record, name: str) -> bool:
+    """The titles of tags and sources, and the labels of types, become the titles of pages."""
+    if name == "title":
+        return not isinstance(owner, Api | Tag | Source)
+    return name in _TEXTS and not (name == "label" and isinstance(owner, Definition))

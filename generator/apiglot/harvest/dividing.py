@@ -1,0 +1,104 @@
+"""Divide a message whose places were translated in different ways, or not all translated.
+
+Each translation then gets a message context for its own places. The message without a context stays untranslated, so
+a place that appears or moves later never gets a text that was written for another.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Mapping, Sequence
+from typing import NamedTuple
+
+from apiglot.i18n.contexts import HARVESTED, Spot
+from apiglot.i18n.entries import MessageKey
+
+UNTRANSLATED = ""
+
+
+class Occurrence(NamedTuple):
+    """One block of the model or of a source that has a message."""
+
+    spot: Spot
+    label: str
+    links: tuple[Spot, ...] | None = None
+    """For a block of a source, the blocks of the model that it became. None for a block of the model."""
+
+
+class Division(NamedTuple):
+    """The new contexts of one message."""
+
+    contexts: dict[Spot, str]
+    """The msgctxt of each of its occurrences."""
+    inheriting: set[str]
+    """The contexts whose entries start with the translation that the message has."""
+
+
+def reduce_text(text: str) -> str:
+    """Return a translation without the white space, in which copies of one text may differ."""
+    return "".join(text.split())
+
+
+def read_occurrences(occurrences: Iterable[Occurrence], found: Mapping[Spot, str]) -> dict[Spot, str]:
+    """Return the translation of each occurrence that was read, itself or as the text of the model that it became."""
+    readings: dict[Spot, str] = {}
+    for spot, _, links in occurrences:
+        for each in (spot, *(links or ())):
+            if each in found:
+                readings.setdefault(spot, found[each])
+    return readings
+
+
+def divide_message(
+    key: MessageKey,
+    occurrences: Sequence[Occurrence],
+    readings: Mapping[Spot, str],
+    stored: str,
+    taken: set[MessageKey],
+) -> Division | None:
+    """Return the contexts that keep each translation at its places, or None if the message can stay as it is.
+
+    Args:
+        key: The message.
+        occurrences: All of its blocks.
+        readings: The translation of each block that is known to have one, or to have none.
+        stored: The translation in the catalog. If no place has it, a translator chose it, and it stands.
+        taken: The keys that are in use. The new ones are added.
+    """
+    texts = dict.fromkeys(readings[each.spot] for each in occurrences if each.spot in readings)
+    if len(texts) <= 1 or (stored and stored not in texts):
+        return None
+
+    current, msgid = key
+    labels: dict[str, str] = {}
+    for each in occurrences:
+        if each.spot in readings:
+            labels.setdefault(readings[each.spot], " ".join(each.label.split()))
+    if current:
+        named = next((text for text, label in labels.items() if HARVESTED + label == current), UNTRANSLATED)
+        keeper = stored or (named if named in texts else next(iter(texts)))
+    else:
+        keeper = UNTRANSLATED
+    by_text = {text: current if text == keeper else _name_context(labels[text], msgid, taken) for text in texts}
+
+    # A place that was not read goes on showing what it shows now.
+    unread = by_text[stored] if stored else current
+    contexts = {each.spot: by_text[readings[each.spot]] if each.spot in readings else unread for each in occurrences}
+    return Division(contexts | _follow_sources(occurrences, contexts), {unread} if stored else set())
+
+
+def _name_context(label: str, msgid: str, taken: set[MessageKey]) -> str:
+    context, number = HARVESTED + label, 1
+    while (context, msgid) in taken:
+        number += 1
+        context = f"{HARVESTED}{label} ({number})"
+    taken.add((context, msgid))
+    return context
+
+
+def _follow_sources(occurrences: Sequence[Occurrence], contexts: Mapping[Spot, str]) -> dict[Spot, str]:
+    """Return the context of each block of the model that stands for blocks of a source; none if those disagree."""
+    linked: dict[Spot, set[str]] = {}
+    for spot, _, links in occurrences:
+        for link in links or ():
+            linked.setdefault(link, set()).add(contexts[spot])
+    return {link: min(found) if len(found) == 1 else "" for link, found in linked.items()}

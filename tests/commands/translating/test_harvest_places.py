@@ -1,0 +1,399 @@
+"""A harvested translation stays at its places, in the exported documents and on the pages."""
+
+import json
+import shlex
+from pathlib import Path
+from random import Random
+
+import polib
+import pytest
+import yaml
+from apiglot import Project
+from apiglot.workspace.documents import build_document
+
+from tests.small_sources import write
+from tests.sources.build import crd_data
+
+pytestmark = pytest.mark.slow
+
+NAME = "The name of the kiln."
+DELETED, FIRED = "Der Name des leeren Ofens.", "Der Name des heißen Ofens."
+SETTINGS = 'locales: [en, de, fr]\nsources: {api: en.json}\noutputs: [{format: source, folder: "{locale}.json"}]\n'
+
+
+@pytest.fixture
+def run(apiglot, tmp_path, monkeypatch):
+    monkeypatch.chdir(tmp_path)
+
+    def run(*commands):
+        results = [apiglot(*shlex.split(command)) for command in commands]
+        assert [result.output for result in results if result.exit_code] == []
+        return results[-1]
+
+    return run
+
+
+def describe(texts, introduction="", path="/{}", *, ids=False):
+    """Return a document with an operation for each text."""
+    paths = {}
+    for name, text in texts.items():
+        operation = {"tags": ["kilns"], "description": text, "responses": {"200": {"description": "OK"}}}
+        paths[path.format(name)] = {"get": operation | ({"operationId": name} if ids else {})}
+    return {"openapi": "3.0.3", "info": {"title": "Kiln", "version": "1", "description": introduction}, "paths": paths}
+
+
+def save(name, document):
+    write(Path(), {name: json.dumps(document, ensure_ascii=False, indent=1)})
+
+
+def load(name):
+    return json.loads(Path(name).read_text(encoding="utf-8"))
+
+
+def harvest(locale):
+    return f"harvest --locale {locale} {locale}.json --source-pages en.json --accept"
+
+
+def adopt(run, english, **twins):
+    run("init . --locales en,de,fr")
+    write(Path(), {"apiglot.yml": Path("apiglot.yml").read_text(encoding="utf-8") + SETTINGS.partition("\n")[2]})
+    for locale, document in {"en": english, **twins}.items():
+        save(f"{locale}.json", document)
+    report = run("import", *map(harvest, twins))
+    run("generate --replace-harvested")
+    return report
+
+
+def read_export(locale="de"):
+    return {path.strip("/"): item["get"]["description"] for path, item in load(f"{locale}.json")["paths"].items()}
+
+
+def read_site(locale="de"):
+    """Return the texts that the pages show for each operation and each field."""
+    document = build_document(Project.load(), locale)
+    shown = {}
+    for page in document.pages:
+        for operation in getattr(page, "operations", ()):
+            shown[operation.path.strip("/")] = [text.text for text in document.iter_texts(operation)]
+        for section in getattr(page, "sections", ()):
+            for field in section.fields:
+                shown[f"{section.definition}.{field.name}"] = [text.text for text in document.iter_texts(field)]
+    return shown
+
+
+def assert_shown(expected, locale="de"):
+    assert read_export(locale) == expected
+    assert read_site(locale) == {name: [text] for name, text in expected.items()}
+
+
+@pytest.fixture
+def divided(run):
+    """Four places with one text, of which the German twin translates three in two ways, and the French one all."""
+    french = describe(dict.fromkeys("abcd", "Le nom de ce four."), ids=True)
+    german = describe({"a": DELETED, "b": FIRED, "c": FIRED, "d": NAME}, ids=True)
+    adopt(run, describe(dict.fromkeys("abcd", NAME), ids=True), fr=french, de=german)
+    return run
+
+
+def test_a_translation_does_not_spread_to_the_places_that_stayed_english(run):
+    twin = {"a": "Zu löschender Ofen", **dict.fromkeys("bcd", "Kiln name")}
+
+    adopt(run, describe(dict.fromkeys("abcd", "Kiln name")), de=describe(twin))
+
+    assert_shown(twin)
+
+
+def test_each_place_keeps_its_translation_and_the_entries_say_why(divided):
+    assert_shown({"a": DELETED, "b": FIRED, "c": FIRED, "d": NAME})
+    assert_shown(dict.fromkeys("abcd", "Le nom de ce four."), "fr")
+
+    entries = [entry for entry in polib.pofile("locales/de/LC_MESSAGES/common.po") if entry.msgid == NAME]
+    assert [entry.msgctxt for entry in entries] == ["as in GET /a", "as in GET /b", None]
+    assert all("each entry of this text is only for some places" in entry.comment for entry in entries)
+    divided("check", "build")
+
+
+def test_a_second_language_divides_the_places_further(run):
+    german = {"a": DELETED, "b": DELETED, "c": NAME, "d": NAME}
+    french = {"a": NAME, "b": "Le nom du four vide.", "c": "Le nom du four chaud.", "d": "Le nom du four chaud."}
+
+    adopt(run, describe(dict.fromkeys("abcd", NAME)), de=describe(german), fr=describe(french))
+
+    assert_shown(german)
+    assert_shown(french, "fr")
+
+
+def test_places_that_move_change_or_appear_get_no_translation_of_another(divided):
+    english = describe({"a": f"Be careful.\n\n{NAME}", "b": NAME.removesuffix("."), "c": NAME, "new": NAME}, ids=True)
+    english["paths"]["/moved"] = english["paths"].pop("/c")
+    save("en.json", english)
+
+    divided("import --update", "check")
+
+    assert read_export() == {"a": f"Be careful.\n\n{DELETED}", "b": FIRED, "moved": FIRED, "new": NAME}
+    assert read_export("fr")["new"] == "Le nom de ce four."
+
+
+def test_a_changed_text_is_not_published_with_the_translation_of_one_of_its_places(divided):
+    changed = dict.fromkeys("abcd", "The name of the new kiln.")
+    save("en.json", describe(changed, ids=True))
+
+    divided("import --update")
+
+    assert_shown(changed)
+
+
+def test_harvesting_again_keeps_a_translators_decisions(divided):
+    catalog = polib.pofile("locales/de/LC_MESSAGES/common.po", wrapwidth=0)
+    for entry in (entry for entry in catalog if entry.msgid == NAME):
+        entry.msgstr = FIRED
+    catalog.save()
+    save("old/de.json", describe({"a": DELETED, "b": FIRED, "c": FIRED, "d": NAME}, ids=True))
+
+    divided("harvest --locale de old/de.json --source-pages en.json --accept", "generate")
+
+    assert_shown(dict.fromkeys("abcd", FIRED))
+
+
+def test_harvesting_again_takes_back_a_translation_that_an_earlier_release_spread(run):
+    adopt(run, describe(dict.fromkeys("abc", NAME)), de=describe(dict.fromkeys("abc", DELETED)))
+    twin = {"a": DELETED, "b": FIRED, "c": NAME}
+    save("old/de.json", describe(twin))
+
+    run("harvest --locale de old/de.json --source-pages en.json --accept", "generate")
+
+    assert_shown(twin)
+
+
+@pytest.mark.parametrize("text", ["format: 2", "format: 1\ncontexts: [{text: Kiln}]"])
+@pytest.mark.usefixtures("divided")
+def test_a_file_of_contexts_that_cannot_be_read_is_named(apiglot, text):
+    write(Path(), {"model/overlay/harvested.yaml": text})
+
+    result = apiglot("update")
+
+    assert result.exit_code == 3
+    assert "model/overlay/harvested.yaml" in result.stderr
+
+
+@pytest.mark.parametrize("before", [NAME, FIRED])
+def test_an_edit_of_a_generated_document_changes_only_its_place(run, before):
+    adopt(run, describe(dict.fromkeys("abc", NAME)), de=describe(dict.fromkeys("abc", before)))
+    head, _, tail = Path("de.json").read_text(encoding="utf-8").partition(before)
+    write(Path(), {"de.json": head + DELETED + tail})
+
+    run("harvest --locale de de.json --accept", "generate", "check")
+
+    assert_shown({"a": DELETED, "b": before, "c": before})
+
+
+def test_a_project_without_its_sources_keeps_the_places_apart(run, apiglot):
+    twin = {"a": DELETED, "b": FIRED, "c": NAME}
+    save("en.json", describe(dict.fromkeys("abc", NAME)))
+    save("de.json", describe(twin))
+    write(Path(), {"apiglot.yml": "locales: [en, de]\n"})
+    assert apiglot("import", "-", stdin=Path("en.json").read_text(encoding="utf-8")).exit_code == 0
+
+    run(harvest("de"))
+
+    assert read_site() == {name: [text] for name, text in twin.items()}
+
+
+def describe_crd(texts):
+    """Return a CRD whose objects all have the same shape, which the compact layout shows once."""
+    fields = {}
+    for name, text in texts.items():
+        fields[name] = {"type": "object", "properties": {"name": {"type": "string", "description": text}}}
+    return crd_data({"type": "object", "properties": {"spec": {"type": "object", "properties": fields}}})
+
+
+def read_crd(name):
+    schema = yaml.safe_load(Path(name).read_bytes())["spec"]["versions"][0]["schema"]["openAPIV3Schema"]
+    fields = schema["properties"]["spec"]["properties"]
+    return {name: field["properties"]["name"]["description"] for name, field in fields.items()}
+
+
+@pytest.mark.parametrize("layout", ["full", "compact"])
+def test_the_places_of_a_crd_keep_their_translations(run, layout):
+    twin = {"a": DELETED, "b": FIRED, "c": NAME}
+    english = describe_crd(dict.fromkeys("abc", NAME))
+    settings = SETTINGS.replace(".json", ".yaml") + f"layout: {layout}\n"
+    files = {"apiglot.yml": settings, "en.yaml": yaml.dump(english), "de.yaml": yaml.dump(describe_crd(twin))}
+    write(Path(), files)
+
+    run("import", harvest("de").replace(".json", ".yaml"), "generate --replace-harvested")
+
+    assert read_crd("de.yaml") == twin
+    if layout == "full":
+        assert [texts for name, texts in read_site().items() if name.endswith(".name")] == [[DELETED], [FIRED], [NAME]]
+
+    # A new version continues the old one, but has a message for all three places.
+    english["spec"]["versions"][0]["name"] = "v2"
+    write(Path(), {"en.yaml": yaml.dump(english)})
+    run("import --update")
+    assert read_crd("de.yaml") == dict.fromkeys("abc", NAME)
+
+
+def test_a_text_that_had_only_translated_places_waits_for_review_in_a_new_version(run):
+    english = describe_crd(dict.fromkeys("ab", NAME))
+    twin = yaml.dump(describe_crd({"a": DELETED, "b": FIRED}))
+    write(Path(), {"apiglot.yml": SETTINGS.replace(".json", ".yaml"), "en.yaml": yaml.dump(english), "de.yaml": twin})
+    run("import", harvest("de").replace(".json", ".yaml"), "generate --replace-harvested")
+    english["spec"]["versions"][0]["name"] = "v2"
+    write(Path(), {"en.yaml": yaml.dump(english)})
+
+    run("import --update")
+
+    assert read_crd("de.yaml") == dict.fromkeys("ab", NAME)
+
+
+def write_page(folder, kind, text):
+    table = f"<table><tr><td><code>name</code><br/><em>string</em></td><td>{text}</td></tr></table>"
+    write(Path(), {f"{folder}/{kind}.md": f"## {kind} {{#{kind}}}\n\n{table}\n"})
+
+
+@pytest.mark.parametrize("texts", [(DELETED, FIRED), (DELETED, NAME), (NAME, FIRED)])
+@pytest.mark.parametrize("runs", [["de"], ["de/Kiln.md", "de/Shelf.md"]])
+def test_the_places_of_pages_keep_their_translations_also_page_by_page(run, texts, runs):
+    schema = {"type": "object", "properties": {"name": {"type": "string", "description": NAME}}}
+    save("en.json", describe({"a": "Lists."}) | {"components": {"schemas": {"Kiln": schema, "Shelf": schema}}})
+    write(Path(), {"apiglot.yml": "locales: [en, de]\n"})
+    for kind, text in zip(("Kiln", "Shelf"), texts, strict=True):
+        write_page("en", kind, NAME)
+        write_page("de", kind, text)
+
+    run("import en.json", *(f"harvest --locale de {pages} --source-pages en --accept" for pages in runs))
+
+    shown = read_site()
+    assert (*shown["Kiln.name"], *shown["Shelf.name"]) == texts
+
+
+WORDS = {"kiln": "Ofens", "shelf": "Regals", "glaze": "Glases"}
+COLOURS = ("roten", "blauen", "grünen")
+
+
+def compose_api(choose):
+    """Return a document with every kind of place. `choose` gets the operation or the field that shows a text."""
+    paths, schemas = {}, {}
+    for name in "abcd":
+        header = {"description": choose(name), "schema": {"type": "string"}}
+        body = {"schema": {"type": "string", "description": choose(name)}, "examples": {"one": {"value": "x"}}}
+        body["examples"]["one"]["summary"] = choose(name)
+        links = {"next": {"operationId": "other", "description": choose("")}}  # No page shows it.
+        operation = {
+            "tags": ["kilns"],
+            "summary": choose(name),
+            "description": "\n\n".join(choose(name) for _ in range(3)),
+            "parameters": [{"name": "id", "in": "query", "description": choose(name), "schema": {"type": "string"}}],
+            "requestBody": {"description": choose(name), "content": {"text/plain": body}},
+            "responses": {
+                "200": {"description": choose(name), "headers": {"X-One": header}, "links": links},
+                "400": {"$ref": "#/components/responses/Bad"},
+            },
+        }
+        shared = {"name": "on", "in": "query", "description": choose(name), "schema": {"type": "string"}}
+        paths[f"/{name}"] = {"parameters": [shared], "post": operation}
+
+        items = {"type": "string", "description": choose(f"{name.upper()}.list")}
+        meanings = {value: choose(f"{name.upper()}.mode") for value in ("low", "high")}
+        fields = {
+            "list": {"type": "array", "description": choose(f"{name.upper()}.list"), "items": items},
+            "mode": {"type": "string", "enum": list(meanings), "x-enumDescriptions": meanings},
+            "size": {"type": "integer", "title": choose(f"{name.upper()}.size")},
+        }
+        schemas[name.upper()] = {"type": "object", "description": choose(""), "properties": fields}
+    components = {"schemas": schemas, "responses": {"Bad": {"description": choose(*"abcd")}}}
+    return describe({}) | {"paths": paths, "components": components}
+
+
+@pytest.mark.parametrize("seed", range(4))
+def test_every_place_has_its_own_translation_or_its_source_text(run, seed):
+    chance, nouns, shown = Random(seed), [], {}
+
+    def choose_english(*_):
+        nouns.append(chance.choice(list(WORDS)))
+        return f"The name of the {nouns[-1]}."
+
+    def choose_german(*owners):
+        noun, colour = next(remaining), chance.choice((*COLOURS, ""))
+        text = f"Der Name des {colour} {WORDS[noun]}." if colour else f"The name of the {noun}."
+        for owner in filter(None, owners):
+            shown.setdefault(owner, []).append(text)
+        return text
+
+    english, remaining = compose_api(choose_english), iter(nouns)
+    twin = compose_api(choose_german)
+    expected = json.loads(json.dumps(twin))
+    # The twin lacks an operation and a type, and has an operation and a field of its own.
+    expected["paths"]["/d"], expected["components"]["schemas"]["D"] = (
+        english["paths"]["/d"],
+        english["components"]["schemas"]["D"],
+    )
+    twin["paths"]["/extra"] = twin["paths"].pop("/d")
+    twin["components"]["schemas"]["A"]["properties"]["extra"] = twin["components"]["schemas"].pop("D")
+
+    adopt(run, english, de=twin)
+
+    assert load("de.json") == expected
+    site = read_site()
+    for owner in (owner for owner in shown if owner[0] not in "dD"):
+        assert sorted(site[owner]) == sorted(shown[owner]), owner
+
+
+def test_the_title_of_a_tag_is_a_place_of_its_own(run):
+    english, twin = describe({"a": "Kilns"}), describe({"a": "Die Öfen"})
+    english["tags"], twin["tags"] = ([{"name": "kilns", "x-displayName": title}] for title in ("Kilns", "Brennöfen"))
+
+    adopt(run, english, de=twin)
+
+    assert load("de.json") == twin
+    assert "Brennöfen" in [page.title for page in build_document(Project.load(), "de").pages]
+    run("build")
+
+
+def test_one_extra_paragraph_does_not_cost_a_long_introduction(run):
+    english = [f"Step {number} heats the kiln a little more." for number in range(70)]
+    german = [f"Schritt {number} heizt den Ofen etwas weiter auf." for number in range(70)]
+    twin = describe({"a": FIRED}, "\n\n".join([*german, "Fragen beantwortet die Werkstatt."]))
+
+    adopt(run, describe({"a": NAME}, "\n\n".join(english)), de=twin)
+
+    assert load("de.json")["info"]["description"] == "\n\n".join(german)
+    assert "Fragen beantwortet die Werkstatt." in polib.pofile("locales/de/LC_MESSAGES/archive.po")[0].msgstr
+
+
+@pytest.mark.parametrize("anchor", ["Ratenbegrenzung", "Rate-limits"])
+def test_a_link_leads_to_the_translated_heading(run, anchor):
+    english = {"a": "Read [the limits](#section/Rate-limits) first.", "b": "See [the limits](#section/Rate-limits)."}
+    german = english | {"a": f"Lesen Sie zuerst [die Grenzen](#section/{anchor})."}
+    twin = describe(german, "# Ratenbegrenzung\n\nSenden Sie wenige Anfragen.")
+
+    adopt(run, describe(english, "# Rate limits\n\nSend few requests."), de=twin)
+
+    assert read_export() == {
+        "a": "Lesen Sie zuerst [die Grenzen](#section/Ratenbegrenzung).",
+        "b": "See [the limits](#section/Ratenbegrenzung).",
+    }
+    assert "#section-rate-limits" in read_site()["a"][0]
+    assert "link-different" not in run("check --verbose").output
+
+
+@pytest.mark.parametrize(("path", "ids"), [("/{}", False), ("/v2/{}", True)])
+def test_operations_match_without_a_slash_or_by_their_id(run, path, ids):
+    german = {"a": DELETED, "b": FIRED}
+    english = describe({"a": "The name of the empty kiln.", "b": "The name of the hot kiln."}, path="/{}/", ids=ids)
+
+    report = adopt(run, english, de=describe(german, path=path, ids=ids))
+
+    assert_shown(german)
+    assert f'paths./a/: "{path.format("a")}" instead of "/a/"' in report.stdout
+
+
+def test_an_operation_with_another_method_matches_by_its_id(run):
+    twin = describe({"a": FIRED}, ids=True)
+    twin["paths"] = {"/other": {"post": twin["paths"]["/a"]["get"]}}
+
+    report = adopt(run, describe({"a": NAME}, ids=True), de=twin)
+
+    assert read_export() == {"a": FIRED}
+    assert 'GET /a: "POST /other" instead of "GET /a"' in report.stdout
