@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import json
+import shutil
 from collections.abc import Callable
 from pathlib import Path
 from typing import Any
@@ -143,6 +144,26 @@ def test_a_harvested_twin_gains_no_notice(run: Run) -> None:
     run("generate", "--replace-harvested")
 
     assert read("de.json") == twin
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("is_edited", [False, True])
+def test_the_labels_in_a_document_of_an_earlier_release_are_no_edit(run: Run, *, is_edited: bool) -> None:
+    write("en.json", describe_kilns())
+    start(run)
+    run("generate")
+    shutil.rmtree(".apiglot-checksums")
+    edit = {"Lists the kilns.": "Перелічує печі."} if is_edited else {}
+    tags = [{"name": "Authentication", "x-displayName": "Автентифікація"}]
+    write("uk.json", {**describe_kilns(), "tags": tags}, Fields="Поля", **edit)
+
+    if is_edited:
+        run("harvest", "--locale", "uk", "uk.json", "--accept")
+    output = run("generate")
+
+    write("expected.json", describe_kilns(), **edit)
+    assert read("uk.json") == read("expected.json")
+    assert "edit" not in output
 
 
 @pytest.mark.slow

@@ -11,6 +11,7 @@ from typing import Literal
 from msgspec.structs import replace
 
 from apiglot.commands.publishing.document_history import DocumentHistory
+from apiglot.commands.publishing.former_built_in import list_former_built_in
 from apiglot.commands.publishing.source_translation import list_possible_notices
 from apiglot.errors import CatalogError
 from apiglot.file_plan import File, Plan, list_paths, read_files, refuse_to_overwrite, relative_path
@@ -24,9 +25,12 @@ from apiglot.ownership.checksums import format_checksums, is_unedited, name_chec
 from apiglot.ownership.edited_outputs import name_copy
 from apiglot.ownership.records import Listing
 from apiglot.sources.prose.files import SourceFile
+from apiglot.sources.prose.places import DISPLAY_NAME
 from apiglot.workspace.state import ProjectState
 
 _State = Literal["generated", "edited", "unknown"]
+_ADDED_KEYS = ("description", "name", DISPLAY_NAME)
+"""The keys that a document can have only because of a notice or a translated tag."""
 
 
 class DocumentFolder:
@@ -185,7 +189,8 @@ def _judge_without_checksums(project: ProjectState, file: Path, locale: str, rep
     """Judge a document of 0.5.0 by its text: that of an edit is in no catalog and no source, now or at its commit."""
     languages, source = project.languages, replacement.source
     notices = [Entry(msgid=line) for line in list_possible_notices(project, locale)]
-    catalogs = [*languages.catalogs.of(locale), Catalog(domain="", where="", entries=tuple(notices))]
+    supplied = (*notices, *list_former_built_in(languages, locale), *(Entry(msgid=key) for key in _ADDED_KEYS))
+    catalogs = [*languages.catalogs.of(locale), Catalog(domain="", where="", entries=supplied)]
     po_files = [project.root / catalog.where for catalog in languages.catalogs.of(locale)]
     known = [replacement, replacement._replace(old=b"", new=source.document.data)]
 

@@ -13,6 +13,7 @@ from typing import Any
 from msgspec.structs import replace
 
 from apiglot.commands.publishing.document_history import DocumentHistory
+from apiglot.commands.publishing.former_built_in import list_former_built_in
 from apiglot.commands.publishing.source_translation import list_possible_notices
 from apiglot.errors import ConfigError, SourceError
 from apiglot.file_plan import read_files, relative_path
@@ -67,6 +68,8 @@ class EditedDocuments:
                 if history.find_commit(listing, locale):
                     continue
                 checksums, self._originals[file] = history.find_original(listing, locale, content, checksums)
+            else:
+                self._former.update((each.key, each.msgstr) for each in list_former_built_in(project.languages, locale))
             if not self._originals.get(file):
                 self._former |= history.collect_translations(file, locale)
             self.edited[file] = content

@@ -1,0 +1,33 @@
+"""The built-in translations that 0.5.0 wrote into a team's documents. They are no edits, and nobody reviewed them."""
+
+from __future__ import annotations
+
+from apiglot.errors import ConfigError, SourceError
+from apiglot.i18n.built_in import match_built_in
+from apiglot.i18n.built_in_labels import find_built_in_label
+from apiglot.i18n.entries import Entry
+from apiglot.i18n.messages import Message, match_pattern
+from apiglot.i18n.texts import UI
+from apiglot.i18n.translations import Translations
+from apiglot.workspace.languages import Languages
+
+
+def list_former_built_in(languages: Languages, locale: str) -> list[Entry]:
+    """Return an entry for each text of the sources that equals a label, a title or a description of Apiglot's."""
+    try:
+        sources = languages.source_prose
+    except (ConfigError, SourceError):
+        return []
+    texts: set[str] = set()
+    for document in sources.documents:
+        for prose in sources.list_prose(document):
+            texts.update(text for _, text in prose.list_blocks())
+
+    msgids = texts | {pattern for pattern, _ in filter(None, map(match_pattern, texts))}
+    messages = [Message(msgid=msgid, domain=UI) for msgid in msgids]
+    built_in = {each.key: label for each in messages if (label := find_built_in_label(locale, each.key))}
+    built_in |= match_built_in(locale, messages, is_kubernetes=False)
+    former = Translations(locale, built_in=built_in, glossary=languages.glossary(locale))
+
+    found = (former.lookup(text) for text in sorted(texts))
+    return [Entry(msgid=each.key[1], msgstr=each.text) for each in found if each.origin]
