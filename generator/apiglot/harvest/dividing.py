@@ -11,6 +11,7 @@ from typing import NamedTuple
 
 from apiglot.i18n.contexts import HARVESTED, Spot
 from apiglot.i18n.entries import MessageKey
+from apiglot.i18n.predecessors import drop_version
 
 UNTRANSLATED = ""
 
@@ -68,6 +69,7 @@ def divide_message(
     if len(texts) <= 1 or (stored and stored not in texts):
         return None
 
+    readings = _add_other_versions(occurrences, readings)
     current, msgid = key
     labels: dict[str, str] = {}
     for each in occurrences:
@@ -84,6 +86,18 @@ def divide_message(
     unread = by_text[stored] if stored else current
     contexts = {each.spot: by_text[readings[each.spot]] if each.spot in readings else unread for each in occurrences}
     return Division(contexts | _follow_sources(occurrences, contexts), {unread} if stored else set())
+
+
+def _add_other_versions(occurrences: Sequence[Occurrence], readings: Mapping[Spot, str]) -> dict[Spot, str]:
+    """Give a field that was not read its translation in another API version. Pages often document only the newest."""
+    versions: dict[str, set[str]] = {}
+    for spot, text in readings.items():
+        versions.setdefault(drop_version(spot.place), set()).add(text)
+    inferred = {}
+    for spot, _, _ in occurrences:
+        if len(texts := versions.get(drop_version(spot.place), ())) == 1:
+            (inferred[spot],) = texts
+    return inferred | dict(readings)
 
 
 def _name_context(label: str, msgid: str, taken: set[MessageKey]) -> str:

@@ -21,6 +21,11 @@ _VERSION = re.compile(r"(?:^|(?<=\.))v\d\w*\.(?=[A-Z])")
 """The API version in the name of a type, such as `io.k8s.api.apps.v1.Deployment`."""
 
 
+def drop_version(place: str) -> str:
+    """Return the path of a description without the API version of its type."""
+    return _VERSION.sub("", place, count=1)
+
+
 def index_blocks(messages: Iterable[Entry | Message]) -> Blocks:
     """Group messages, or the entries of POT files, by the description that they belong to."""
     places: dict[str, dict[int, MessageKey]] = {}
@@ -53,14 +58,14 @@ def find_predecessors(old: Iterable[Entry], messages: Iterable[Message]) -> dict
     before, now = index_blocks(old), index_blocks(messages)
     versions: dict[str, list[str]] = {}
     for place in before:
-        versions.setdefault(_VERSION.sub("", place, count=1), []).append(place)
+        versions.setdefault(drop_version(place), []).append(place)
 
     references = (reference for message in messages if message.key not in known for reference in message.references)
     places = dict.fromkeys(reference.rpartition(":")[0] for reference in references)
     found: dict[MessageKey, dict[MessageKey, Predecessor]] = {}
     for place in sorted(places, key=lambda place: place not in before):
         field, blocks = parse_reference(f"{place}:1").field, _list_blocks(now, place)
-        origins = [place] if place in before else versions.get(_VERSION.sub("", place, count=1), [])
+        origins = [place] if place in before else versions.get(drop_version(place), [])
         for old_blocks in _sort_by_likeness([_list_blocks(before, origin) for origin in origins], blocks):
             for (old_key, *joined), new_key in pair_blocks(old_blocks, blocks):
                 if new_key not in known:

@@ -268,6 +268,19 @@ def test_the_places_of_pages_keep_their_translations_also_page_by_page(run, text
     assert (*shown["Kiln.name"], *shown["Shelf.name"]) == texts
 
 
+def test_a_version_that_the_copy_lacks_follows_the_same_field_of_another(run):
+    english = describe_crd(dict.fromkeys("ab", NAME))
+    english["spec"]["versions"].append(json.loads(json.dumps(english["spec"]["versions"][0])))
+    english["spec"]["versions"][1] |= {"name": "v1beta1", "storage": False}
+    twin = yaml.dump(describe_crd({"a": DELETED, "b": FIRED}))
+    write(Path(), {"apiglot.yml": "locales: [en, de]\n", "en.yaml": yaml.dump(english), "de.yaml": twin})
+
+    run("import en.yaml", harvest("de").replace(".json", ".yaml"))
+
+    shown = [texts for name, texts in sorted(read_site().items()) if name.endswith(".name")]
+    assert shown == [[DELETED], [FIRED]] * 2
+
+
 WORDS = {"kiln": "Ofens", "shelf": "Regals", "glaze": "Glases"}
 COLOURS = ("roten", "blauen", "grünen")
 
