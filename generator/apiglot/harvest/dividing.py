@@ -95,7 +95,7 @@ def _add_other_versions(occurrences: Sequence[Occurrence], readings: Mapping[Spo
         versions.setdefault(drop_version(spot.place), set()).add(text)
     inferred = {}
     for spot, _, _ in occurrences:
-        if len(texts := versions.get(drop_version(spot.place), ())) == 1:
+        if len(texts := versions.get(drop_version(spot.place), set())) == 1:
             (inferred[spot],) = texts
     return inferred | dict(readings)
 

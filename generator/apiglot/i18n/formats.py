@@ -9,6 +9,7 @@
    Two extracted comments mark a title that only repeats a name, and a label that is also a text of the API.
    An empty entry with the note `DELETED_DRAFT` gets no new draft. A draft with the note `REVISED` keeps the previous
    msgid for its reviewer, and is not outdated.
+   A msgctxt that starts with `as in` comes from `harvest`, and an extracted comment marks the entries of its text.
 """
 
 from __future__ import annotations

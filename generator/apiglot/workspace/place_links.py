@@ -75,6 +75,8 @@ class PlaceLinks:
     def _search(self, scope: _Scope, place: Place, msgids: Sequence[str], claimed: set[Path]) -> list[Path]:
         """Return the equal texts below each path of a scope whose own paths have most of the names of a place."""
         names = {*place.owner.trail, *place.key.split("."), _PARTS.get(place.owner.kind, place.owner.kind)}
+        if place.owner.kind == "server" and isinstance(index := place.owner.pointer[-1], int):
+            names.add(str(index + 1))  # The model numbers its servers.
         found = []
         for top in scope:
             scores = {}

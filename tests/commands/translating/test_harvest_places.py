@@ -364,6 +364,20 @@ def test_the_title_of_a_tag_is_a_place_of_its_own(run):
     run("build")
 
 
+def test_equal_servers_keep_their_translations_on_the_overview(run):
+    english, twin = describe({}), describe({})
+    for document, texts in ((english, (NAME, NAME)), (twin, (DELETED, FIRED))):
+        document["servers"] = [
+            {"url": f"https://{host}.example", "description": text} for host, text in zip("ab", texts, strict=True)
+        ]
+        document["paths"] = describe({"a": ""})["paths"]
+
+    adopt(run, english, de=twin)
+
+    document = build_document(Project.load(), "de")
+    assert {DELETED, FIRED} <= {text.text for text in document.iter_texts(document.pages)}
+
+
 def test_one_extra_paragraph_does_not_cost_a_long_introduction(run):
     english = [f"Step {number} heats the kiln a little more." for number in range(70)]
     german = [f"Schritt {number} heizt den Ofen etwas weiter auf." for number in range(70)]
