@@ -102,3 +102,22 @@ def test_a_project_that_git_does_not_ignore_gets_its_workflow_at_the_top(tmp_pat
 
     assert (tmp_path / ".github/workflows/apiglot.yml").is_file()
     assert "Git ignores" not in result.stderr
+
+
+@pytest.mark.parametrize("has_own_catalogs", [False, True])
+def test_git_ignores_the_files_that_an_editor_compiles_but_not_those_of_an_application(
+    tmp_path, apiglot, has_own_catalogs
+):
+    git(tmp_path, "init", "-q")
+    folder = tmp_path / "locales/uk/LC_MESSAGES"
+    if has_own_catalogs:
+        folder.mkdir(parents=True)
+        (folder / "shop.mo").touch()
+    assert apiglot("init", tmp_path, "--locales", "en,uk").exit_code == 0
+    folder.mkdir(exist_ok=True)
+    (folder / "common.mo").touch()
+
+    untracked = git(tmp_path, "status", "--short", "--untracked-files")
+
+    assert "common.mo" not in untracked
+    assert ("shop.mo" in untracked) == has_own_catalogs
