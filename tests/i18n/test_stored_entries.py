@@ -1,7 +1,17 @@
 """A PO file guards its entries, so that a text that a merge has misplaced is not read as reviewed."""
 
 import pytest
-from apiglot.i18n.entries import MAYBE_OUTDATED, OUTDATED, STAND_IN, Catalog, Entry
+from apiglot.i18n.entries import (
+    DELETED_DRAFT,
+    HAS_BUILT_IN,
+    HAS_SHARED,
+    MAYBE_OUTDATED,
+    MERGE_GUARD,
+    OUTDATED,
+    STAND_IN,
+    Catalog,
+    Entry,
+)
 from apiglot.i18n.provenance import mark_outdated, read_provenance
 from apiglot.i18n.stored_entries import interpret_entries, interpret_entry, prepare_entries
 from msgspec.structs import replace
@@ -106,3 +116,32 @@ def test_an_entry_that_is_later_added_where_another_was_removed_gets_a_stand_in(
         stored = prepare_entries(catalog(*entries), stored)
 
     assert stored.by_key[LOCKED.key].has_note(STAND_IN)
+
+
+def store_unchanged(entry, before):
+    (stored,) = prepare_entries(catalog(entry), catalog(before), {entry.key}).entries
+    return stored
+
+
+@pytest.mark.parametrize("entry", [LOCKED, LOCKED.with_notes(DELETED_DRAFT)])
+def test_an_unchanged_message_in_the_place_of_another_stays_empty(entry):
+    guard = store_unchanged(entry, store(OPEN))
+
+    assert (guard.has_text, guard.fuzzy, guard.has_note(STAND_IN)) == (False, True, False)
+    assert interpret_entry(guard) == entry
+    assert store_unchanged(entry, replace(guard, flags=())) == guard
+
+
+@pytest.mark.parametrize("hint", [HAS_BUILT_IN, HAS_SHARED])
+@pytest.mark.parametrize("before", [store(OPEN), store(LOCKED, before=store(OPEN))], ids=["another", "a stand-in"])
+def test_a_message_with_an_inherited_translation_is_never_called_untranslated(hint, before):
+    guard = store(replace(LOCKED, comment=hint), before=before)
+
+    assert (guard.has_text, guard.fuzzy, guard.notes) == (False, True, MERGE_GUARD)
+
+
+@pytest.mark.parametrize(("flags", "state"), [(("fuzzy",), "outdated"), ((), "translated")])
+def test_a_text_in_a_guarded_entry_counts_once_the_flag_is_removed(flags, state):
+    found = interpret_entry(replace(store_unchanged(LOCKED, store(OPEN)), msgstr=GERMAN, flags=flags))
+
+    assert (found.state, found.has_note(MERGE_GUARD)) == (state, False)

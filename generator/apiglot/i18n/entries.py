@@ -38,6 +38,8 @@ INCOMPLETE = f"{DOUBTFUL}some sentences are still in English."
 """It starts like a doubt, so that earlier releases do not publish the entry either."""
 WRITTEN_FOR = "Written for English "
 STAND_IN = "Not translated yet: replace the English, and remove the fuzzy flag."
+MERGE_GUARD = "If you fill this in, remove the fuzzy flag."
+"""The note of an empty entry that is fuzzy only so that a text which a merge puts there is not published."""
 MAYBE_OUTDATED = "Outdated? This may be a translation of a different English text."
 STATUS_NOTES = (
     PROPOSED_FROM,
@@ -49,6 +51,7 @@ STATUS_NOTES = (
     SENTENCE_DRAFT,
     WRITTEN_FOR,
     STAND_IN,
+    MERGE_GUARD,
     MAYBE_OUTDATED,
 )
 AWAITS_REVIEW = "apiglot-awaits-review"

@@ -2,13 +2,13 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable
+from collections.abc import Callable, Container
 
 from msgspec.structs import replace
 
 from apiglot.errors import CatalogError
 from apiglot.i18n.catalogs import PLACEHOLDER_FLAG
-from apiglot.i18n.entries import AWAITS_REVIEW, Catalog, Entry
+from apiglot.i18n.entries import AWAITS_REVIEW, Catalog, Entry, MessageKey
 from apiglot.i18n.formats import read_format
 from apiglot.i18n.headers import header_problems
 from apiglot.i18n.po import format_entry, format_po, format_string, header_entry, read_po
@@ -17,7 +17,9 @@ from apiglot.i18n.po_wrapping import Wrapping
 from apiglot.i18n.stored_entries import interpret_entry, prepare_entries
 
 
-def update_po(existing: bytes | None, catalog: Catalog, former: Catalog | None = None) -> bytes:
+def update_po(
+    existing: bytes | None, catalog: Catalog, former: Catalog | None = None, unchanged: Container[MessageKey] = ()
+) -> bytes:
     """Return the new content of a PO file.
 
     If no message changed, and the file records the current format, that is the existing content. Otherwise the header
@@ -27,14 +29,15 @@ def update_po(existing: bytes | None, catalog: Catalog, former: Catalog | None =
         existing: The content of the file, or None if it is new.
         catalog: The messages to write.
         former: For a new file, the one that it replaces, as `read_po` returns it. Git sees one renamed file.
+        unchanged: The messages that the locale had before, in any file.
 
     Raises:
         CatalogError: The existing content cannot be parsed.
     """
     if existing is None:
-        return format_po(prepare_entries(catalog, former)).encode()
+        return format_po(prepare_entries(catalog, former, unchanged)).encode()
     old = read_po(existing, catalog.where, catalog.domain, catalog.locale)
-    catalog = prepare_entries(catalog, old)
+    catalog = prepare_entries(catalog, old, unchanged)
     if existing == format_po(catalog).encode():
         return existing
     entries = (header_entry(catalog), *catalog.entries)
