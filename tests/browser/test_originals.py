@@ -76,7 +76,7 @@ def translate_own_texts(project, locale):
             if entry.msgid not in {FIELDS["plain"], *SHARED}:
                 entry.msgstr = PREFIXES[locale] + entry.msgid
         if (locale, path.stem) == ("fa", "ui"):
-            catalog.find("Valid values:").msgstr = catalog.find("More details").msgstr = PREFIXES[locale].strip()
+            catalog.find("Valid values:").msgstr = PREFIXES[locale].strip()
         catalog.save()
 
 

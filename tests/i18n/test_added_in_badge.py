@@ -1,7 +1,5 @@
 """The badge with a field's first release follows "beta", "alpha" or "deprecated", and must not seem to date them."""
 
-import re
-
 import pytest
 from apiglot import Project
 from apiglot.document import phrases
@@ -29,13 +27,8 @@ def test_the_badge_says_what_happened_in_that_release(locale, word):
 @pytest.mark.slow
 def test_a_translation_of_the_former_wording_stays_translated(tmp_path):
     project = make_project(tmp_path, "en,it")
-    catalog = po_file(project, "it", "ui")
-    untranslated = 'msgid "added in {release}"\nmsgstr ""'
-    # The release that had the former wording wrote no checksums.
-    text = re.sub(r" msgid-\w{8}", "", catalog.read_text(encoding="utf-8"))
-    catalog.write_text(
-        text.replace(untranslated, 'msgid "since {release}"\nmsgstr "dalla {release}"'), encoding="utf-8"
-    )
+    with po_file(project, "it", "ui").open("a", encoding="utf-8") as catalog:
+        catalog.write('\nmsgid "since {release}"\nmsgstr "dalla {release}"\n')
 
     def show_badge():
         return Project.load(project).languages.translations("it").ui(phrases.SINCE.msgid, release="1.2")

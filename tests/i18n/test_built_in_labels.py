@@ -165,13 +165,13 @@ def test_a_catalog_with_weblates_three_plural_forms_gets_and_accepts_a_label(tmp
 
 
 def test_translating_one_label_does_not_fill_in_another(project):
-    file = po_file(project, "ja", "ui")
-    file.write_text(file.read_text("utf-8").replace('"immutable"\nmsgstr ""', '"immutable"\nmsgstr "不変"'), "utf-8")
+    with po_file(project, "ja", "ui").open("a", encoding="utf-8") as file:
+        file.write('\nmsgctxt "field"\nmsgid "immutable"\nmsgstr "不変"\n')
 
     run(project, "update")
 
     entries = read_entries(project, "ja", "ui")
-    assert (entries["immutable"].msgstr, entries["immutable in {kind}"].msgstr) == ("不変", "")
+    assert [entry.msgid for entry in entries.values() if entry.has_text] == ["immutable"]
 
 
 def test_the_tree_calls_an_inline_type_object_in_a_language_without_spaces(project):

@@ -16,6 +16,7 @@ NEVER = MAY.replace("wears the gloves", "is never to be named")
 GERMAN = "Die Tür dieses Ofens darf während des Brennens von allen geöffnet werden, die Handschuhe tragen."
 FIRST, LAST = {"age": "The age of the kiln."}, {"zone": "The zone of the kiln."}
 OTHER = {"dust": "How much dust has settled."}
+BUILT_IN = "The label key that the selector applies to."
 
 
 def git(project, *words):
@@ -274,6 +275,30 @@ def test_a_translation_stays_with_its_english_when_git_follows_a_renamed_file(tm
     run(project, "update")
     entry = read_entries(project, "de", "heat")[NEVER]
     assert (entry.state, entry.msgstr) == ("outdated", GERMAN)
+
+
+@pytest.mark.parametrize(("locale", "successor"), [("de", OTHER["dust"]), ("uk", BUILT_IN)], ids=["moved", "built in"])
+def test_a_message_that_is_no_new_work_has_no_stand_in_and_takes_no_translation(tmp_path, locale, successor):
+    project = make_project(tmp_path, f"en,{locale}", FIRST | {"door": MAY} | LAST | {"zzz": OTHER["dust"]})
+    git(project, "init", "-qb", "main")
+    commit(project)
+    git(project, "checkout", "-qb", "translator")
+    file, untranslated = po_file(project, locale), f'msgid "{MAY}"\nmsgstr ""\n'
+    file.write_text(file.read_text("utf-8").replace(untranslated, f'{untranslated}"{GERMAN}"\n'), "utf-8")
+    commit(project)
+    git(project, "checkout", "-q", "main")
+
+    run(project, "import", write_crd(project, FIRST | {"door": successor} | LAST), "--update")
+    subprocess.run(["msgcat", "--no-wrap", "--output-file", file, file], check=True)
+    run(project, "update")
+    assert not polib.pofile(str(file)).find(successor).msgstr
+    assert STAND_IN not in file.read_text("utf-8")
+    commit(project)
+    assert git(project, "merge", "--squash", "--strategy-option=theirs", "translator") == 0
+
+    run(project, "update")
+    assert not any(entry.translated for entry in read_entries(project, locale).values())
+    assert GERMAN in "".join(each.read_text("utf-8") for each in file.parent.iterdir())
 
 
 def test_a_stand_in_is_still_one_after_a_tool_drops_its_comment(tmp_path):

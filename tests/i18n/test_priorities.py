@@ -24,8 +24,8 @@ def test_a_new_language_starts_with_a_small_part_of_the_words(tmp_path):
     stats = read_stats(make_project(tmp_path, "en,pl"), "pl")
     words = {step["name"]: step["words"] for step in stats["steps"]}
 
-    assert list(words) == ["labels", "summaries", "fields", "theme", "operations", "unused"]
-    assert sum(words.values()) - words["unused"] == stats["total"]["words"]
+    assert list(words) == ["labels", "summaries", "fields", "theme", "operations"]
+    assert sum(words.values()) == stats["total"]["words"]
     assert words["labels"] + words["summaries"] < stats["total"]["words"] / 4
 
 
@@ -55,7 +55,7 @@ def test_a_language_is_finished_without_the_labels_that_its_site_does_not_show(t
     apply_plan(plan_progress(Project.load(project)), project)
 
     stats = read_stats(project, "vi")
-    assert [step["name"] for step in stats["steps"]] == ["unused"]
+    assert stats["steps"] == []
     assert stats["total"]["translated_words"] == stats["total"]["words"]
     assert find_hidden_locales(project) == frozenset()
 

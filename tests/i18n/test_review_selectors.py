@@ -47,7 +47,7 @@ def test_a_team_reviews_and_accepts_only_its_own_language(project, selector):
     assert read_states(project, "uk") == ["translated"] * 2
     assert read_states(project, "ko") == ["draft"] * 2
     assert read_files(project, "ko") == korean
-    assert "warning" not in output
+    assert "warning:" not in output
 
 
 def test_approving_several_languages_works_with_a_warning_even_when_quiet(project):

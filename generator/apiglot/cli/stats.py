@@ -52,6 +52,6 @@ def stats(run: Run, form: str, locales: tuple[str, ...], limit: int | None, *, v
             command = f"apiglot update --locale {locale} --review FILE"
             run.info(f"{locale}: all translated; review these first. `{command}` fills the empty entries.")
         elif steps and steps[0].name == "unused":
-            run.info(f"{locale}: all translated and reviewed, except these labels, which the site does not use.")
+            run.info(f"{locale}: all translated and reviewed, except these labels, which are not counted.")
         for line in format_next(locale, steps, limit):
             click.echo(sanitize_line(line))

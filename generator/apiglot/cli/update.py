@@ -32,7 +32,7 @@ from apiglot.output import sanitize_line
     "--review",
     multiple=True,
     metavar="PATTERN",
-    help="Copy built-in translations into the catalogs as drafts. Can be repeated.",
+    help="Copy built-in translations in as drafts, and list their lines. Can be repeated.",
 )
 @click.option("--accept", multiple=True, metavar="PATTERN", help="Mark drafts as reviewed. Can be repeated.")
 @click.option("--unverified", is_flag=True, help="With --accept: include proposals whose source text is unknown.")
@@ -45,8 +45,8 @@ from apiglot.output import sanitize_line
 def update(run: Run, /, *, export_glossary: bool, if_translated: bool, **options: Any) -> None:
     """Update the POT and PO files from the model.
 
-    A PATTERN is a kind, term:WORD for the messages that have a term, or a locale, domain, PO file or harvested page, in
-    which wildcards work.
+    A PATTERN is a sentence from a page, a kind, term:WORD, or a locale, domain, PO file or harvested page, in which
+    wildcards work.
 
     \b
     Example:
@@ -54,7 +54,7 @@ def update(run: Run, /, *, export_glossary: bool, if_translated: bool, **options
       apiglot update --fix
       apiglot update --locale uk --review Deployment
       apiglot update --locale uk --accept Deployment
-      apiglot update --locale uk --review term:claim
+      apiglot update --review 'The type of the provisioner.'
     """
     from apiglot.commands.translating.update_report import update_lines
 

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Callable, Iterable, Iterator, Mapping
 from functools import partial
+from types import MappingProxyType
 
 from apiglot.i18n.checks.finding import Context, Finding
 from apiglot.i18n.checks.length import LengthLimits
@@ -21,6 +22,9 @@ _REASONS = {
     "unverified": "the source text is unknown; harvest with --source-pages, or add --unverified to accept anyway",
     "untranslated": "a plural form is empty; complete it in a PO editor",
 }
+
+HeldDrafts = Mapping[tuple[str, MessageKey], str]
+"""The reason not to accept a draft, by locale and message."""
 
 
 class Skipped(Record, frozen=True, kw_only=True):
@@ -53,13 +57,14 @@ def selector_names(catalog: Catalog, entry: Entry) -> tuple[str, ...]:
     return catalog.locale, catalog.domain, catalog.where, origin, origin.rpartition("/")[2]
 
 
-def accept_drafts(
+def accept_drafts(  # noqa: PLR0913 - each keyword widens or narrows the selection
     catalogs: Iterable[Catalog],
     is_selected: Callable[[Catalog, Entry], bool],
     contexts: Mapping[str, Context],
     *,
     unverified: bool = False,
     doubtful: bool = False,
+    held: HeldDrafts = MappingProxyType({}),
 ) -> tuple[tuple[Catalog, ...], tuple[Skipped, ...]]:
     """Mark the selected drafts as reviewed. A draft with an error is never accepted.
 
@@ -69,6 +74,7 @@ def accept_drafts(
         contexts: The context of the checks, by locale.
         unverified: Also accept proposals whose English original is unknown.
         doubtful: Also accept drafts that are marked as doubtful or have a warning about their content.
+        held: The drafts to skip whatever their content.
 
     Returns:
         The new catalogs, and the selected fuzzy entries that were skipped.
@@ -86,6 +92,7 @@ def accept_drafts(
             reason, detail = _find_objection(entry, contexts[locale], limits[locale], allow_doubts=doubtful)
         else:
             reason, detail = _REASONS[state], ""
+        reason = reason or held.get((locale, entry.key), "")
         if not reason:
             return entry.as_reviewed()
         skipped.append(Skipped(locale=locale, file=catalog.where, msgid=entry.msgid, reason=reason, detail=detail))

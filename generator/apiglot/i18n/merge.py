@@ -37,6 +37,7 @@ from apiglot.i18n.entries import (
     DRAFT,
     MAYBE_OUTDATED,
     OUTDATED,
+    UNUSED_LABEL,
     WRITTEN_FOR,
     Catalog,
     Entry,
@@ -102,7 +103,7 @@ class MergeReport(Record, frozen=True, kw_only=True):
     """The outcome of a merge."""
 
     added: tuple[str, ...] = ()
-    """The msgids that no POT file had, in model order."""
+    """The msgids that no POT file had, in model order, without the labels that the site does not use."""
     removed: tuple[str, ...] = ()
     """The msgids that are no longer used, in the order of the POT files."""
     locales: tuple[LocaleReport, ...] = ()
@@ -140,7 +141,7 @@ def merge_catalogs(
         pots=tuple(layout.pot(domain, members, upgrade) for domain, members in _group_by_domain(messages)),
         catalogs=tuple(catalog for merge in merges for catalog in merge.build_catalogs(layout)),
         report=MergeReport(
-            added=tuple(message.msgid for message in messages if message.key in new),
+            added=tuple(each.msgid for each in messages if each.key in new and UNUSED_LABEL not in each.comment),
             removed=tuple(entry.msgid for entry in old if entry.key not in current),
             locales=tuple(merge.build_report() for merge in merges),
         ),

@@ -21,7 +21,7 @@ STEP_TITLES = {
     "fields": "Nested fields and shared types",
     "theme": "Navigation, search and notices",
     "operations": "Operations and parameters (collapsed)",
-    "unused": "Labels that your pages do not use (not counted)",
+    "unused": "Other labels: menus, editors, exports (not counted)",
 }
 """The steps, in order."""
 _THEME_SOURCES = ("/theme/", "/root/", "/scaffold/", "/site/", "/fragments/", "/indexes/", "/coverage.md.j2")

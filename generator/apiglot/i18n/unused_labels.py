@@ -1,29 +1,40 @@
-"""Mark the entries of `ui.po` that a site does not show, so that translators can skip them.
+"""Keep the labels that a site does not show out of its translators' way.
 
-The mark is an extracted comment. Editors show and search it, and gettext keeps it. Unlike a flag, it is not next to a
-line that translators change, so Git can merge it with their work.
+`ui.pot` lists them last, with a mark in the extracted comment. That records them for the commands that render no pages.
+A `ui.po` lists one only if it has a reviewed translation, which `explain` and other projects can use. The merge moves a
+draft or a comment to the archive, and restores it when the site starts to show the label.
 """
 
 from __future__ import annotations
 
-from collections.abc import Container, Iterable
+from collections.abc import Container, Iterable, Sequence
 
 from msgspec.structs import replace
 
-from apiglot.i18n.entries import UNUSED_LABEL, Catalog, Entry, MessageKey
-from apiglot.i18n.texts import UI
+from apiglot.i18n.entries import UNUSED_LABEL, Catalog, MessageKey
+from apiglot.i18n.messages import Message
+from apiglot.i18n.texts import ARCHIVE, UI
 
 
-def mark_unused_labels(catalog: Catalog, unused: Container[MessageKey]) -> Catalog:
-    """Add the mark to a freshly merged catalog, which has none."""
+def set_aside_labels(
+    messages: Iterable[Message], unused: Container[MessageKey], catalogs: Sequence[Catalog]
+) -> list[Message]:
+    """Return the messages with the unused labels last, marked, and only for the locales that have translated them."""
+    translators: dict[MessageKey, list[str]] = {}
+    for catalog in catalogs:
+        for key, entry in catalog.by_key.items():
+            if key in unused and entry.translated and catalog.domain != ARCHIVE:
+                translators.setdefault(key, []).append(catalog.locale)
 
-    def mark(entry: Entry) -> Entry:
-        if entry.key not in unused:
-            return entry
-        # It comes first, because an editor that wraps comments then leaves it in one piece.
-        return replace(entry, comment=f"{UNUSED_LABEL}\n{entry.comment}".rstrip())
-
-    return catalog.mapped(mark) if catalog.domain == UI else catalog
+    in_use, set_aside = [], []
+    for message in messages:
+        if message.domain != UI or message.key not in unused:
+            in_use.append(message)
+            continue
+        locales = tuple(filter(message.concerns, translators.get(message.key, ())))
+        # The mark comes first, because an editor that wraps comments then leaves it in one piece.
+        set_aside.append(replace(message, locales=locales, comment=f"{UNUSED_LABEL}\n{message.comment}".rstrip()))
+    return in_use + set_aside
 
 
 def read_unused_labels(catalogs: Iterable[Catalog]) -> set[MessageKey]:

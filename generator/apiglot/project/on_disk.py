@@ -395,14 +395,16 @@ class Project(ProjectState):
         Args:
             fix: Apply safe automatic fixes to translations.
             proposals: A project whose translations to add as suggestions; "" selects the built-in ones.
-            review: Selects built-in translations to copy in as drafts, by locale, domain, kind, PO file or `term:WORD`.
+            review: Selects built-in translations to copy in as drafts, by locale, domain, kind, PO file, `term:WORD`
+                or a sentence from a page.
             accept: Selects drafts to accept, like `review` or by harvested page.
             unverified: Also accept suggestions whose English original is unknown.
             doubtful: Also accept drafts whose content may differ from the English.
             locales: The locales that the other arguments apply to. Default: all.
 
         Returns:
-            The changed files in `plan`, the counts per locale in `report`, and `warnings`.
+            The changed files in `plan`, the counts per locale in `report`, the entries to review and the accepted
+            ones in `places`, and `warnings`.
         """
         from apiglot.commands.translating.updating import UpdateOptions
 

@@ -36,7 +36,7 @@ from apiglot.i18n.migrations.template_strings import add_released_wordings
 from apiglot.i18n.sentence_drafts import SentenceMemory
 from apiglot.i18n.shared_catalogs import SharedTranslations, match_shared, read_migrated_catalogs
 from apiglot.i18n.source_language import SourceLanguage
-from apiglot.i18n.supplied import has_own_text
+from apiglot.i18n.supplied import has_own_text, is_unedited_copy
 from apiglot.i18n.texts import UI, collect_rest_owners, parse_reference
 from apiglot.i18n.texts import Path as MessagePath
 from apiglot.i18n.translations import PseudoTranslations, Translations
@@ -368,7 +368,7 @@ class Languages:
             # The sample's ui.pot is offered to every project, so its own titles stay out of it.
             return combine_messages(self._api_texts, self._extract_ui())
         texts = tuple(self._narrow((*self._api_texts, *self._address(self._own_titles)), arriving))
-        return combine_messages(texts, *self._address_labels())
+        return combine_messages(texts, *self._address_labels(self._built_in_ui(arriving)))
 
     @cached_property
     def _api_texts(self) -> tuple[Message, ...]:
@@ -390,16 +390,16 @@ class Languages:
         titles = {title.key for title in self.titles}
         return tuple(text for text in self._api_texts if text.is_optional and text.key not in titles)
 
-    def _address_labels(self) -> tuple[Iterable[Message], Iterable[Message]]:
+    def _address_labels(self, built_in: Iterable[Message]) -> tuple[Iterable[Message], Iterable[Message]]:
         """Return the project's own UI strings and the built-in ones, without the locales that they were written in."""
         if self.source.is_english:
-            return self._extract_ui(), self._built_in_ui()
+            return self._extract_ui(), built_in
 
         def address(label: Message) -> Message:
             translators = self._list_translators(self.source.of_label(label.msgid))
             return replace(label, locales=tuple(filter(label.concerns, translators)))
 
-        return map(address, self._extract_ui()), map(address, self._built_in_ui())
+        return map(address, self._extract_ui()), map(address, built_in)
 
     @cached_property
     def api_messages(self) -> tuple[Message, ...]:
@@ -453,7 +453,14 @@ class Languages:
         messages = extract_api_messages(self._project.visible_of(api).api, self._project.contexts)
         return tuple(self._narrow(self._address(messages), {}))
 
-    def _built_in_ui(self) -> Iterator[Message]:
+    def shipped_labels(self, locale: str) -> Catalog:
+        """Return the built-in labels that a locale's `ui.po` leaves out. Most locales list them all, and have none."""
+        shipped = () if self._project.is_sample else shipped_catalogs(self.targets).of(locale)
+        listed = {text.key for text in self._api_texts if not text.is_optional} if shipped else ()
+        labels = (entry for catalog in shipped for entry in catalog.entries if entry.key not in listed)
+        return Catalog(domain=UI, entries=tuple(labels))
+
+    def _built_in_ui(self, arriving: Mapping[str, Container[MessageKey]]) -> Iterator[Message]:
         """Yield Apiglot's own UI strings, each for the locales whose `ui.po` lists it.
 
         A locale whose built-in catalog is complete lists only the strings that the project overrides.
@@ -462,7 +469,11 @@ class Languages:
         overridden = {catalog.locale: self._find_overrides(catalog) for catalog in shipped.catalogs}
         entries = (entry for catalog in shipped.pots for entry in catalog.entries)
         for entry in entries:
-            locales = tuple(code for code in self.targets if code not in overridden or entry.key in overridden[code])
+            locales = tuple(
+                code
+                for code in self.targets
+                if code not in overridden or entry.key in overridden[code] or entry.key in arriving.get(code, ())
+            )
             yield Message(
                 msgid=entry.msgid,
                 msgctxt=entry.msgctxt,
@@ -476,12 +487,13 @@ class Languages:
             )
 
     def _find_overrides(self, built_in: Catalog) -> set[MessageKey]:
-        """Return the labels of a built-in catalog that have another text in the project's `ui.po`."""
+        """Return the labels of a built-in catalog that have another text, or a copy to review, in `ui.po`."""
         own = [catalog for catalog in self.catalogs.of(built_in.locale) if catalog.domain == UI]
         overrides = set()
         for catalog in own:
             for key, entry in catalog.by_key.items():
-                if key in built_in.by_key and entry.has_text and entry.forms != built_in.by_key[key].forms:
+                label = built_in.by_key.get(key)
+                if label and entry.has_text and (entry.forms != label.forms or is_unedited_copy(entry)):
                     overrides.add(key)
         return overrides
 

@@ -103,7 +103,7 @@ def _plan_each_export(
             if locale not in project.config.select_locales(output.locales):
                 continue
             folder = output.folder.replace("{locale}", locale)
-            files = _render_export(project, locale, output, lay_out(output))
+            files = render_export(project, build_document(project, locale), output, lay_out(output))
             if output.format == "markdown" and is_in_sphinx_site(project.root / folder, project):
                 files = {path: adapt_to_sphinx(page) for path, page in files.items()}
             for own_index in find_hand_edited(project.root / folder, lay_out(output).list_indexes()):
@@ -116,12 +116,12 @@ def _plan_each_export(
             yield locale, folder, plan
 
 
-def _render_export(project: ProjectState, locale: str, output: Output, layout: ExportLayout) -> dict[str, str]:
-    document = build_document(project, locale)
+def render_export(project: ProjectState, document: Document, output: Output, layout: ExportLayout) -> dict[str, str]:
+    """Return the files of one export, in the language of a Document."""
     if layout.outline is not document.outline:
         document = localize(layout.outline, document.locale)
     jinja = create_environment(project.template_folders, document.locale.translations)
-    attributions = load_attributions(locale, project.root)
+    attributions = load_attributions(document.locale.translations.locale, project.root)
     return export_files(
         output.format, document, output.by, jinja, locations=layout.locations, attributions=attributions
     )

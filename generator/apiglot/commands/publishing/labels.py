@@ -3,18 +3,25 @@
 from __future__ import annotations
 
 from collections import deque
+from collections.abc import Iterator
 from weakref import WeakKeyDictionary
 
-from apiglot.commands.publishing.generating import create_writer
+from apiglot.commands.publishing.export_layouts import lay_out_export
+from apiglot.commands.publishing.generating import create_writer, render_export
 from apiglot.config import ENGLISH
+from apiglot.document.briefs import build_briefs
 from apiglot.document.commonmark import find_unseen_texts
 from apiglot.document.localize import Locale, localize, translate_comments
 from apiglot.document.nodes import ResourcePage
+from apiglot.document.phrases import DRAFT, DRAFT_ORIGINAL, DRAFT_SOURCE
+from apiglot.fragments.theme_strings import ADAPTED_FROM, DRAFTS_IN_FILE, load_attributions
 from apiglot.i18n.entries import MessageKey
 from apiglot.i18n.messages import Message
 from apiglot.i18n.priorities import LabelRecorder, is_theme_string
 from apiglot.i18n.texts import UI
 from apiglot.indexes.field_tree import TreeBuilder
+from apiglot.indexes.indexer import Indexer
+from apiglot.indexes.records import MessageLink
 from apiglot.workspace.languages import Languages
 from apiglot.workspace.state import ProjectState
 
@@ -56,15 +63,40 @@ def list_worded_messages(project: ProjectState) -> list[Message]:
 
 
 def find_unused_labels(project: ProjectState) -> set[MessageKey]:
-    """Return the UI strings that translators can skip. If the project has exports, their labels are not among them."""
+    """Return the UI strings that none of the project's outputs shows, so that they need no translation."""
     shown = {message.key for message in find_shown_messages(project)}
-    exports_pages = any(output.format != "source" for output in project.config.outputs)
-    unused = set()
-    for message in list_worded_messages(project):
-        is_exported = exports_pages and any("/formats/" in path.owner for path in message.paths)
-        if message.key not in shown and not is_exported:
-            unused.add(message.key)
-    return unused
+    unused = {message.key for message in list_worded_messages(project)} - shown
+    if not unused:
+        return unused
+    return unused - _record_other_labels(project) - set(_list_status_labels(project))
+
+
+def _record_other_labels(project: ProjectState) -> set[MessageKey]:
+    """Return the UI strings outside the site's pages: in its menus and search, in editor hovers, and in exports."""
+    if project.config.exports_only_sources:
+        return set()
+    recorder = LabelRecorder()
+    document = localize(project.outline, Locale(recorder, ENGLISH))
+    Indexer(document, lambda _text, _context: MessageLink()).index_all()
+    if project.api.resources:
+        build_briefs(document)
+    exports = [output for output in project.config.outputs if output.format != "source"]
+    for output in exports:
+        render_export(project, document, output, lay_out_export(project, output))
+
+    # Some labels of exports appear only in a translation, or on a page that forwards an old link.
+    messages = project.languages.messages if exports else ()
+    return {*recorder.keys, *(each.key for each in messages if any("/formats/" in path.owner for path in each.paths))}
+
+
+def _list_status_labels(project: ProjectState) -> Iterator[MessageKey]:
+    """Yield the UI strings that say where a translation comes from. The source text, which is rendered, has none."""
+    if project.config.translations.publish_drafts:
+        yield "", DRAFTS_IN_FILE
+        if not project.config.exports_only_sources:
+            yield from ((each.context, each.msgid) for each in (DRAFT, DRAFT_SOURCE, DRAFT_ORIGINAL))
+    if any(load_attributions(locale, project.root) for locale in project.languages.targets):
+        yield "", ADAPTED_FROM
 
 
 def _find_source_labels(project: ProjectState) -> tuple[MessageKey, ...]:

@@ -6,7 +6,12 @@ from collections.abc import Callable, Iterable, Mapping, Sequence
 from types import MappingProxyType
 from typing import NamedTuple
 
-from apiglot.commands.publishing.labels import find_labels, find_shown_messages, list_worded_messages
+from apiglot.commands.publishing.labels import (
+    find_labels,
+    find_shown_messages,
+    find_unused_labels,
+    list_worded_messages,
+)
 from apiglot.i18n.coverage import LocaleStats, measure_locales, needs_review
 from apiglot.i18n.messages import Message
 from apiglot.i18n.priorities import Step, group_into_steps
@@ -40,7 +45,9 @@ def collect_stats(project: ProjectState, locales: Sequence[str]) -> Stats:
     shown = find_shown_messages(project)
     coverage = measure_locales(project.visible.api, shown, map(languages.translations, selected))
 
-    stats = Stats(coverage, _order_work(project, selected, list_worded_messages(project), _is_untranslated))
+    unused = find_unused_labels(project)
+    in_use = [message for message in list_worded_messages(project) if message.key not in unused]
+    stats = Stats(coverage, _order_work(project, selected, in_use, _is_untranslated))
     stats.review_steps = _order_work(project, selected, shown, _is_translated_but_unreviewed)
     return stats
 

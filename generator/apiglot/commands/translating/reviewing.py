@@ -4,12 +4,16 @@ from __future__ import annotations
 
 from collections import Counter
 from collections.abc import Iterable, Iterator, Mapping
+from typing import Literal
 
 from apiglot.commands.translating.selectors import Selection
+from apiglot.commands.translating.sentence_search import Passage
 from apiglot.i18n.built_in_labels import load_built_in_labels
 from apiglot.i18n.built_in_review import copy_built_in
+from apiglot.i18n.drafts import HeldDrafts
 from apiglot.i18n.entries import Catalog, Entry, MessageKey
-from apiglot.i18n.texts import ARCHIVE
+from apiglot.i18n.supplied import is_unedited_copy
+from apiglot.i18n.texts import ARCHIVE, UI
 from apiglot.record import Record
 from apiglot.workspace.state import ProjectState
 
@@ -26,6 +30,21 @@ class TermUse(Record, frozen=True, kw_only=True):
     """Whether the translation is in a shared catalog, and the entry at this line only stands for it."""
 
 
+PlaceStatus = Literal["draft", "reviewed", "shared", "untranslated", "page", "accepted"]
+
+
+class Place(Record, frozen=True, kw_only=True):
+    """An entry or a paragraph that `--review` points to, or an entry that `--accept` approved."""
+
+    locale: str
+    status: PlaceStatus
+    file: str
+    key: MessageKey
+    """For a paragraph of a hand-written page, the msgid is its text."""
+    line: int = 0
+    """The line of the msgid after the update, or the first one of the paragraph."""
+
+
 def copy_for_review(project: ProjectState, catalogs: Iterable[Catalog], selection: Selection) -> tuple[Catalog, ...]:
     """Copy the built-in translations of the selected messages into the catalogs, and refresh earlier copies."""
     languages = project.languages
@@ -33,9 +52,69 @@ def copy_for_review(project: ProjectState, catalogs: Iterable[Catalog], selectio
     for catalog in catalogs:
         selected = {key for key in catalog.by_key if (catalog.locale, key) in selection}
         shared = languages.shared(catalog.locale).texts
-        labels = load_built_in_labels(catalog.locale)
-        copied.append(copy_built_in(catalog, languages.built_in(catalog.locale), selected, shared, labels))
+        built_in, labels = languages.built_in(catalog.locale), load_built_in_labels(catalog.locale)
+        if catalog.domain == UI and (shipped := languages.shipped_labels(catalog.locale)).entries:
+            labels = shipped
+            built_in = built_in | {key: label.msgstr for key, label in shipped.by_key.items() if label.translated}
+        copied.append(copy_built_in(catalog, built_in, selected, shared, labels))
     return tuple(copied)
+
+
+def list_review_places(
+    project: ProjectState, catalogs: Iterable[Catalog], selection: Selection, passages: Iterable[Passage]
+) -> Iterator[Place]:
+    """Yield every selected draft, whichever run wrote it, and each other place that has a sentence under review."""
+    sought = set()
+    for passage in passages:
+        if passage.page:
+            text = ("", passage.texts[0])
+            yield Place(locale=passage.locale, status="page", file=passage.page, key=text, line=passage.line)
+        else:
+            sought.add((passage.locale, passage.key))
+
+    for catalog, entry in _iter_entries(catalogs):
+        message = (catalog.locale, entry.key)
+        if message in sought or (message in selection and entry.fuzzy):
+            status = _classify(project, catalog.locale, entry)
+            yield Place(locale=catalog.locale, status=status, file=catalog.where, key=entry.key)
+
+
+def _classify(project: ProjectState, locale: str, entry: Entry) -> PlaceStatus:
+    if entry.fuzzy:
+        return "draft"
+    if entry.translated:
+        return "reviewed"
+    return "shared" if entry.key in project.languages.shared(locale).texts else "untranslated"
+
+
+def list_accepted_places(catalogs: Iterable[Catalog], accepted: Selection) -> Iterator[Place]:
+    """Yield the entries that were approved, in the order of the files."""
+    for catalog, entry in _iter_entries(catalogs):
+        if (catalog.locale, entry.key) in accepted:
+            yield Place(locale=catalog.locale, status="accepted", file=catalog.where, key=entry.key)
+
+
+def find_held_drafts(project: ProjectState, catalogs: Iterable[Catalog], requested: Selection) -> HeldDrafts:
+    """Return the drafts that `--accept` must leave although they may be selected, each with the reason.
+
+    Args:
+        project: The project, with its catalogs as the reviewer saw them.
+        catalogs: The catalogs after the steps of this run.
+        requested: The drafts that another option of this run asked for.
+    """
+    stored = {(catalog.locale, entry.msgstr) for catalog, entry in _iter_entries(project.languages.catalogs.catalogs)}
+    labels = {locale: project.languages.shipped_labels(locale).by_key for locale in project.languages.targets}
+    held = {}
+    for catalog, entry in _iter_entries(catalogs):
+        message = (catalog.locale, entry.key)
+        if not entry.fuzzy or entry.state == "outdated":
+            continue
+        if (catalog.locale, entry.msgstr) not in stored and message not in requested:
+            held[message] = "this run wrote the text, so nobody has read it; review it, and accept it then"
+        elif is_unedited_copy(entry) and entry.key in labels[catalog.locale]:
+            # The next update would archive it, since `ui.po` lists only the labels that differ.
+            held[message] = "the label is the built-in one; correct it, or delete its text"
+    return held
 
 
 def find_term_uses(project: ProjectState, catalogs: Iterable[Catalog], selection: Selection) -> Iterator[TermUse]:

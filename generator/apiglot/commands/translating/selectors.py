@@ -2,13 +2,15 @@
 
 from __future__ import annotations
 
+import os
 import re
-from collections.abc import Iterable, Iterator, Sequence
+from collections.abc import Container, Iterable, Iterator, Sequence
 from difflib import get_close_matches
 from fnmatch import fnmatchcase
 from functools import cached_property
 from pathlib import Path
 
+from apiglot.commands.translating.sentence_search import Passage, find_passages, iter_page_passages
 from apiglot.errors import ConfigError
 from apiglot.i18n.coverage import kind_messages
 from apiglot.i18n.drafts import selector_names
@@ -16,22 +18,33 @@ from apiglot.i18n.entries import BUILT_IN_COPY, Catalog, Entry, MessageKey
 from apiglot.i18n.supplied import has_own_text
 from apiglot.i18n.term_search import TermSearch
 from apiglot.i18n.texts import ARCHIVE
+from apiglot.output import truncate_middle
 from apiglot.workspace.state import ProjectState
 
 TERM_PREFIX = "term:"
+_MAX_QUOTED = 80
 
 Selection = set[tuple[str, MessageKey]]
 """(locale, message) pairs."""
 
 
 class Selectors:
-    """Finds entries by locale, domain, kind, PO file, harvested page or term."""
+    """Finds entries by locale, domain, kind, PO file, harvested page, term or sentence."""
 
-    def __init__(self, project: ProjectState, catalogs: Sequence[Catalog], locales: Sequence[str]) -> None:
+    def __init__(
+        self,
+        project: ProjectState,
+        catalogs: Sequence[Catalog],
+        locales: Sequence[str],
+        unused_labels: Container[MessageKey] = (),
+    ) -> None:
         """Search the merged `catalogs` of a project, but select only in those of `locales`."""
+        self._unused_labels = unused_labels
         self._project = project
         self._catalogs = catalogs
         self._locales = locales
+        self.found_passages: dict[Passage, None] = {}
+        """The places of the values so far that were copied text, in order."""
 
     def select_all(self, values: Iterable[str], option: str) -> Selection:
         """Return the entries that any of the values selects, with the errors of `select`."""
@@ -64,15 +77,15 @@ class Selectors:
             others = ", ".join(sorted(matched_locales))
             raise ConfigError(f"{value!r} matches only catalogs of {others}, which --locale leaves out", where=option)
         # A harvested page is forgotten once its proposals are accepted, and naming it again is no mistake.
-        if not (matched_locales or value == "*" or value in self._keys_by_kind or Path(value).is_file()):
-            raise ConfigError(self._describe_unknown(value), where=option)
-        return selection
+        if matched_locales or value == "*" or value in self._keys_by_kind or os.path.isfile(value):  # noqa: PTH113
+            return selection
+        return self._select_text(value, option)
 
     def _list_patterns(self, value: str) -> list[str]:
         """Return the patterns for a value, which may be a path relative to the working directory."""
         root, file = self._project.root.resolve(), Path(value).resolve()
         patterns = [value, file.relative_to(root).as_posix()] if file.is_relative_to(root) else [value]
-        if file.is_dir():
+        if os.path.isdir(file):  # noqa: PTH112 - `Path` raises an error for a sentence that is too long for a name
             patterns += [f"{pattern.rstrip('/')}/*" for pattern in patterns]
         return patterns
 
@@ -86,16 +99,48 @@ class Selectors:
             keys.setdefault(resource.kind, set()).update(message.key for message in by_version[str(resource.gvk)])
         return keys
 
-    def _describe_unknown(self, value: str) -> str:
+    def _select_text(self, value: str, option: str) -> Selection:
+        """Return the entries that have a text which was copied from a page."""
+        quoted = repr(truncate_middle(" ".join(value.split()), _MAX_QUOTED))
+        names = "locale, domain, kind, PO file or harvested page"
+        is_one_word = len(value.split()) <= 1
+        if is_one_word and (close := get_close_matches(value, self._list_names(), n=1)):
+            raise ConfigError(f"{quoted} matches no {names}. Did you mean {close[0]!r}?", where=option)
+
+        is_pattern = is_one_word and re.search(r"[*/]", value)
+        found = [] if is_pattern else find_passages(value, self._passages, option)
+        if not found:
+            advice = f"Copy a few words from the page, or use '{TERM_PREFIX}WORD' for a term or '*' for everything."
+            raise ConfigError(f"{quoted} matches no text, {names}. {advice}", where=option)
+        self.found_passages.update(dict.fromkeys(found))
+        return {(passage.locale, passage.key) for passage in found if not passage.page}
+
+    def _list_names(self) -> list[str]:
         names = set(self._keys_by_kind)
         for locale in self._locales:
             for catalog, entry in self._iter_entries(locale):
                 names.update(selector_names(catalog, entry))
-        close = get_close_matches(value, sorted(names), n=1)
-        advice = (
-            f"Did you mean {close[0]!r}?" if close else f"Use '*' for everything, or '{TERM_PREFIX}WORD' for a term."
-        )
-        return f"{value!r} matches no locale, domain, kind, PO file or harvested page. {advice}"
+        return sorted(names)
+
+    @cached_property
+    def _passages(self) -> list[Passage]:
+        """Everything that the site can show in the selected locales."""
+        languages = self._project.languages
+        passages = []
+        for locale in self._locales:
+            inherited = languages.inherited(locale)
+            # A locale whose built-in labels are complete has no entries for them.
+            labels = dict(languages.shipped_labels(locale).by_key)
+            for _, entry in self._iter_entries(locale):
+                label = labels.pop(entry.key, None)
+                shown = label.forms if label else (inherited.get(entry.key, ""),)
+                texts = (entry.msgid, entry.msgid_plural, *entry.forms, *(() if entry.translated else shown))
+                passages.append(Passage(locale, tuple(filter(None, texts)), entry.key))
+            for key, label in labels.items():
+                if key not in self._unused_labels:
+                    passages.append(Passage(locale, (label.msgid, label.msgid_plural, *label.forms), key))
+            passages += iter_page_passages(self._project, locale)
+        return passages
 
     def _select_term(self, term: str, option: str) -> Selection:
         if not re.match(r"\w", term):

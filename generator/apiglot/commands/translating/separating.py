@@ -9,6 +9,7 @@ from typing import NamedTuple
 from msgspec.structs import replace
 
 from apiglot.commands.translating.twins import Twins
+from apiglot.commands.translating.updating import list_catalog_messages
 from apiglot.file_plan import Plan, plan_files
 from apiglot.harvest.dividing import (
     UNTRANSLATED,
@@ -103,8 +104,8 @@ class Separation:
             keys = (key for key, entry in catalog.by_key.items() if has_own_text(entry))
             with_text.setdefault(catalog.locale, set()).update(keys)
 
-        messages = languages.list_messages(with_text)
-        if messages == self._project.languages.messages:
+        messages = list_catalog_messages(languages, catalogs, with_text)
+        if messages == list_catalog_messages(self._project.languages, catalogs):
             return self._merged
         return merge_catalogs(pots, catalogs, messages, languages.layout, languages.find_earlier_text)
 

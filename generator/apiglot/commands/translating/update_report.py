@@ -6,7 +6,7 @@ from collections import Counter
 from collections.abc import Iterator
 from textwrap import shorten
 
-from apiglot.commands.translating.reviewing import TermUse
+from apiglot.commands.translating.reviewing import Place, PlaceStatus, TermUse
 from apiglot.commands.translating.updating import Update
 from apiglot.i18n.drafts import Skipped
 from apiglot.i18n.merge import LocaleReport
@@ -14,21 +14,57 @@ from apiglot.output import format_count, sanitize_line
 
 _FILES_SHOWN = 3
 _MSGID_SHOWN = 60
+_PLACES_SHOWN = 100
+"""A longer list has a line for each file instead."""
+_HEADINGS: dict[PlaceStatus, tuple[str, str]] = {
+    "draft": ("draft", "to review; correct the msgstr and remove the fuzzy flag"),
+    "reviewed": ("reviewed translation", "with this text; correct the msgstr"),
+    "shared": ("shared translation", "with this text; edit the shared catalog, or override it here"),
+    "untranslated": ("untranslated message", "with this text; fill in the msgstr"),
+    "page": ("hand-written paragraph", "with this text; edit the page"),
+    "accepted": ("draft", "marked as reviewed"),
+}
 
 
 def update_lines(update: Update) -> Iterator[str]:
-    """Yield the summary of an update: a line for each locale, what `--accept` skipped, and the next step."""
+    """Yield the summary of an update: a line for each locale, the entries under review, and the next step."""
     report = update.report
     yield f"{format_count(len(report.added), 'new message')}, {len(report.removed)} removed"
     yield from map(_summarize_locale, report.locales)
     if report.added and (counts := ", ".join(f"{locale}: {count}" for locale, count in update.built_in if count)):
         yield f"messages with a built-in translation: {counts}; `apiglot stats` shows what is left"
+    yield from _describe_places(update.places)
     yield from _describe_term_uses(update.term_uses)
     yield from _describe_skipped(update.skipped)
     if update.offered:
         counts = ", ".join(f"{locale}: {count}" for locale, count in update.offered)
         advice = "`apiglot update --proposals` adds them for review"
         yield f"Apiglot can propose translations for more messages ({counts}); {advice}"
+
+
+def _describe_places(places: tuple[Place, ...]) -> Iterator[str]:
+    """Yield a heading for each locale and status, followed by the files and lines."""
+    groups: dict[tuple[str, PlaceStatus], list[Place]] = {}
+    for place in places:
+        groups.setdefault((place.locale, place.status), []).append(place)
+
+    for (locale, status), members in groups.items():
+        noun, advice = _HEADINGS[status]
+        yield f"{locale}: {format_count(len(members), noun)} {advice}:"
+        if len(members) <= _PLACES_SHOWN:
+            yield from map(_describe_place, members)
+            continue
+        lines: dict[str, list[int]] = {}
+        for place in members:
+            lines.setdefault(place.file, []).append(place.line)
+        for file, numbers in lines.items():
+            yield sanitize_line(f"  {file}:{numbers[0]}: {format_count(len(numbers), noun)}, to line {numbers[-1]}")
+
+
+def _describe_place(place: Place | TermUse) -> str:
+    text = " ".join(place.key[1].split())
+    start = text if len(text) <= _MSGID_SHOWN else f"{text[: _MSGID_SHOWN - 1].rstrip()}…"
+    return sanitize_line(f"  {place.file}:{place.line}: {start}")
 
 
 def _describe_term_uses(uses: tuple[TermUse, ...]) -> Iterator[str]:
@@ -41,9 +77,7 @@ def _describe_term_uses(uses: tuple[TermUse, ...]) -> Iterator[str]:
         noun = "shared translation" if is_shared else "reviewed translation"
         advice = "edit the shared catalog, or override it here" if is_shared else "edit these in place"
         yield f"{locale}: the term is also in {format_count(len(members), noun)}; {advice}:"
-        for use in members:
-            english = shorten(use.key[1], _MSGID_SHOWN, placeholder="…")
-            yield sanitize_line(f"  {use.file}:{use.line}: {english}")
+        yield from map(_describe_place, members)
 
 
 def _describe_skipped(skipped: tuple[Skipped, ...]) -> Iterator[str]:

@@ -2,24 +2,28 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Collection, Container, Iterable, Iterator, Sequence
+from collections.abc import Callable, Collection, Container, Iterable, Iterator, Mapping, Sequence
 from pathlib import Path
-from typing import Literal
+from typing import Literal, NamedTuple, TypeVar
 
 from msgspec.structs import replace
 
 from apiglot.bundled import bundled_path
-from apiglot.commands.publishing.labels import find_unused_labels
+from apiglot.commands.publishing.labels import find_labels, find_unused_labels
 from apiglot.commands.translating.catalog_history import find_last_versions
 from apiglot.commands.translating.mixed_entries import mark_mixed_entries
 from apiglot.commands.translating.reviewing import (
+    Place,
     TermUse,
     collect_drafts,
     copy_for_review,
+    find_held_drafts,
     find_term_uses,
+    list_accepted_places,
+    list_review_places,
     warn_of_several_languages,
 )
-from apiglot.commands.translating.selectors import TERM_PREFIX, Selectors
+from apiglot.commands.translating.selectors import TERM_PREFIX, Selection, Selectors
 from apiglot.config import FILE_NAME
 from apiglot.errors import ApiglotError, CatalogError, ConfigError
 from apiglot.file_plan import Plan, plan_files, read_tree, refuse_to_overwrite
@@ -34,17 +38,23 @@ from apiglot.i18n.drafts import Skipped, accept_drafts
 from apiglot.i18n.glossary_export import export_tbx
 from apiglot.i18n.lost_flags import check_lost_flags
 from apiglot.i18n.merge import Merged, MergeReport, merge_catalogs
+from apiglot.i18n.messages import Message
 from apiglot.i18n.po import Catalog, Entry, MessageKey, format_po, read_po
 from apiglot.i18n.po_update import differ_only_in_hints, update_po
 from apiglot.i18n.proposals import with_proposals
 from apiglot.i18n.provenance import carry_record
 from apiglot.i18n.sentence_drafts import add_sentence_drafts, annotate_known_sentences
 from apiglot.i18n.supplied import is_supplied
-from apiglot.i18n.texts import ARCHIVE
-from apiglot.i18n.unused_labels import mark_unused_labels, read_unused_labels
+from apiglot.i18n.texts import ARCHIVE, UI
+from apiglot.i18n.unused_labels import read_unused_labels, set_aside_labels
 from apiglot.record import Record
+from apiglot.workspace.languages import Languages
 from apiglot.workspace.source_change import refuse_reordered_locales
 from apiglot.workspace.state import ProjectState
+
+Arriving = Mapping[str, Container[MessageKey]]
+"""The messages that are about to get a text, by locale."""
+_Located = TypeVar("_Located", Place, TermUse)
 
 
 class UpdateOptions(Record, frozen=True, kw_only=True):
@@ -69,7 +79,7 @@ class UpdateOptions(Record, frozen=True, kw_only=True):
     draft: bool = False
     """Start untranslated messages from their known sentences. Catalogs without such drafts are not stale."""
     mark_labels: bool = False
-    """Render the pages to find the labels that the site does not use. Catalogs without the marks are not stale."""
+    """Find the unused labels anew. Catalogs are stale only if they lack a label that a page shows."""
 
 
 class Update(Record, frozen=True, kw_only=True):
@@ -85,6 +95,8 @@ class Update(Record, frozen=True, kw_only=True):
     """The fuzzy entries that `accept` selected but did not accept."""
     term_uses: tuple[TermUse, ...] = ()
     """The reviewed and shared translations that have a term in `review`."""
+    places: tuple[Place, ...] = ()
+    """The drafts and sentences that `review` selects, and the entries that `accept` approved."""
     warnings: tuple[str, ...] = ()
     """About unread copies, lost fuzzy flags, and values of `accept` that approved several languages unasked."""
 
@@ -103,29 +115,37 @@ def plan_update(project: ProjectState, options: UpdateOptions | None = None) -> 
         languages.require_target(locale)
     locales = tuple(dict.fromkeys(options.locales)) or languages.targets
 
-    result = merge_project(project)
-    unused_labels = _find_labels_to_mark(project) if options.mark_labels else None
-    result, term_uses = _review(result, project, options.review, locales, unused_labels or ())
+    unused_labels = _choose_unused_labels(project, anew=options.mark_labels)
+    review = _review(project, options.review, locales, unused_labels)
+    result, requested = review.result, review.selection
     offered: tuple[tuple[str, int], ...] = ()
     if options.proposals is not None:
         result = _add_proposals(result, options.proposals, locales)
+        requested = requested | _collect_changes(review.result, result)
     elif options.offer and not project.is_sample:
         offered = tuple(_count_offers(result, project, locales))
 
-    result, skipped, warnings = _accept(result, project, options, locales)
+    drafts = collect_drafts(result.catalogs)
+    result, skipped, warnings = _accept(result, project, options, locales, requested)
+    accepted = drafts - collect_drafts(result.catalogs)
+    places = [place for place in review.places if (place.locale, place.key) not in accepted]
+    places += list_accepted_places(result.catalogs, accepted)
     if options.draft:
         result = _add_sentence_drafts(result, project, locales)
     if options.fix:
         result = replace(result, catalogs=_change_locales(result, locales, _apply_fixes))
 
-    plan = plan_catalogs(project, result, unused_labels=unused_labels, locales=options.locales)
+    plan = plan_catalogs(project, result, locales=options.locales)
     return Update(
         plan=plan,
         report=result.report,
         offered=offered,
-        built_in=tuple((locale, len(languages.built_in(locale))) for locale in languages.targets),
+        built_in=tuple(
+            (locale, len(languages.built_in(locale).keys() - unused_labels)) for locale in languages.targets
+        ),
         skipped=skipped,
-        term_uses=tuple(_add_line_numbers(term_uses, project, plan)),
+        term_uses=tuple(_add_line_numbers(review.term_uses, project, plan)),
+        places=tuple(_add_line_numbers(places, project, plan)),
         warnings=(*_warn_of_catalogs(project), *warnings),
     )
 
@@ -137,28 +157,51 @@ def _warn_of_catalogs(project: ProjectState) -> Iterator[str]:
             yield f"{finding.file}:{finding.line}: {finding.advice}"
 
 
+class _Review(NamedTuple):
+    """The outcome of the merge and of `--review`."""
+
+    result: Merged
+    selection: Selection
+    places: list[Place]
+    term_uses: list[TermUse]
+
+
 def _review(
-    result: Merged,
-    project: ProjectState,
-    values: Sequence[str],
-    locales: Sequence[str],
-    unused_labels: Container[MessageKey],
-) -> tuple[Merged, list[TermUse]]:
-    """Return the merge with the copies that `--review` asks for, and the reviewed translations that have its terms."""
-    selectors = Selectors(project, result.catalogs, locales)
+    project: ProjectState, values: Sequence[str], locales: Sequence[str], unused_labels: set[MessageKey]
+) -> _Review:
+    """Merge the catalogs, and add the copies that `--review` asks for."""
+    result = merge_project(project, unused_labels=unused_labels)
+    selectors = Selectors(project, result.catalogs, locales, unused_labels)
     by_term = selectors.select_all([value for value in values if value.startswith(TERM_PREFIX)], "--review")
     by_name = selectors.select_all([value for value in values if not value.startswith(TERM_PREFIX)], "--review")
-    # Translators are told to skip unused labels, so `--accept` would approve their copies unread.
-    selected = {(locale, key) for locale, key in by_term | by_name if key not in unused_labels}
-    catalogs = copy_for_review(project, result.catalogs, selected)
+    selection = by_term | by_name
+    labels = {}
+    for locale in locales:
+        left_out = project.languages.shipped_labels(locale).by_key.keys() - unused_labels
+        labels[locale] = {key for key in left_out if (locale, key) in selection}
+    if any(labels.values()):
+        result = merge_project(project, labels, unused_labels)
+
+    catalogs = copy_for_review(project, result.catalogs, selection)
+    places = list(list_review_places(project, catalogs, selection, selectors.found_passages))
     term_uses = list(find_term_uses(project, catalogs, by_term)) if by_term else []
-    return _replace_catalogs(result, catalogs, "proposed"), term_uses
+    return _Review(_replace_catalogs(result, catalogs, "proposed"), selection, places, term_uses)
+
+
+def _collect_changes(before: Merged, after: Merged) -> Selection:
+    changes: Selection = set()
+    for old, new in zip(before.catalogs, after.catalogs, strict=True):
+        changes.update((new.locale, key) for key, entry in new.by_key.items() if entry != old.by_key[key])
+    return changes
 
 
 def _accept(
-    result: Merged, project: ProjectState, options: UpdateOptions, locales: Sequence[str]
+    result: Merged, project: ProjectState, options: UpdateOptions, locales: Sequence[str], requested: Selection
 ) -> tuple[Merged, tuple[Skipped, ...], tuple[str, ...]]:
-    """Return the merge after `--accept`, the entries that it skipped, and its warnings."""
+    """Return the merge after `--accept`, the entries that it skipped, and its warnings.
+
+    Of the drafts that this run wrote, it accepts only those that another option `requested`.
+    """
     if not options.accept:
         return result, (), ()
     selectors = Selectors(project, result.catalogs, locales)
@@ -171,54 +214,86 @@ def _accept(
         {locale: project.languages.check_context(locale) for locale in locales},
         unverified=options.unverified,
         doubtful=options.doubtful,
+        held=find_held_drafts(project, result.catalogs, requested),
     )
     accepted = collect_drafts(result.catalogs) - collect_drafts(catalogs)
     warnings = () if options.locales else tuple(warn_of_several_languages(selections, accepted))
     return _replace_catalogs(result, catalogs, "accepted"), skipped, warnings
 
 
-def _find_labels_to_mark(project: ProjectState) -> set[MessageKey] | None:
-    """Return the unused labels, or None if they are unknown."""
+def _choose_unused_labels(project: ProjectState, *, anew: bool) -> set[MessageKey]:
+    """Return the unused labels: either found `anew`, or the recorded ones except those that a page shows by now."""
+    # The sample's labels are the built-in ones, which other sites use.
     if project.is_sample or not project.languages.targets:
-        # The sample's labels are the built-in ones, which other sites use.
         return set()
+    recorded = _read_recorded_labels(project.languages)
     try:
-        return find_unused_labels(project)
+        if anew:
+            return find_unused_labels(project)
+        return recorded.difference(find_labels(project)) if recorded else recorded
     except ApiglotError:
         # A broken template must not hold up translators. The commands that write pages report it.
-        return None
+        return recorded
 
 
-def _add_line_numbers(uses: Iterable[TermUse], project: ProjectState, plan: Plan) -> Iterator[TermUse]:
+def _read_recorded_labels(languages: Languages) -> set[MessageKey]:
+    """Return the labels that the last update found unused, unless a text of the API has the same message by now."""
+    # Up to catalog format 5, only the PO files had the mark.
+    recorded = read_unused_labels(languages.catalogs.pots) or read_unused_labels(languages.catalogs.catalogs)
+    if not recorded:
+        return recorded
+    texts = (*languages.api_messages, *languages.titles, *languages.source_messages)
+    return recorded - {text.key for text in texts if not text.is_optional}
+
+
+def _add_line_numbers(places: Iterable[_Located], project: ProjectState, plan: Plan) -> Iterator[_Located]:
     contents = dict(project.languages.catalogs.contents)
     contents.update((file.path, file.content) for file in (*plan.added, *plan.changed))
-    for use in uses:
-        catalog = read_po(contents[use.file], use.file, "")
-        yield replace(use, line=catalog.by_key[use.key].lineno)
+    for place in places:
+        yield replace(place, line=place.line or read_po(contents[place.file], place.file, "").by_key[place.key].lineno)
 
 
-def merge_project(project: ProjectState) -> Merged:
-    """Merge a project's messages into its catalogs, in memory."""
+def merge_project(
+    project: ProjectState, arriving: Arriving | None = None, unused_labels: set[MessageKey] | None = None
+) -> Merged:
+    """Merge a project's messages into its catalogs, in memory. The options are those of `list_catalog_messages`."""
     languages = project.languages
     refuse_reordered_locales(project.root, languages)
     stored = languages.catalogs.readable()
     catalogs = mark_mixed_entries(project.root, stored)
-    return merge_catalogs(stored.pots, catalogs, languages.messages, languages.layout, languages.find_earlier_text)
+    messages = list_catalog_messages(languages, catalogs, arriving, unused_labels)
+    return merge_catalogs(stored.pots, catalogs, messages, languages.layout, languages.find_earlier_text)
 
 
-def plan_catalogs(
-    project: ProjectState,
-    result: Merged,
-    *,
-    unused_labels: Container[MessageKey] | None = None,
-    locales: Sequence[str] = (),
-) -> Plan:
+def list_catalog_messages(
+    languages: Languages,
+    catalogs: Sequence[Catalog],
+    arriving: Arriving | None = None,
+    unused_labels: set[MessageKey] | None = None,
+) -> list[Message]:
+    """Return the messages to merge into some PO files, with the unused labels set aside.
+
+    Args:
+        languages: The project's messages and stored catalogs.
+        catalogs: The PO files.
+        arriving: An optional title or a built-in label that is about to get a text also gets an entry.
+        unused_labels: The UI strings that the site does not show. Default: those that the last update recorded.
+    """
+    unused = _read_recorded_labels(languages) if unused_labels is None else unused_labels
+    if not arriving:
+        return set_aside_labels(languages.messages, unused, catalogs)
+    titles = {
+        title.key for title in languages.optional_messages if any(title.key in keys for keys in arriving.values())
+    }
+    return set_aside_labels(languages.list_messages(arriving), unused - titles, catalogs)
+
+
+def plan_catalogs(project: ProjectState, result: Merged, *, locales: Sequence[str] = ()) -> Plan:
     """Plan writing the result of a merge. A PO file whose messages did not change is left alone.
 
     Args:
         project: The project.
         result: Its catalogs after the merge.
-        unused_labels: The UI strings to mark as unused. By default, each file keeps its marks.
         locales: If given, the files of other locales are not rewritten just to refresh their hints.
 
     Raises:
@@ -234,12 +309,13 @@ def plan_catalogs(
     has_same_messages = all(existing.get(path) == content for path, content in desired.items())
     new_files = (catalog for catalog in result.catalogs if catalog.where not in existing and catalog.domain != ARCHIVE)
     last_versions = find_last_versions(project.root, [catalog.where for catalog in new_files])
+    labels = {key for pot in languages.catalogs.pots if pot.domain == UI for key in pot.by_key}
 
     for locale in languages.targets:
         built_in, shared = languages.built_in(locale), languages.shared(locale).texts
         catalogs = [catalog for catalog in result.catalogs if catalog.locale == locale]
         memory = languages.collect_sentences(locale, catalogs)
-        unused = read_unused_labels(languages.catalogs.of(locale)) if unused_labels is None else unused_labels
+        unchanged = labels.union(*(catalog.by_key for catalog in languages.catalogs.of(locale)))
         keeps_hints = has_same_messages and bool(locales) and locale not in locales
         gone = existing.keys() - {catalog.where for catalog in catalogs}
         removed = [
@@ -254,7 +330,7 @@ def plan_catalogs(
             if before is None:
                 # A file that is being renamed is more recent than one that had this name.
                 former = find_former_file(catalog, removed) or last_versions.get(catalog.where)
-            after = update_po(before, mark_unused_labels(annotated, unused), former)
+            after = update_po(before, annotated, former, unchanged)
             if keeps_hints and before and before != after and differ_only_in_hints(before, after):
                 after = before
             desired[catalog.where] = after

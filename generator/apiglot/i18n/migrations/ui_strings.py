@@ -9,6 +9,7 @@ When you reword a UI string and its translations are still true, add an entry to
       suffix: " ({kind})"             # appended to the translation, to show a new placeholder
       old_context: ""                 # msgctxt, if any
       new_context: ""
+      last_format: 5                  # if the old string stays in use; the last catalog format to migrate
 
 Keep the entry when the string is reworded again: chains are followed.
 """
@@ -24,6 +25,7 @@ import msgspec
 from msgspec.structs import replace
 
 from apiglot.i18n.entries import Catalog, Entry, MessageKey
+from apiglot.i18n.formats import read_format
 from apiglot.i18n.plurals import plural_rule
 from apiglot.record import Record
 
@@ -40,6 +42,7 @@ class Rewording(Record, frozen=True, kw_only=True):
     old_context: str = ""
     new_context: str = ""
     placeholders: dict[str, str] = msgspec.field(default_factory=dict)
+    last_format: int | None = None
 
 
 @cache
@@ -54,8 +57,11 @@ def migrate_ui_strings(catalog: Catalog, rewordings: Sequence[Rewording] | None 
 
     The old entries stay, because a project's template overrides may still use them. A catalog that already lists the
     new msgid needs nothing: there, the old one is a string of its own, like "immutable" beside "immutable in {kind}".
+    Nor does one after the `last_format`, which lacks the new msgid only if its site does not use it.
     """
+    number = read_format(catalog) or 0
     rewordings = load_rewordings() if rewordings is None else rewordings
+    rewordings = [each for each in rewordings if each.last_format is None or number <= each.last_format]
     added: dict[MessageKey, Entry] = {}
     count = -1
     while count != len(added):

@@ -98,4 +98,4 @@
 - old: "Changed texts: {count}"
   new: "{count} description change"
   plural: "{count} description changes"
-- {old: "Response:", new: "Responses"}
+- {old: "Response:", new: "Responses", last_format: 5}

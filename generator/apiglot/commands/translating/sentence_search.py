@@ -1,0 +1,100 @@
+"""Find where to correct a sentence that someone saw on a page: in the catalogs, or on a hand-written page."""
+
+from __future__ import annotations
+
+import re
+from collections import Counter
+from collections.abc import Iterable, Iterator
+from typing import NamedTuple
+
+from apiglot.errors import ConfigError
+from apiglot.file_plan import read_tree
+from apiglot.i18n.entries import MessageKey
+from apiglot.i18n.text_search import Fit, TextSearch
+from apiglot.output import truncate_middle
+from apiglot.ownership import is_generated_page
+from apiglot.text.inline import split_sentences
+from apiglot.workspace.state import ProjectState
+
+_MAX_MATCHES = 20
+"""In one language. With more, the text does not tell which place the user means."""
+_MIN_SENTENCE_LENGTH = 12
+_PARAGRAPH = re.compile(r"(?:^.*\S.*(?:\n|\Z))+", re.MULTILINE)
+
+
+class Passage(NamedTuple):
+    """A message, or a paragraph of a hand-written page, in one locale."""
+
+    locale: str
+    texts: tuple[str, ...]
+    """Its wordings: the source text, and the translations that a reader or a reviewer can have seen."""
+    key: MessageKey = ("", "")
+    page: str = ""
+    """The file of a paragraph, relative to the project. Empty for a message."""
+    line: int = 0
+
+
+def find_passages(copied: str, passages: list[Passage], option: str) -> list[Passage]:
+    """Return the passages that match a copied text best. A copy of several paragraphs finds each of them.
+
+    Raises:
+        ConfigError: Too many passages match.
+    """
+    found = _find_best(copied, passages)
+    if (count := _count_per_locale(found)) > _MAX_MATCHES:
+        quoted = truncate_middle(" ".join(copied.split()), 80)
+        raise ConfigError(f"{quoted!r} is in {count} places; copy more of the text, or use term:WORD", where=option)
+    if found:
+        return found
+
+    sentences = [sentence for line in copied.splitlines() for sentence in split_sentences(line)]
+    for sentence in sentences if len(sentences) > 1 else ():
+        matches = _find_best(sentence, passages) if len(sentence) >= _MIN_SENTENCE_LENGTH else []
+        if _count_per_locale(matches) <= _MAX_MATCHES:
+            found += matches
+    return list(dict.fromkeys(found))
+
+
+def _find_best(copied: str, passages: list[Passage]) -> list[Passage]:
+    search = TextSearch(copied)
+    fits = [(max(map(search.measure, passage.texts)), passage) for passage in passages]
+
+    def select(minimum: Fit) -> list[Passage]:
+        return [passage for fit, passage in fits if fit >= minimum]
+
+    if copied.isascii() and len(copied.split()) == 1:
+        # This is a label, or else a mistaken name, which must not select the texts that happen to have it.
+        return select(Fit.WHOLE)
+    with_sentence = select(Fit.SENTENCES)
+    if _count_per_locale(with_sentence) > _MAX_MATCHES:
+        # A label such as "Required" is also a sentence of many descriptions.
+        return select(Fit.WHOLE) or with_sentence
+    return with_sentence or select(Fit.PART)
+
+
+def _count_per_locale(passages: Iterable[Passage]) -> int:
+    return max(Counter(passage.locale for passage in passages).values(), default=0)
+
+
+def iter_page_passages(project: ProjectState, locale: str) -> Iterator[Passage]:
+    """Yield the paragraphs of a locale's hand-written pages.
+
+    Each also has its source text, if the original of its page has equally many paragraphs.
+    """
+    docs = project.config.paths.docs
+    for path, content in read_tree(project.root, f"{docs}/{locale}", suffixes=(".md",)).items():
+        if is_generated_page(content):
+            continue
+        paragraphs = _split_paragraphs(content)
+        original = project.root / docs / project.config.source_locale / path.removeprefix(f"{docs}/{locale}/")
+        sources = _split_paragraphs(original.read_bytes()) if original.is_file() else []
+        if len(sources) != len(paragraphs):
+            sources = paragraphs
+        for (line, text), (_, source) in zip(paragraphs, sources, strict=True):
+            yield Passage(locale, (text, source), page=path, line=line)
+
+
+def _split_paragraphs(page: bytes) -> list[tuple[int, str]]:
+    """Return the first line number and the text of each run of lines that are not blank."""
+    text = page.decode(errors="replace")
+    return [(text.count("\n", 0, match.start()) + 1, match[0]) for match in _PARAGRAPH.finditer(text)]
