@@ -1,8 +1,12 @@
 """A small REST project in German, and a model that knows its translations."""
 
+from functools import cache
+
 import yaml
 from apiglot import Project
+from apiglot.i18n.po import read_po
 
+from tests.conftest import ROOT
 from tests.i18n.chat_server import reverse_words
 from tests.i18n.projects import configure, invoke, read_entries, run, run_in_thread
 from tests.small_sources import use_full_layout
@@ -57,10 +61,19 @@ def make_ferry(project, locales="en,de"):
 
 
 def teach_german(server, answers=()):
-    """Make a server follow batches and answer in German. It repeats a text that it does not know."""
-    known = GERMAN | dict(answers)
+    """Make a server follow batches and answer in German. It repeats a text that it does not know.
+
+    It imitates German for Apiglot's labels, which it is asked for whenever the built-in German lags behind the English.
+    """
+    known = imitate_labels() | GERMAN | dict(answers)
     server.follows_batches = True
     server.translate = lambda message: known.get(message["text"], message["text"])
+
+
+@cache
+def imitate_labels():
+    labels = read_po((ROOT / "locales/ui.pot").read_bytes(), "ui.pot", "ui").entries
+    return {label.msgid: reverse_words(label.msgid) for label in labels}
 
 
 def translate(project, server, *options, code=0):

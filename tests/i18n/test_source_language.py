@@ -248,11 +248,16 @@ def test_a_translated_document_is_harvested_into_english(tmp_path, data):
 def test_the_source_locale_counts_its_own_text_as_complete(tmp_path):
     source = write_crd(tmp_path, {"colour": "Die Farbe der Lampe."})
 
-    assert "de: 100% translated; nothing to translate" in invoke("init", tmp_path, source, "--locales", "de,en")
+    def count_descriptions():
+        """Leave out the labels, since the built-in German ones may lag."""
+        catalogs = [counts for name, counts in read_stats(tmp_path, "de")["domains"].items() if name != "ui"]
+        return sum(counts["messages"] for counts in catalogs), sum(counts["translated"] for counts in catalogs)
+
+    invoke("init", tmp_path, source, "--locales", "de,en")
+    assert count_descriptions() == (1, 1)
 
     run(tmp_path, "import", write_crd(tmp_path, {"colour": "Die Farbe der Lampe.", "name": EMBEDDED}), "--update")
-    total = read_stats(tmp_path, "de")["total"]
-    assert (total["messages"], total["translated"]) == (2, 1)
+    assert count_descriptions() == (2, 1)
 
 
 def test_the_descriptions_that_apiglot_adds_are_in_the_source_language(tmp_path):
