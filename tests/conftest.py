@@ -17,7 +17,7 @@ from tests.shared_folders import Once, common_folder, once_in
 
 ROOT = Path(__file__).parent.parent
 NEVER_SKIPPED_IN_CI = ("browser", "editor", "gettext", "lowest", "materialx", "renderers", "server")
-EXTENDED = ("browser", "server", "data", "fuzz", "slow", "lowest", "materialx", "editor", "gettext", "renderers")
+EXTENDED = ("browser", "server", "data", "fuzz", "lowest", "materialx", "editor", "gettext", "renderers", "slow")
 """The markers of the tests that `make test` leaves out, slowest first."""
 BUILT = {"hostile", "half"}
 """Fixtures that build a large site."""
@@ -74,8 +74,10 @@ def _is_wanted(item: pytest.Item, config: pytest.Config) -> bool:
     return not item.get_closest_marker("release") or "release" in config.getoption("markexpr")
 
 
-def _rank(item: pytest.Item) -> int:
-    return next((rank for rank, mark in enumerate(EXTENDED) if item.get_closest_marker(mark)), len(EXTENDED))
+def _rank(item: pytest.Item) -> tuple[int, bool]:
+    """Order by marker. The files directly in tests/ follow guides or build the wheel, so they lead their marker."""
+    by_marker = next((rank for rank, mark in enumerate(EXTENDED) if item.get_closest_marker(mark)), len(EXTENDED))
+    return by_marker, item.path.parent != ROOT / "tests"
 
 
 @pytest.hookimpl(tryfirst=True)

@@ -1,13 +1,9 @@
 """The field trees of REST operations in a browser."""
 
-import json
-
 import pytest
-from apiglot.cli import main
-from click.testing import CliRunner
 from playwright.sync_api import expect
 
-from tests.browser.chromium import serving
+from tests.browser.rest_sites import serving_document
 from tests.browser.test_accessibility import barriers
 from tests.rest.pages import describe_api, json_body, ref
 
@@ -27,12 +23,10 @@ SCHEMAS = {
 
 @pytest.fixture(scope="module")
 def address(tmp_path_factory):
-    folder = tmp_path_factory.mktemp("rest")
     operation = {"requestBody": json_body(ref("Pet")), "responses": {"201": json_body(ref("Pet"))}}
-    (folder / "api.json").write_text(json.dumps(describe_api({"/pets": {"post": operation}}, SCHEMAS)))
-    result = CliRunner().invoke(main, ["build", str(folder / "api.json"), "--site", str(folder / "site"), "--strict"])
-    assert result.exit_code == 0, result.output
-    with serving(folder / "site") as served:
+    with serving_document(
+        describe_api({"/pets": {"post": operation}}, SCHEMAS), tmp_path_factory.mktemp("rest")
+    ) as served:
         yield served
 
 

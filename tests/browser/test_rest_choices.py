@@ -6,11 +6,10 @@ import shutil
 import pytest
 import yaml
 from apiglot import Project
-from apiglot.cli import main
-from click.testing import CliRunner
 from playwright.sync_api import expect
 
 from tests.browser.chromium import serving
+from tests.browser.rest_sites import serving_document
 from tests.browser.test_accessibility import barriers
 from tests.guest.hosts import HOSTS, run, write_files
 from tests.i18n.projects import edit_entry
@@ -23,11 +22,7 @@ EVERYTHING = ("Too many attempts.", "What went wrong.", "From the email.", "meth
 
 @pytest.fixture(scope="module")
 def address(tmp_path_factory):
-    folder = tmp_path_factory.mktemp("ferry")
-    (folder / "api.json").write_text(json.dumps(describe_ferry()))
-    result = CliRunner().invoke(main, ["build", str(folder / "api.json"), "--site", str(folder / "site"), "--strict"])
-    assert result.exit_code == 0, result.output
-    with serving(folder / "site") as served:
+    with serving_document(describe_ferry(), tmp_path_factory.mktemp("ferry")) as served:
         yield served
 
 

@@ -1,13 +1,9 @@
 """What a reader finds first in a large REST operation, and the choice of its server and credential."""
 
-import json
-
 import pytest
-from apiglot.cli import main
-from click.testing import CliRunner
 from playwright.sync_api import expect
 
-from tests.browser.chromium import serving
+from tests.browser.rest_sites import serving_document
 from tests.browser.test_accessibility import barriers
 from tests.browser.test_rest_choices import PHONE, choose, read
 from tests.rest.pages import OK, describe_api, json_body, ref, render, text_of
@@ -48,11 +44,7 @@ def describe_tickets():
 
 @pytest.fixture(scope="module")
 def address(tmp_path_factory):
-    folder = tmp_path_factory.mktemp("tickets")
-    (folder / "api.json").write_text(json.dumps(describe_tickets()))
-    result = CliRunner().invoke(main, ["build", str(folder / "api.json"), "--site", str(folder / "site"), "--strict"])
-    assert result.exit_code == 0, result.output
-    with serving(folder / "site") as served:
+    with serving_document(describe_tickets(), tmp_path_factory.mktemp("tickets")) as served:
         yield served
 
 

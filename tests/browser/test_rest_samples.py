@@ -3,11 +3,9 @@
 import json
 
 import pytest
-from apiglot.cli import main
-from click.testing import CliRunner
 from playwright.sync_api import expect
 
-from tests.browser.chromium import serving
+from tests.browser.rest_sites import serving_document
 from tests.browser.test_accessibility import barriers
 from tests.browser.test_rest_choices import choose, read
 from tests.rest.pages import describe_api, json_body, ref
@@ -36,11 +34,7 @@ def describe_kilns():
 
 @pytest.fixture(scope="module")
 def address(tmp_path_factory):
-    folder = tmp_path_factory.mktemp("kilns")
-    (folder / "api.json").write_text(json.dumps(describe_kilns()))
-    result = CliRunner().invoke(main, ["build", str(folder / "api.json"), "--site", str(folder / "site"), "--strict"])
-    assert result.exit_code == 0, result.output
-    with serving(folder / "site") as served:
+    with serving_document(describe_kilns(), tmp_path_factory.mktemp("kilns")) as served:
         yield served
 
 

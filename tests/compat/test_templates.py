@@ -32,6 +32,12 @@ def list_distinct_templates():
 
 
 FILES = list_distinct_templates()
+CHANGED_FILES = [
+    (release, name)
+    for release, name in FILES
+    if (RELEASED / release / name).read_bytes() != (TEMPLATES / name).read_bytes()
+]
+"""A template that equals today's overrides nothing."""
 
 
 def assert_complete(folder, form):
@@ -54,7 +60,7 @@ def assert_complete(folder, form):
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize(("release", "name"), FILES)
+@pytest.mark.parametrize(("release", "name"), CHANGED_FILES)
 def test_a_released_template_works_alone(tmp_path, release, name):
     (tmp_path / name).parent.mkdir(parents=True, exist_ok=True)
     shutil.copy(RELEASED / release / name, tmp_path / name)

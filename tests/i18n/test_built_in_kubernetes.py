@@ -79,18 +79,32 @@ def test_a_ukrainian_meaning_that_continues_its_value_starts_with_a_verb(kuberne
     assert {word for word in first_words if not word.endswith(("є", "ить", "ться", "де", "же"))} == set()
 
 
-def find_problems(project, locale):
-    languages = project.languages
-    built_in, context = languages.built_in(locale), languages.check_context(locale)
-    matched = [each for each in languages.messages if each.key in built_in]
-    entries = [Entry(msgid=each.msgid, msgstr=built_in[each.key], flags=each.flags) for each in matched]
-    limits = LengthLimits(map(Pair, entries))
-    return [finding for entry in entries for finding in check_translation(entry, context, limits)]
+def find_problems(projects, locale):
+    """Check each translation once for all the projects that have it with the same path, schema and names."""
+    findings, checked = [], set()
+    for project in projects:
+        languages = project.languages
+        built_in, context = languages.built_in(locale), languages.check_context(locale)
+        matched = [each for each in languages.messages if each.key in built_in]
+        entries = [Entry(msgid=each.msgid, msgstr=built_in[each.key], flags=each.flags) for each in matched]
+        limits = LengthLimits(map(Pair, entries))
+        for entry in entries:
+            case = describe_case(entry, context)
+            if case not in checked:
+                checked.add(case)
+                findings += check_translation(entry, context, limits)
+    return findings
+
+
+def describe_case(entry, context):
+    words = frozenset(re.findall(r"[A-Za-z][A-Za-z0-9]*", f"{entry.msgid} {entry.msgstr}"))
+    names = (words & context.names.identifiers, words & context.names.fields, words & context.names.kinds)
+    return entry.msgid, entry.msgstr, context.path(entry.key), context.schemas.get(entry.key), names
 
 
 @pytest.mark.parametrize("locale", LOCALES)
 def test_the_checks_find_no_error_and_no_unexplained_warning(releases, cnpg, locale):
-    findings = [finding for project in (*releases.values(), cnpg) for finding in find_problems(project, locale)]
+    findings = find_problems((*releases.values(), cnpg), locale)
     warnings = {f"{digest_text(each.msgid)} {each.check}": each for each in findings if each.severity == "warning"}
     explained = {key for keys in EXPLAINED[locale].values() for key in keys}
 
