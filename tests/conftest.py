@@ -13,6 +13,7 @@ import pytest
 from apiglot.schema.cel_support import explain_library_fault, find_library_fault
 
 from tests.data_folder import DATA, NO_DATA, find_missing_downloads
+from tests.lagging_labels import LOCALES, list_missing_labels
 from tests.shared_folders import Once, common_folder, once_in
 
 ROOT = Path(__file__).parent.parent
@@ -119,6 +120,13 @@ def data() -> Path:
 def once(tmp_path_factory: pytest.TempPathFactory) -> Once:
     """Makes a thing once for all workers: `folder, given = once("hostile", fill)`; tests only read it, or copy it."""
     return once_in(common_folder(tmp_path_factory))
+
+
+@pytest.fixture
+def all_labels() -> None:
+    """Skip a test that expects complete built-in labels while a new one lags. `make release-check` fails meanwhile."""
+    if any(map(list_missing_labels, LOCALES)):
+        pytest.skip("a new label is not translated yet; `make release-check` lists it")
 
 
 @pytest.fixture(autouse=True)

@@ -113,6 +113,7 @@ def read_percentages(project, crd):
 
 @pytest.mark.slow
 @pytest.mark.parametrize("layout", ["compact", "full"])
+@pytest.mark.usefixtures("all_labels")
 def test_a_crd_whose_own_text_is_translated_is_complete_in_every_built_in_language(tmp_path, layout):
     project = tmp_path / "project"
     invoke("init", project, "--locales", ",".join(["en", *TRANSLATIONS]))

@@ -59,6 +59,7 @@ def test_no_page_has_english_left(releases, release, locale):
     assert {title.key for title in languages.titles} - languages.built_in(locale).keys() == set()
 
 
+@pytest.mark.usefixtures("all_labels")
 def test_stats_of_a_project_say_100_percent_at_each_release(data, tmp_path):
     invoke("init", tmp_path, "--locales", "en,uk,ko")
 

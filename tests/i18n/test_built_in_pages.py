@@ -77,6 +77,7 @@ def test_english_is_found_in_text_link_titles_and_comments(english_words):
 
 
 @pytest.mark.parametrize("locale", LOCALES)
+@pytest.mark.usefixtures("all_labels")
 def test_no_page_has_english_prose(kubernetes, english_words, locale):
     document = build_document(kubernetes, locale)
     writer = create_writer(kubernetes, document)
@@ -90,6 +91,7 @@ def test_no_page_has_english_prose(kubernetes, english_words, locale):
 
 
 @pytest.mark.parametrize("locale", LOCALES)
+@pytest.mark.usefixtures("all_labels")
 def test_no_title_of_an_operation_has_an_english_word(kubernetes, locale):
     document = build_document(kubernetes, locale)
     operations = (each for page in document.pages if hasattr(page, "gvk") for each in page.operations)

@@ -8,6 +8,8 @@ from apiglot.i18n.messages import Message, combine_messages, extract_ui_messages
 from apiglot.i18n.po import read_po
 from msgspec.structs import replace
 
+from tests.lagging_labels import LOCALES, list_missing_labels
+
 
 def test_a_word_of_a_template_is_a_message():
     found = extract_ui_messages([("templates/a.j2", "{{ _('Operations') }} {{ pgettext('field', 'required') }}")])
@@ -37,13 +39,9 @@ def test_a_comment_for_translators_goes_with_its_word():
 
 
 @pytest.mark.release
-@pytest.mark.parametrize("locale", ["uk", "ko"])
-def test_every_ui_string_is_translated(root, locale):
-    messages = read_po((root / "locales/ui.pot").read_bytes(), "ui.pot", "ui").entries
-    catalog = read_po((root / f"locales/{locale}/LC_MESSAGES/ui.po").read_bytes(), "ui.po", "ui", locale)
-    translated = {entry.key for entry in catalog.entries if entry.translated}
-
-    assert [] == [message.msgid for message in messages if message.key not in translated]
+@pytest.mark.parametrize("locale", LOCALES)
+def test_every_ui_string_is_translated(locale):
+    assert () == list_missing_labels(locale), f"translate these in locales/{locale}/LC_MESSAGES/ui.po"
 
 
 def test_every_short_ui_string_has_a_comment(root):

@@ -35,6 +35,7 @@ def write_glossary(project, text):
     (project / "locales/de/glossary.csv").write_text(text, encoding="utf-8")
 
 
+@pytest.mark.usefixtures("all_labels")
 def test_one_request_has_all_messages_of_a_small_api_and_its_title(ferry, server):
     teach_german(server)
 
@@ -48,6 +49,7 @@ def test_one_request_has_all_messages_of_a_small_api_and_its_title(ferry, server
     assert output.endswith("1 request, 700 input tokens, 30 output tokens\n")
 
 
+@pytest.mark.usefixtures("all_labels")
 def test_one_run_drafts_every_language(tmp_path, server):
     project = make_ferry(tmp_path, "en,de,de-CH,de-AT")
     teach_german(server)
@@ -81,6 +83,7 @@ SPOILED_REPLIES = {
 
 
 @pytest.mark.parametrize("case", SPOILED_REPLIES)
+@pytest.mark.usefixtures("all_labels")
 def test_a_spoiled_reply_puts_no_text_on_the_wrong_message(ferry, server, case):
     teach_german(server)
     server.edit_batch, sent_alone = SPOILED_REPLIES[case]
@@ -105,6 +108,7 @@ def test_both_halves_of_a_swap_are_retried_if_a_check_notices_one(ferry, server)
 
 
 @pytest.mark.parametrize("failure", [completion("[", "length"), (400, '{"error": "The context is too long."}')])
+@pytest.mark.usefixtures("all_labels")
 def test_batches_shrink_until_the_server_can_answer_them(ferry, server, failure):
     teach_german(server)
     server.intercept = lambda request: failure if len(request.get("messages", ())) > 3 else None
@@ -209,6 +213,7 @@ def test_an_edited_draft_is_archived_when_its_english_changes(ferry, server):
     assert "Der Preis für Erwachsene." in read_german(ferry)[CHILD_FARE].notes
 
 
+@pytest.mark.usefixtures("all_labels")
 def test_the_markdown_report_starts_with_the_doubtful_drafts_of_all_runs(ferry, server):
     teach_german(server, {PETS: "Haustiere sind auf dieser Überfahrt erlaubt, @captain."})
     write_glossary(ferry, "en,term,forbidden\nallowed,gestattet,erlaubt\n")

@@ -148,6 +148,7 @@ def test_the_delay_is_read_from_a_header_or_the_body(headers, body, seconds):
 
 
 @pytest.mark.slow
+@pytest.mark.usefixtures("all_labels")
 def test_all_workers_wait_for_a_delay_that_is_only_in_the_body(ferry, server):
     teach_german(server)
     server.follows_batches, server.headers = False, {}
