@@ -24,9 +24,8 @@ SCHEMAS = {
 @pytest.fixture(scope="module")
 def address(tmp_path_factory):
     operation = {"requestBody": json_body(ref("Pet")), "responses": {"201": json_body(ref("Pet"))}}
-    with serving_document(
-        describe_api({"/pets": {"post": operation}}, SCHEMAS), tmp_path_factory.mktemp("rest")
-    ) as served:
+    document = describe_api({"/pets": {"post": operation}}, SCHEMAS)
+    with serving_document(document, tmp_path_factory.mktemp("rest")) as served:
         yield served
 
 
