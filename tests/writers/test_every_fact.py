@@ -35,6 +35,7 @@ LAYOUT = [
     "Topic.alternative",
     "tag_group",
     "tag_groups",
+    "tag_titles",
     "commonmark",
     "illustrated",
     "link_targets",
