@@ -36,6 +36,7 @@ LAYOUT = [
     "tag_group",
     "tag_groups",
     "tag_titles",
+    "tag_group_titles",
     "commonmark",
     "illustrated",
     "link_targets",
