@@ -200,8 +200,8 @@ class Split(Record, frozen=True, kw_only=True):
     """A description that is translated separately from identical ones."""
 
     path: str
-    """A field (`io.k8s.api.storage.v1.StorageClass/provisioner`) or a parameter (`parameters/limit`). Append `:2` to
-    select only the block with that number."""
+    """A reference from the POT file without its block number, such as `io.k8s.api.storage.v1.StorageClass/provisioner`
+    or `parameters/limit`. Append `:2` to select only the block with that number."""
     context: str
     """The `msgctxt` that translators see. Paths with the same context and text share a translation."""
 
@@ -288,7 +288,7 @@ class ConfigFile(Record, frozen=True, kw_only=True):
     split: tuple[Split, ...] = ()
     """Earlier name of `message_contexts`."""
     message_contexts: tuple[Split, ...] = ()
-    """Identical descriptions share one translation. List a field here to translate its description separately."""
+    """Identical descriptions share one translation. List a path here to translate its text separately."""
     locales: tuple[str | Locale, ...] = (ENGLISH,)
     """The site's languages, as codes or mappings. The first is the source language, in which the API is written."""
     sources: dict[str, str] = msgspec.field(default_factory=dict)
