@@ -5,7 +5,7 @@ from typing import get_args
 
 import pytest
 from apiglot.config import By, FormatName
-from apiglot.ownership import Writer, record_name
+from apiglot.files.ownership import Writer, record_name
 
 from tests.outputs import EXPORTS, OUTPUTS
 from tests.security.hostile import done

@@ -29,7 +29,7 @@ from apiglot.errors import (
 if TYPE_CHECKING:
     from apiglot.changes.reports.content import Report
     from apiglot.config import Output
-    from apiglot.file_plan import Plan
+    from apiglot.files.plan import Plan
     from apiglot.i18n.checks.finding import Finding
     from apiglot.project import Project
     from apiglot.site.records import BuildReport
@@ -57,7 +57,7 @@ _MODULES = {
     "BuildReport": "site.records",
     "Finding": "i18n.checks.finding",
     "Output": "config",
-    "Plan": "file_plan",
+    "Plan": "files.plan",
     "Project": "project",
     "Report": "changes.reports.content",
 }

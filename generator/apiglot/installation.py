@@ -11,7 +11,7 @@ from hashlib import sha256
 
 from apiglot.bundled import PACKAGE_DIR, bundled_path
 from apiglot.config import FILE_NAME
-from apiglot.file_stamps import stamp_files
+from apiglot.files.stamps import stamp_files
 
 
 @cache

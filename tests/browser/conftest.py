@@ -13,7 +13,7 @@ import pytest
 from apiglot.commands.publishing.building import describe_site
 from apiglot.commands.publishing.coverage import plan_progress
 from apiglot.commands.publishing.generating import plan_pages
-from apiglot.file_writing import apply_plan
+from apiglot.files.writing import apply_plan
 from apiglot.site.assembly.build import build_site
 from apiglot.site.records import BuildReport
 from apiglot.workspace.state import ProjectState

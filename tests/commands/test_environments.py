@@ -14,9 +14,9 @@ from pathlib import Path
 from types import SimpleNamespace
 
 import pytest
-from apiglot import file_plan
 from apiglot.commands.starting.scaffold import NewProject, project_files
-from apiglot.locking import lock_project
+from apiglot.files import plan as file_plan
+from apiglot.files.locking import lock_project
 
 from tests.commands.conftest import Apiglot, copied, git
 

@@ -14,7 +14,7 @@ from pathlib import Path
 
 import pytest
 from apiglot.cli import main
-from apiglot.ownership import read_record
+from apiglot.files.ownership import read_record
 from click.testing import CliRunner
 
 from tests.commands.conftest import git
@@ -71,10 +71,10 @@ PREVIEW = "serve"
 DISPOSABLE = ("site", "progress")
 """These outputs are rebuilt without looking for edits."""
 SCRATCH_WRITERS = {
-    "journal.py": "applies what file_writing.py has checked",
-    "file_writing.py": "its own temporary files, and empty folders",
-    "locking.py": "the lock",
-    "state_folder.py": "the cache",
+    "files/journal.py": "applies what files/writing.py has checked",
+    "files/writing.py": "its own temporary files, and empty folders",
+    "files/locking.py": "the lock",
+    "files/state_folder.py": "the cache",
     "project/in_memory.py": "a temporary project",
     "commands/starting/planning.py": "the cache and the empty folders of a project that could not be created",
     "commands/translating/merge_driver.py": "the temporary file that git passes for the result",
@@ -277,7 +277,7 @@ def test_only_the_modules_that_parse_a_file_claim_to_have_taken_it_in(root):
     package = root / "generator/apiglot"
     claiming = {module.name for module in package.rglob("*.py") if "taken_in=" in module.read_text(encoding="utf-8")}
 
-    assert claiming - {"file_plan.py", "outputs.py"} == {
+    assert claiming - {"files/plan.py", "outputs.py"} == {
         *("updating.py", "draft_store.py", "archiving.py"),  # Apiglot's catalogs
         *("model_writing.py", "in_memory.py", "adopting.py", "harvesting.py"),  # YAML that keeps its comments
         "separating.py",  # the same

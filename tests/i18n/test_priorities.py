@@ -2,7 +2,7 @@
 
 from apiglot import Project
 from apiglot.commands.publishing.coverage import plan_progress
-from apiglot.file_writing import apply_plan
+from apiglot.files.writing import apply_plan
 from apiglot.i18n.po import format_po, read_po
 from apiglot.site.coverage import find_hidden_locales
 from msgspec.structs import replace

@@ -19,7 +19,7 @@ from typing import Any
 import pytest
 from apiglot.commands.importing.planning import ImportRequest, plan_import
 from apiglot.errors import ApiglotError
-from apiglot.locking import lock_project
+from apiglot.files.locking import lock_project
 from apiglot.workspace.state import ProjectState
 
 from tests.security.hostile import done, run
@@ -356,7 +356,7 @@ def test_lock_of_a_killed_run_is_no_obstacle(project: Path):
         [
             sys.executable,
             "-c",
-            "import sys, time\nfrom pathlib import Path\nfrom apiglot.locking import lock_project\nwith lock_project(Path(sys.argv[1])):\n    print('held', flush=True)\n    time.sleep(60)",
+            "import sys, time\nfrom pathlib import Path\nfrom apiglot.files.locking import lock_project\nwith lock_project(Path(sys.argv[1])):\n    print('held', flush=True)\n    time.sleep(60)",
             str(project),
         ],
         stdout=subprocess.PIPE,

@@ -17,7 +17,7 @@ from apiglot.commands.publishing.generated import GeneratedFiles
 from apiglot.commands.publishing.generating import plan_pages
 from apiglot.commands.publishing.layout_hint import recommend_layout
 from apiglot.config import load_config
-from apiglot.file_writing import apply_plan
+from apiglot.files.writing import apply_plan
 from apiglot.site.assembly.build import build_site
 from apiglot.site.cache import digest, read_entry, write_entry
 from msgspec.structs import replace

@@ -80,7 +80,7 @@ def adopt(
 
 
 def _print_result(run: Run, result: Adopted) -> None:
-    from apiglot.file_plan import relative_path
+    from apiglot.files.plan import relative_path
 
     _print_unmatched(result.unmatched)
     if not run.quiet:

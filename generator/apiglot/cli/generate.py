@@ -17,7 +17,7 @@ if TYPE_CHECKING:
     from collections.abc import Iterable, Sequence
 
     from apiglot.config import By, FormatName, LayoutName, Output
-    from apiglot.file_plan import Plan
+    from apiglot.files.plan import Plan
     from apiglot.project import Project
 
 _MISMATCHES_NAMED = 5
@@ -94,7 +94,7 @@ def generate(
     """
     from apiglot.commands.publishing.layout_hint import recommend_layout
     from apiglot.config import FILE_NAME, Output
-    from apiglot.file_plan import relative_path
+    from apiglot.files.plan import relative_path
 
     _require_export(sources, form, folder)
     if single_file:
@@ -189,7 +189,7 @@ def _require_own_folders(output: Output | None, locales: tuple[str, ...]) -> Non
 def report_hand_edited(run: Run, folder: Path, name: str, plan: Plan) -> None:
     """List every hand-edited page that an export replaced, and warn of the reference pages that remain beside it."""
     from apiglot.commands.publishing.hand_edited import find_reference_pages, list_replaced
-    from apiglot.ownership import read_record
+    from apiglot.files.ownership import read_record
 
     for file in (*plan.added, *plan.changed):
         if file.path.endswith(".po"):
@@ -220,7 +220,7 @@ def print_generation_notices(
     from apiglot.commands.checking.settings import find_unused_hide_rules
     from apiglot.commands.publishing.generating import find_misplaced_exports
     from apiglot.commands.publishing.old_links import find_unforwarded_pages
-    from apiglot.file_plan import relative_path
+    from apiglot.files.plan import relative_path
 
     for warning in (*find_misplaced_exports(root, outputs), *find_unforwarded_pages(project, root, outputs)):
         click.echo(sanitize_line(f"warning: {warning}"), err=True)

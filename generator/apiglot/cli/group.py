@@ -18,7 +18,7 @@ from apiglot.bundled import read_project_url
 from apiglot.cli.context import Run
 from apiglot.cli.exit_codes import BROKEN_PIPE, FAILED, INTERRUPTED
 from apiglot.errors import ApiglotError, explain_encoding_error
-from apiglot.file_plan import convert_os_error
+from apiglot.files.plan import convert_os_error
 from apiglot.output import sanitize_line
 
 _GC_THRESHOLD = 2_000_000

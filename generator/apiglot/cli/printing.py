@@ -11,7 +11,7 @@ from typing import TYPE_CHECKING, Any
 
 import click
 
-from apiglot.file_plan import Plan
+from apiglot.files.plan import Plan
 from apiglot.output import sanitize_line, sanitize_text
 
 if TYPE_CHECKING:

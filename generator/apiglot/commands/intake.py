@@ -7,7 +7,7 @@ from typing import TYPE_CHECKING
 
 from apiglot.commands.importing.planning import Import
 from apiglot.commands.translating.backlog import Backlog
-from apiglot.file_plan import Plan
+from apiglot.files.plan import Plan
 from apiglot.i18n.migrations.msgid_quotes import has_joined_quotes
 from apiglot.record import Record
 from apiglot.workspace.state import ProjectState

@@ -5,10 +5,10 @@ from __future__ import annotations
 import re
 
 from apiglot.bundled import bundled_path
+from apiglot.files.ownership.signatures import ASSET_HEADER
 from apiglot.fragments import tree
 from apiglot.fragments.direction import read_direction_script
 from apiglot.fragments.originals import ORIGINALS_SCRIPT, ORIGINALS_STYLES
-from apiglot.ownership.signatures import ASSET_HEADER
 
 ASSETS = "assets/apiglot"
 STYLES = f"{ASSETS}/apiglot.css"

@@ -10,7 +10,7 @@ from pathlib import Path
 from apiglot.commands.checking.source_status import find_source_warning
 from apiglot.config import FILE_NAME
 from apiglot.errors import ConfigError
-from apiglot.file_stamps import Stamp, stamp_files
+from apiglot.files.stamps import Stamp, stamp_files
 from apiglot.guest.renderer import Renderer
 from apiglot.hosting.settings import GuestSettings, complete_settings, match_locales
 from apiglot.i18n.shared_catalogs import list_shared_folders

@@ -14,7 +14,7 @@ from mkdocs.exceptions import ConfigurationError
 
 from apiglot.config import ENGLISH
 from apiglot.errors import ConfigError
-from apiglot.file_plan import relative_path
+from apiglot.files.plan import relative_path
 from apiglot.guest.assets import SCRIPT, STYLES
 from apiglot.hosting.settings import parse_settings, selects_guest_mode
 from apiglot.mkdocs_helpers import get_yaml_loader, yaml_load

@@ -16,16 +16,16 @@ import yaml
 from apiglot.document.localize import Document
 from apiglot.document.nodes import ResourcePage
 from apiglot.document.sitemap import ROOT
-from apiglot.file_plan import Plan, locate_errors_in, read_files, read_tree
-from apiglot.file_writing import apply_plan
+from apiglot.files.ownership import plan_output
+from apiglot.files.ownership.signatures import is_asset
+from apiglot.files.plan import Plan, locate_errors_in, read_files, read_tree
+from apiglot.files.writing import apply_plan
 from apiglot.guest.assets import read_assets
 from apiglot.guest.renderer import Renderer
 from apiglot.guest.site_config import SiteConfig
 from apiglot.hosting.directive import embeds_page, is_stub, page_target
 from apiglot.hosting.settings import GuestSettings
 from apiglot.indexes.navigation import build_navigation
-from apiglot.ownership import plan_output
-from apiglot.ownership.signatures import is_asset
 from apiglot.writers.forwarding import is_forwarding_page
 
 

@@ -10,13 +10,13 @@ from charset_normalizer import from_bytes
 from msgspec.structs import replace
 
 from apiglot.errors import ConfigError
+from apiglot.files.ownership import is_generated_page
+from apiglot.files.ownership.records import Records
 from apiglot.harvest.api_index import ApiIndex, PageText
 from apiglot.harvest.layouts import original_file_name, read_page
 from apiglot.harvest.matching import fingerprint
 from apiglot.harvest.record import digest_page, is_reference_page
 from apiglot.i18n.texts import Path as MessagePath
-from apiglot.ownership import is_generated_page
-from apiglot.ownership.records import Records
 
 _SUFFIXES = frozenset({".md", ".markdown", ".html", ".htm", ".txt", ".yaml", ".yml"})
 _MAX_BYTES = 64 * 1024 * 1024

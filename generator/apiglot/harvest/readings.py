@@ -12,7 +12,7 @@ from collections.abc import Set as AbstractSet
 from pathlib import Path
 from typing import NamedTuple
 
-from apiglot.file_plan import Plan, plan_files, read_files
+from apiglot.files.plan import Plan, plan_files, read_files
 from apiglot.harvest.record import decode_record
 
 FORMAT = 1

@@ -12,7 +12,7 @@ from collections.abc import Mapping
 from pathlib import Path
 
 from apiglot.errors import CatalogError
-from apiglot.file_plan import Plan, plan_files, read_files
+from apiglot.files.plan import Plan, plan_files, read_files
 
 FORMAT = 1
 _HEADER = f"# The pages that `apiglot generate --replace-harvested` may replace. Format {FORMAT}\n"

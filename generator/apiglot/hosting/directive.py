@@ -9,9 +9,9 @@ import msgspec
 
 from apiglot.document.sitemap import ROOT
 from apiglot.errors import ConfigError
+from apiglot.files.ownership import is_generated_page
 from apiglot.hosting.settings import convert_options
 from apiglot.model.yaml_reader import parse_yaml
-from apiglot.ownership import is_generated_page
 from apiglot.record import Record
 
 DIRECTIVE = re.compile(r"^ {0,3}::: *apiglot(?: +(?P<target>.*))?$(?P<options>(?:\n +(?!:::)\S.*)*)", re.MULTILINE)

@@ -8,10 +8,10 @@ from __future__ import annotations
 import re
 from collections.abc import Container, Sequence
 
+from apiglot.files.journal import is_catalog_copy
 from apiglot.i18n.entries import Catalog
 from apiglot.i18n.own_catalogs import CatalogFile, FindKeys
 from apiglot.i18n.texts import ARCHIVE, COMMON, CORE, UI
-from apiglot.journal import is_catalog_copy
 
 
 def find_copies(files: Sequence[CatalogFile], find_keys: FindKeys) -> list[CatalogFile]:

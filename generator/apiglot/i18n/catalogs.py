@@ -10,7 +10,7 @@ from pathlib import Path as FilePath
 
 from apiglot.config import ENGLISH
 from apiglot.errors import CatalogError
-from apiglot.file_plan import is_leftover
+from apiglot.files.plan import is_leftover
 from apiglot.i18n.catalog_copies import find_copies
 from apiglot.i18n.entries import Header
 from apiglot.i18n.glossary import Glossary, parse_glossary

@@ -11,11 +11,11 @@ from functools import cached_property
 from pathlib import PurePosixPath
 
 from apiglot.errors import CatalogError
+from apiglot.files.ownership.signatures import is_signed_catalog
 from apiglot.i18n.entries import Catalog, MessageKey
 from apiglot.i18n.formats import read_format, require_known_format
 from apiglot.i18n.po import read_po
 from apiglot.i18n.texts import ARCHIVE
-from apiglot.ownership.signatures import is_signed_catalog
 
 FindKeys = Callable[[str], Collection[MessageKey]]
 """Returns the current messages of a domain."""

@@ -20,17 +20,17 @@ from mkdocs.structure.files import Files
 
 from apiglot.commands.publishing.building import create_indexer, list_inputs
 from apiglot.errors import ApiglotError
+from apiglot.files.ownership import read_record, record_name
+from apiglot.files.state_folder import STATE_DIR, locate_state
 from apiglot.indexes.records import Indexes
 from apiglot.mkdocs_helpers import EVENTS
 from apiglot.output import format_count, sanitize_line
-from apiglot.ownership import read_record, record_name
 from apiglot.project import Project
 from apiglot.site.files import copy_file
 from apiglot.site.locale.config import read_settings
 from apiglot.site.locale.plugin import NoSettings
 from apiglot.site.locale.private_api import remove_event_handlers
 from apiglot.site.records import CONFIG_FILE, MkDocsOptions, config_path
-from apiglot.state_folder import STATE_DIR, locate_state
 from apiglot.workspace.documents import build_document
 
 _log = get_plugin_logger("apiglot")

@@ -16,9 +16,9 @@ from msgspec.structs import replace
 
 from apiglot.config import FILE_NAME, Output, require_choice
 from apiglot.errors import ConfigError, ModelError
-from apiglot.file_plan import File, Plan, plan_files, read_files, read_tree
-from apiglot.file_stamps import stamp_files
-from apiglot.file_writing import apply_plan
+from apiglot.files.plan import File, Plan, plan_files, read_files, read_tree
+from apiglot.files.stamps import stamp_files
+from apiglot.files.writing import apply_plan
 from apiglot.model.adoption import IN_MODEL, STANDALONE
 from apiglot.model.encoding import decode_unicode
 from apiglot.model.syntax import list_rest_sources

@@ -15,9 +15,9 @@ from msgspec.structs import replace
 
 from apiglot.config import FILE_NAME, By, FormatName, LayoutName, Output, load_config, parse_config, require_choice
 from apiglot.errors import ApiglotError, ConfigError, ModelError
-from apiglot.file_plan import Plan, merge_plans, retry_if_changed, summarize_steps
-from apiglot.file_writing import apply_plan
-from apiglot.locking import lock_project, recover_project, write_project
+from apiglot.files.locking import lock_project, recover_project, write_project
+from apiglot.files.plan import Plan, merge_plans, retry_if_changed, summarize_steps
+from apiglot.files.writing import apply_plan
 from apiglot.model.adoption import STANDALONE
 from apiglot.workspace.state import ProjectState
 

@@ -16,10 +16,10 @@ from typing import TypeVar
 import msgspec
 
 from apiglot.errors import OutputError
-from apiglot.file_stamps import Stamp, stamp_file
+from apiglot.files.stamps import Stamp, stamp_file
+from apiglot.files.state_folder import CACHE_DIR, IGNORE_FILE, create_cache_folder, locate_state, write_cache_file
 from apiglot.i18n.shared_catalogs import list_shared_files, list_shared_folders
 from apiglot.installation import identify_installation
-from apiglot.state_folder import CACHE_DIR, IGNORE_FILE, create_cache_folder, locate_state, write_cache_file
 
 _CHECKSUM_BYTES = sha256().digest_size
 _T = TypeVar("_T")

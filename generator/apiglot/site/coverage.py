@@ -9,11 +9,11 @@ from jinja2 import Environment
 
 from apiglot.bundled import bundled_path
 from apiglot.config import FILE_NAME, load_config
+from apiglot.files.state_folder import STATE_DIR, locate_state
 from apiglot.fragments.theme_strings import language_name
 from apiglot.i18n.coverage import Coverage, LocaleStats, Part
 from apiglot.i18n.locale_matching import language_tag
 from apiglot.record import Record
-from apiglot.state_folder import STATE_DIR, locate_state
 from apiglot.writers import markdown
 from apiglot.writers.template_context import PageMarkdown
 from apiglot.writers.template_i18n import unescaped

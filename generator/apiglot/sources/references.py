@@ -15,7 +15,7 @@ from pathlib import PurePath
 from typing import Any, NamedTuple
 from urllib.parse import unquote
 
-from apiglot.file_plan import relative_path
+from apiglot.files.plan import relative_path
 from apiglot.model.limits import Usage, suggest_limit
 from apiglot.sources.documents import Document, ParsedDocument, named_schemas, parse_values
 from apiglot.sources.gate import Gate, OutsideRootError

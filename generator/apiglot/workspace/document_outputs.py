@@ -9,7 +9,7 @@ from pathlib import Path
 from typing import NamedTuple
 
 from apiglot.config import Output
-from apiglot.ownership import read_record
+from apiglot.files.ownership import read_record
 from apiglot.workspace.state import ProjectState
 
 _LOCALE = r"[A-Za-z]{2,3}(?:[-_][A-Za-z0-9]{2,8})*"

@@ -11,7 +11,7 @@ from msgspec.structs import replace
 from apiglot.bundled import bundled_path
 from apiglot.config import FILE_NAME, PSEUDO_LOCALE, ConfigFile, language_of
 from apiglot.errors import ConfigError, ModelError, SourceError
-from apiglot.file_plan import read_tree
+from apiglot.files.plan import read_tree
 from apiglot.i18n.built_in import has_built_in, has_own_wordings, match_built_in, open_passages
 from apiglot.i18n.built_in_labels import load_built_in_labels
 from apiglot.i18n.catalogs import Catalogs, Layout, read_catalogs

@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Mapping
 
 from apiglot.config import ConfigFile
-from apiglot.file_plan import Plan, plan_files
+from apiglot.files.plan import Plan, plan_files
 from apiglot.model.api import Api, Page, Resource
 from apiglot.model.comments import copy_comments, find_comments
 from apiglot.model.files import FORMAT, format_file, index_files, read_format, split_into_files

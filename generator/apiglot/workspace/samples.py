@@ -10,7 +10,7 @@ from dataclasses import dataclass, field
 from pathlib import Path
 
 from apiglot.errors import ConfigError, SourceError
-from apiglot.file_plan import relative_path
+from apiglot.files.plan import relative_path
 from apiglot.kubernetes.samples import Sample, parse_samples
 from apiglot.sources.gate import open_gate
 

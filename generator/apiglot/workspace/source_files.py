@@ -12,7 +12,7 @@ from pathlib import Path
 
 from apiglot.config import ConfigFile
 from apiglot.errors import SourceError
-from apiglot.file_plan import is_leftover, relative_path
+from apiglot.files.plan import is_leftover, relative_path
 from apiglot.sources import Document
 from apiglot.sources.gate import OutsideRootError, open_gate
 from apiglot.workspace.state import ProjectState

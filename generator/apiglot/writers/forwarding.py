@@ -10,8 +10,8 @@ from jinja2 import Environment
 
 from apiglot.document.forwarding import ForwardingPage
 from apiglot.document.sitemap import INDEX
+from apiglot.files.ownership import is_generated_page
 from apiglot.model.yaml_writer import format_scalar
-from apiglot.ownership import is_generated_page
 from apiglot.writers.markdown import safe_uri
 from apiglot.writers.templates import render_template
 

@@ -12,7 +12,7 @@ from msgspec.structs import replace
 from apiglot.compat.template_helpers import LEAD_ANCHOR, call_macro, with_responses
 from apiglot.document.nodes import DefinitionPage, Section
 from apiglot.errors import RenderError
-from apiglot.file_plan import is_inner_path
+from apiglot.files.plan import is_inner_path
 from apiglot.i18n.translations import Translations
 from apiglot.writers.bytecode import get_bytecode_cache
 from apiglot.writers.template_i18n import gettext_functions

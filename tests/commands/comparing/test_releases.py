@@ -7,7 +7,7 @@ from pathlib import Path
 from typing import Any
 
 import pytest
-from apiglot.file_plan import read_tree
+from apiglot.files.plan import read_tree
 
 from tests.commands.conftest import Apiglot
 

@@ -9,7 +9,7 @@ from pathlib import Path
 
 import pytest
 import yaml
-from apiglot.file_plan import read_tree
+from apiglot.files.plan import read_tree
 
 from tests.commands.conftest import Apiglot
 from tests.commands.crd_accounting import Version, letters, places, shown, squeezed, statements, versions

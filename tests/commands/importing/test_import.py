@@ -7,8 +7,8 @@ from pathlib import Path
 from typing import Any
 
 import pytest
-from apiglot.file_plan import read_tree
-from apiglot.locking import lock_project
+from apiglot.files.locking import lock_project
+from apiglot.files.plan import read_tree
 from apiglot.model.files import load_model
 from click.testing import Result
 

@@ -5,7 +5,7 @@ import re
 import shutil
 
 import pytest
-from apiglot.file_plan import read_tree
+from apiglot.files.plan import read_tree
 from apiglot.project import Project
 
 from tests.commands.conftest import git

@@ -10,7 +10,7 @@ from collections.abc import Callable
 from pathlib import Path
 
 import pytest
-from apiglot.file_plan import read_tree
+from apiglot.files.plan import read_tree
 
 from tests.commands.conftest import Apiglot
 

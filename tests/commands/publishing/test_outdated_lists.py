@@ -6,7 +6,7 @@ import shutil
 import pytest
 import yaml
 from apiglot import Project
-from apiglot.ownership import read_record
+from apiglot.files.ownership import read_record
 
 from tests.commands.publishing.test_website_layout import describe_api
 from tests.installed_commands import ROOT

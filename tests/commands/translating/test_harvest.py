@@ -8,7 +8,7 @@ from pathlib import Path
 import polib
 import pytest
 from apiglot.commands.publishing.building import create_indexer
-from apiglot.file_plan import read_tree
+from apiglot.files.plan import read_tree
 from apiglot.indexes.records import encode_indexes
 from apiglot.workspace.documents import build_document
 from apiglot.workspace.state import ProjectState

@@ -10,7 +10,7 @@ from pathlib import Path
 
 import polib
 import pytest
-from apiglot.file_plan import read_tree
+from apiglot.files.plan import read_tree
 from apiglot.i18n.catalogs import Layout, read_catalogs
 from apiglot.i18n.entries import OUTDATED
 from apiglot.i18n.po import MAX_BYTES, Catalog, Entry

@@ -7,7 +7,7 @@ from pathlib import Path
 
 import polib
 import pytest
-from apiglot.file_plan import read_tree
+from apiglot.files.plan import read_tree
 
 from tests.commands.conftest import Apiglot, edited
 from tests.i18n.projects import configure

@@ -11,7 +11,7 @@ from pathlib import Path
 
 import pytest
 from apiglot.errors import ConfigError, OutputError, RenderError
-from apiglot.ownership import format_record
+from apiglot.files.ownership import format_record
 from apiglot.site.assembly.build import build_site, merge_warnings
 from apiglot.site.records import BuildReport, BuildWarning, Site
 

@@ -6,7 +6,7 @@ from pathlib import Path
 
 import pytest
 from apiglot.errors import OutputError
-from apiglot.ownership import format_record
+from apiglot.files.ownership import format_record
 from apiglot.site.assembly.staging import publish, staging
 
 from tests.site.projects import contents, write_files

@@ -10,7 +10,8 @@ from apiglot.commands.checking.drift import report_drift
 from apiglot.commands.checking.locale_folders import check_locale_folders
 from apiglot.commands.translating.updating import contexts, plan_update
 from apiglot.config import FILE_NAME
-from apiglot.file_plan import read_tree
+from apiglot.files.ownership import is_generated_page
+from apiglot.files.plan import read_tree
 from apiglot.i18n.catalogs import message_flags
 from apiglot.i18n.checks.finding import Context, Finding, create_finding
 from apiglot.i18n.checks.locale import (
@@ -24,7 +25,6 @@ from apiglot.i18n.drafts import find_errors
 from apiglot.i18n.lost_flags import check_lost_flags
 from apiglot.i18n.messages import unused_splits
 from apiglot.i18n.shared_catalogs import read_shared_catalogs
-from apiglot.ownership import is_generated_page
 from apiglot.workspace.state import ProjectState
 from apiglot.writers.markdown import remove_original_slots
 from apiglot.writers.mkdocs import is_partial

@@ -9,9 +9,9 @@ from functools import cache
 from itertools import count
 
 from apiglot.commands.publishing.generated import GeneratedFiles
-from apiglot.file_plan import read_tree
+from apiglot.files.ownership import is_generated_page
+from apiglot.files.plan import read_tree
 from apiglot.i18n.checks.finding import Finding, create_finding
-from apiglot.ownership import is_generated_page
 from apiglot.workspace.state import ProjectState
 
 _LINK = re.compile(r"\](?<!\\\])\((?!<)([^()\s]+)\)")

@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterator, Mapping
 
 from apiglot.config import FILE_NAME
-from apiglot.file_plan import read_tree
+from apiglot.files.plan import read_tree
 from apiglot.i18n.checks.finding import Finding, create_finding
 from apiglot.i18n.checks.unread_copies import check_unread_copies
 from apiglot.i18n.entries import MessageKey

@@ -10,7 +10,7 @@ from jinja2 import Environment, TemplateError
 from jinja2.meta import find_referenced_templates
 
 from apiglot.bundled import bundled_path
-from apiglot.file_plan import read_tree
+from apiglot.files.plan import read_tree
 from apiglot.i18n.checks.finding import Finding, create_finding
 from apiglot.model.suggestions import suggest_name
 from apiglot.workspace.state import ProjectState

@@ -12,8 +12,8 @@ from apiglot.changes.reports.json import render_json
 from apiglot.changes.reports.markdown import render_github, render_markdown
 from apiglot.changes.reports.text import Line, render_text, strip_styles
 from apiglot.changes.reports.verdict import format_verdict
-from apiglot.file_plan import convert_os_error, locate_errors_in, plan_files, read_files
-from apiglot.file_writing import apply_plan
+from apiglot.files.plan import convert_os_error, locate_errors_in, plan_files, read_files
+from apiglot.files.writing import apply_plan
 
 
 def render_report(

@@ -10,12 +10,12 @@ import msgspec
 from apiglot.commands.importing.old_pages import Forward, Unmatched, match_old_page
 from apiglot.document.forwarding import build_forwarding_pages
 from apiglot.errors import ConfigError, ModelError
-from apiglot.file_plan import Plan, plan_files, read_files
+from apiglot.files.ownership import is_generated_page
+from apiglot.files.plan import Plan, plan_files, read_files
 from apiglot.model.adoption import ANCHOR, FORMAT, Adoption, is_page_path, parse_adoption
 from apiglot.model.comments import copy_comments
 from apiglot.model.encoding import decode_unicode
 from apiglot.model.yaml_writer import dump_data
-from apiglot.ownership import is_generated_page
 from apiglot.record import Record
 from apiglot.workspace.docs_folders import find_docs_folder
 from apiglot.workspace.state import ProjectState

@@ -13,7 +13,7 @@ from apiglot.commands.importing.other_apis import refuse_to_replace_other_apis
 from apiglot.commands.importing.succession import Succession
 from apiglot.commands.importing.summary import describe_import, describe_unlisted_sources, find_takeovers
 from apiglot.errors import SourceError
-from apiglot.file_plan import File, Plan
+from apiglot.files.plan import File, Plan
 from apiglot.kubernetes.stages.release import mark_mixed_sources
 from apiglot.model import baseline
 from apiglot.model.api import Api

@@ -13,7 +13,7 @@ from msgspec.structs import replace
 from apiglot.commands.importing.origins import find_source_at, read_origins
 from apiglot.config import FILE_NAME
 from apiglot.errors import ConfigError, SourceError
-from apiglot.file_plan import relative_path
+from apiglot.files.plan import relative_path
 from apiglot.sources import Document
 from apiglot.workspace.source_files import find_source_files, find_source_folders, read_documents
 from apiglot.workspace.state import ProjectState, path_in_repository

@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterable, Sequence
 
 from apiglot.commands.publishing.hand_edited import iter_replaced
-from apiglot.file_plan import Plan, plan_files
+from apiglot.files.plan import Plan, plan_files
 from apiglot.harvest.document_leftovers import Replacement, collect_document_leftovers
 from apiglot.harvest.files import decode_page
 from apiglot.harvest.leftovers import StoredText, collect_leftovers

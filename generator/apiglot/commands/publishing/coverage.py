@@ -8,16 +8,16 @@ from urllib.parse import quote
 from apiglot.commands.publishing.labels import find_shown_messages
 from apiglot.config import ConfigFile
 from apiglot.document.nodes import ResourcePage
-from apiglot.file_plan import Plan, read_tree
+from apiglot.files.ownership import plan_output
+from apiglot.files.ownership.signatures import is_signed
+from apiglot.files.plan import Plan, read_tree
+from apiglot.files.state_folder import locate_state
 from apiglot.i18n.coverage import LocaleStats, measure_locales
 from apiglot.i18n.links import translation_url
 from apiglot.i18n.translations import Translations
 from apiglot.indexes.coverage import LinkFinder
 from apiglot.indexes.records import MessageLink
-from apiglot.ownership import plan_output
-from apiglot.ownership.signatures import is_signed
 from apiglot.site.coverage import FOLDER, Progress, encode_progress, progress_path
-from apiglot.state_folder import locate_state
 from apiglot.workspace.state import ProjectState, path_in_repository
 
 _HOSTS = {

@@ -14,16 +14,16 @@ from apiglot.commands.publishing.document_history import DocumentHistory
 from apiglot.commands.publishing.former_built_in import list_former_built_in
 from apiglot.commands.publishing.source_translation import list_possible_notices
 from apiglot.errors import CatalogError
-from apiglot.file_plan import File, Plan, list_paths, read_files, refuse_to_overwrite, relative_path
+from apiglot.files.ownership import plan_output, read_record
+from apiglot.files.ownership.checksums import format_checksums, is_unedited, name_checksums, read_checksums
+from apiglot.files.ownership.edited_outputs import name_copy
+from apiglot.files.ownership.records import Listing
+from apiglot.files.plan import File, Plan, list_paths, read_files, refuse_to_overwrite, relative_path
 from apiglot.git_process import read_committed_file, read_git_output
 from apiglot.harvest.document_leftovers import Replacement, collect_document_leftovers
 from apiglot.harvest.record import digest_page, read_harvested
 from apiglot.i18n.entries import Catalog, Entry
 from apiglot.i18n.po import read_po
-from apiglot.ownership import plan_output, read_record
-from apiglot.ownership.checksums import format_checksums, is_unedited, name_checksums, read_checksums
-from apiglot.ownership.edited_outputs import name_copy
-from apiglot.ownership.records import Listing
 from apiglot.sources.prose.files import SourceFile
 from apiglot.sources.prose.places import DISPLAY_NAME
 from apiglot.workspace.state import ProjectState

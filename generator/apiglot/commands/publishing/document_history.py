@@ -16,19 +16,19 @@ from msgspec.structs import replace
 
 from apiglot.commands.publishing.source_rendering import SourceRenderer
 from apiglot.errors import ApiglotError, CatalogError
-from apiglot.git_process import identify_file, list_versions, read_committed_file
-from apiglot.i18n.entries import Catalog, MessageKey
-from apiglot.i18n.po import read_po
-from apiglot.i18n.stored_entries import interpret_entries
-from apiglot.ownership.checksums import (
+from apiglot.files.ownership.checksums import (
     count_differences,
     is_unedited,
     list_checksums,
     name_checksums,
     parse_checksums,
 )
-from apiglot.ownership.edited_outputs import recall_document
-from apiglot.ownership.records import Listing
+from apiglot.files.ownership.edited_outputs import recall_document
+from apiglot.files.ownership.records import Listing
+from apiglot.git_process import identify_file, list_versions, read_committed_file
+from apiglot.i18n.entries import Catalog, MessageKey
+from apiglot.i18n.po import read_po
+from apiglot.i18n.stored_entries import interpret_entries
 from apiglot.workspace.languages import Languages
 from apiglot.workspace.source_prose import SourceProse
 from apiglot.workspace.state import ProjectState

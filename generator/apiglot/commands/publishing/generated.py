@@ -29,7 +29,7 @@ from apiglot.commands.publishing.page_keys import PageKeys
 from apiglot.commands.publishing.parsed_model import dump_parsed_model, restore_parsed_model
 from apiglot.commands.publishing.schema_files import Schemas, render_described_schemas, render_strict_schemas
 from apiglot.commands.publishing.site_url import describe_site_url
-from apiglot.file_plan import Plan
+from apiglot.files.plan import Plan
 from apiglot.i18n.entries import MessageKey
 from apiglot.indexes.records import decode_indexes, encode_indexes
 from apiglot.model.syntax import list_rest_sources

@@ -19,11 +19,11 @@ from apiglot.document.forwarding import refuse_shared_urls
 from apiglot.document.localize import Document, localize
 from apiglot.document.sitemap import ROOT
 from apiglot.errors import ConfigError
-from apiglot.file_plan import Plan, locate_errors_in, merge_plans, read_tree, refuse_to_overwrite
+from apiglot.files.ownership import is_generated_page, plan_output
+from apiglot.files.ownership.references import find_included_partials
+from apiglot.files.plan import Plan, locate_errors_in, merge_plans, read_tree, refuse_to_overwrite
 from apiglot.fragments.theme_strings import load_attributions
 from apiglot.harvest.record import digest_page, read_harvested
-from apiglot.ownership import is_generated_page, plan_output
-from apiglot.ownership.references import find_included_partials
 from apiglot.workspace.docs_folders import is_in_sphinx_site
 from apiglot.workspace.documents import build_document
 from apiglot.workspace.state import ProjectState

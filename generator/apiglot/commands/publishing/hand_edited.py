@@ -7,9 +7,9 @@ from collections.abc import Collection, Iterator, Mapping
 from pathlib import Path
 
 from apiglot.errors import OutputError
-from apiglot.file_plan import Plan, plan_files, read_files, read_tree
+from apiglot.files.ownership import is_generated_page
+from apiglot.files.plan import Plan, plan_files, read_files, read_tree
 from apiglot.harvest.record import digest_page, is_reference_page
-from apiglot.ownership import is_generated_page
 
 _INDEX = "_index.md"
 

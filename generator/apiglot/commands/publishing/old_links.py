@@ -14,8 +14,8 @@ from apiglot.commands.publishing.export_layouts import ExportLayout, lay_out_exp
 from apiglot.config import Output
 from apiglot.document.forwarding import ForwardingPage, build_forwarding_pages
 from apiglot.document.sitemap import folder_uri
-from apiglot.file_plan import Plan, locate_errors_in, read_files, relative_path
-from apiglot.ownership import plan_output, read_record
+from apiglot.files.ownership import plan_output, read_record
+from apiglot.files.plan import Plan, locate_errors_in, read_files, relative_path
 from apiglot.workspace.docs_folders import find_docs_folder, is_in_sphinx_site
 from apiglot.workspace.documents import build_document
 from apiglot.workspace.state import ProjectState

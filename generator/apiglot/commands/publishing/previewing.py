@@ -12,11 +12,11 @@ from apiglot.commands.publishing.coverage import plan_progress
 from apiglot.commands.publishing.generating import create_writer, plan_docs
 from apiglot.commands.publishing.page_keys import PageKeys
 from apiglot.document.sitemap import folder_uri
-from apiglot.file_plan import Plan, plan_files, read_tree, retry_if_changed
-from apiglot.file_writing import apply_plan
+from apiglot.files.locking import write_project
+from apiglot.files.plan import Plan, plan_files, read_tree, retry_if_changed
+from apiglot.files.writing import apply_plan
 from apiglot.i18n.translations import Translations
 from apiglot.indexes.records import Indexes
-from apiglot.locking import write_project
 from apiglot.workspace.documents import build_document
 from apiglot.workspace.languages import Languages
 from apiglot.workspace.samples import read_samples

@@ -14,14 +14,14 @@ import msgspec
 
 from apiglot.commands.publishing.briefs import add_built_in_types, collect_briefs
 from apiglot.document.localize import Document
-from apiglot.file_plan import Plan, locate_errors_in, merge_plans
+from apiglot.files.ownership import plan_output
+from apiglot.files.ownership.references import find_schemas
+from apiglot.files.plan import Plan, locate_errors_in, merge_plans
 from apiglot.fragments.theme_strings import describe_origin, load_attributions
 from apiglot.i18n.built_in import has_own_wordings
 from apiglot.model.api import Api
 from apiglot.model.paths import disambiguate, safe_segment
 from apiglot.model.types import GroupVersionKind
-from apiglot.ownership import plan_output
-from apiglot.ownership.references import find_schemas
 from apiglot.record import Record
 from apiglot.site.cache import digest, digest_values
 from apiglot.workspace.documents import build_document

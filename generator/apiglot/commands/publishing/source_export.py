@@ -16,7 +16,7 @@ from apiglot.commands.publishing.source_rendering import SourceRenderer
 from apiglot.commands.publishing.source_translation import SourceTranslation
 from apiglot.config import FILE_NAME, Output
 from apiglot.errors import ConfigError
-from apiglot.file_plan import Plan, locate_errors_in, relative_path
+from apiglot.files.plan import Plan, locate_errors_in, relative_path
 from apiglot.harvest.document_leftovers import Replacement
 from apiglot.output import format_count, format_list
 from apiglot.sources.prose.files import SourceFile

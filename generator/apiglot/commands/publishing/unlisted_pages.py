@@ -18,10 +18,10 @@ from apiglot.document.rest.large_tags import name_operation_pages
 from apiglot.document.sitemap import ROOT, group_operations_by_page
 from apiglot.document.splitting import make_slugs
 from apiglot.document.website.names import parse_type_name
-from apiglot.file_plan import read_tree
+from apiglot.files.ownership import is_generated_page
+from apiglot.files.plan import read_tree
 from apiglot.model.api import Api
 from apiglot.model.paths import Stems, former_operation_stem, iter_tag_stems
-from apiglot.ownership import is_generated_page
 from apiglot.workspace.state import ProjectState
 from apiglot.writers.forwarding import is_forwarding_page
 from apiglot.writers.website_layout import website_stem

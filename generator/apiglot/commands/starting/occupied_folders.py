@@ -9,7 +9,7 @@ from pathlib import Path, PurePosixPath
 
 from apiglot.commands.starting.scaffold import Neighbors, NewProject
 from apiglot.errors import OutputError
-from apiglot.file_plan import is_leftover, read_tree
+from apiglot.files.plan import is_leftover, read_tree
 from apiglot.i18n.catalogs import Layout, read_catalogs
 from apiglot.i18n.messages import extract_api_messages
 from apiglot.i18n.texts import ARCHIVE, COMMON, UI

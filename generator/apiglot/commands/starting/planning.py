@@ -24,12 +24,12 @@ from apiglot.commands.starting.scaffold import (
     render_switcher_entry,
 )
 from apiglot.errors import ConfigError, OutputError
-from apiglot.file_plan import Plan, merge_plans, plan_files, plan_new_files
-from apiglot.file_writing import apply_plan
+from apiglot.files.locking import write_project
+from apiglot.files.plan import Plan, merge_plans, plan_files, plan_new_files
+from apiglot.files.state_folder import locate_state
+from apiglot.files.writing import apply_plan
 from apiglot.git_process import run_git
-from apiglot.locking import write_project
 from apiglot.model.suggestions import suggest_name
-from apiglot.state_folder import locate_state
 from apiglot.workspace.state import ProjectState, path_in_repository
 
 _SETTINGS = "mkdocs.yml"

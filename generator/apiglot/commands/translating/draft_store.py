@@ -4,8 +4,9 @@ from __future__ import annotations
 
 from functools import partial
 
-from apiglot.file_plan import plan_files, retry_if_changed
-from apiglot.file_writing import apply_plan
+from apiglot.files.locking import write_project
+from apiglot.files.plan import plan_files, retry_if_changed
+from apiglot.files.writing import apply_plan
 from apiglot.i18n.archive import add_to_archive
 from apiglot.i18n.entries import Catalog, Entry
 from apiglot.i18n.machine.batches import Task
@@ -14,7 +15,6 @@ from apiglot.i18n.po import read_po
 from apiglot.i18n.po_update import update_po
 from apiglot.i18n.stored_entries import interpret_entries
 from apiglot.i18n.texts import ARCHIVE
-from apiglot.locking import write_project
 from apiglot.workspace.state import ProjectState
 
 LOCK_TIMEOUT = 60.0

@@ -14,8 +14,9 @@ from apiglot.commands.translating.draft_store import LOCK_TIMEOUT, DraftStore
 from apiglot.commands.translating.updating import merge_project, plan_catalogs
 from apiglot.config import language_of
 from apiglot.errors import ConfigError
-from apiglot.file_plan import retry_if_changed
-from apiglot.file_writing import apply_plan
+from apiglot.files.locking import write_project
+from apiglot.files.plan import retry_if_changed
+from apiglot.files.writing import apply_plan
 from apiglot.i18n.checks.locale import learn_length_limits
 from apiglot.i18n.entries import Entry
 from apiglot.i18n.machine.answers import AnswerChecker, RejectedError
@@ -26,7 +27,6 @@ from apiglot.i18n.machine.endpoint import Endpoint
 from apiglot.i18n.machine.memory import TranslationMemory
 from apiglot.i18n.machine.prompt import Prompter
 from apiglot.i18n.texts import UI
-from apiglot.locking import write_project
 from apiglot.text.inline import split_sentences
 from apiglot.workspace.decoding import decode_utf8
 from apiglot.workspace.state import ProjectState

@@ -16,13 +16,13 @@ from apiglot.commands.publishing.document_history import DocumentHistory
 from apiglot.commands.publishing.former_built_in import list_former_built_in
 from apiglot.commands.publishing.source_translation import list_possible_notices
 from apiglot.errors import ConfigError, SourceError
-from apiglot.file_plan import read_files, relative_path
+from apiglot.files.ownership import read_record
+from apiglot.files.ownership.checksums import find_new_lines, is_unedited, read_checksums
+from apiglot.files.ownership.records import Listing, Records
+from apiglot.files.plan import read_files, relative_path
 from apiglot.harvest.documents import English
 from apiglot.harvest.results import Candidate
 from apiglot.i18n.entries import MessageKey
-from apiglot.ownership import read_record
-from apiglot.ownership.checksums import find_new_lines, is_unedited, read_checksums
-from apiglot.ownership.records import Listing, Records
 from apiglot.sources.documents import Document
 from apiglot.sources.gate import Gate
 from apiglot.sources.prose.files import FileSet, SourceFile

@@ -12,7 +12,7 @@ from apiglot.commands.translating.separating import Separation
 from apiglot.commands.translating.twins import Twins
 from apiglot.commands.translating.updating import merge_project, plan_catalogs
 from apiglot.errors import ConfigError
-from apiglot.file_plan import Plan, merge_plans, plan_files, read_files
+from apiglot.files.plan import Plan, merge_plans, plan_files, read_files
 from apiglot.harvest.api_index import ApiIndex
 from apiglot.harvest.documents import DocumentHarvester
 from apiglot.harvest.files import Page, load_pages

@@ -8,11 +8,11 @@ from collections.abc import Iterable, Iterator
 from typing import NamedTuple
 
 from apiglot.errors import ConfigError
-from apiglot.file_plan import read_tree
+from apiglot.files.ownership import is_generated_page
+from apiglot.files.plan import read_tree
 from apiglot.i18n.entries import MessageKey
 from apiglot.i18n.text_search import Fit, TextSearch
 from apiglot.output import truncate_middle
-from apiglot.ownership import is_generated_page
 from apiglot.text.inline import split_sentences
 from apiglot.workspace.state import ProjectState
 

@@ -10,7 +10,7 @@ from msgspec.structs import replace
 
 from apiglot.commands.translating.twins import Twins
 from apiglot.commands.translating.updating import list_catalog_messages
-from apiglot.file_plan import Plan, plan_files
+from apiglot.files.plan import Plan, plan_files
 from apiglot.harvest.dividing import (
     UNTRANSLATED,
     Division,

@@ -26,7 +26,7 @@ from apiglot.commands.translating.reviewing import (
 from apiglot.commands.translating.selectors import TERM_PREFIX, Selection, Selectors
 from apiglot.config import FILE_NAME
 from apiglot.errors import ApiglotError, CatalogError, ConfigError
-from apiglot.file_plan import Plan, plan_files, read_tree, refuse_to_overwrite
+from apiglot.files.plan import Plan, plan_files, read_tree, refuse_to_overwrite
 from apiglot.i18n.built_in import read_sample_catalogs
 from apiglot.i18n.built_in_review import annotate_inherited
 from apiglot.i18n.catalogs import Layout, read_catalogs

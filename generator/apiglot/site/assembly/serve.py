@@ -20,10 +20,11 @@ import watchfiles
 
 from apiglot.bundled import bundled_path
 from apiglot.errors import ApiglotError
-from apiglot.file_plan import relative_path
-from apiglot.file_stamps import Stamp, stamp_file
+from apiglot.files.journal import TEMPORARY_SUFFIX
+from apiglot.files.plan import relative_path
+from apiglot.files.stamps import Stamp, stamp_file
+from apiglot.files.state_folder import STATE_DIR, locate_state
 from apiglot.indexes.records import Indexes, encode_indexes
-from apiglot.journal import TEMPORARY_SUFFIX
 from apiglot.output import format_count, format_list
 from apiglot.processes import Processes, result
 from apiglot.record import Record
@@ -31,7 +32,6 @@ from apiglot.site.assembly.preview import Preview
 from apiglot.site.assembly.root import write_root
 from apiglot.site.coverage import COVERAGE_TEMPLATE
 from apiglot.site.records import BuiltLocale, Rebuilt, Site
-from apiglot.state_folder import STATE_DIR, locate_state
 
 LOOPBACK = "127.0.0.1"
 _QUIET_MS = 20

@@ -13,8 +13,8 @@ from pathlib import Path, PurePosixPath
 from urllib.parse import unquote
 
 from apiglot.errors import OutputError
-from apiglot.file_plan import is_leftover, read_files
-from apiglot.ownership import read_record
+from apiglot.files.ownership import read_record
+from apiglot.files.plan import is_leftover, read_files
 from apiglot.site.csp import POLICY_FILE
 
 HOST_FILES = ("CNAME", "robots.txt")

@@ -12,13 +12,13 @@ from collections.abc import Iterator
 from pathlib import Path, PurePosixPath
 
 from apiglot.errors import OutputError
-from apiglot.file_plan import convert_os_error, is_leftover, read_files, refuse_to_overwrite
-from apiglot.file_writing import remove_empty_folders
-from apiglot.locking import lock_project
-from apiglot.ownership import format_record, read_record, record_name
+from apiglot.files.locking import lock_project
+from apiglot.files.ownership import format_record, read_record, record_name
+from apiglot.files.plan import convert_os_error, is_leftover, read_files, refuse_to_overwrite
+from apiglot.files.state_folder import locate_state
+from apiglot.files.writing import remove_empty_folders
 from apiglot.site.assembly.precompressed import report_outdated_copies
 from apiglot.site.assembly.site_files import SiteFiles, check_site_folder, list_entries
-from apiglot.state_folder import locate_state
 
 _PREVIOUS = "former"
 _RECORD = record_name("site")

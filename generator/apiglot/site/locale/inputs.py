@@ -17,7 +17,7 @@ from mkdocs.config.defaults import MkDocsConfig
 
 from apiglot.bundled import is_built_in_theme
 from apiglot.config import FILE_NAME, load_config
-from apiglot.file_plan import relative_path
+from apiglot.files.plan import relative_path
 from apiglot.mkdocs_helpers import get_build_date, markdown_extensions
 from apiglot.site.cache import InputFiles, digest_values, read_file
 from apiglot.site.coverage import find_hidden_locales, find_template_folders, progress_path

@@ -20,6 +20,7 @@ from mkdocs.structure.pages import Page
 from mkdocs.utils.templates import TemplateContext
 from msgspec.structs import replace
 
+from apiglot.files.ownership.signatures import is_generated_page
 from apiglot.fragments.conversion.page import PageConverter, install_fast_pages
 from apiglot.fragments.direction import install_direction_script
 from apiglot.fragments.forwarded_links import accept_forwarded_links
@@ -37,7 +38,6 @@ from apiglot.fragments.tree import (
 )
 from apiglot.i18n.locale_matching import language_tag
 from apiglot.indexes.records import Indexes, PageIndex
-from apiglot.ownership.signatures import is_generated_page
 from apiglot.site.coverage import COVERAGE_PAGE, find_template_folders, read_progress, render_coverage_page
 from apiglot.site.files import write_file
 from apiglot.site.locale.downloads import add_download_links

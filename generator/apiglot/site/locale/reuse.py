@@ -15,7 +15,8 @@ import msgspec
 from mkdocs.structure.files import File, Files
 from mkdocs.structure.pages import Page
 
-from apiglot.file_plan import is_inner_path
+from apiglot.files.plan import is_inner_path
+from apiglot.files.state_folder import CACHE_DIR
 from apiglot.fragments.conversion.page import FastPage, PageConverter
 from apiglot.indexes.records import Indexes, SearchEntry
 from apiglot.output import format_list
@@ -26,7 +27,6 @@ from apiglot.site.locale.extras import Extras
 from apiglot.site.locale.inputs import LocaleInputs
 from apiglot.site.locale.private_api import skip_writing
 from apiglot.site.records import BuiltLocale
-from apiglot.state_folder import CACHE_DIR
 from apiglot.writers.snippets import expand_snippets
 
 _NAMED_INPUTS = 3

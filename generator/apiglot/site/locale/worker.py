@@ -11,7 +11,7 @@ from mkdocs.config.defaults import MkDocsConfig
 from msgspec.structs import replace
 
 from apiglot.config import load_config
-from apiglot.file_stamps import stamp_file
+from apiglot.files.stamps import stamp_file
 from apiglot.indexes.records import decode_indexes, encode_indexes
 from apiglot.mkdocs_helpers import build
 from apiglot.site.cache import walk

@@ -25,7 +25,7 @@ from apiglot.commands.comparing.sides.site_config import (
 from apiglot.config import ENGLISH, ConfigFile
 from apiglot.document.sitemap import INDEX
 from apiglot.errors import ConfigError, QueryError
-from apiglot.file_plan import read_tree
+from apiglot.files.plan import read_tree
 from apiglot.hosting.directive import DIRECTIVE, is_stub, parse_options
 from apiglot.hosting.excerpt import ExcerptBuilder
 from apiglot.hosting.settings import match_locales

@@ -15,11 +15,11 @@ from apiglot.commands.comparing.sides.site_config import read_site_config
 from apiglot.commands.comparing.sides.trees import CommitTree, strip_glob
 from apiglot.config import FILE_NAME, ConfigFile, load_config
 from apiglot.errors import ApiglotError, ConfigError
-from apiglot.file_plan import read_tree
+from apiglot.files.ownership import is_generated_page
+from apiglot.files.plan import read_tree
 from apiglot.i18n.shared_catalogs import list_shared_files, read_shared_catalogs
 from apiglot.kubernetes.samples import Sample
 from apiglot.model.overlay import FOLDER as OVERLAYS
-from apiglot.ownership import is_generated_page
 from apiglot.site.records import CONFIG_FILE, config_path
 from apiglot.workspace.languages import list_targets
 from apiglot.workspace.samples import find_sample_files, read_samples

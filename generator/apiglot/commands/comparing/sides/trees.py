@@ -16,7 +16,7 @@ from typing import NamedTuple
 
 from apiglot.commands.comparing.sides.git import GitRevision, list_sparse_files, list_submodules
 from apiglot.errors import SourceError
-from apiglot.file_plan import read_tree
+from apiglot.files.plan import read_tree
 from apiglot.workspace.state import path_in_repository
 
 

@@ -2,9 +2,9 @@
 
 import pytest
 from apiglot.errors import FileChangedError, OutputError
-from apiglot.file_plan import File, Plan, plan_files, plan_new_files, retry_if_changed
-from apiglot.file_writing import apply_plan
-from apiglot.ownership import plan_output, read_record
+from apiglot.files.ownership import plan_output, read_record
+from apiglot.files.plan import File, Plan, plan_files, plan_new_files, retry_if_changed
+from apiglot.files.writing import apply_plan
 
 from tests.small_sources import snapshot, write
 

@@ -14,7 +14,7 @@ from pathlib import Path, PurePosixPath
 from typing import Literal, NamedTuple, get_args
 
 from apiglot.errors import OutputError
-from apiglot.file_plan import is_inner_path, read_files
+from apiglot.files.plan import is_inner_path, read_files
 
 Writer = Literal["site", "pages", "export", "schemas", "stubs", "progress", "forwarding", "source"]
 FORMAT = 1

@@ -11,10 +11,10 @@ from pathlib import Path
 
 import pytest
 from apiglot.errors import OutputError
-from apiglot.file_plan import Plan, convert_os_error, plan_files, read_tree
-from apiglot.file_writing import apply_plan
-from apiglot.locking import lock_project
-from apiglot.ownership import is_generated_page
+from apiglot.files.locking import lock_project
+from apiglot.files.ownership import is_generated_page
+from apiglot.files.plan import Plan, convert_os_error, plan_files, read_tree
+from apiglot.files.writing import apply_plan
 from hypothesis import given
 from hypothesis import strategies as st
 
@@ -250,8 +250,8 @@ def test_a_write_that_fails_halfway_leaves_the_old_file_whole(tmp_path: Path):
         import resource
         from pathlib import Path
         from apiglot.errors import OutputError
-        from apiglot.file_writing import apply_plan
-        from apiglot.file_plan import plan_files, read_tree
+        from apiglot.files.writing import apply_plan
+        from apiglot.files.plan import plan_files, read_tree
         resource.setrlimit(resource.RLIMIT_FSIZE, (1000, 1000))
         try:
             old = read_tree(Path())
@@ -272,8 +272,8 @@ def test_a_killed_run_leaves_every_file_old_or_new_and_the_next_one_sweeps(tmp_p
     script = """
         import os, signal, sys
         from pathlib import Path
-        from apiglot.file_writing import apply_plan
-        from apiglot.file_plan import plan_files, read_tree
+        from apiglot.files.writing import apply_plan
+        from apiglot.files.plan import plan_files, read_tree
         renames = []
         def kill(event, args):
             if event == "os.rename":
@@ -298,7 +298,7 @@ def test_a_second_run_is_refused_at_once_and_the_lock_leaves_nothing(tmp_path: P
     script = """
         from pathlib import Path
         from apiglot.errors import OutputError
-        from apiglot.locking import lock_project
+        from apiglot.files.locking import lock_project
         try:
             with lock_project(Path()):
                 print("in")

@@ -17,10 +17,10 @@ import msgspec
 
 from apiglot.config import FILE_NAME
 from apiglot.errors import OutputError
-from apiglot.file_plan import Plan, list_paths, relative_path
+from apiglot.files.ownership.checksums import name_checksums
+from apiglot.files.plan import Plan, list_paths, relative_path
+from apiglot.files.state_folder import CACHE_DIR, locate_state, write_cache_file
 from apiglot.git_process import list_changed_files, list_committed_files
-from apiglot.ownership.checksums import name_checksums
-from apiglot.state_folder import CACHE_DIR, locate_state, write_cache_file
 
 
 def name_copy(path: str, content: bytes) -> str:

@@ -14,8 +14,8 @@ from pathlib import Path
 
 from msgspec.structs import replace
 
-from apiglot.file_plan import File, Plan, list_paths, plan_files, read_files, refuse_to_overwrite
-from apiglot.ownership.records import Records, Writer, format_record, read_record, record_name
+from apiglot.files.ownership.records import Records, Writer, format_record, read_record, record_name
+from apiglot.files.plan import File, Plan, list_paths, plan_files, read_files, refuse_to_overwrite
 
 
 def plan_output(  # noqa: PLR0913 - the keywords say how to tell the writer's files

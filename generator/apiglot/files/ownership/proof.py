@@ -15,11 +15,11 @@ from pathlib import Path
 from msgspec.structs import replace
 
 from apiglot.errors import FileChangedError, OutputError
-from apiglot.file_plan import Plan, read_files, refuse_to_overwrite
-from apiglot.ownership.checksums import is_unedited, read_checksums
-from apiglot.ownership.records import Listing, Records
-from apiglot.ownership.references import find_included_partials, find_schemas
-from apiglot.ownership.signatures import is_signed
+from apiglot.files.ownership.checksums import is_unedited, read_checksums
+from apiglot.files.ownership.records import Listing, Records
+from apiglot.files.ownership.references import find_included_partials, find_schemas
+from apiglot.files.ownership.signatures import is_signed
+from apiglot.files.plan import Plan, read_files, refuse_to_overwrite
 
 
 def require_proof(plan: Plan, top: Path) -> Plan:

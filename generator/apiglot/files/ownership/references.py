@@ -5,8 +5,8 @@ from __future__ import annotations
 import re
 from pathlib import Path
 
-from apiglot.file_plan import is_inner_path, read_files, read_tree
-from apiglot.ownership.signatures import is_generated_page, is_signed
+from apiglot.files.ownership.signatures import is_generated_page, is_signed
+from apiglot.files.plan import is_inner_path, read_files, read_tree
 
 _SNIPPET = re.compile(r'--8<-- "([^":\n]+)')
 _REFERENCE = re.compile(r'"\$ref":"([^"#]+\.json)"')

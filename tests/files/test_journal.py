@@ -12,8 +12,8 @@ from pathlib import Path
 import polib
 import pytest
 from apiglot import Project, QueryError, RenderError
-from apiglot.journal import PROJECT_JOURNAL
-from apiglot.locking import write_project
+from apiglot.files.journal import PROJECT_JOURNAL
+from apiglot.files.locking import write_project
 
 from tests.commands.conftest import git
 from tests.small_sources import snapshot, write
@@ -45,9 +45,9 @@ main(sys.argv[4:])
 PLANS = """
 import os, signal, sys
 from pathlib import Path
-from apiglot.file_writing import apply_plan
-from apiglot.file_plan import plan_files, read_tree
-from apiglot.locking import write_project
+from apiglot.files.writing import apply_plan
+from apiglot.files.plan import plan_files, read_tree
+from apiglot.files.locking import write_project
 
 step = int(sys.argv[1])
 def kill(event, arguments):

@@ -10,10 +10,10 @@ from collections.abc import Iterator
 from pathlib import Path
 
 from apiglot.errors import OutputError
-from apiglot.file_plan import convert_os_error
-from apiglot.file_writing import all_or_nothing
-from apiglot.journal import PROJECT_JOURNAL, Journal
-from apiglot.signals import defer_signals, unwind_on_termination
+from apiglot.files.journal import PROJECT_JOURNAL, Journal
+from apiglot.files.plan import convert_os_error
+from apiglot.files.signals import defer_signals, unwind_on_termination
+from apiglot.files.writing import all_or_nothing
 
 if sys.platform == "win32":
     import msvcrt

@@ -14,7 +14,7 @@ from difflib import SequenceMatcher
 from pathlib import Path
 
 from apiglot.errors import OutputError
-from apiglot.file_plan import read_files
+from apiglot.files.plan import read_files
 
 FORMAT = 1
 _HEADER = f"# Apiglot detects edits of the document by these checksums of its lines. Commit it. Format {FORMAT}\n"

@@ -22,6 +22,7 @@ from typing import Literal
 
 import msgspec
 
+from apiglot.files.signals import defer_signals
 from apiglot.git_process import (
     list_changed_files,
     list_committed_files,
@@ -30,7 +31,6 @@ from apiglot.git_process import (
     read_head,
 )
 from apiglot.record import Record
-from apiglot.signals import defer_signals
 
 TEMPORARY_SUFFIX = ".apiglot-tmp"
 PROJECT_JOURNAL = f".undo{TEMPORARY_SUFFIX}"

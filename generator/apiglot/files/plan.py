@@ -1,6 +1,6 @@
 """Plan changes to a directory.
 
-A plan remembers what it read, and `file_writing.py` applies it only while those files are unchanged.
+A plan remembers what it read, and `files/writing.py` applies it only while those files are unchanged.
 """
 
 from __future__ import annotations
@@ -14,7 +14,7 @@ from pathlib import Path, PurePath
 from typing import TypeVar
 
 from apiglot.errors import FileChangedError, OutputError
-from apiglot.journal import TEMPORARY_SUFFIX
+from apiglot.files.journal import TEMPORARY_SUFFIX
 from apiglot.output import format_list
 from apiglot.record import Record
 

@@ -3,7 +3,7 @@
 import os
 
 from apiglot.bundled import PACKAGE_DIR
-from apiglot.file_stamps import stamp_files
+from apiglot.files.stamps import stamp_files
 
 
 def test_stamps_cover_files_and_folders_and_skip_what_is_missing(tmp_path):

@@ -14,7 +14,10 @@ from pathlib import Path, PurePosixPath
 from msgspec.structs import replace
 
 from apiglot.errors import FileChangedError, OutputError
-from apiglot.file_plan import (
+from apiglot.files.journal import PROJECT_JOURNAL, TEMPORARY_SUFFIX, Journal
+from apiglot.files.ownership.edited_outputs import WrittenOutputs, name_copy
+from apiglot.files.ownership.proof import require_proof
+from apiglot.files.plan import (
     NOT_A_FOLDER,
     NOT_PERMITTED,
     File,
@@ -26,11 +29,8 @@ from apiglot.file_plan import (
     read_if_present,
     relative_path,
 )
-from apiglot.journal import PROJECT_JOURNAL, TEMPORARY_SUFFIX, Journal
+from apiglot.files.signals import defer_signals, unwind_on_termination
 from apiglot.output import format_list
-from apiglot.ownership.edited_outputs import WrittenOutputs, name_copy
-from apiglot.ownership.proof import require_proof
-from apiglot.signals import defer_signals, unwind_on_termination
 
 _PLAN_JOURNAL = f".plan{TEMPORARY_SUFFIX}"
 """The journal of a plan that is applied outside a project's lock. No later command undoes it."""
