@@ -3,7 +3,7 @@
 from functools import cache
 from pathlib import Path
 
-from apiglot.i18n.po import read_po
+from apiglot.i18n.po.files import read_po
 
 LOCALES = ("uk", "ko")
 _CATALOGS = Path(__file__).parent.parent / "locales"

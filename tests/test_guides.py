@@ -10,9 +10,9 @@ import pytest
 from apiglot.cli import main
 from apiglot.config import parse_config
 from apiglot.i18n.checks.registry import CHECKS
-from apiglot.i18n.glossary import COLUMNS
-from apiglot.i18n.grammar import MODIFIERS
-from apiglot.i18n.po import read_po
+from apiglot.i18n.glossary.terms import COLUMNS
+from apiglot.i18n.languages.grammar import MODIFIERS
+from apiglot.i18n.po.files import read_po
 from click.testing import CliRunner
 from mkdocs.utils.meta import get_data
 

@@ -13,15 +13,15 @@ from pathlib import Path
 import click
 import yaml
 from apiglot import ApiglotError, Project
-from apiglot.i18n.built_in import built_in_folder, has_built_in, match_built_in
-from apiglot.i18n.catalogs import Layout, message_flags
+from apiglot.i18n.built_in.descriptions import built_in_folder, has_built_in, match_built_in
+from apiglot.i18n.built_in.passage_files import identify_passage, list_group_files, read_group_file, split_passage
+from apiglot.i18n.catalogs.folder import Layout, message_flags
 from apiglot.i18n.checks.finding import Context
-from apiglot.i18n.drafts import find_errors
-from apiglot.i18n.entries import Catalog, Entry
-from apiglot.i18n.messages import Message
-from apiglot.i18n.passage_files import identify_passage, list_group_files, read_group_file, split_passage
-from apiglot.i18n.po import format_po, read_po
-from apiglot.i18n.texts import UI
+from apiglot.i18n.extraction.messages import Message
+from apiglot.i18n.extraction.texts import UI
+from apiglot.i18n.po.entries import Catalog, Entry
+from apiglot.i18n.po.files import format_po, read_po
+from apiglot.i18n.review.drafts import find_errors
 
 _HEADER = """\
 # Model-written translations of Kubernetes descriptions; no native speaker has reviewed them. See NOTICE.

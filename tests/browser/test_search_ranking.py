@@ -4,7 +4,7 @@ import shutil
 
 import pytest
 from apiglot.bundled import bundled_path
-from apiglot.i18n.glossary import parse_glossary
+from apiglot.i18n.glossary.terms import parse_glossary
 from apiglot.indexes.records import SearchBadge, SearchEntry, SearchPage
 from apiglot.indexes.search_files import build_search_files
 from msgspec.structs import replace

@@ -9,9 +9,9 @@ from pathlib import Path
 import pytest
 from apiglot.document.localize import message_id
 from apiglot.document.nodes import Entry, OperationSection, ResponseRow, Section
-from apiglot.i18n.messages import extract_ui_messages
+from apiglot.i18n.extraction.messages import extract_ui_messages
 from apiglot.i18n.migrations.template_strings import add_released_wordings
-from apiglot.i18n.po import read_po
+from apiglot.i18n.po.files import read_po
 
 from tests.document.builders import TEMPLATES
 from tests.writers.fixture import PAGE, document_of, outline, render, to_html, walk

@@ -11,7 +11,7 @@ from apiglot.harvest.outcomes import Harvester
 from apiglot.harvest.storing import rank_candidates
 from apiglot.i18n.checks.finding import Context
 from apiglot.i18n.checks.pair import collect_api_names
-from apiglot.i18n.messages import extract_api_messages
+from apiglot.i18n.extraction.messages import extract_api_messages
 from apiglot.model.api import Api
 from apiglot.sources import Document
 

@@ -2,7 +2,7 @@
 
 import pytest
 from apiglot.harvest.leftovers import StoredText, collect_leftovers
-from apiglot.i18n.entries import Catalog, Entry
+from apiglot.i18n.po.entries import Catalog, Entry
 
 ENTRIES = (
     Entry(msgid="Never open the valve.", msgstr="Не можна відкривати клапан."),

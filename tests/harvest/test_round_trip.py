@@ -14,7 +14,7 @@ from apiglot.harvest.outcomes import Harvester
 from apiglot.harvest.storing import rank_candidates
 from apiglot.i18n.checks.finding import Context
 from apiglot.i18n.checks.pair import collect_api_names
-from apiglot.i18n.messages import extract_api_messages
+from apiglot.i18n.extraction.messages import extract_api_messages
 from apiglot.model.api import Api, Definition
 from apiglot.text.blocks import Block, CodeBlock, EnumTable, ListBlock, Paragraph
 from apiglot.text.description import parse_description

@@ -9,7 +9,7 @@ import pytest
 from apiglot.cli import main
 from apiglot.harvest.markup import match_markup
 from apiglot.harvest.matching import match_description
-from apiglot.i18n.attribution import read_attributions
+from apiglot.i18n.catalogs.attribution import read_attributions
 from apiglot.i18n.checks.pair import Names
 from click.testing import CliRunner
 

@@ -10,8 +10,8 @@ from apiglot.harvest.storing import rank_candidates, store_candidates
 from apiglot.i18n.checks.finding import Context
 from apiglot.i18n.checks.locale import check_locale_catalogs
 from apiglot.i18n.checks.pair import collect_api_names
-from apiglot.i18n.entries import Catalog, Entry
-from apiglot.i18n.messages import extract_api_messages
+from apiglot.i18n.extraction.messages import extract_api_messages
+from apiglot.i18n.po.entries import Catalog, Entry
 
 from tests.data_folder import require_data
 from tests.sources.build import document, result

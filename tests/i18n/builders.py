@@ -2,11 +2,11 @@
 
 from __future__ import annotations
 
-from apiglot.i18n.catalogs import Layout
-from apiglot.i18n.merge import Merged, merge_catalogs
-from apiglot.i18n.messages import Message, match_pattern
-from apiglot.i18n.po import Catalog, Entry, format_po
-from apiglot.i18n.texts import Path
+from apiglot.i18n.catalogs.folder import Layout
+from apiglot.i18n.extraction.messages import Message, match_pattern
+from apiglot.i18n.extraction.texts import Path
+from apiglot.i18n.merging.merge import Merged, merge_catalogs
+from apiglot.i18n.po.files import Catalog, Entry, format_po
 
 LAYOUT = Layout(locales=("uk",), title="Tests")
 

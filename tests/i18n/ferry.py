@@ -4,7 +4,7 @@ from functools import cache
 
 import yaml
 from apiglot import Project
-from apiglot.i18n.po import read_po
+from apiglot.i18n.po.files import read_po
 
 from tests.conftest import ROOT
 from tests.i18n.chat_server import reverse_words

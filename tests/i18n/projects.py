@@ -5,8 +5,8 @@ from concurrent.futures import ThreadPoolExecutor
 
 import yaml
 from apiglot.cli import main
-from apiglot.i18n.po import format_po, read_po
-from apiglot.i18n.stored_entries import interpret_entry
+from apiglot.i18n.po.files import format_po, read_po
+from apiglot.i18n.po.stored_entries import interpret_entry
 from click.testing import CliRunner
 from msgspec.structs import replace
 

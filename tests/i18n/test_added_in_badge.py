@@ -3,7 +3,7 @@
 import pytest
 from apiglot import Project
 from apiglot.document import phrases
-from apiglot.i18n.built_in_labels import load_built_in_labels
+from apiglot.i18n.built_in.labels import load_built_in_labels
 
 from tests.i18n.projects import make_project, po_file, run
 

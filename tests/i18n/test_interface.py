@@ -4,8 +4,8 @@ from __future__ import annotations
 
 import pytest
 from apiglot.errors import RenderError
-from apiglot.i18n.messages import Message, combine_messages, extract_ui_messages
-from apiglot.i18n.po import read_po
+from apiglot.i18n.extraction.messages import Message, combine_messages, extract_ui_messages
+from apiglot.i18n.po.files import read_po
 from msgspec.structs import replace
 
 from tests.lagging_labels import LOCALES, list_missing_labels

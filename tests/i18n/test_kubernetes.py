@@ -6,12 +6,12 @@ from collections.abc import Iterator
 from functools import cache
 from pathlib import Path
 
-from apiglot.i18n.catalogs import Layout
-from apiglot.i18n.cosmetic import is_cosmetic_change
-from apiglot.i18n.merge import Merged, merge_catalogs
-from apiglot.i18n.messages import Message, extract_api_messages
-from apiglot.i18n.po import read_po
-from apiglot.i18n.texts import iter_descriptions
+from apiglot.i18n.catalogs.folder import Layout
+from apiglot.i18n.extraction.messages import Message, extract_api_messages
+from apiglot.i18n.extraction.texts import iter_descriptions
+from apiglot.i18n.merging.cosmetic import is_cosmetic_change
+from apiglot.i18n.merging.merge import Merged, merge_catalogs
+from apiglot.i18n.po.files import read_po
 from apiglot.model.api import Api
 from apiglot.text.blocks import iter_texts
 from apiglot.text.description import parse_description

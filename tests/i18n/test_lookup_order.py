@@ -1,11 +1,11 @@
 """Which of a message's translations is shown, and whether it passes for reviewed."""
 
 import pytest
-from apiglot.i18n.built_in_review import make_copy
-from apiglot.i18n.entries import DOUBTFUL, OUTDATED, SENTENCE_DRAFT, Catalog, Entry
-from apiglot.i18n.shared_catalogs import SharedTranslations
-from apiglot.i18n.source_language import SourceLanguage
-from apiglot.i18n.supplied import checksum_text
+from apiglot.i18n.catalogs.shared import SharedTranslations
+from apiglot.i18n.languages.source_language import SourceLanguage
+from apiglot.i18n.merging.supplied import checksum_text
+from apiglot.i18n.po.entries import DOUBTFUL, OUTDATED, SENTENCE_DRAFT, Catalog, Entry
+from apiglot.i18n.review.built_in_review import make_copy
 from apiglot.i18n.translations import Translations
 from msgspec.structs import replace
 

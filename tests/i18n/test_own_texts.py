@@ -14,7 +14,7 @@ from apiglot import Project
 from apiglot.cli import main
 from apiglot.commands.publishing.coverage import measure_coverage
 from apiglot.commands.translating.draft_tasks import select_tasks
-from apiglot.i18n.generated_titles import repeats_field_name, repeats_operation_id, repeats_type_name
+from apiglot.i18n.extraction.generated_titles import repeats_field_name, repeats_operation_id, repeats_type_name
 from click.testing import CliRunner
 
 from tests.sources.build import crd_data

@@ -7,13 +7,13 @@ from itertools import pairwise
 
 import pytest
 from apiglot import Project
-from apiglot.i18n.entries import Entry
-from apiglot.i18n.merge import merge_catalogs
-from apiglot.i18n.passage_files import PassageFolder
-from apiglot.i18n.passages import find_translation
-from apiglot.i18n.po import format_po
-from apiglot.i18n.sentence_drafts import SentenceMemory, add_sentence_drafts
-from apiglot.i18n.texts import ARCHIVE, UI
+from apiglot.i18n.built_in.passage_files import PassageFolder
+from apiglot.i18n.built_in.passages import find_translation
+from apiglot.i18n.extraction.texts import ARCHIVE, UI
+from apiglot.i18n.merging.merge import merge_catalogs
+from apiglot.i18n.merging.sentence_drafts import SentenceMemory, add_sentence_drafts
+from apiglot.i18n.po.entries import Entry
+from apiglot.i18n.po.files import format_po
 from msgspec.structs import replace
 
 from tests.i18n.builders import LAYOUT

@@ -2,8 +2,8 @@
 
 from __future__ import annotations
 
-from apiglot.i18n.glossary import Glossary, Term
-from apiglot.i18n.po import Catalog, Entry
+from apiglot.i18n.glossary.terms import Glossary, Term
+from apiglot.i18n.po.files import Catalog, Entry
 from apiglot.i18n.translations import PoPosition, PseudoTranslations, Translations
 
 

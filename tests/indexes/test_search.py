@@ -8,7 +8,7 @@ from typing import Any
 
 import pytest
 from apiglot.bundled import bundled_path
-from apiglot.i18n.glossary import parse_glossary
+from apiglot.i18n.glossary.terms import parse_glossary
 from apiglot.indexes.records import SearchBadge, SearchEntry, SearchPage
 from apiglot.indexes.search_files import (
     FIRST_QUERY,

@@ -6,7 +6,7 @@ import pytest
 from apiglot.document.localize import Locale, localize
 from apiglot.document.outline import build_outline
 from apiglot.fragments.conversion.blocks import convert_blocks
-from apiglot.i18n.entries import Catalog, Entry
+from apiglot.i18n.po.entries import Catalog, Entry
 from apiglot.i18n.translations import Translations
 from apiglot.indexes.field_tree import TreeBuilder
 from apiglot.model.idioms import resolve_idioms

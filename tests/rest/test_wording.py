@@ -9,8 +9,8 @@ import pytest
 from apiglot.document.commonmark import translate_commonmark
 from apiglot.document.localize import Locale
 from apiglot.document.nodes import Outline
-from apiglot.i18n.built_in_labels import load_built_in_labels
-from apiglot.i18n.source_language import SourceLanguage
+from apiglot.i18n.built_in.labels import load_built_in_labels
+from apiglot.i18n.languages.source_language import SourceLanguage
 from apiglot.i18n.translations import Translations
 from apiglot.project import Project
 from apiglot.text.blocks import iter_texts

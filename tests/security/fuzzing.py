@@ -20,10 +20,10 @@ from apiglot.document.localize import Locale, localize
 from apiglot.document.nodes import Outline
 from apiglot.document.outline import build_outline
 from apiglot.errors import ApiglotError
-from apiglot.i18n.catalogs import Layout
-from apiglot.i18n.merge import merge_catalogs
-from apiglot.i18n.messages import extract_api_messages
-from apiglot.i18n.po import read_po
+from apiglot.i18n.catalogs.folder import Layout
+from apiglot.i18n.extraction.messages import extract_api_messages
+from apiglot.i18n.merging.merge import merge_catalogs
+from apiglot.i18n.po.files import read_po
 from apiglot.i18n.translations import Translations
 from apiglot.model.api import Api
 from apiglot.model.files import load_model

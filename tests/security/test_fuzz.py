@@ -13,9 +13,9 @@ import pytest
 import yaml
 from apiglot.config import ConfigFile, parse_config
 from apiglot.errors import ApiglotError
-from apiglot.i18n.catalogs import Layout
-from apiglot.i18n.merge import merge_catalogs
-from apiglot.i18n.messages import extract_api_messages
+from apiglot.i18n.catalogs.folder import Layout
+from apiglot.i18n.extraction.messages import extract_api_messages
+from apiglot.i18n.merging.merge import merge_catalogs
 from apiglot.model.api import Api
 from apiglot.sources import Document, import_documents
 from hypothesis import given

@@ -12,8 +12,8 @@ import pytest
 import yaml
 from apiglot.config import load_config
 from apiglot.errors import ApiglotError, SourceError
-from apiglot.i18n.glossary import parse_glossary
-from apiglot.i18n.po import Entry
+from apiglot.i18n.glossary.terms import parse_glossary
+from apiglot.i18n.po.files import Entry
 from apiglot.sources import Document, ImportOptions, Limits, import_documents
 from apiglot.text.description import parse_description
 from apiglot.writers.markdown import blocks, cell, heading

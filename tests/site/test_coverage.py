@@ -6,7 +6,7 @@ from pathlib import Path
 
 import pytest
 from apiglot.bundled import bundled_path
-from apiglot.i18n.coverage import Coverage, LocaleStats, Part
+from apiglot.i18n.review.coverage import Coverage, LocaleStats, Part
 from apiglot.i18n.translations import Translations
 from apiglot.site.assembly.build import build_site
 from apiglot.site.coverage import Progress, encode_progress, progress_path, read_progress, render_coverage_page

@@ -6,8 +6,8 @@ from http.client import HTTPConnection
 from urllib.parse import urlsplit
 
 import pytest
-from apiglot.i18n.entries import HAS_BUILT_IN
-from apiglot.i18n.links import translation_url
+from apiglot.i18n.po.entries import HAS_BUILT_IN
+from apiglot.i18n.review.links import translation_url
 from apiglot.i18n.translations import PoPosition
 from playwright.sync_api import expect
 

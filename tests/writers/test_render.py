@@ -8,7 +8,7 @@ import pytest
 from apiglot.document.localize import message_id
 from apiglot.document.outline import build_outline
 from apiglot.errors import RenderError
-from apiglot.i18n.po import Catalog, Entry
+from apiglot.i18n.po.files import Catalog, Entry
 from apiglot.i18n.translations import Translations
 from apiglot.model.api import Body, Link, PrinterColumn, Resource, Validation
 from apiglot.model.types import parse_type

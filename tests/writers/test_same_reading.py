@@ -9,8 +9,8 @@ from random import Random
 import pytest
 from apiglot import Project
 from apiglot.i18n.checks.pair import Pair
-from apiglot.i18n.entries import Entry
-from apiglot.i18n.po import format_po, read_po
+from apiglot.i18n.po.entries import Entry
+from apiglot.i18n.po.files import format_po, read_po
 from apiglot.text import stand_ins
 from apiglot.workspace.documents import build_document
 from msgspec.structs import replace

@@ -6,8 +6,8 @@ import re
 
 import pytest
 from apiglot.document import nodes
-from apiglot.i18n.messages import extract_ui_messages
-from apiglot.i18n.po import read_po
+from apiglot.i18n.extraction.messages import extract_ui_messages
+from apiglot.i18n.po.files import read_po
 from apiglot.i18n.translations import Translations
 from apiglot.writers.hugo import HugoPage
 from apiglot.writers.template_context import PageMarkdown

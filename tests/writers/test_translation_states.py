@@ -5,7 +5,7 @@ from __future__ import annotations
 import pytest
 from apiglot.document.briefs import build_briefs
 from apiglot.document.localize import message_id
-from apiglot.i18n.entries import Catalog, Entry
+from apiglot.i18n.po.entries import Catalog, Entry
 from apiglot.i18n.translations import PseudoTranslations, Translations
 from apiglot.text.blocks import EnumValue, Item, Paragraph, iter_texts
 from apiglot.writers.mkdocs import MkDocsWriter

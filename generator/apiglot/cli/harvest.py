@@ -82,7 +82,7 @@ def harvest(
     from apiglot.commands.translating.harvesting import create_attribution
     from apiglot.harvest.report import format_json, format_lines
     from apiglot.harvest.results import summarize
-    from apiglot.i18n.attribution import read_attributions
+    from apiglot.i18n.catalogs.attribution import read_attributions
 
     if (source_url or license_name) and not credit.strip():
         raise click.UsageError("--source-url and --license need --credit")

@@ -29,7 +29,7 @@ def stats(run: Run, form: str, locales: tuple[str, ...], limit: int | None, *, v
       apiglot stats --locale uk --next 20
       apiglot stats --format json
     """
-    from apiglot.i18n.stats_report import choose_work, format_next, format_stats, format_stats_json
+    from apiglot.i18n.review.stats_report import choose_work, format_next, format_stats, format_stats_json
 
     if verbose and limit and form == "text":
         warn_of_no_effect("--verbose", "with --next")

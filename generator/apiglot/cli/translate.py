@@ -173,7 +173,7 @@ def _read_key(variable: str) -> str:
 
 
 def _print_counts(locale: str, tasks: list[Task]) -> None:
-    from apiglot.i18n.prose import count_words
+    from apiglot.i18n.languages.prose import count_words
 
     messages: Counter[str] = Counter()
     words: Counter[str] = Counter()

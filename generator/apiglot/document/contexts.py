@@ -7,9 +7,9 @@ from typing import Any, TypeVar
 
 from msgspec.structs import replace
 
-from apiglot.i18n.contexts import Contexts
-from apiglot.i18n.messages import list_msgids
-from apiglot.i18n.texts import (
+from apiglot.i18n.extraction.contexts import Contexts
+from apiglot.i18n.extraction.messages import list_msgids
+from apiglot.i18n.extraction.texts import (
     find_untrimmed_descriptions,
     is_tag_title,
     iter_descriptions,

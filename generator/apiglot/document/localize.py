@@ -43,11 +43,11 @@ from apiglot.document.rest.links import resolve_link
 from apiglot.document.rest.overflow import link_topics
 from apiglot.document.traversal import BLOCK_TYPES, attributes_with_text
 from apiglot.document.type_words import join_words
-from apiglot.i18n.built_in_labels import find_built_in_label
-from apiglot.i18n.collation import collation_key, has_alphabet
-from apiglot.i18n.group_titles import translate_group_title
-from apiglot.i18n.locale_matching import language_tag
-from apiglot.i18n.punctuation import find_punctuation
+from apiglot.i18n.built_in.labels import find_built_in_label
+from apiglot.i18n.extraction.group_titles import translate_group_title
+from apiglot.i18n.languages.collation import collation_key, has_alphabet
+from apiglot.i18n.languages.locale_matching import language_tag
+from apiglot.i18n.languages.punctuation import find_punctuation
 from apiglot.i18n.translations import Localized, Translations
 from apiglot.kubernetes.manifest_yaml import replace_comments
 from apiglot.text.blocks import Block, Paragraph, iter_texts, iter_translatable, map_texts

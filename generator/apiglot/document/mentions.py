@@ -8,7 +8,7 @@ from functools import lru_cache
 from itertools import chain
 
 from apiglot.document.nodes import KindWord, Link
-from apiglot.i18n.kind_names import KindNames
+from apiglot.i18n.glossary.kind_names import KindNames
 
 # A placeholder in braces is matched so that the words in it are skipped.
 _NAME = re.compile(r"\{[^}]{0,1000}\}|(?<![\w./@:-])[A-Z][A-Za-z0-9]+(?![A-Za-z0-9_/@-]|\.[A-Za-z])")

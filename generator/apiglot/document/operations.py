@@ -39,7 +39,7 @@ from apiglot.document.rest.tags import Tags
 from apiglot.document.sections import TypeSections
 from apiglot.document.sitemap import SiteMap
 from apiglot.document.type_words import abbreviate
-from apiglot.i18n.contexts import Contexts
+from apiglot.i18n.extraction.contexts import Contexts
 from apiglot.kubernetes.badges import BadgeResolver
 from apiglot.kubernetes.commands import CONNECTION_SETUP, kubectl_names, raw_commands, replaces_lists, resource_commands
 from apiglot.kubernetes.rbac import RbacRule, rbac_rule

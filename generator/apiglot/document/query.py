@@ -14,7 +14,7 @@ from apiglot.document import phrases
 from apiglot.document.briefs import Brief, TypeBrief
 from apiglot.document.sitemap import group_versions
 from apiglot.errors import QueryError, UnknownKindError
-from apiglot.i18n.punctuation import find_punctuation
+from apiglot.i18n.languages.punctuation import find_punctuation
 from apiglot.i18n.translations import Translations
 from apiglot.kubernetes.kinds import known_kind
 from apiglot.model.api import Api, Resource

@@ -9,8 +9,8 @@ from apiglot.config import ENGLISH, language_of
 from apiglot.document import phrases
 from apiglot.document.localize import message_id
 from apiglot.document.nodes import Phrase, Text
-from apiglot.i18n.locale_matching import language_tag
-from apiglot.i18n.source_language import SourceLanguage
+from apiglot.i18n.languages.locale_matching import language_tag
+from apiglot.i18n.languages.source_language import SourceLanguage
 from apiglot.text.blocks import Block, Paragraph, iter_translatable, split_first_sentence
 from apiglot.text.inline import Span, iter_leaf_spans, parse_spans, plain_text
 

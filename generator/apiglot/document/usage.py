@@ -14,7 +14,7 @@ from msgspec.structs import replace
 from apiglot.document.localize import Document, Locale
 from apiglot.document.nodes import Entry, Outline
 from apiglot.document.traversal import BLOCK_TYPES, attributes_with_text
-from apiglot.i18n.entries import MessageKey
+from apiglot.i18n.po.entries import MessageKey
 from apiglot.i18n.translations import Localized, Translations
 from apiglot.record import Record
 

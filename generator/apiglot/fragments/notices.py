@@ -15,7 +15,7 @@ import lxml.html
 
 from apiglot.fragments import theme_strings
 from apiglot.fragments.theme_strings import Translator
-from apiglot.i18n.locale_matching import language_tag
+from apiglot.i18n.languages.locale_matching import language_tag
 from apiglot.indexes.records import MessageLink, PageCoverage
 from apiglot.text.inline import parse_spans
 from apiglot.writers.markdown import MESSAGE

@@ -20,7 +20,7 @@ from apiglot.config import ENGLISH, language_of
 from apiglot.errors import RenderError
 from apiglot.fragments import theme_strings
 from apiglot.fragments.theme_strings import Translator
-from apiglot.i18n.locale_matching import language_tag
+from apiglot.i18n.languages.locale_matching import language_tag
 from apiglot.indexes.original_data import PageOriginals
 
 FORMAT = 1

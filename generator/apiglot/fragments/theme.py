@@ -8,7 +8,7 @@ import jinja2
 from markupsafe import Markup
 
 from apiglot.fragments.theme_strings import Translator
-from apiglot.i18n.punctuation import find_punctuation
+from apiglot.i18n.languages.punctuation import find_punctuation
 from apiglot.i18n.translations import Translations
 
 

@@ -10,16 +10,16 @@ import babel
 from apiglot.bundled import bundled_path
 from apiglot.config import PSEUDO_LOCALE, ConfigFile, load_config
 from apiglot.errors import ConfigError
-from apiglot.i18n.attribution import Attribution, read_attributions
-from apiglot.i18n.built_in_labels import load_built_in_labels
-from apiglot.i18n.catalogs import Catalogs, Layout, read_catalogs
-from apiglot.i18n.entries import Catalog, MessageKey
-from apiglot.i18n.glossary import Glossary
+from apiglot.i18n.built_in.labels import load_built_in_labels
+from apiglot.i18n.catalogs.attribution import Attribution, read_attributions
+from apiglot.i18n.catalogs.folder import Catalogs, Layout, read_catalogs
+from apiglot.i18n.catalogs.shared import read_shared_attributions, read_shared_catalogs
+from apiglot.i18n.extraction.texts import UI
+from apiglot.i18n.glossary.terms import Glossary
+from apiglot.i18n.languages.source_language import SourceLanguage
 from apiglot.i18n.migrations.template_strings import add_released_wordings
 from apiglot.i18n.migrations.ui_strings import migrate_ui_strings
-from apiglot.i18n.shared_catalogs import read_shared_attributions, read_shared_catalogs
-from apiglot.i18n.source_language import SourceLanguage
-from apiglot.i18n.texts import UI
+from apiglot.i18n.po.entries import Catalog, MessageKey
 from apiglot.i18n.translations import PseudoTranslations, Translations
 
 Translator = Callable[..., str]
@@ -102,7 +102,7 @@ def load_ui_translations(locale: str, project: Path) -> Translations:
 
 def _find_publishable_drafts(locale: str, catalogs: Iterable[Catalog]) -> Iterable[MessageKey]:
     from apiglot.i18n.checks.finding import Context  # noqa: PLC0415 - most builds do not need the checks
-    from apiglot.i18n.drafts import publishable_drafts  # noqa: PLC0415
+    from apiglot.i18n.review.drafts import publishable_drafts  # noqa: PLC0415
 
     return publishable_drafts(catalogs, Context(locale=locale))
 

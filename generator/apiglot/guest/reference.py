@@ -13,7 +13,7 @@ from apiglot.errors import ConfigError
 from apiglot.files.stamps import Stamp, stamp_files
 from apiglot.guest.renderer import Renderer
 from apiglot.hosting.settings import GuestSettings, complete_settings, match_locales
-from apiglot.i18n.shared_catalogs import list_shared_folders
+from apiglot.i18n.catalogs.shared import list_shared_folders
 from apiglot.model.adoption import STANDALONE, find_stale_paths
 from apiglot.output import format_list, sanitize_line
 from apiglot.project import Project

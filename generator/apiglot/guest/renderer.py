@@ -24,7 +24,7 @@ from apiglot.guest.conversion import convert_page
 from apiglot.guest.links import LinkResolver, PageUrl, claim_ids
 from apiglot.hosting.excerpt import Excerpt, ExcerptBuilder
 from apiglot.hosting.settings import GuestSettings
-from apiglot.i18n.locale_matching import find_closest_locale, language_tag
+from apiglot.i18n.languages.locale_matching import find_closest_locale, language_tag
 from apiglot.indexes.coverage import measure_page
 from apiglot.indexes.field_tree import Locate, TreeBuilder
 from apiglot.indexes.originals import OriginalCollector

@@ -8,7 +8,7 @@ from __future__ import annotations
 import re
 from collections.abc import Iterator
 
-from apiglot.i18n.texts import Path
+from apiglot.i18n.extraction.texts import Path
 from apiglot.model.api import Api, Definition, Operation
 from apiglot.model.order import claim_reachable
 from apiglot.model.types import Type, iter_references

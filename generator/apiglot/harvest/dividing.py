@@ -9,9 +9,9 @@ from __future__ import annotations
 from collections.abc import Iterable, Mapping, Sequence
 from typing import NamedTuple
 
-from apiglot.i18n.contexts import HARVESTED, Spot
-from apiglot.i18n.entries import MessageKey
-from apiglot.i18n.predecessors import drop_version
+from apiglot.i18n.extraction.contexts import HARVESTED, Spot
+from apiglot.i18n.merging.predecessors import drop_version
+from apiglot.i18n.po.entries import MessageKey
 
 UNTRANSLATED = ""
 

@@ -15,7 +15,7 @@ import yaml
 from apiglot.errors import SourceError
 from apiglot.harvest.files import decode_page
 from apiglot.harvest.leftovers import CONTEXT, StoredText, collect_leftovers
-from apiglot.i18n.entries import ALTERNATIVE, Catalog, Entry
+from apiglot.i18n.po.entries import ALTERNATIVE, Catalog, Entry
 from apiglot.sources.prose.files import SourceFile
 from apiglot.sources.prose.places import format_trail
 from apiglot.sources.prose.rewriting import is_json, iter_comments

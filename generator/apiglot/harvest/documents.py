@@ -21,9 +21,9 @@ from apiglot.harvest.matching import Match, fingerprint
 from apiglot.harvest.outcomes import Harvester
 from apiglot.harvest.results import Candidate, Drift, Outcome
 from apiglot.i18n.checks.finding import Context
-from apiglot.i18n.contexts import Spot, list_spots
-from apiglot.i18n.messages import FLAG, Message, list_msgids, match_pattern
-from apiglot.i18n.texts import Path as MessagePath
+from apiglot.i18n.extraction.contexts import Spot, list_spots
+from apiglot.i18n.extraction.messages import FLAG, Message, list_msgids, match_pattern
+from apiglot.i18n.extraction.texts import Path as MessagePath
 from apiglot.model.api import Api
 from apiglot.model.limits import Limits
 from apiglot.sources.documents import Document

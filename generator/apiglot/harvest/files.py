@@ -16,7 +16,7 @@ from apiglot.harvest.api_index import ApiIndex, PageText
 from apiglot.harvest.layouts import original_file_name, read_page
 from apiglot.harvest.matching import fingerprint
 from apiglot.harvest.record import digest_page, is_reference_page
-from apiglot.i18n.texts import Path as MessagePath
+from apiglot.i18n.extraction.texts import Path as MessagePath
 
 _SUFFIXES = frozenset({".md", ".markdown", ".html", ".htm", ".txt", ".yaml", ".yml"})
 _MAX_BYTES = 64 * 1024 * 1024

@@ -14,7 +14,7 @@ from msgspec.structs import replace
 
 from apiglot.harvest.api_index import IMPORT, REQUEST, ApiIndex, PageText
 from apiglot.harvest.html_text import Node, extract_comments, extract_text, is_html, is_skipped, iter_nodes, parse_page
-from apiglot.i18n.texts import Path
+from apiglot.i18n.extraction.texts import Path
 from apiglot.model.api import Definition, Operation
 
 _SETTING = re.compile(r"""^\s*(import|kind):\s*["']?([^"'\n]*)""", re.MULTILINE)

@@ -15,7 +15,7 @@ from apiglot.errors import SourceError
 from apiglot.harvest.api_index import ApiIndex, PageText
 from apiglot.harvest.kubernetes_pages import read_kubernetes_page
 from apiglot.harvest.print_view import read_print_view
-from apiglot.i18n.texts import Path
+from apiglot.i18n.extraction.texts import Path
 from apiglot.model.api import Definition
 from apiglot.model.limits import Limits
 from apiglot.model.yaml_reader import parse_source_yaml

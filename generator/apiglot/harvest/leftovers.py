@@ -11,7 +11,7 @@ import re
 from collections.abc import Iterable, Iterator
 from itertools import pairwise
 
-from apiglot.i18n.entries import Catalog, Entry
+from apiglot.i18n.po.entries import Catalog, Entry
 from apiglot.text.literals import find_literals, replace_literals
 
 CONTEXT = "replaced page"

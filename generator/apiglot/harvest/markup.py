@@ -9,7 +9,7 @@ import re
 from collections.abc import Iterable, Mapping
 
 from apiglot.i18n.checks.pair import MaskedText, Names, mask_english, singular_candidates
-from apiglot.i18n.grammar import PAIR_BY_PARTICLE
+from apiglot.i18n.languages.grammar import PAIR_BY_PARTICLE
 from apiglot.text.inline import parse_spans
 from apiglot.text.literals import Kind, find_literals, replace_literals
 

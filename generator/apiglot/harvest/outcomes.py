@@ -17,10 +17,10 @@ from apiglot.i18n.checks.formatting import apply_safe_fixes
 from apiglot.i18n.checks.length import LengthLimits
 from apiglot.i18n.checks.locale import check_translation
 from apiglot.i18n.checks.pair import MaskedText, Pair
-from apiglot.i18n.contexts import Spot, list_spots
-from apiglot.i18n.entries import Entry, MessageKey
-from apiglot.i18n.messages import Message, list_msgids, match_pattern
-from apiglot.i18n.texts import Path, find_untrimmed_descriptions, iter_descriptions
+from apiglot.i18n.extraction.contexts import Spot, list_spots
+from apiglot.i18n.extraction.messages import Message, list_msgids, match_pattern
+from apiglot.i18n.extraction.texts import Path, find_untrimmed_descriptions, iter_descriptions
+from apiglot.i18n.po.entries import Entry, MessageKey
 from apiglot.model.api import Api
 
 _WORD = re.compile(r"[^\W\d_]+")

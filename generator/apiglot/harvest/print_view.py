@@ -12,7 +12,7 @@ from collections.abc import Iterable, Iterator
 from typing import NamedTuple
 
 from apiglot.harvest.api_index import IMPORT, REQUEST, ApiIndex, PageText
-from apiglot.i18n.texts import Path
+from apiglot.i18n.extraction.texts import Path
 from apiglot.model.api import Definition, Operation
 
 _OTHER_HEADING = re.compile(r"`?(?:get|put|post|patch|delete|head|options)`? [A-Z][\w ]*|[\d.]+ - [A-Z]\w+")

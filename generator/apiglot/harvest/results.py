@@ -6,8 +6,8 @@ from collections import Counter
 from collections.abc import Sequence
 from typing import Literal, get_args
 
-from apiglot.i18n.contexts import Spot
-from apiglot.i18n.entries import MessageKey
+from apiglot.i18n.extraction.contexts import Spot
+from apiglot.i18n.po.entries import MessageKey
 from apiglot.record import Record
 
 State = Literal["taken", "kept", "doubtful", "orphan", "english"]

@@ -8,8 +8,8 @@ from collections.abc import Iterable, Mapping, Sequence
 from msgspec.structs import replace
 
 from apiglot.harvest.results import Candidate, Outcome, PageReport
-from apiglot.i18n.entries import DOUBTFUL, OUTDATED, Entry, MessageKey
-from apiglot.i18n.proposals import add_proposal, proposal_note, takes_proposal
+from apiglot.i18n.merging.proposals import add_proposal, proposal_note, takes_proposal
+from apiglot.i18n.po.entries import DOUBTFUL, OUTDATED, Entry, MessageKey
 
 
 def rank_candidates(pages: Iterable[PageReport]) -> dict[MessageKey, list[Candidate]]:

@@ -13,8 +13,8 @@ from apiglot.bundled import bundled_path
 from apiglot.config import ENGLISH, language_of
 from apiglot.document.sitemap import ROOT
 from apiglot.errors import ConfigError
-from apiglot.i18n.built_in_labels import list_label_files
-from apiglot.i18n.locale_matching import have_same_script, rank_locales
+from apiglot.i18n.built_in.labels import list_label_files
+from apiglot.i18n.languages.locale_matching import have_same_script, rank_locales
 from apiglot.model.suggestions import suggest_name
 from apiglot.record import Record
 

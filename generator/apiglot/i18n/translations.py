@@ -12,17 +12,17 @@ from functools import cached_property
 from typing import Literal
 
 from apiglot.config import PSEUDO_LOCALE
-from apiglot.i18n.built_in import has_built_in
-from apiglot.i18n.glossary import Glossary
-from apiglot.i18n.grammar import PLACEHOLDER, fill_placeholders
-from apiglot.i18n.kind_names import KindNames
-from apiglot.i18n.messages import match_pattern
-from apiglot.i18n.plurals import plural_rule
-from apiglot.i18n.po import Catalog, Entry, MessageKey
-from apiglot.i18n.shared_catalogs import SharedTranslations
-from apiglot.i18n.source_language import SourceLanguage
-from apiglot.i18n.supplied import is_unedited_copy, is_unedited_sentence_draft
-from apiglot.i18n.texts import ARCHIVE, UI
+from apiglot.i18n.built_in.descriptions import has_built_in
+from apiglot.i18n.catalogs.shared import SharedTranslations
+from apiglot.i18n.extraction.messages import match_pattern
+from apiglot.i18n.extraction.texts import ARCHIVE, UI
+from apiglot.i18n.glossary.kind_names import KindNames
+from apiglot.i18n.glossary.terms import Glossary
+from apiglot.i18n.languages.grammar import PLACEHOLDER, fill_placeholders
+from apiglot.i18n.languages.source_language import SourceLanguage
+from apiglot.i18n.merging.supplied import is_unedited_copy, is_unedited_sentence_draft
+from apiglot.i18n.po.files import Catalog, Entry, MessageKey
+from apiglot.i18n.po.plurals import plural_rule
 from apiglot.record import Record
 from apiglot.text.blocks import TextOrigin
 from apiglot.text.literals import find_literals

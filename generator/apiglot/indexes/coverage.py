@@ -9,8 +9,8 @@ from typing import Literal
 from apiglot.config import PSEUDO_LOCALE
 from apiglot.document.localize import Document, message_id
 from apiglot.document.nodes import Page, Text
-from apiglot.i18n.coverage import Coverage
-from apiglot.i18n.prose import count_words
+from apiglot.i18n.languages.prose import count_words
+from apiglot.i18n.review.coverage import Coverage
 from apiglot.indexes.records import MessageLink, PageCoverage
 
 LinkFinder = Callable[[str, str], MessageLink]

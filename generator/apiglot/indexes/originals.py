@@ -9,7 +9,7 @@ from functools import lru_cache
 from apiglot.config import ENGLISH, PSEUDO_LOCALE
 from apiglot.document.localize import Document, message_id
 from apiglot.document.texts import is_translation
-from apiglot.i18n.locale_matching import language_tag
+from apiglot.i18n.languages.locale_matching import language_tag
 from apiglot.indexes.original_data import Correction, IssueForm, Original, PageOriginals, Runs, Styled
 from apiglot.text.commonmark.inline import read_inline
 from apiglot.text.emphasis import settle_unspaced_bold

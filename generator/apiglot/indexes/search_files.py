@@ -8,7 +8,7 @@ from collections.abc import Iterable, Iterator, Mapping
 import msgspec
 from msgspec.structs import replace
 
-from apiglot.i18n.glossary import Glossary
+from apiglot.i18n.glossary.terms import Glossary
 from apiglot.indexes.records import SearchBadge, SearchEntry, SearchPage
 from apiglot.indexes.search_words import encode_synonyms, encode_translations
 from apiglot.indexes.urls import REFERENCE

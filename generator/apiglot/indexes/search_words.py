@@ -6,7 +6,7 @@ from collections.abc import Iterator, Sequence
 from functools import cache
 from importlib.resources import files
 
-from apiglot.i18n.glossary import Glossary, Term, parse_glossary
+from apiglot.i18n.glossary.terms import Glossary, Term, parse_glossary
 from apiglot.indexes.records import SearchPage
 
 

@@ -18,7 +18,7 @@ import msgspec
 from apiglot.errors import OutputError
 from apiglot.files.stamps import Stamp, stamp_file
 from apiglot.files.state_folder import CACHE_DIR, IGNORE_FILE, create_cache_folder, locate_state, write_cache_file
-from apiglot.i18n.shared_catalogs import list_shared_files, list_shared_folders
+from apiglot.i18n.catalogs.shared import list_shared_files, list_shared_folders
 from apiglot.installation import identify_installation
 
 _CHECKSUM_BYTES = sha256().digest_size

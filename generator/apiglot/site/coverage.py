@@ -11,8 +11,8 @@ from apiglot.bundled import bundled_path
 from apiglot.config import FILE_NAME, load_config
 from apiglot.files.state_folder import STATE_DIR, locate_state
 from apiglot.fragments.theme_strings import language_name
-from apiglot.i18n.coverage import Coverage, LocaleStats, Part
-from apiglot.i18n.locale_matching import language_tag
+from apiglot.i18n.languages.locale_matching import language_tag
+from apiglot.i18n.review.coverage import Coverage, LocaleStats, Part
 from apiglot.record import Record
 from apiglot.writers import markdown
 from apiglot.writers.template_context import PageMarkdown

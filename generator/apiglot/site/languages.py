@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from apiglot.i18n.locale_matching import find_closest_locale
+from apiglot.i18n.languages.locale_matching import find_closest_locale
 from apiglot.site.themes import find_theme_folder
 
 DEFAULT_TITLE = "API reference"

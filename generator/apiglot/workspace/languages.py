@@ -12,14 +12,13 @@ from apiglot.bundled import bundled_path
 from apiglot.config import FILE_NAME, PSEUDO_LOCALE, ConfigFile, language_of
 from apiglot.errors import ConfigError, ModelError, SourceError
 from apiglot.files.plan import read_tree
-from apiglot.i18n.built_in import has_built_in, has_own_wordings, match_built_in, open_passages
-from apiglot.i18n.built_in_labels import load_built_in_labels
-from apiglot.i18n.catalogs import Catalogs, Layout, read_catalogs
-from apiglot.i18n.english_copies import settle_copies
-from apiglot.i18n.entries import Catalog, MessageKey
-from apiglot.i18n.glossary import Glossary
-from apiglot.i18n.group_titles import group_title_message
-from apiglot.i18n.messages import (
+from apiglot.i18n.built_in.descriptions import has_built_in, has_own_wordings, match_built_in, open_passages
+from apiglot.i18n.built_in.labels import load_built_in_labels
+from apiglot.i18n.catalogs.english_copies import settle_copies
+from apiglot.i18n.catalogs.folder import Catalogs, Layout, read_catalogs
+from apiglot.i18n.catalogs.shared import SharedTranslations, match_shared, read_migrated_catalogs
+from apiglot.i18n.extraction.group_titles import group_title_message
+from apiglot.i18n.extraction.messages import (
     FLAG,
     PATTERNS,
     Message,
@@ -31,14 +30,15 @@ from apiglot.i18n.messages import (
     extract_ui_messages,
     map_plural_names,
 )
+from apiglot.i18n.extraction.texts import UI, collect_rest_owners, parse_reference
+from apiglot.i18n.extraction.texts import Path as MessagePath
+from apiglot.i18n.glossary.terms import Glossary
+from apiglot.i18n.languages.source_language import SourceLanguage
+from apiglot.i18n.merging.sentence_drafts import SentenceMemory
+from apiglot.i18n.merging.supplied import has_own_text, is_unedited_copy
 from apiglot.i18n.migrations.msgids import migrate_catalogs
 from apiglot.i18n.migrations.template_strings import add_released_wordings
-from apiglot.i18n.sentence_drafts import SentenceMemory
-from apiglot.i18n.shared_catalogs import SharedTranslations, match_shared, read_migrated_catalogs
-from apiglot.i18n.source_language import SourceLanguage
-from apiglot.i18n.supplied import has_own_text, is_unedited_copy
-from apiglot.i18n.texts import UI, collect_rest_owners, parse_reference
-from apiglot.i18n.texts import Path as MessagePath
+from apiglot.i18n.po.entries import Catalog, MessageKey
 from apiglot.i18n.translations import PseudoTranslations, Translations
 from apiglot.kubernetes.examples import COMMENT_CONTEXT, list_built_in_comments
 from apiglot.kubernetes.metadata import is_custom_resource
@@ -321,7 +321,7 @@ class Languages:
     def _published_drafts(self, locale: str) -> frozenset[MessageKey]:
         if not self._project.config.translations.publish_drafts or locale not in self.targets:
             return frozenset()
-        from apiglot.i18n.drafts import publishable_drafts  # noqa: PLC0415 - most builds do not need the checks
+        from apiglot.i18n.review.drafts import publishable_drafts  # noqa: PLC0415 - most builds do not need the checks
 
         if locale not in self._drafts:
             self._drafts[locale] = frozenset(publishable_drafts(self.catalogs.of(locale), self.check_context(locale)))

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
 
-from apiglot.i18n.texts import Path, find_untrimmed_descriptions, iter_descriptions
+from apiglot.i18n.extraction.texts import Path, find_untrimmed_descriptions, iter_descriptions
 from apiglot.model.api import Api, Operation
 from apiglot.model.types import Array, Map, OneOf, Ref, Type
 from apiglot.sources.prose.places import DISPLAY_NAME, REF, Node, Place, ProseDocument, split_request

@@ -9,8 +9,8 @@ from __future__ import annotations
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from typing import NamedTuple
 
-from apiglot.i18n.messages import list_msgids
-from apiglot.i18n.texts import Path, iter_descriptions, iter_parameter_uses
+from apiglot.i18n.extraction.messages import list_msgids
+from apiglot.i18n.extraction.texts import Path, iter_descriptions, iter_parameter_uses
 from apiglot.model.api import Api, Operation
 from apiglot.model.types import iter_references
 from apiglot.sources.prose.files import Pointer, SourceFile

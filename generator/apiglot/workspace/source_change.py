@@ -9,10 +9,10 @@ from msgspec.structs import replace
 
 from apiglot.config import FILE_NAME
 from apiglot.errors import ConfigError
-from apiglot.i18n.catalogs import read_catalogs
-from apiglot.i18n.headers import primary_language, read_source_locale
-from apiglot.i18n.source_language import name_language
-from apiglot.i18n.texts import ARCHIVE, UI
+from apiglot.i18n.catalogs.folder import read_catalogs
+from apiglot.i18n.extraction.texts import ARCHIVE, UI
+from apiglot.i18n.languages.source_language import name_language
+from apiglot.i18n.po.headers import primary_language, read_source_locale
 
 if TYPE_CHECKING:
     from apiglot.workspace.languages import Languages

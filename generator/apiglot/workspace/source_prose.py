@@ -11,11 +11,11 @@ from collections.abc import Iterable, Iterator, Mapping
 from functools import cached_property
 from typing import TYPE_CHECKING, NamedTuple
 
-from apiglot.i18n.contexts import find_context
-from apiglot.i18n.entries import Catalog
-from apiglot.i18n.generated_titles import repeats_field_name, repeats_operation_id, repeats_type_name
-from apiglot.i18n.messages import ALSO_IN_API, FLAG, OPTIONAL, Message, extract_messages, list_msgids
-from apiglot.i18n.texts import COMMON, UI, Described, Path, TextPlace, parse_reference
+from apiglot.i18n.extraction.contexts import find_context
+from apiglot.i18n.extraction.generated_titles import repeats_field_name, repeats_operation_id, repeats_type_name
+from apiglot.i18n.extraction.messages import ALSO_IN_API, FLAG, OPTIONAL, Message, extract_messages, list_msgids
+from apiglot.i18n.extraction.texts import COMMON, UI, Described, Path, TextPlace, parse_reference
+from apiglot.i18n.po.entries import Catalog
 from apiglot.model.syntax import list_rest_sources, mark_commonmark
 from apiglot.sources.documents import Document
 from apiglot.sources.keywords import INTERNAL

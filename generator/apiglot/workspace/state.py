@@ -13,7 +13,7 @@ from apiglot.bundled import bundled_path, is_sample_project
 from apiglot.config import ConfigFile, load_config
 from apiglot.errors import ConfigError
 from apiglot.files.plan import read_tree
-from apiglot.i18n.contexts import Contexts, parse_harvested_contexts
+from apiglot.i18n.extraction.contexts import Contexts, parse_harvested_contexts
 from apiglot.kubernetes.stages.release import add_recognized_release
 from apiglot.model.adoption import IN_MODEL, Adoption, apply_adoption, parse_adoption
 from apiglot.model.api import Api

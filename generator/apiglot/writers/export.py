@@ -12,7 +12,7 @@ from apiglot.document.localize import Document, Locale
 from apiglot.document.nodes import DefinitionsPage, GroupPage, Outline, Page, ReferencePage
 from apiglot.document.sitemap import ROOT
 from apiglot.document.website.outline import GroupVersionsPage
-from apiglot.i18n.attribution import Attribution
+from apiglot.i18n.catalogs.attribution import Attribution
 from apiglot.record import Record
 from apiglot.writers.commonmark import CommonMarkPage, ExportLocation
 from apiglot.writers.export_context import ExportContext

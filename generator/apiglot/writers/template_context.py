@@ -58,7 +58,7 @@ from apiglot.document.texts import (
     title_draft_sources,
 )
 from apiglot.document.type_words import abbreviate, count_alternatives, spell_type
-from apiglot.i18n.locale_matching import language_tag
+from apiglot.i18n.languages.locale_matching import language_tag
 from apiglot.text.blocks import (
     Block,
     CodeBlock,

@@ -12,8 +12,8 @@ import pytest
 from apiglot.i18n.checks.finding import Context
 from apiglot.i18n.checks.locale import check_locale_catalogs
 from apiglot.i18n.checks.registry import CHECKS
-from apiglot.i18n.glossary import parse_glossary
-from apiglot.i18n.po import Catalog, Entry
+from apiglot.i18n.glossary.terms import parse_glossary
+from apiglot.i18n.po.files import Catalog, Entry
 
 from tests.commands.conftest import Apiglot
 from tests.i18n.checks.examples import EXAMPLES

@@ -6,7 +6,7 @@ import pytest
 from apiglot.commands.publishing.building import index_project
 from apiglot.commands.publishing.corrections import find_issue_form
 from apiglot.document.localize import message_id
-from apiglot.i18n.links import translation_url
+from apiglot.i18n.review.links import translation_url
 from apiglot.i18n.translations import PoPosition
 
 from tests.commands.conftest import git

@@ -6,7 +6,7 @@ import pytest
 from apiglot.commands.publishing.coverage import translation_url_pattern
 from apiglot.config import parse_config
 from apiglot.errors import ConfigError
-from apiglot.i18n.links import translation_url
+from apiglot.i18n.review.links import translation_url
 from apiglot.i18n.translations import PoPosition
 
 PO = PoPosition(where="locales/uk/LC_MESSAGES/storage.po", lineno=42)

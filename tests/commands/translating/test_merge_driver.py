@@ -2,9 +2,9 @@
 
 import pytest
 from apiglot.commands.translating.merge_driver import merge_files
-from apiglot.i18n.entries import STAND_IN, Catalog, Entry
-from apiglot.i18n.po import format_po, read_po
-from apiglot.i18n.provenance import mark_outdated, record_machine_draft
+from apiglot.i18n.merging.provenance import mark_outdated, record_machine_draft
+from apiglot.i18n.po.entries import STAND_IN, Catalog, Entry
+from apiglot.i18n.po.files import format_po, read_po
 from msgspec.structs import replace
 
 EMPTY = Entry(msgid="The lamp is on.")

@@ -11,10 +11,10 @@ from pathlib import Path
 import polib
 import pytest
 from apiglot.files.plan import read_tree
-from apiglot.i18n.catalogs import Layout, read_catalogs
-from apiglot.i18n.entries import OUTDATED
-from apiglot.i18n.po import MAX_BYTES, Catalog, Entry
-from apiglot.i18n.proposals import PROPOSED
+from apiglot.i18n.catalogs.folder import Layout, read_catalogs
+from apiglot.i18n.merging.proposals import PROPOSED
+from apiglot.i18n.po.entries import OUTDATED
+from apiglot.i18n.po.files import MAX_BYTES, Catalog, Entry
 
 from tests.commands.conftest import Apiglot, git, translate_everything
 

@@ -5,9 +5,9 @@ from __future__ import annotations
 from apiglot.i18n.checks.finding import Context, Finding
 from apiglot.i18n.checks.locale import check_locale_catalogs
 from apiglot.i18n.checks.pair import Names
-from apiglot.i18n.glossary import parse_glossary
-from apiglot.i18n.messages import FLAG
-from apiglot.i18n.po import Catalog, Entry
+from apiglot.i18n.extraction.messages import FLAG
+from apiglot.i18n.glossary.terms import parse_glossary
+from apiglot.i18n.po.files import Catalog, Entry
 from apiglot.record import Record
 
 NAMES = Names(

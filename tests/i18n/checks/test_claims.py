@@ -4,7 +4,7 @@ import pytest
 from apiglot.i18n.checks.finding import Context
 from apiglot.i18n.checks.locale import check_translation
 from apiglot.i18n.checks.schemas import FieldSchema
-from apiglot.i18n.entries import Entry
+from apiglot.i18n.po.entries import Entry
 from hypothesis import given, settings
 from hypothesis import strategies as st
 

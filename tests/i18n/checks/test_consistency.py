@@ -2,7 +2,7 @@ from __future__ import annotations
 
 from apiglot.i18n.checks.finding import Context
 from apiglot.i18n.checks.locale import check_locale_catalogs
-from apiglot.i18n.po import Catalog, Entry
+from apiglot.i18n.po.files import Catalog, Entry
 
 
 def ids(locale: str, *texts: tuple[str, str], domain: str = "storage") -> list[str]:

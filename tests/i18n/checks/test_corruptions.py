@@ -12,7 +12,7 @@ from apiglot.i18n.checks.length import LengthLimits
 from apiglot.i18n.checks.locale import check_locale_catalogs, check_translation
 from apiglot.i18n.checks.pair import Pair
 from apiglot.i18n.checks.schemas import FieldSchema
-from apiglot.i18n.entries import Entry
+from apiglot.i18n.po.entries import Entry
 from apiglot.text.blocks import iter_translatable
 from apiglot.text.description import parse_description
 from msgspec.structs import replace

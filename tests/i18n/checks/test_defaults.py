@@ -7,9 +7,9 @@ import pytest
 from apiglot.i18n.checks.finding import Context, create_finding
 from apiglot.i18n.checks.locale import check_locale_catalogs, check_translation
 from apiglot.i18n.checks.report import format_github, format_json, format_text
-from apiglot.i18n.entries import Catalog, Entry
-from apiglot.i18n.glossary import Glossary, parse_glossary
-from apiglot.i18n.po import read_po
+from apiglot.i18n.glossary.terms import Glossary, parse_glossary
+from apiglot.i18n.po.entries import Catalog, Entry
+from apiglot.i18n.po.files import read_po
 
 from tests.i18n.checks.examples import GLOSSARIES, NAMES
 

@@ -8,7 +8,7 @@ from apiglot.i18n.checks.number_words import read_numeral
 from apiglot.i18n.checks.numbers import check_numbers
 from apiglot.i18n.checks.pair import Pair
 from apiglot.i18n.checks.placement import check_placement
-from apiglot.i18n.entries import Entry
+from apiglot.i18n.po.entries import Entry
 
 
 def check(locale, english, text, **context):

@@ -3,7 +3,7 @@ from __future__ import annotations
 import pytest
 from apiglot.i18n.checks.finding import Context
 from apiglot.i18n.checks.formatting import apply_safe_fixes
-from apiglot.i18n.po import Entry
+from apiglot.i18n.po.files import Entry
 from hypothesis import example, given, settings
 from hypothesis import strategies as st
 

@@ -7,7 +7,7 @@ from apiglot.i18n.checks.finding import Finding, create_finding
 from apiglot.i18n.checks.locale import report_catalog_error
 from apiglot.i18n.checks.registry import CHECKS
 from apiglot.i18n.checks.suppression import apply_ignores
-from apiglot.i18n.po import read_po
+from apiglot.i18n.po.files import read_po
 
 FOUND = Finding(
     check="length-unusual",

@@ -3,8 +3,8 @@ from __future__ import annotations
 from apiglot.errors import CatalogError
 from apiglot.i18n.checks.finding import Context
 from apiglot.i18n.checks.locale import check_locale_catalogs, check_published_fuzzy, report_catalog_error
-from apiglot.i18n.headers import make_header
-from apiglot.i18n.po import Catalog, Entry
+from apiglot.i18n.po.files import Catalog, Entry
+from apiglot.i18n.po.headers import make_header
 
 UK = Context(locale="uk", house_style=True)
 WHERE = "locales/uk/LC_MESSAGES/storage.po"

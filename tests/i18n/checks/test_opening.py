@@ -5,9 +5,9 @@ from apiglot.i18n.checks.finding import Context
 from apiglot.i18n.checks.locale import check_translation
 from apiglot.i18n.checks.pair import Names
 from apiglot.i18n.checks.schemas import FieldSchema
-from apiglot.i18n.entries import Entry
-from apiglot.i18n.glossary import parse_glossary
-from apiglot.i18n.messages import FLAG
+from apiglot.i18n.extraction.messages import FLAG
+from apiglot.i18n.glossary.terms import parse_glossary
+from apiglot.i18n.po.entries import Entry
 
 NAMES = Names(
     kinds=frozenset({"KettleSpec", "ObjectMeta", "TeaPot"}),

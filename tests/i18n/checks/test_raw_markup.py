@@ -3,7 +3,7 @@
 import pytest
 from apiglot.i18n.checks.finding import Context
 from apiglot.i18n.checks.locale import check_translation
-from apiglot.i18n.entries import Entry
+from apiglot.i18n.po.entries import Entry
 
 
 def is_reported(english, text):

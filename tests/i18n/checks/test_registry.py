@@ -4,7 +4,7 @@ import re
 
 import pytest
 from apiglot.i18n.checks.registry import CATEGORIES, CHECKS, render_checks_guide
-from apiglot.i18n.po import Entry
+from apiglot.i18n.po.files import Entry
 
 from tests.i18n.checks.examples import EXAMPLES, GOOD, Example, context, entry_findings
 

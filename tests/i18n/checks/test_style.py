@@ -4,8 +4,8 @@ import pytest
 from apiglot.i18n.checks.finding import Context
 from apiglot.i18n.checks.formatting import apply_safe_fixes
 from apiglot.i18n.checks.locale import check_translation
-from apiglot.i18n.entries import Entry
-from apiglot.i18n.glossary import parse_glossary
+from apiglot.i18n.glossary.terms import parse_glossary
+from apiglot.i18n.po.entries import Entry
 
 GLOSSARY = parse_glossary("en,term,stems,forbidden\ncondition,умова,умов,статус;обставин\nstatus,статус,статус,\n")
 

@@ -5,9 +5,9 @@ import json
 import pytest
 from apiglot.i18n.checks.finding import Context
 from apiglot.i18n.checks.length import LengthLimits
-from apiglot.i18n.entries import Entry
 from apiglot.i18n.machine.answers import AnswerChecker, RejectedError, parse_answer
 from apiglot.i18n.machine.memory import TranslationMemory
+from apiglot.i18n.po.entries import Entry
 
 from tests.i18n.ferry import BERTH, DECK, FARE, FIELDS, GERMAN, PETS, import_ferry, read_german, teach_german, translate
 from tests.i18n.projects import edit_entry, run

@@ -1,7 +1,7 @@
 """Drafts replace stand-ins and copies of the English, but not what a person has begun or approved."""
 
 import pytest
-from apiglot.i18n.entries import STAND_IN
+from apiglot.i18n.po.entries import STAND_IN
 
 from tests.i18n.ferry import CHILD_FARE, DECK, FARE, FIELDS, GERMAN, import_ferry, read_german, teach_german, translate
 from tests.i18n.projects import edit_entry, po_file, run

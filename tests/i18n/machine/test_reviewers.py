@@ -3,10 +3,10 @@
 import html
 
 import pytest
-from apiglot.i18n.entries import DOUBTFUL, Catalog, Entry
-from apiglot.i18n.provenance import record_machine_draft
-from apiglot.i18n.stored_entries import interpret_entry
-from apiglot.i18n.three_way import merge_versions
+from apiglot.i18n.merging.provenance import record_machine_draft
+from apiglot.i18n.po.entries import DOUBTFUL, Catalog, Entry
+from apiglot.i18n.po.stored_entries import interpret_entry
+from apiglot.i18n.po.three_way import merge_versions
 from msgspec.structs import replace
 
 from tests.i18n.ferry import (

@@ -1,9 +1,9 @@
 """Catalog format 6 reads REST descriptions as CommonMark, and their translations stay published."""
 
 import pytest
-from apiglot.i18n.catalogs import Catalogs
-from apiglot.i18n.entries import Catalog
+from apiglot.i18n.catalogs.folder import Catalogs
 from apiglot.i18n.migrations.msgids import ENGLISH_NOTE, migrate_catalogs
+from apiglot.i18n.po.entries import Catalog
 from apiglot.model.syntax import list_rest_sources, mark_commonmark
 from apiglot.text.blocks import iter_texts
 from apiglot.text.commonmark import CommonMark

@@ -5,7 +5,7 @@ import re
 import polib
 import pytest
 from apiglot import Project
-from apiglot.i18n.texts import parse_reference
+from apiglot.i18n.extraction.texts import parse_reference
 
 from tests.i18n.migrations.old_release import unpack_release
 

@@ -1,13 +1,13 @@
 """The translations of earlier releases stay published."""
 
 import pytest
-from apiglot.i18n.catalogs import Catalogs, Layout
-from apiglot.i18n.entries import Catalog, Entry
-from apiglot.i18n.grammar import PLACEHOLDER
-from apiglot.i18n.merge import merge_catalogs
-from apiglot.i18n.messages import extract_api_messages
+from apiglot.i18n.catalogs.folder import Catalogs, Layout
+from apiglot.i18n.extraction.messages import extract_api_messages
+from apiglot.i18n.languages.grammar import PLACEHOLDER
+from apiglot.i18n.merging.merge import merge_catalogs
 from apiglot.i18n.migrations.msgids import ENGLISH_NOTE, migrate_catalogs
 from apiglot.i18n.migrations.ui_strings import Rewording, load_rewordings, migrate_ui_strings
+from apiglot.i18n.po.entries import Catalog, Entry
 from apiglot.i18n.translations import Translations
 from apiglot.text.blocks import iter_texts
 from apiglot.text.description import parse_description

@@ -1,9 +1,9 @@
 """Catalog format 3 joins the lines of a block quote, and their translations stay published."""
 
-from apiglot.i18n.catalogs import Catalogs
-from apiglot.i18n.entries import Catalog, Entry
-from apiglot.i18n.formats import FORMAT_HEADER
+from apiglot.i18n.catalogs.folder import Catalogs
 from apiglot.i18n.migrations.msgids import ENGLISH_NOTE, migrate_catalogs
+from apiglot.i18n.po.entries import Catalog, Entry
+from apiglot.i18n.po.formats import FORMAT_HEADER
 
 from tests.i18n.migrations.test_msgid_migration import api_with, po, published
 

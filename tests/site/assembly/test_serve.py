@@ -16,7 +16,7 @@ from urllib.parse import urlsplit
 import pytest
 import watchfiles
 from apiglot.errors import ModelError
-from apiglot.i18n.coverage import Coverage, LocaleStats
+from apiglot.i18n.review.coverage import Coverage, LocaleStats
 from apiglot.site.assembly.build import build_site
 from apiglot.site.assembly.preview import EVENTS
 from apiglot.site.assembly.serve import Settings, serve_site

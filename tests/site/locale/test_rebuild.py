@@ -11,7 +11,7 @@ from pathlib import Path
 
 import msgspec
 import pytest
-from apiglot.i18n.coverage import Coverage, LocaleStats
+from apiglot.i18n.review.coverage import Coverage, LocaleStats
 from apiglot.site.coverage import Progress, progress_path
 from apiglot.site.locale.worker import build_locale
 

@@ -12,7 +12,8 @@ from apiglot.commands.translating.updating import contexts, plan_update
 from apiglot.config import FILE_NAME
 from apiglot.files.ownership import is_generated_page
 from apiglot.files.plan import read_tree
-from apiglot.i18n.catalogs import message_flags
+from apiglot.i18n.catalogs.folder import message_flags
+from apiglot.i18n.catalogs.shared import read_shared_catalogs
 from apiglot.i18n.checks.finding import Context, Finding, create_finding
 from apiglot.i18n.checks.locale import (
     WrittenPage,
@@ -21,10 +22,9 @@ from apiglot.i18n.checks.locale import (
     check_written_page,
     report_catalog_error,
 )
-from apiglot.i18n.drafts import find_errors
-from apiglot.i18n.lost_flags import check_lost_flags
-from apiglot.i18n.messages import unused_splits
-from apiglot.i18n.shared_catalogs import read_shared_catalogs
+from apiglot.i18n.extraction.messages import unused_splits
+from apiglot.i18n.review.drafts import find_errors
+from apiglot.i18n.review.lost_flags import check_lost_flags
 from apiglot.workspace.state import ProjectState
 from apiglot.writers.markdown import remove_original_slots
 from apiglot.writers.mkdocs import is_partial

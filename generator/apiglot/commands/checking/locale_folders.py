@@ -6,12 +6,12 @@ from collections.abc import Iterator, Mapping
 
 from apiglot.config import FILE_NAME
 from apiglot.files.plan import read_tree
+from apiglot.i18n.catalogs.own_catalogs import CatalogFile, select_own_files
+from apiglot.i18n.catalogs.shared import list_shared_files
 from apiglot.i18n.checks.finding import Finding, create_finding
 from apiglot.i18n.checks.unread_copies import check_unread_copies
-from apiglot.i18n.entries import MessageKey
-from apiglot.i18n.headers import primary_language
-from apiglot.i18n.own_catalogs import CatalogFile, select_own_files
-from apiglot.i18n.shared_catalogs import list_shared_files
+from apiglot.i18n.po.entries import MessageKey
+from apiglot.i18n.po.headers import primary_language
 from apiglot.workspace.state import ProjectState
 
 _ANY_LOCALE = "und"

@@ -7,10 +7,10 @@ from collections.abc import Iterator
 from itertools import islice
 
 from apiglot.config import ConfigFile
-from apiglot.i18n.messages import match_pattern
-from apiglot.i18n.prose import count_words, has_other_script, is_plainly_english
-from apiglot.i18n.source_language import SourceLanguage, is_built_in_english, name_language
-from apiglot.i18n.texts import iter_descriptions
+from apiglot.i18n.extraction.messages import match_pattern
+from apiglot.i18n.extraction.texts import iter_descriptions
+from apiglot.i18n.languages.prose import count_words, has_other_script, is_plainly_english
+from apiglot.i18n.languages.source_language import SourceLanguage, is_built_in_english, name_language
 from apiglot.kubernetes.schema import is_built_in
 from apiglot.model.api import Api
 from apiglot.text.blocks import iter_texts

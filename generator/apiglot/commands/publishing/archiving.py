@@ -9,9 +9,9 @@ from apiglot.files.plan import Plan, plan_files
 from apiglot.harvest.document_leftovers import Replacement, collect_document_leftovers
 from apiglot.harvest.files import decode_page
 from apiglot.harvest.leftovers import StoredText, collect_leftovers
-from apiglot.i18n.archive import add_to_archive
-from apiglot.i18n.po_update import update_po
-from apiglot.i18n.texts import ARCHIVE
+from apiglot.i18n.extraction.texts import ARCHIVE
+from apiglot.i18n.merging.archive import add_to_archive
+from apiglot.i18n.po.updating import update_po
 from apiglot.workspace.state import ProjectState
 
 

@@ -14,7 +14,7 @@ from apiglot.commands.publishing.schema_files import schema_files
 from apiglot.config import FILE_NAME
 from apiglot.document.localize import Document
 from apiglot.document.sitemap import folder_uri
-from apiglot.i18n.shared_catalogs import list_shared_folders
+from apiglot.i18n.catalogs.shared import list_shared_folders
 from apiglot.indexes.coverage import is_untranslated
 from apiglot.indexes.indexer import Indexer
 from apiglot.indexes.records import Indexes, encode_indexes

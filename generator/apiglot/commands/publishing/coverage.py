@@ -12,8 +12,8 @@ from apiglot.files.ownership import plan_output
 from apiglot.files.ownership.signatures import is_signed
 from apiglot.files.plan import Plan, read_tree
 from apiglot.files.state_folder import locate_state
-from apiglot.i18n.coverage import LocaleStats, measure_locales
-from apiglot.i18n.links import translation_url
+from apiglot.i18n.review.coverage import LocaleStats, measure_locales
+from apiglot.i18n.review.links import translation_url
 from apiglot.i18n.translations import Translations
 from apiglot.indexes.coverage import LinkFinder
 from apiglot.indexes.records import MessageLink

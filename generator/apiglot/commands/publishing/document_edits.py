@@ -22,8 +22,8 @@ from apiglot.files.plan import File, Plan, list_paths, read_files, refuse_to_ove
 from apiglot.git_process import read_committed_file, read_git_output
 from apiglot.harvest.document_leftovers import Replacement, collect_document_leftovers
 from apiglot.harvest.record import digest_page, read_harvested
-from apiglot.i18n.entries import Catalog, Entry
-from apiglot.i18n.po import read_po
+from apiglot.i18n.po.entries import Catalog, Entry
+from apiglot.i18n.po.files import read_po
 from apiglot.sources.prose.files import SourceFile
 from apiglot.sources.prose.places import DISPLAY_NAME
 from apiglot.workspace.state import ProjectState

@@ -26,9 +26,9 @@ from apiglot.files.ownership.checksums import (
 from apiglot.files.ownership.edited_outputs import recall_document
 from apiglot.files.ownership.records import Listing
 from apiglot.git_process import identify_file, list_versions, read_committed_file
-from apiglot.i18n.entries import Catalog, MessageKey
-from apiglot.i18n.po import read_po
-from apiglot.i18n.stored_entries import interpret_entries
+from apiglot.i18n.po.entries import Catalog, MessageKey
+from apiglot.i18n.po.files import read_po
+from apiglot.i18n.po.stored_entries import interpret_entries
 from apiglot.workspace.languages import Languages
 from apiglot.workspace.source_prose import SourceProse
 from apiglot.workspace.state import ProjectState

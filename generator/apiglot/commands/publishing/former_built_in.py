@@ -3,11 +3,11 @@
 from __future__ import annotations
 
 from apiglot.errors import ConfigError, SourceError
-from apiglot.i18n.built_in import match_built_in
-from apiglot.i18n.built_in_labels import find_built_in_label
-from apiglot.i18n.entries import Entry
-from apiglot.i18n.messages import Message, match_pattern
-from apiglot.i18n.texts import UI
+from apiglot.i18n.built_in.descriptions import match_built_in
+from apiglot.i18n.built_in.labels import find_built_in_label
+from apiglot.i18n.extraction.messages import Message, match_pattern
+from apiglot.i18n.extraction.texts import UI
+from apiglot.i18n.po.entries import Entry
 from apiglot.i18n.translations import Translations
 from apiglot.workspace.languages import Languages
 

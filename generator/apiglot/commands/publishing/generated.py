@@ -30,7 +30,7 @@ from apiglot.commands.publishing.parsed_model import dump_parsed_model, restore_
 from apiglot.commands.publishing.schema_files import Schemas, render_described_schemas, render_strict_schemas
 from apiglot.commands.publishing.site_url import describe_site_url
 from apiglot.files.plan import Plan
-from apiglot.i18n.entries import MessageKey
+from apiglot.i18n.po.entries import MessageKey
 from apiglot.indexes.records import decode_indexes, encode_indexes
 from apiglot.model.syntax import list_rest_sources
 from apiglot.record import Record

@@ -15,10 +15,10 @@ from apiglot.document.localize import Locale, localize, translate_comments
 from apiglot.document.nodes import ResourcePage
 from apiglot.document.phrases import DRAFT, DRAFT_ORIGINAL, DRAFT_SOURCE
 from apiglot.fragments.theme_strings import ADAPTED_FROM, DRAFTS_IN_FILE, load_attributions
-from apiglot.i18n.entries import MessageKey
-from apiglot.i18n.messages import Message
-from apiglot.i18n.priorities import LabelRecorder, is_theme_string
-from apiglot.i18n.texts import UI
+from apiglot.i18n.extraction.messages import Message
+from apiglot.i18n.extraction.texts import UI
+from apiglot.i18n.po.entries import MessageKey
+from apiglot.i18n.review.priorities import LabelRecorder, is_theme_string
 from apiglot.indexes.field_tree import TreeBuilder
 from apiglot.indexes.indexer import Indexer
 from apiglot.indexes.records import MessageLink

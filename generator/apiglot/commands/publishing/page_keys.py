@@ -6,7 +6,7 @@ import msgspec
 
 from apiglot.document.localize import Document
 from apiglot.document.usage import iter_partial_names
-from apiglot.i18n.texts import UI
+from apiglot.i18n.extraction.texts import UI
 from apiglot.i18n.translations import Translations
 from apiglot.site.cache import digest, walk
 from apiglot.workspace.languages import shipped_catalogs

@@ -6,7 +6,7 @@ from typing import TYPE_CHECKING
 
 from apiglot.commands.publishing.record_pickles import pickle_record, unpickle_record
 from apiglot.document.nodes import Outline
-from apiglot.i18n.messages import Message
+from apiglot.i18n.extraction.messages import Message
 from apiglot.model.api import Api
 from apiglot.model.hiding import Visible
 from apiglot.record import Record

@@ -15,7 +15,7 @@ from apiglot.record import Record
 
 _OTHER_NAMES = frozenset(
     {
-        ("apiglot.i18n.texts", "Path"),
+        ("apiglot.i18n.extraction.texts", "Path"),
         ("apiglot.model.types", "Json"),
         ("apiglot.model.types", "parse_type"),
         ("apiglot.text.commonmark", "CommonMark"),

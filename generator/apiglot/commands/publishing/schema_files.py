@@ -18,7 +18,7 @@ from apiglot.files.ownership import plan_output
 from apiglot.files.ownership.references import find_schemas
 from apiglot.files.plan import Plan, locate_errors_in, merge_plans
 from apiglot.fragments.theme_strings import describe_origin, load_attributions
-from apiglot.i18n.built_in import has_own_wordings
+from apiglot.i18n.built_in.descriptions import has_own_wordings
 from apiglot.model.api import Api
 from apiglot.model.paths import disambiguate, safe_segment
 from apiglot.model.types import GroupVersionKind

@@ -8,8 +8,8 @@ from collections.abc import Iterator, Sequence
 from typing import Any
 
 from apiglot.fragments.theme_strings import DRAFTS_IN_FILE, describe_origin, load_attributions
-from apiglot.i18n.attribution import Attribution
-from apiglot.i18n.headers import primary_language
+from apiglot.i18n.catalogs.attribution import Attribution
+from apiglot.i18n.po.headers import primary_language
 from apiglot.i18n.translations import Localized, Translations
 from apiglot.sources.prose.files import Pointer, SourceFile
 from apiglot.sources.prose.places import (

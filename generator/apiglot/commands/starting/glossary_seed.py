@@ -9,7 +9,7 @@ from collections.abc import Iterable, Sequence
 from apiglot.bundled import bundled_path
 from apiglot.config import ENGLISH
 from apiglot.files.plan import Plan, plan_files
-from apiglot.i18n.glossary import Glossary, Term, parse_glossary
+from apiglot.i18n.glossary.terms import Glossary, Term, parse_glossary
 from apiglot.workspace.state import ProjectState
 
 EMPTY_GLOSSARY = "en,pos,term,forbidden,note\n"

@@ -10,9 +10,9 @@ from pathlib import Path, PurePosixPath
 from apiglot.commands.starting.scaffold import Neighbors, NewProject
 from apiglot.errors import OutputError
 from apiglot.files.plan import is_leftover, read_tree
-from apiglot.i18n.catalogs import Layout, read_catalogs
-from apiglot.i18n.messages import extract_api_messages
-from apiglot.i18n.texts import ARCHIVE, COMMON, UI
+from apiglot.i18n.catalogs.folder import Layout, read_catalogs
+from apiglot.i18n.extraction.messages import extract_api_messages
+from apiglot.i18n.extraction.texts import ARCHIVE, COMMON, UI
 from apiglot.model.api import Api
 from apiglot.workspace.source_files import STDIN, SUFFIXES
 

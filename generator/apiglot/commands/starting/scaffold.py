@@ -11,7 +11,7 @@ from apiglot.bundled import bundled_path
 from apiglot.commands.starting.glossary_seed import EMPTY_GLOSSARY
 from apiglot.config import ENGLISH, PSEUDO_LOCALE
 from apiglot.fragments.theme_strings import Translator, language_name, load_ui_translations
-from apiglot.i18n.locale_matching import language_tag
+from apiglot.i18n.languages.locale_matching import language_tag
 from apiglot.i18n.translations import pseudo
 from apiglot.model.yaml_writer import needs_quotes, quote
 from apiglot.record import Record

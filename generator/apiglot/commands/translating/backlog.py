@@ -5,10 +5,10 @@ from __future__ import annotations
 from collections import Counter
 from collections.abc import Mapping
 
-from apiglot.i18n.coverage import measure_messages
-from apiglot.i18n.messages import Message
-from apiglot.i18n.prose import count_words
-from apiglot.i18n.supplied import has_own_text
+from apiglot.i18n.extraction.messages import Message
+from apiglot.i18n.languages.prose import count_words
+from apiglot.i18n.merging.supplied import has_own_text
+from apiglot.i18n.review.coverage import measure_messages
 from apiglot.i18n.translations import Translations
 from apiglot.output import format_count, format_list
 from apiglot.record import Record

@@ -8,8 +8,8 @@ from pathlib import Path, PurePosixPath
 
 from apiglot.errors import CatalogError
 from apiglot.git_process import read_git_output
-from apiglot.i18n.entries import Catalog
-from apiglot.i18n.po import read_po
+from apiglot.i18n.po.entries import Catalog
+from apiglot.i18n.po.files import read_po
 
 Tree = dict[str, str]
 """The object ID of each PO file, by its path in the project."""

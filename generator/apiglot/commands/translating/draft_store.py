@@ -7,14 +7,14 @@ from functools import partial
 from apiglot.files.locking import write_project
 from apiglot.files.plan import plan_files, retry_if_changed
 from apiglot.files.writing import apply_plan
-from apiglot.i18n.archive import add_to_archive
-from apiglot.i18n.entries import Catalog, Entry
+from apiglot.i18n.extraction.texts import ARCHIVE
 from apiglot.i18n.machine.batches import Task
 from apiglot.i18n.machine.drafting import may_be_persons_text
-from apiglot.i18n.po import read_po
-from apiglot.i18n.po_update import update_po
-from apiglot.i18n.stored_entries import interpret_entries
-from apiglot.i18n.texts import ARCHIVE
+from apiglot.i18n.merging.archive import add_to_archive
+from apiglot.i18n.po.entries import Catalog, Entry
+from apiglot.i18n.po.files import read_po
+from apiglot.i18n.po.stored_entries import interpret_entries
+from apiglot.i18n.po.updating import update_po
 from apiglot.workspace.state import ProjectState
 
 LOCK_TIMEOUT = 60.0

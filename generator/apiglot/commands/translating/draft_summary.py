@@ -5,8 +5,8 @@ from __future__ import annotations
 from collections.abc import Iterator, Sequence
 
 from apiglot.commands.translating.drafting import TranslationReport
-from apiglot.i18n.entries import EARLIER_SOURCE, EARLIER_TRANSLATION, Catalog, Entry
-from apiglot.i18n.texts import ARCHIVE
+from apiglot.i18n.extraction.texts import ARCHIVE
+from apiglot.i18n.po.entries import EARLIER_SOURCE, EARLIER_TRANSLATION, Catalog, Entry
 from apiglot.output import html_code, truncate_middle
 from apiglot.workspace.state import ProjectState
 

@@ -9,12 +9,12 @@ from apiglot.commands.translating.selectors import Selectors
 from apiglot.commands.translating.updating import merge_project
 from apiglot.config import FILE_NAME
 from apiglot.errors import ConfigError, QueryError
-from apiglot.i18n.coverage import kind_messages
-from apiglot.i18n.entries import MessageKey
+from apiglot.i18n.extraction.texts import ARCHIVE
 from apiglot.i18n.machine.batches import Task
 from apiglot.i18n.machine.drafting import needs_draft
-from apiglot.i18n.provenance import is_unedited_machine_draft
-from apiglot.i18n.texts import ARCHIVE
+from apiglot.i18n.merging.provenance import is_unedited_machine_draft
+from apiglot.i18n.po.entries import MessageKey
+from apiglot.i18n.review.coverage import kind_messages
 from apiglot.workspace.state import ProjectState
 
 

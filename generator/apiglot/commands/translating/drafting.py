@@ -18,7 +18,7 @@ from apiglot.files.locking import write_project
 from apiglot.files.plan import retry_if_changed
 from apiglot.files.writing import apply_plan
 from apiglot.i18n.checks.locale import learn_length_limits
-from apiglot.i18n.entries import Entry
+from apiglot.i18n.extraction.texts import UI
 from apiglot.i18n.machine.answers import AnswerChecker, RejectedError
 from apiglot.i18n.machine.batches import Batch, BatchQueue, Task
 from apiglot.i18n.machine.client import ChatClient, EndpointError, RequestError, Usage
@@ -26,7 +26,7 @@ from apiglot.i18n.machine.drafting import UnusableReplyError, mark_draft, reques
 from apiglot.i18n.machine.endpoint import Endpoint
 from apiglot.i18n.machine.memory import TranslationMemory
 from apiglot.i18n.machine.prompt import Prompter
-from apiglot.i18n.texts import UI
+from apiglot.i18n.po.entries import Entry
 from apiglot.text.inline import split_sentences
 from apiglot.workspace.decoding import decode_utf8
 from apiglot.workspace.state import ProjectState

@@ -22,7 +22,7 @@ from apiglot.files.ownership.records import Listing, Records
 from apiglot.files.plan import read_files, relative_path
 from apiglot.harvest.documents import English
 from apiglot.harvest.results import Candidate
-from apiglot.i18n.entries import MessageKey
+from apiglot.i18n.po.entries import MessageKey
 from apiglot.sources.documents import Document
 from apiglot.sources.gate import Gate
 from apiglot.sources.prose.files import FileSet, SourceFile

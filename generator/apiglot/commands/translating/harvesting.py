@@ -20,11 +20,17 @@ from apiglot.harvest.readings import Readings
 from apiglot.harvest.record import plan_record, read_harvested
 from apiglot.harvest.results import Candidate, Harvest, PageReport
 from apiglot.harvest.storing import is_stored, mark_kept, rank_candidates, store_candidates
-from apiglot.i18n.attribution import Attribution, add_attribution, attribution_path, find_license_url, read_attributions
+from apiglot.i18n.catalogs.attribution import (
+    Attribution,
+    add_attribution,
+    attribution_path,
+    find_license_url,
+    read_attributions,
+)
 from apiglot.i18n.checks.finding import Context
-from apiglot.i18n.drafts import accept_drafts, selector_names
-from apiglot.i18n.entries import Catalog, Entry, MessageKey
-from apiglot.i18n.texts import ARCHIVE
+from apiglot.i18n.extraction.texts import ARCHIVE
+from apiglot.i18n.po.entries import Catalog, Entry, MessageKey
+from apiglot.i18n.review.drafts import accept_drafts, selector_names
 from apiglot.workspace.state import ProjectState
 
 

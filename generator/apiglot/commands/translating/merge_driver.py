@@ -9,10 +9,10 @@ import sys
 from pathlib import Path
 
 from apiglot.errors import CatalogError
-from apiglot.i18n.po import format_po, read_po
-from apiglot.i18n.po_update import update_po
-from apiglot.i18n.stored_entries import interpret_entry
-from apiglot.i18n.three_way import merge_versions
+from apiglot.i18n.po.files import format_po, read_po
+from apiglot.i18n.po.stored_entries import interpret_entry
+from apiglot.i18n.po.three_way import merge_versions
+from apiglot.i18n.po.updating import update_po
 from apiglot.output import sanitize_line
 
 

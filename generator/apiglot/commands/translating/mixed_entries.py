@@ -15,12 +15,12 @@ from msgspec.structs import replace
 
 from apiglot.commands.translating.catalog_history import Tree, list_committed_files, read_committed_catalog
 from apiglot.git_process import read_git_output
-from apiglot.i18n.catalogs import Catalogs
-from apiglot.i18n.cosmetic import is_cosmetic_change
-from apiglot.i18n.entries import MAYBE_OUTDATED, WRITTEN_FOR, Catalog, Entry, MessageKey
-from apiglot.i18n.provenance import restore_original
-from apiglot.i18n.stored_entries import interpret_entry
-from apiglot.i18n.texts import ARCHIVE
+from apiglot.i18n.catalogs.folder import Catalogs
+from apiglot.i18n.extraction.texts import ARCHIVE
+from apiglot.i18n.merging.cosmetic import is_cosmetic_change
+from apiglot.i18n.merging.provenance import restore_original
+from apiglot.i18n.po.entries import MAYBE_OUTDATED, WRITTEN_FOR, Catalog, Entry, MessageKey
+from apiglot.i18n.po.stored_entries import interpret_entry
 
 _Pairing = tuple[MessageKey, tuple[str, ...]]
 """A message, and the forms of a translation."""

@@ -12,9 +12,9 @@ from apiglot.commands.publishing.labels import (
     find_unused_labels,
     list_worded_messages,
 )
-from apiglot.i18n.coverage import LocaleStats, measure_locales, needs_review
-from apiglot.i18n.messages import Message
-from apiglot.i18n.priorities import Step, group_into_steps
+from apiglot.i18n.extraction.messages import Message
+from apiglot.i18n.review.coverage import LocaleStats, measure_locales, needs_review
+from apiglot.i18n.review.priorities import Step, group_into_steps
 from apiglot.i18n.translations import Translations
 from apiglot.workspace.state import ProjectState
 

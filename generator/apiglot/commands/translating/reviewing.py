@@ -8,12 +8,12 @@ from typing import Literal
 
 from apiglot.commands.translating.selectors import Selection
 from apiglot.commands.translating.sentence_search import Passage
-from apiglot.i18n.built_in_labels import load_built_in_labels
-from apiglot.i18n.built_in_review import copy_built_in
-from apiglot.i18n.drafts import HeldDrafts
-from apiglot.i18n.entries import Catalog, Entry, MessageKey
-from apiglot.i18n.supplied import is_unedited_copy
-from apiglot.i18n.texts import ARCHIVE, UI
+from apiglot.i18n.built_in.labels import load_built_in_labels
+from apiglot.i18n.extraction.texts import ARCHIVE, UI
+from apiglot.i18n.merging.supplied import is_unedited_copy
+from apiglot.i18n.po.entries import Catalog, Entry, MessageKey
+from apiglot.i18n.review.built_in_review import copy_built_in
+from apiglot.i18n.review.drafts import HeldDrafts
 from apiglot.record import Record
 from apiglot.workspace.state import ProjectState
 

@@ -12,12 +12,12 @@ from pathlib import Path
 
 from apiglot.commands.translating.sentence_search import Passage, find_passages, iter_page_passages
 from apiglot.errors import ConfigError
-from apiglot.i18n.coverage import kind_messages
-from apiglot.i18n.drafts import selector_names
-from apiglot.i18n.entries import BUILT_IN_COPY, Catalog, Entry, MessageKey
-from apiglot.i18n.supplied import has_own_text
-from apiglot.i18n.term_search import TermSearch
-from apiglot.i18n.texts import ARCHIVE
+from apiglot.i18n.extraction.texts import ARCHIVE
+from apiglot.i18n.glossary.term_search import TermSearch
+from apiglot.i18n.merging.supplied import has_own_text
+from apiglot.i18n.po.entries import BUILT_IN_COPY, Catalog, Entry, MessageKey
+from apiglot.i18n.review.coverage import kind_messages
+from apiglot.i18n.review.drafts import selector_names
 from apiglot.output import truncate_middle
 from apiglot.workspace.state import ProjectState
 

@@ -10,8 +10,8 @@ from typing import NamedTuple
 from apiglot.errors import ConfigError
 from apiglot.files.ownership import is_generated_page
 from apiglot.files.plan import read_tree
-from apiglot.i18n.entries import MessageKey
-from apiglot.i18n.text_search import Fit, TextSearch
+from apiglot.i18n.po.entries import MessageKey
+from apiglot.i18n.review.text_search import Fit, TextSearch
 from apiglot.output import truncate_middle
 from apiglot.text.inline import split_sentences
 from apiglot.workspace.state import ProjectState

@@ -22,12 +22,12 @@ from apiglot.harvest.dividing import (
 from apiglot.harvest.readings import Reading, sign_reading
 from apiglot.harvest.results import Candidate, PageReport
 from apiglot.harvest.storing import rank_candidates, rank_candidates_of
-from apiglot.i18n.contexts import Spot, format_harvested_contexts, list_spots
-from apiglot.i18n.entries import Catalog, Entry, MessageKey
-from apiglot.i18n.merge import Merged, merge_catalogs
-from apiglot.i18n.messages import iter_placed_descriptions, list_msgids
-from apiglot.i18n.supplied import has_own_text
-from apiglot.i18n.texts import ARCHIVE
+from apiglot.i18n.extraction.contexts import Spot, format_harvested_contexts, list_spots
+from apiglot.i18n.extraction.messages import iter_placed_descriptions, list_msgids
+from apiglot.i18n.extraction.texts import ARCHIVE
+from apiglot.i18n.merging.merge import Merged, merge_catalogs
+from apiglot.i18n.merging.supplied import has_own_text
+from apiglot.i18n.po.entries import Catalog, Entry, MessageKey
 from apiglot.model.overlay import HARVESTED_CONTEXTS
 from apiglot.text.contexts import read_contexts
 from apiglot.workspace.languages import Languages

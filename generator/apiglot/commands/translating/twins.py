@@ -12,9 +12,9 @@ from apiglot.harvest.dividing import Occurrence
 from apiglot.harvest.documents import DocumentHarvester, English, choose_counterpart, load_documents, require_original
 from apiglot.harvest.files import Page
 from apiglot.harvest.record import digest_page
-from apiglot.i18n.contexts import list_spots
-from apiglot.i18n.entries import MessageKey
-from apiglot.i18n.messages import list_msgids
+from apiglot.i18n.extraction.contexts import list_spots
+from apiglot.i18n.extraction.messages import list_msgids
+from apiglot.i18n.po.entries import MessageKey
 from apiglot.sources.prose.places import ProseDocument
 from apiglot.workspace.source_prose import Prose, SourceProse, name_document
 from apiglot.workspace.state import ProjectState

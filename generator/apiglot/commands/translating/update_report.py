@@ -8,8 +8,8 @@ from textwrap import shorten
 
 from apiglot.commands.translating.reviewing import Place, PlaceStatus, TermUse
 from apiglot.commands.translating.updating import Update
-from apiglot.i18n.drafts import Skipped
-from apiglot.i18n.merge import LocaleReport
+from apiglot.i18n.merging.merge import LocaleReport
+from apiglot.i18n.review.drafts import Skipped
 from apiglot.output import format_count, sanitize_line
 
 _FILES_SHOWN = 3

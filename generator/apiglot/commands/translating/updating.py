@@ -27,26 +27,26 @@ from apiglot.commands.translating.selectors import TERM_PREFIX, Selection, Selec
 from apiglot.config import FILE_NAME
 from apiglot.errors import ApiglotError, CatalogError, ConfigError
 from apiglot.files.plan import Plan, plan_files, read_tree, refuse_to_overwrite
-from apiglot.i18n.built_in import read_sample_catalogs
-from apiglot.i18n.built_in_review import annotate_inherited
-from apiglot.i18n.catalogs import Layout, read_catalogs
+from apiglot.i18n.built_in.descriptions import read_sample_catalogs
+from apiglot.i18n.catalogs.folder import Layout, read_catalogs
 from apiglot.i18n.checks.finding import Context
 from apiglot.i18n.checks.formatting import apply_safe_fixes
 from apiglot.i18n.checks.unread_copies import check_unread_copies
-from apiglot.i18n.displacement import find_former_file
-from apiglot.i18n.drafts import Skipped, accept_drafts
-from apiglot.i18n.glossary_export import export_tbx
-from apiglot.i18n.lost_flags import check_lost_flags
-from apiglot.i18n.merge import Merged, MergeReport, merge_catalogs
-from apiglot.i18n.messages import Message
-from apiglot.i18n.po import Catalog, Entry, MessageKey, format_po, read_po
-from apiglot.i18n.po_update import differ_only_in_hints, update_po
-from apiglot.i18n.proposals import with_proposals
-from apiglot.i18n.provenance import carry_record
-from apiglot.i18n.sentence_drafts import add_sentence_drafts, annotate_known_sentences
-from apiglot.i18n.supplied import is_supplied
-from apiglot.i18n.texts import ARCHIVE, UI
-from apiglot.i18n.unused_labels import read_unused_labels, set_aside_labels
+from apiglot.i18n.extraction.messages import Message
+from apiglot.i18n.extraction.texts import ARCHIVE, UI
+from apiglot.i18n.glossary.tbx import export_tbx
+from apiglot.i18n.merging.merge import Merged, MergeReport, merge_catalogs
+from apiglot.i18n.merging.proposals import with_proposals
+from apiglot.i18n.merging.provenance import carry_record
+from apiglot.i18n.merging.sentence_drafts import add_sentence_drafts, annotate_known_sentences
+from apiglot.i18n.merging.supplied import is_supplied
+from apiglot.i18n.merging.unused_labels import read_unused_labels, set_aside_labels
+from apiglot.i18n.po.displacement import find_former_file
+from apiglot.i18n.po.files import Catalog, Entry, MessageKey, format_po, read_po
+from apiglot.i18n.po.updating import differ_only_in_hints, update_po
+from apiglot.i18n.review.built_in_review import annotate_inherited
+from apiglot.i18n.review.drafts import Skipped, accept_drafts
+from apiglot.i18n.review.lost_flags import check_lost_flags
 from apiglot.record import Record
 from apiglot.workspace.languages import Languages
 from apiglot.workspace.source_change import refuse_reordered_locales

@@ -16,7 +16,7 @@ from apiglot.document.splitting import MAX_PAGE_SIZE, estimate_page_size
 from apiglot.document.website.names import find_api_groups, is_built_in_kind, parse_type_name, parse_type_names
 from apiglot.document.website.operations import sort_operations
 from apiglot.document.website.owners import Owners
-from apiglot.i18n.contexts import Contexts
+from apiglot.i18n.extraction.contexts import Contexts
 from apiglot.model.api import Api
 from apiglot.model.boilerplate import trim_field_description
 from apiglot.model.repeats import Subset

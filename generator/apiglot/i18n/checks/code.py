@@ -12,8 +12,8 @@ from babel import localedata
 
 from apiglot.i18n.checks.finding import Context, Hit, hit
 from apiglot.i18n.checks.pair import Pair, singular_candidates
-from apiglot.i18n.grammar import PLACEHOLDER
-from apiglot.i18n.texts import parse_reference
+from apiglot.i18n.extraction.texts import parse_reference
+from apiglot.i18n.languages.grammar import PLACEHOLDER
 from apiglot.text.inline import Span
 from apiglot.text.literals import is_url
 from apiglot.text.urls import has_unclear_end

@@ -15,11 +15,11 @@ from apiglot.config import language_of
 from apiglot.i18n.checks.pair import Names
 from apiglot.i18n.checks.registry import CHECKS, SEVERITIES, Severity
 from apiglot.i18n.checks.schemas import FieldSchema
-from apiglot.i18n.entries import Entry, MessageKey
-from apiglot.i18n.glossary import Glossary
-from apiglot.i18n.kind_names import KindNames
-from apiglot.i18n.source_language import SourceLanguage
-from apiglot.i18n.texts import parse_reference
+from apiglot.i18n.extraction.texts import parse_reference
+from apiglot.i18n.glossary.kind_names import KindNames
+from apiglot.i18n.glossary.terms import Glossary
+from apiglot.i18n.languages.source_language import SourceLanguage
+from apiglot.i18n.po.entries import Entry, MessageKey
 from apiglot.record import Record
 
 _EXCERPT_MARGIN = 28

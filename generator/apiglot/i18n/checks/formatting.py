@@ -12,9 +12,9 @@ from apiglot.config import ENGLISH, language_of
 from apiglot.i18n.checks.finding import Context, Hit, hit
 from apiglot.i18n.checks.pair import MaskedText, Pair, apply_edits, split_english_words
 from apiglot.i18n.checks.uk import fix_spelling
-from apiglot.i18n.locale_matching import uses_latin_script
-from apiglot.i18n.po import Entry
-from apiglot.i18n.prose import FUNCTION_WORDS, HTTP_REASONS, PRODUCTS
+from apiglot.i18n.languages.locale_matching import uses_latin_script
+from apiglot.i18n.languages.prose import FUNCTION_WORDS, HTTP_REASONS, PRODUCTS
+from apiglot.i18n.po.files import Entry
 from apiglot.text.inline import MASK, NEVER_FINAL, SELDOM_FINAL
 
 _RUN = re.compile(r"(?<![\w.-])[A-Za-z'’]++(?<=[a-z'’])(?:,? [A-Za-z'’]++(?<=[a-z'’]))+(?![\w-])")

@@ -5,10 +5,10 @@ from __future__ import annotations
 import re
 from collections.abc import Iterator
 
-from apiglot.i18n import grammar
 from apiglot.i18n.checks.finding import Context, Hit, hit
 from apiglot.i18n.checks.pair import Pair
-from apiglot.i18n.glossary import Glossary
+from apiglot.i18n.glossary.terms import Glossary
+from apiglot.i18n.languages import grammar
 from apiglot.text.inline import MASK
 
 _DOUBLE = re.compile(

@@ -13,8 +13,8 @@ from babel import Locale
 from apiglot.i18n.checks.finding import Context, Hit, hit
 from apiglot.i18n.checks.pair import Pair
 from apiglot.i18n.checks.vocabulary import COMMENTARY, LANGUAGE_MARKERS
-from apiglot.i18n.locale_matching import find_script, uses_latin_script
-from apiglot.i18n.prose import is_english_prose
+from apiglot.i18n.languages.locale_matching import find_script, uses_latin_script
+from apiglot.i18n.languages.prose import is_english_prose
 
 _SCRIPTS = {
     "Arab": {"ARABIC"}, "Beng": {"BENGALI"}, "Cyrl": {"CYRILLIC"}, "Deva": {"DEVANAGARI"}, "Grek": {"GREEK"},

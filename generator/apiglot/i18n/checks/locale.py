@@ -32,13 +32,13 @@ from apiglot.i18n.checks.registry import CATEGORIES, CHECKS, CONTENT_CHECKS
 from apiglot.i18n.checks.suppression import check_dismissals, remove_dismissed
 from apiglot.i18n.checks.terms import check_forbidden_terms, check_terms, check_unlisted_terms
 from apiglot.i18n.checks.uk import check_spelling
-from apiglot.i18n.entries import MAYBE_OUTDATED, Catalog, Entry, Header
-from apiglot.i18n.grammar import MODIFIERS
-from apiglot.i18n.headers import header_problems
-from apiglot.i18n.plurals import plural_rule
-from apiglot.i18n.source_language import reword_for_source
-from apiglot.i18n.supplied import is_supplied
-from apiglot.i18n.texts import ARCHIVE, UI
+from apiglot.i18n.extraction.texts import ARCHIVE, UI
+from apiglot.i18n.languages.grammar import MODIFIERS
+from apiglot.i18n.languages.source_language import reword_for_source
+from apiglot.i18n.merging.supplied import is_supplied
+from apiglot.i18n.po.entries import MAYBE_OUTDATED, Catalog, Entry, Header
+from apiglot.i18n.po.headers import header_problems
+from apiglot.i18n.po.plurals import plural_rule
 from apiglot.record import Record
 from apiglot.text.inline import split_sentences
 from apiglot.text.literals import find_fenced_blocks, mask_literals

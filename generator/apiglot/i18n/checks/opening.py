@@ -9,7 +9,7 @@ import re
 
 from apiglot.i18n.checks.finding import Context
 from apiglot.i18n.checks.pair import Pair
-from apiglot.i18n.texts import parse_reference
+from apiglot.i18n.extraction.texts import parse_reference
 
 _OPENING = re.compile(
     r"(?:(?P<first>(?P<first_name>\w+) is )??(?:Optional|Required|Deprecated|DEPRECATED)[.:] )?"

@@ -14,8 +14,8 @@ from typing import NamedTuple
 
 from msgspec.structs import replace
 
-from apiglot.i18n.messages import FLAG
-from apiglot.i18n.po import Entry
+from apiglot.i18n.extraction.messages import FLAG
+from apiglot.i18n.po.files import Entry
 from apiglot.model.api import Api
 from apiglot.record import Record
 from apiglot.text.inline import MASK, iter_nested_spans

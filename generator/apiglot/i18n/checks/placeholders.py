@@ -7,7 +7,7 @@ from collections.abc import Iterator
 
 from apiglot.i18n.checks.finding import Context, Hit, hit
 from apiglot.i18n.checks.pair import Pair
-from apiglot.i18n.grammar import MODIFIERS, PAIR_BY_PARTICLE, PLACEHOLDER, find_missing_forms
+from apiglot.i18n.languages.grammar import MODIFIERS, PAIR_BY_PARTICLE, PLACEHOLDER, find_missing_forms
 from apiglot.output import format_list
 
 _DOUBLED = re.compile(r"\{\{[^{}]*\}\}?|\{[^{}]*\}\}")

@@ -4,8 +4,8 @@ from __future__ import annotations
 
 from collections.abc import Iterable, Iterator, Mapping
 
-from apiglot.i18n.entries import MessageKey
-from apiglot.i18n.messages import Message
+from apiglot.i18n.extraction.messages import Message
+from apiglot.i18n.po.entries import MessageKey
 from apiglot.model.api import Api, Definition, Field, Parameter
 from apiglot.model.types import Json, iter_references
 from apiglot.record import Record

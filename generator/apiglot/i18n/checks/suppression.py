@@ -11,7 +11,7 @@ from apiglot.compat.check_ids import MERGED_CHECKS, MOVED_PATHS
 from apiglot.config import FILE_NAME, Ignore
 from apiglot.i18n.checks.finding import Finding, Hit, create_finding, finding_sort_key, hit
 from apiglot.i18n.checks.registry import CHECKS, IDS_BY_NAME
-from apiglot.i18n.entries import Entry
+from apiglot.i18n.po.entries import Entry
 
 _COMMENT = re.compile(r"^[ \t]*apiglot-ignore:?[ \t]*([\w-]+(?:[ \t]*,[ \t]*[\w-]+)*)", re.MULTILINE | re.IGNORECASE)
 

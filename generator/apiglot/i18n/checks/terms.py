@@ -13,7 +13,7 @@ from typing import NamedTuple
 
 from apiglot.i18n.checks.finding import Context, Hit, hit
 from apiglot.i18n.checks.pair import Pair, split_english_words
-from apiglot.i18n.glossary import WORD_START, Glossary, Term, compile_stems
+from apiglot.i18n.glossary.terms import WORD_START, Glossary, Term, compile_stems
 
 _WORD = re.compile(r"[A-Za-z]+(?:['’-][A-Za-z]+)*")
 _NEVER_MATCHES = "(?!)"

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Iterator
 
-from apiglot.i18n.catalogs import Catalogs
+from apiglot.i18n.catalogs.folder import Catalogs
 from apiglot.i18n.checks.finding import Finding, create_finding
 
 

@@ -18,12 +18,7 @@ from apiglot.i18n.checks.length import LengthLimits
 from apiglot.i18n.checks.locale import check_translation
 from apiglot.i18n.checks.pair import MaskedText, mask_english
 from apiglot.i18n.checks.registry import CONTENT_CHECKS
-from apiglot.i18n.entries import Entry
-from apiglot.i18n.machine.client import Chat
-from apiglot.i18n.machine.echoes import repeats_request
-from apiglot.i18n.machine.memory import TranslationMemory
-from apiglot.i18n.machine.refusals import is_refusal
-from apiglot.i18n.prose import (
+from apiglot.i18n.languages.prose import (
     FUNCTION_WORDS,
     collect_vocabulary,
     count_words,
@@ -31,7 +26,12 @@ from apiglot.i18n.prose import (
     is_prose_of,
     list_prose_words,
 )
-from apiglot.i18n.source_language import name_language, reword_for_source
+from apiglot.i18n.languages.source_language import name_language, reword_for_source
+from apiglot.i18n.machine.client import Chat
+from apiglot.i18n.machine.echoes import repeats_request
+from apiglot.i18n.machine.memory import TranslationMemory
+from apiglot.i18n.machine.refusals import is_refusal
+from apiglot.i18n.po.entries import Entry
 from apiglot.text.literals import find_fenced_blocks
 
 SAME_AS_ENGLISH = "the text is the same as the English, which is right only for a name or command"

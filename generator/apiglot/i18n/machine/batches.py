@@ -8,8 +8,8 @@ from collections import Counter, deque
 from collections.abc import Callable, Iterable, Iterator, Sequence
 from typing import Any, NamedTuple
 
-from apiglot.i18n.entries import Catalog, Entry
-from apiglot.i18n.prose import count_words
+from apiglot.i18n.languages.prose import count_words
+from apiglot.i18n.po.entries import Catalog, Entry
 
 _MAX_MESSAGES = 20
 _MAX_WORDS = 400

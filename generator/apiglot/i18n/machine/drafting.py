@@ -8,18 +8,7 @@ from typing import Any
 
 from msgspec.structs import replace
 
-from apiglot.i18n.english_copies import clear_english_copies
-from apiglot.i18n.entries import (
-    BUILT_IN_COPY,
-    DOUBTFUL,
-    DRAFT,
-    EARLIER_SOURCE,
-    EARLIER_TRANSLATION,
-    REVISED,
-    SENTENCE_DRAFT,
-    WRITTEN_FOR,
-    Entry,
-)
+from apiglot.i18n.catalogs.english_copies import clear_english_copies
 from apiglot.i18n.machine.answers import (
     SAME_AS_ENGLISH,
     Answer,
@@ -31,8 +20,19 @@ from apiglot.i18n.machine.answers import (
 )
 from apiglot.i18n.machine.batches import Batch, Task, match_reply
 from apiglot.i18n.machine.client import Chat, ChatClient, Reply, RequestError
-from apiglot.i18n.provenance import is_unedited_machine_draft, read_provenance, record_machine_draft
-from apiglot.i18n.supplied import has_own_text
+from apiglot.i18n.merging.provenance import is_unedited_machine_draft, read_provenance, record_machine_draft
+from apiglot.i18n.merging.supplied import has_own_text
+from apiglot.i18n.po.entries import (
+    BUILT_IN_COPY,
+    DOUBTFUL,
+    DRAFT,
+    EARLIER_SOURCE,
+    EARLIER_TRANSLATION,
+    REVISED,
+    SENTENCE_DRAFT,
+    WRITTEN_FOR,
+    Entry,
+)
 
 _KEEP_ENGLISH = "apiglot-ignore: text-untranslated (repeated by a model)"
 

@@ -8,7 +8,7 @@ from collections import Counter
 from itertools import chain
 from typing import NamedTuple
 
-from apiglot.i18n.prose import list_unspaced_pairs
+from apiglot.i18n.languages.prose import list_unspaced_pairs
 
 _WORD = re.compile(r"\w{4,}")
 _MATCHES = 3

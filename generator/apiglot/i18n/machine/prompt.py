@@ -12,19 +12,19 @@ from babel import Locale, UnknownLocaleError
 
 from apiglot.i18n.checks.finding import Context
 from apiglot.i18n.checks.terms import find_glossary_terms
-from apiglot.i18n.entries import Catalog, Entry, MessageKey
-from apiglot.i18n.glossary import Term
-from apiglot.i18n.grammar import PARTICLE_PAIRS
-from apiglot.i18n.headers import language_code
+from apiglot.i18n.extraction.messages import Message
+from apiglot.i18n.glossary.terms import Term
+from apiglot.i18n.languages.grammar import PARTICLE_PAIRS
+from apiglot.i18n.languages.prose import count_words
+from apiglot.i18n.languages.source_language import name_language
 from apiglot.i18n.machine.batches import Task
 from apiglot.i18n.machine.client import Chat
 from apiglot.i18n.machine.memory import TranslationMemory
-from apiglot.i18n.messages import Message
-from apiglot.i18n.plurals import plural_rule
-from apiglot.i18n.predecessors import index_blocks
-from apiglot.i18n.prose import count_words
-from apiglot.i18n.sentence_drafts import SentenceMemory
-from apiglot.i18n.source_language import name_language
+from apiglot.i18n.merging.predecessors import index_blocks
+from apiglot.i18n.merging.sentence_drafts import SentenceMemory
+from apiglot.i18n.po.entries import Catalog, Entry, MessageKey
+from apiglot.i18n.po.headers import language_code
+from apiglot.i18n.po.plurals import plural_rule
 
 _ROLE = "You translate API reference documentation from {source} into {language}.\n"
 _ONE_MESSAGE = """\

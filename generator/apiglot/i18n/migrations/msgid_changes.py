@@ -10,10 +10,10 @@ import re
 from collections.abc import Collection, Iterator, Mapping, Sequence
 from typing import NamedTuple
 
-from apiglot.i18n.contexts import Splits, find_context
-from apiglot.i18n.entries import MessageKey
+from apiglot.i18n.extraction.contexts import Splits, find_context
+from apiglot.i18n.extraction.texts import Described, find_untrimmed_descriptions, iter_descriptions
 from apiglot.i18n.migrations.msgid_rewrites import BLOCK_MARKUP
-from apiglot.i18n.texts import Described, find_untrimmed_descriptions, iter_descriptions
+from apiglot.i18n.po.entries import MessageKey
 from apiglot.model.api import Api
 from apiglot.text.blocks import EnumTable, Paragraph, iter_texts
 from apiglot.text.description import parse_description

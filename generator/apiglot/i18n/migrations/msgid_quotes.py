@@ -8,10 +8,10 @@ from typing import NamedTuple
 
 from msgspec.structs import replace
 
-from apiglot.i18n.contexts import Splits, find_context
-from apiglot.i18n.entries import Catalog, Entry, MessageKey
-from apiglot.i18n.formats import read_format
-from apiglot.i18n.texts import ARCHIVE, UI, iter_descriptions
+from apiglot.i18n.extraction.contexts import Splits, find_context
+from apiglot.i18n.extraction.texts import ARCHIVE, UI, iter_descriptions
+from apiglot.i18n.po.entries import Catalog, Entry, MessageKey
+from apiglot.i18n.po.formats import read_format
 from apiglot.model.api import Api
 from apiglot.text.blocks import iter_texts
 from apiglot.text.description import parse_description

@@ -5,8 +5,8 @@ from __future__ import annotations
 import re
 from collections.abc import Iterable, Mapping, Sequence
 
-from apiglot.i18n.entries import Entry, MessageKey
-from apiglot.i18n.grammar import PLACEHOLDER
+from apiglot.i18n.languages.grammar import PLACEHOLDER
+from apiglot.i18n.po.entries import Entry, MessageKey
 from apiglot.text.inline import split_sentence, split_sentences
 
 BLOCK_MARKUP = r"(?i:<(?:br ?/?|/?[uo]l|/?li|/?p)>)"

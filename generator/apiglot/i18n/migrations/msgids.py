@@ -18,13 +18,12 @@ from functools import cache
 
 from msgspec.structs import replace
 
-from apiglot.i18n.catalogs import Catalogs
-from apiglot.i18n.contexts import Splits
-from apiglot.i18n.entries import PROPOSED_FROM, Catalog, Entry, MessageKey
-from apiglot.i18n.formats import expects_first_format, read_format
-from apiglot.i18n.glossary import Glossary
-from apiglot.i18n.grammar import fill_placeholders
-from apiglot.i18n.messages import FLAG, match_pattern
+from apiglot.i18n.catalogs.folder import Catalogs
+from apiglot.i18n.extraction.contexts import Splits
+from apiglot.i18n.extraction.messages import FLAG, match_pattern
+from apiglot.i18n.extraction.texts import ARCHIVE, UI
+from apiglot.i18n.glossary.terms import Glossary
+from apiglot.i18n.languages.grammar import fill_placeholders
 from apiglot.i18n.migrations.msgid_changes import MsgidChange, find_msgid_changes
 from apiglot.i18n.migrations.msgid_commonmark import (
     ReparsedDescription,
@@ -46,7 +45,8 @@ from apiglot.i18n.migrations.msgid_rewrites import (
     stock_wording,
 )
 from apiglot.i18n.migrations.ui_strings import migrate_ui_strings
-from apiglot.i18n.texts import ARCHIVE, UI
+from apiglot.i18n.po.entries import PROPOSED_FROM, Catalog, Entry, MessageKey
+from apiglot.i18n.po.formats import expects_first_format, read_format
 from apiglot.model.api import Api
 
 ENGLISH_NOTE = "Added in English during an upgrade, please translate: "

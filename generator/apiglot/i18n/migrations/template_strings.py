@@ -4,8 +4,8 @@ from __future__ import annotations
 
 from functools import cache
 
-from apiglot.i18n.entries import Catalog
 from apiglot.i18n.migrations.ui_strings import Rewording, load_rewordings, migrate_ui_strings
+from apiglot.i18n.po.entries import Catalog
 
 
 def add_released_wordings(catalog: Catalog) -> Catalog:

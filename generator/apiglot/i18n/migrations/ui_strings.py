@@ -24,9 +24,9 @@ from pathlib import Path
 import msgspec
 from msgspec.structs import replace
 
-from apiglot.i18n.entries import Catalog, Entry, MessageKey
-from apiglot.i18n.formats import read_format
-from apiglot.i18n.plurals import plural_rule
+from apiglot.i18n.po.entries import Catalog, Entry, MessageKey
+from apiglot.i18n.po.formats import read_format
+from apiglot.i18n.po.plurals import plural_rule
 from apiglot.record import Record
 
 _PLACEHOLDER_NAME = re.compile(r"(?<=\{)\w+(?=[}:|])")

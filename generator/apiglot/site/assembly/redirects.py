@@ -6,7 +6,7 @@ from html import escape
 from pathlib import Path
 from urllib.parse import quote
 
-from apiglot.i18n.locale_matching import language_tag
+from apiglot.i18n.languages.locale_matching import language_tag
 from apiglot.indexes.urls import relative_url
 from apiglot.site.assembly.sitemaps import absolute_url
 from apiglot.site.files import write_file

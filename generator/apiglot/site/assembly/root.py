@@ -9,7 +9,7 @@ import jinja2
 
 from apiglot.bundled import bundled_path
 from apiglot.fragments.theme_strings import language_name, load_ui_translations
-from apiglot.i18n.locale_matching import language_tag
+from apiglot.i18n.languages.locale_matching import language_tag
 from apiglot.site.assembly.redirects import REDIRECT_SCRIPT, write_redirect
 from apiglot.site.assembly.site_files import HOST_FILES
 from apiglot.site.assembly.sitemaps import root_url, write_sitemaps

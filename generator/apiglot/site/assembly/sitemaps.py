@@ -7,7 +7,7 @@ from html import escape
 from pathlib import Path
 from urllib.parse import quote, urljoin
 
-from apiglot.i18n.locale_matching import language_tag
+from apiglot.i18n.languages.locale_matching import language_tag
 from apiglot.site.files import write_file
 from apiglot.site.records import BuiltLocale, BuiltPage, Site
 

@@ -18,8 +18,8 @@ from mkdocs.structure.pages import Page
 from apiglot.compat.theme import ReleasedPageLinks
 from apiglot.fragments import theme_strings
 from apiglot.fragments.theme_strings import Translator
-from apiglot.i18n.locale_matching import language_tag
-from apiglot.i18n.punctuation import find_punctuation
+from apiglot.i18n.languages.locale_matching import language_tag
+from apiglot.i18n.languages.punctuation import find_punctuation
 from apiglot.indexes.records import PageIndex
 from apiglot.indexes.urls import relative_url
 from apiglot.mkdocs_helpers import get_relative_url

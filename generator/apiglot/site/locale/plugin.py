@@ -36,7 +36,7 @@ from apiglot.fragments.tree import (
     list_tree_files,
     scope_article,
 )
-from apiglot.i18n.locale_matching import language_tag
+from apiglot.i18n.languages.locale_matching import language_tag
 from apiglot.indexes.records import Indexes, PageIndex
 from apiglot.site.coverage import COVERAGE_PAGE, find_template_folders, read_progress, render_coverage_page
 from apiglot.site.files import write_file

@@ -13,7 +13,7 @@ from mkdocs.structure.pages import Page
 from mkdocs.structure.toc import AnchorLink
 from msgspec.structs import replace
 
-from apiglot.i18n.glossary import Glossary
+from apiglot.i18n.glossary.terms import Glossary
 from apiglot.indexes.records import PageIndex, SearchEntry, SearchPage
 from apiglot.indexes.search_files import WORKER, build_search_files
 from apiglot.site.coverage import COVERAGE_PAGE

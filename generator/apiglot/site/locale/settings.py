@@ -13,7 +13,7 @@ from apiglot.bundled import bundled_path
 from apiglot.config import FILE_NAME, load_config
 from apiglot.fragments.theme_strings import Translator, language_name
 from apiglot.fragments.tree import STYLES
-from apiglot.i18n.locale_matching import language_tag
+from apiglot.i18n.languages.locale_matching import language_tag
 from apiglot.site.coverage import find_hidden_locales
 from apiglot.site.languages import DEFAULT_TITLE
 from apiglot.site.old_packages import require_safe_theme

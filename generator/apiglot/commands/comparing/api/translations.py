@@ -8,11 +8,11 @@ from contextlib import suppress
 from apiglot.changes.reports.content import Cost, MessageImpact, TranslationImpact
 from apiglot.commands.comparing.sides.loading import Side
 from apiglot.errors import ConfigError
-from apiglot.i18n.catalogs import Layout
-from apiglot.i18n.merge import merge_catalogs
-from apiglot.i18n.messages import Message
-from apiglot.i18n.po import Catalog, MessageKey
-from apiglot.i18n.prose import count_words
+from apiglot.i18n.catalogs.folder import Layout
+from apiglot.i18n.extraction.messages import Message
+from apiglot.i18n.languages.prose import count_words
+from apiglot.i18n.merging.merge import merge_catalogs
+from apiglot.i18n.po.files import Catalog, MessageKey
 from apiglot.workspace.languages import Languages
 from apiglot.workspace.source_prose import iter_recorded_messages
 

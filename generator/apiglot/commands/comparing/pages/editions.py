@@ -18,8 +18,8 @@ from apiglot.changes.pages import CAUSES, Cause, sort_causes
 from apiglot.commands.comparing.pages.snapshots import Snapshot
 from apiglot.document.usage import Usage, map_usage
 from apiglot.errors import ApiglotError
-from apiglot.i18n.entries import MessageKey
-from apiglot.i18n.messages import Message
+from apiglot.i18n.extraction.messages import Message
+from apiglot.i18n.po.entries import MessageKey
 from apiglot.workspace.languages import Languages
 from apiglot.workspace.state import ProjectState
 

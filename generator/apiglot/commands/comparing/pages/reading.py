@@ -16,8 +16,8 @@ from apiglot.document.sitemap import INDEX
 from apiglot.fragments.conversion.standalone import convert_markdown
 from apiglot.fragments.notices import Notices
 from apiglot.fragments.theme import configure_environment
-from apiglot.i18n.entries import Catalog
-from apiglot.i18n.texts import UI
+from apiglot.i18n.extraction.texts import UI
+from apiglot.i18n.po.entries import Catalog
 from apiglot.indexes.coverage import measure_page
 from apiglot.indexes.home import build_home
 from apiglot.indexes.records import MessageLink

@@ -13,7 +13,7 @@ from typing import TypeVar
 from msgspec.structs import replace
 
 from apiglot.errors import ApiglotError, ModelError
-from apiglot.i18n.catalogs import Catalogs
+from apiglot.i18n.catalogs.folder import Catalogs
 from apiglot.model.api import Api
 from apiglot.model.baseline import parse_baseline
 from apiglot.model.files import FORMAT, read_format

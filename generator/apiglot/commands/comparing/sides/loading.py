@@ -24,8 +24,8 @@ from apiglot.commands.comparing.sides.trees import CommitTree, Tree
 from apiglot.config import FILE_NAME, ConfigFile, load_config
 from apiglot.errors import ApiglotError, CatalogError, ConfigError, ModelError, SourceError
 from apiglot.files.plan import read_tree
-from apiglot.i18n.catalogs import Catalogs, Layout, read_catalogs
-from apiglot.i18n.contexts import parse_harvested_contexts
+from apiglot.i18n.catalogs.folder import Catalogs, Layout, read_catalogs
+from apiglot.i18n.extraction.contexts import parse_harvested_contexts
 from apiglot.i18n.migrations.msgids import migrate_catalogs
 from apiglot.model import baseline
 from apiglot.model.adoption import IN_MODEL, parse_adoption

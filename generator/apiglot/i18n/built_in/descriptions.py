@@ -1,0 +1,117 @@
+"""Match Apiglot's own translations of descriptions to a project's messages.
+
+Ukrainian and Korean have all descriptions of Kubernetes. The other built-in languages have those that Apiglot itself
+adds to a CRD: the standard parameters, list types, ObjectMeta and the fields of Crossplane.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterable
+from functools import cache
+from pathlib import Path
+
+import msgspec
+
+from apiglot.bundled import bundled_path
+from apiglot.config import language_of
+from apiglot.i18n.built_in.passage_files import TITLES_FILE, PassageFolder
+from apiglot.i18n.built_in.passages import find_translation
+from apiglot.i18n.catalogs.folder import Catalogs, Layout, read_catalogs
+from apiglot.i18n.extraction.messages import Message
+from apiglot.i18n.extraction.texts import COMMON, UI
+from apiglot.i18n.languages.locale_matching import find_closest_locale, have_same_script
+from apiglot.i18n.po.entries import MessageKey
+from apiglot.i18n.po.files import read_po
+
+
+def built_in_folder(language: str) -> Path:
+    """Return the folder of a language's built-in translations, which need not exist."""
+    return bundled_path("locales", "built-in", language)
+
+
+@cache
+def has_built_in(locale: str) -> bool:
+    """Return whether Apiglot includes translations of Kubernetes' descriptions in a locale's language and script."""
+    language = language_of(locale)
+    if not (built_in_folder(language) / TITLES_FILE).is_file():
+        return False
+    return locale == language or have_same_script(locale, language)
+
+
+def list_description_files() -> dict[str, Path]:
+    """Return the catalogs of the descriptions that Apiglot adds to CRDs, by locale.
+
+    Those of Ukrainian and Korean have only the descriptions that the sample project's catalogs lack.
+    """
+    return {file.stem: file for file in sorted(bundled_path("locales", "built-in", "descriptions").glob("*.po"))}
+
+
+@cache
+def has_own_wordings(locale: str) -> bool:
+    """Return whether the descriptions that Apiglot adds to CRDs have a built-in translation for a locale."""
+    return bool(find_closest_locale(locale, list_description_files()))
+
+
+def match_built_in(locale: str, messages: Iterable[Message], *, is_kubernetes: bool = True) -> dict[MessageKey, str]:
+    """Return the built-in translation of each message that has one.
+
+    Args:
+        locale: Any locale code. One without built-in translations has no matches.
+        messages: Descriptions and titles.
+        is_kubernetes: False for a REST API, whose "volume" or "node" may mean something else than in Kubernetes.
+    """
+    own_wordings = _read_own_wordings(locale)
+    titles = _read_titles(language_of(locale)) if has_built_in(locale) else {}
+    has_passages = is_kubernetes and has_built_in(locale)
+    matches = {}
+    for message in messages:
+        is_link_title = message.domain == UI and message.msgctxt
+        name = "|".join(message.key) if is_link_title else message.msgid
+        translation = (titles.get(name) if message.domain == UI else "") or own_wordings.get(name, "")
+        if not translation and has_passages and message.domain != UI:
+            translation = find_translation(message.msgid, open_passages(language_of(locale)).find)
+        if translation:
+            matches[message.key] = translation
+    return matches
+
+
+@cache
+def open_passages(language: str) -> PassageFolder:
+    """Return the built-in translations of Kubernetes' own descriptions."""
+    return PassageFolder(built_in_folder(language))
+
+
+@cache
+def read_sample_catalogs(locales: tuple[str, ...]) -> Catalogs:
+    """Return the catalogs of the sample project, which is installed with Apiglot."""
+    return read_catalogs(bundled_path(), Layout(locales=locales))
+
+
+@cache
+def _read_own_wordings(locale: str) -> dict[str, str]:
+    """Return the translations of the English that Apiglot itself wrote, by msgid, or by `host|msgid` for a link."""
+    wordings = {}
+    files = list_description_files()
+    if closest := find_closest_locale(locale, files):
+        catalog = read_po(files[closest].read_bytes(), f"built-in descriptions of {closest}", COMMON, closest)
+        for entry in catalog.by_key.values():
+            if entry.translated:
+                wordings["|".join(entry.key) if entry.msgctxt else entry.msgid] = entry.msgstr
+    if has_built_in(locale):
+        wordings |= _read_sample_wordings(language_of(locale))
+    return wordings
+
+
+@cache
+def _read_titles(language: str) -> dict[str, str]:
+    """Return the translations of the titles that Apiglot gives to Kubernetes' groups and links."""
+    return msgspec.yaml.decode((built_in_folder(language) / TITLES_FILE).read_bytes(), type=dict[str, str])
+
+
+def _read_sample_wordings(language: str) -> dict[str, str]:
+    """Return the translations of the sample project's descriptions."""
+    # An imported CRD gets its parameters and list types in the wording of the sample model. The archive has the
+    # wordings that earlier releases imported.
+    sample = read_sample_catalogs((language,)).catalogs
+    entries = (entry for catalog in sample if catalog.domain != UI for entry in catalog.by_key.values())
+    return {entry.msgid: entry.msgstr for entry in entries if entry.translated}

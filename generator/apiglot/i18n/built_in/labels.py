@@ -1,0 +1,59 @@
+"""The built-in translations of Apiglot's labels, for locales that have no catalogs in the sample project.
+
+Ukrainian and Korean translate every label, so a project's `ui.po` leaves the labels out. The catalogs here may lag
+behind the English. A project therefore lists every label for these locales, and inherits the built-in text where its
+own entry is empty, as it does for a description.
+"""
+
+from __future__ import annotations
+
+from functools import cache
+from pathlib import Path
+
+from apiglot.bundled import bundled_path
+from apiglot.config import ENGLISH, language_of
+from apiglot.i18n.extraction.texts import UI
+from apiglot.i18n.languages.locale_matching import find_closest_locale
+from apiglot.i18n.migrations.template_strings import add_released_wordings
+from apiglot.i18n.migrations.ui_strings import migrate_ui_strings
+from apiglot.i18n.po.entries import Catalog, MessageKey
+from apiglot.i18n.po.files import read_po
+
+_NO_LABELS = Catalog(domain=UI)
+
+
+@cache
+def load_built_in_labels(locale: str) -> Catalog:
+    """Return the built-in labels that a locale inherits. The catalog is empty if there are none.
+
+    `zh-CN` inherits those of `zh_Hans`, and `uk-UA` those of `uk`. `uk` itself inherits nothing, because it reads the
+    sample project's catalog directly.
+    """
+    return _NO_LABELS if locale in _list_complete_files() else _read_closest(locale)
+
+
+def find_built_in_label(locale: str, key: MessageKey) -> str:
+    """Return Apiglot's own wording of a label in any language, or "" if it has none."""
+    if language_of(locale) == ENGLISH:
+        return key[1]
+    entry = _read_closest(locale).by_key.get(key)
+    return entry.msgstr if entry and entry.translated else ""
+
+
+def _list_complete_files() -> dict[str, Path]:
+    return {file.parents[1].name: file for file in bundled_path("locales").glob(f"*/LC_MESSAGES/{UI}.po")}
+
+
+@cache
+def _read_closest(locale: str) -> Catalog:
+    files = _list_complete_files() | list_label_files()
+    closest = find_closest_locale(locale, sorted(files))
+    if not closest:
+        return _NO_LABELS
+    catalog = read_po(files[closest].read_bytes(), f"built-in labels of {closest}", UI, locale)
+    return add_released_wordings(migrate_ui_strings(catalog))
+
+
+def list_label_files() -> dict[str, Path]:
+    """Return the catalog of each language that has only a built-in interface, by locale."""
+    return {file.stem: file for file in sorted(bundled_path("locales", "built-in", "interface").glob("*.po"))}

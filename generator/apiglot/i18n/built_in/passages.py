@@ -1,0 +1,117 @@
+"""Find a known translation of a text that was trimmed, joined with others, or changed only in form.
+
+controller-gen wraps a comment differently, leaves out the blank line between its paragraphs, and with `maxDescLen`
+drops its last sentences. A new release of an API often changes only the case of a word. None of these changes what the
+remaining sentences say. Any other difference is no match.
+"""
+
+from __future__ import annotations
+
+import hashlib
+import re
+import string
+from collections.abc import Callable, Sequence
+
+from apiglot.i18n.merging.cosmetic import carry_translation, changes_literal
+from apiglot.record import Record
+from apiglot.text.inline import MASK
+from apiglot.text.literals import find_literals, mask_literals
+
+_BREAK = re.compile(rf"""(?<=[.!?:])\s+|(?<=[.!?]["')])\s+|{MASK}[^\s{MASK}]*\s+""")
+"""Where a paragraph may have ended: after a stop, or after a masked URL."""
+_MAX_BREAKS = 64
+"""No Kubernetes comment has this many sentences; the limit keeps the search linear in the size of a text."""
+_QUOTED_NAME = re.compile(r"`(\w+)`(?= )")
+_FINAL_STOP = re.compile(r"(?<![\s.,;:])[.,;:]\Z")
+_LETTER = re.compile(r"[A-Za-z]")
+_CASE_OF_LETTER = bytes.maketrans(string.ascii_letters.encode(), b"a" * 26 + b"A" * 26)
+_NOT_LETTERS = bytes(set(range(256)) - set(string.ascii_letters.encode()))
+
+
+class Match(Record, frozen=True, kw_only=True, gc=False):
+    """The translation of a passage, or of some of its sentences."""
+
+    text: str
+    is_whole: bool
+    case: str
+    """The result of `describe_case` for the English that was translated."""
+
+
+Finder = Callable[[str], Sequence[Match] | None]
+"""Returns the translations that are stored under a digest."""
+
+
+def digest_text(english: str) -> str:
+    """Return the key of an English text.
+
+    Letter case, white space, final punctuation and backticks around the first word do not count.
+    """
+    return hashlib.sha256(_normalize(english).encode(errors="surrogatepass").lower()).hexdigest()[:16]
+
+
+def describe_case(english: str) -> str:
+    """Return "A" for each capital of a text and "a" for each small letter, which is what its digest leaves out."""
+    return english.encode(errors="surrogatepass").translate(_CASE_OF_LETTER, _NOT_LETTERS).decode()
+
+
+def _normalize(english: str) -> str:
+    text = " ".join(english.split())
+    if name := _QUOTED_NAME.match(text):
+        text = name[1] + text[name.end() :]
+    return _FINAL_STOP.sub("", text) if text.endswith((".", ",", ";", ":")) else text
+
+
+def find_match(english: str, find: Finder) -> Match | None:
+    """Return the stored translation of a text, with the names that it copies spelled as in that text.
+
+    The same spelling is preferred to another, and a whole passage to the start of a longer one.
+    """
+    matches = find(digest_text(english))
+    if not matches:
+        return None
+    case = describe_case(english)
+    for match in sorted(matches, key=lambda match: (match.case != case, not match.is_whole)):
+        text = match.text if match.case == case else _respell_match(match, english)
+        if text is not None:
+            return Match(text=text, is_whole=match.is_whole, case=case)
+    return None
+
+
+def _respell_match(match: Match, english: str) -> str | None:
+    """Adapt a translation to another letter case of its English. Return None if that could change a value."""
+    cases = iter(match.case)
+    original = _LETTER.sub(lambda letter: letter[0].upper() if next(cases, "") == "A" else letter[0].lower(), english)
+    original, changed = _normalize(original), _normalize(english)
+    if changes_literal(original, changed):
+        return None
+    return carry_translation(match.text, original, changed)
+
+
+def find_translation(english: str, find: Finder) -> str:
+    """Return the translation of a text that consists of known passages; empty if any part of it is unknown.
+
+    Args:
+        english: One passage, or several that were joined. The last one may lack its final sentences.
+        find: Looks up a digest.
+    """
+    translated = []
+    rest = english
+    while (last := find_match(rest, find)) is None:
+        first, rest = _split_first_passage(rest, find)
+        if not first:
+            return ""
+        translated.append(first)
+    return " ".join((*translated, last.text))
+
+
+def _split_first_passage(english: str, find: Finder) -> tuple[str, str]:
+    """Return the translation of the longest whole passage that starts a text, and the English that follows it."""
+    masked = mask_literals(english, find_literals(english, ("url", "uri")))
+    ends = [found.end() for found in _BREAK.finditer(masked)]
+    if len(ends) > _MAX_BREAKS:
+        return "", english
+    for end in reversed(ends):
+        match = find_match(english[:end], find)
+        if match is not None and match.is_whole:
+            return match.text, english[end:]
+    return "", english

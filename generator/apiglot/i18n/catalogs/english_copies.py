@@ -1,0 +1,108 @@
+"""Recognize translations that only repeat their source text, as a platform writes them for untranslated messages.
+
+Such prose counts as untranslated unless a person marks it as intended. Names and commands are the same in every
+language, and so is English text in a variant of English.
+"""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Callable, Iterable
+from fnmatch import fnmatchcase
+
+from msgspec.structs import replace
+
+from apiglot.config import ENGLISH, Ignore, language_of
+from apiglot.i18n.built_in.labels import load_built_in_labels
+from apiglot.i18n.extraction.texts import ARCHIVE, UI
+from apiglot.i18n.languages.locale_matching import uses_latin_script
+from apiglot.i18n.languages.prose import is_prose, is_prose_of, list_plain_words
+from apiglot.i18n.po.entries import Catalog, Entry, MessageKey
+from apiglot.i18n.po.formats import read_format
+
+_CHECK_NAMES = ("text-untranslated", "english-left")
+"""The name and the id of the check whose dismissal marks a copy as intended."""
+_INTENDED = f"apiglot-ignore: {_CHECK_NAMES[0]}"
+_INTENDED_COMMENT = re.compile(
+    rf"^[ \t]*apiglot-ignore\b.*\b(?:{'|'.join(_CHECK_NAMES)})\b", re.MULTILINE | re.IGNORECASE
+)
+_INTENDED_FLAGS = frozenset(f"ignore-{name}" for name in (*_CHECK_NAMES, "same"))
+"""`ignore-same` is Weblate's flag for the same purpose."""
+_FIRST_FORMAT_WITH_MARKS = 5
+_FILLED_FILE = 5
+"""A file with this many copied sentences was filled by a tool."""
+
+
+def clear_english_copies(catalog: Catalog) -> Catalog:
+    """Return a catalog in which unmarked copies of English prose and of translatable labels are untranslated."""
+    copies = [entry for entry in catalog.entries if _is_unmarked_copy(entry)]
+    if not copies or language_of(catalog.locale) == ENGLISH:
+        return catalog
+    prose = {entry.key for entry in copies if is_prose(entry.msgid, catalog.locale)}
+    labels = {entry.key for entry in copies if catalog.domain == UI and _is_translatable(entry, catalog.locale)}
+    # Before there were marks, a person kept a label in English by copying it.
+    keeps_labels = (read_format(catalog) or 0) < _FIRST_FORMAT_WITH_MARKS and len(prose) < _FILLED_FILE
+
+    def clear(entry: Entry) -> Entry:
+        if entry.key in labels and keeps_labels:
+            return entry.with_notes(_INTENDED)
+        return _clear_copy(entry) if entry.key in prose or entry.key in labels else entry
+
+    return catalog.mapped(clear)
+
+
+def settle_copies(
+    catalog: Catalog,
+    ignores: Iterable[Ignore],
+    find_paths: Callable[[MessageKey], Iterable[str]],
+    find_built_in: Callable[[MessageKey], str],
+    find_language: Callable[[str], str] = lambda _: ENGLISH,
+) -> Catalog:
+    """Finish the work of `clear_english_copies` with what only a project knows.
+
+    Args:
+        catalog: One of the project's PO files.
+        ignores: The entries of `checks.ignore`, which can mark copies as intended.
+        find_paths: Returns the paths of a message, for those entries.
+        find_built_in: Returns a message's built-in translation. If it differs from the English, that is no name.
+        find_language: Returns the source locale of a msgid.
+    """
+    patterns = [ignore.path for ignore in ignores if ignore.id in _CHECK_NAMES and ignore.reason.strip()]
+
+    def is_intended(entry: Entry) -> bool:
+        places = (catalog.where, *entry.references, *find_paths(entry.key)) if patterns else ()
+        return any(fnmatchcase(place, pattern) for place in places for pattern in patterns)
+
+    def settle(entry: Entry) -> Entry:
+        if entry.repeats_english:
+            return entry.with_english() if is_intended(entry) else entry
+        if catalog.domain in {UI, ARCHIVE} or not _is_unmarked_copy(entry):
+            return entry
+        written_in = find_language(entry.msgid)
+        if language_of(written_in) == ENGLISH:
+            is_translatable = find_built_in(entry.key) not in {"", entry.msgid}
+        else:
+            is_translatable = is_prose_of(entry.msgid, written_in, catalog.locale)
+        return _clear_copy(entry) if is_translatable and not is_intended(entry) else entry
+
+    has_copies = any(entry.repeats_english or entry.has_english for entry in catalog.entries)
+    return catalog.mapped(settle) if has_copies else catalog
+
+
+def _is_unmarked_copy(entry: Entry) -> bool:
+    """Return whether an entry would be published with its msgid as the translation, and nobody said so."""
+    if not (entry.translated and entry.has_english):
+        return False
+    return _INTENDED_FLAGS.isdisjoint(entry.flags) and not _INTENDED_COMMENT.search(entry.notes)
+
+
+def _clear_copy(entry: Entry) -> Entry:
+    return replace(entry.without_text(), repeats_english=True)
+
+
+def _is_translatable(label: Entry, locale: str) -> bool:
+    """Return whether a label has another text in a language, going by the built-in one or else by the script."""
+    built_in = load_built_in_labels(locale).by_key.get(label.key)
+    if built_in is not None and built_in.translated:
+        return not built_in.has_english
+    return bool(list_plain_words(label.msgid)) and not uses_latin_script(locale)

@@ -1,0 +1,188 @@
+"""The locales folder: its layout, and reading its catalogs and glossaries.
+
+Reading continues after an error, so that one run reports every unreadable file.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Iterator
+from pathlib import Path as FilePath
+
+from apiglot.config import ENGLISH
+from apiglot.errors import CatalogError
+from apiglot.files.plan import is_leftover
+from apiglot.i18n.catalogs.copies import find_copies
+from apiglot.i18n.catalogs.own_catalogs import CatalogFile, FindKeys, select_own_files
+from apiglot.i18n.extraction.messages import FLAG, Message
+from apiglot.i18n.extraction.texts import ARCHIVE
+from apiglot.i18n.glossary.terms import Glossary, parse_glossary
+from apiglot.i18n.po.entries import Header
+from apiglot.i18n.po.files import Catalog, Entry
+from apiglot.i18n.po.headers import make_header, merge_header
+from apiglot.i18n.po.stored_entries import interpret_entries
+from apiglot.record import Record
+
+PLACEHOLDER_FLAG = r'placeholders:r"\{[a-z_]+"'
+"""Makes Weblate check placeholders. Its `python-brace-format` would reject `{kind:gen}` and `{kind|이가}`."""
+
+
+def message_flags(message: Message) -> tuple[str, ...]:
+    """Return the flags that Apiglot writes for a message."""
+    needs_flag = FLAG in message.flags and PLACEHOLDER_FLAG not in message.flags
+    return (*message.flags, PLACEHOLDER_FLAG) if needs_flag else message.flags
+
+
+class Catalogs(Record, frozen=True, kw_only=True):
+    """The content of a locales folder, sorted by file."""
+
+    pots: tuple[Catalog, ...] = ()
+    catalogs: tuple[Catalog, ...] = ()
+    """The POs of all locales, archives included."""
+    glossaries: tuple[tuple[str, Glossary], ...] = ()
+    """(locale, glossary) of each locale that has one."""
+    errors: tuple[CatalogError, ...] = ()
+    """The unreadable files. Nothing may be written while there is one."""
+    contents: tuple[tuple[str, bytes], ...] = ()
+    """The path and bytes of each POT and PO file, as they were parsed."""
+    foreign: tuple[str, ...] = ()
+    """The POT and PO files of another program. They are in none of the other attributes."""
+    copies: tuple[Catalog, ...] = ()
+    """The readable copies that people made of PO files. They are in none of the other attributes."""
+
+    def of(self, locale: str) -> tuple[Catalog, ...]:
+        """Return the PO files of one locale."""
+        return tuple(found for found in self.catalogs if found.locale == locale)
+
+    def glossary(self, locale: str) -> Glossary:
+        """Return the glossary of a locale; an empty one if there is none."""
+        return dict(self.glossaries).get(locale, Glossary())
+
+    def readable(self) -> Catalogs:
+        """Return these catalogs if every file could be read.
+
+        Raises:
+            CatalogError: Describes the first unreadable file and names the others.
+        """
+        if self.errors:
+            first, others = self.errors[0], len(self.errors) - 1
+            if not others:
+                raise first
+            where = first.where.rpartition(":")[0] if first.lineno else first.where
+            message = f"{first.message} (and {others} more: {', '.join(error.where for error in self.errors[1:])})"
+            raise CatalogError(message, where=where, lineno=first.lineno)
+        return self
+
+
+def read_catalogs(project: FilePath, layout: Layout, domain: str = "*", find_keys: FindKeys = lambda _: ()) -> Catalogs:
+    """Read the glossaries, and Apiglot's catalogs of one or all domains, for the locales of a layout.
+
+    `find_keys` helps to recognize a PO file that is not signed and has no POT file.
+    """
+    pots = _list_files(project / layout.folder, f"{domain}.pot")
+    files = [_open_catalog(file, layout.pot_path(file.stem), "") for file in pots]
+    for locale in layout.locales:
+        translations = _list_files((project / layout.po_path(locale, ARCHIVE)).parent, f"{domain}.po")
+        files += [_open_catalog(file, layout.po_path(locale, file.stem), locale) for file in translations]
+    recognized = select_own_files(files, find_keys)
+    copies = find_copies(recognized, find_keys)
+    own = [file for file in recognized if file not in copies]
+    readable = [file.parsed for file in own if isinstance(file.parsed, Catalog)]
+
+    errors = [file.parsed for file in own if isinstance(file.parsed, CatalogError)]
+    glossaries = []
+    for locale in layout.locales:
+        where = layout.glossary_path(locale)
+        glossaries += [(locale, found) for found in _read_glossary(project / where, where, errors)]
+    return Catalogs(
+        pots=tuple(catalog for catalog in readable if not catalog.locale),
+        catalogs=tuple(interpret_entries(catalog) for catalog in readable if catalog.locale),
+        glossaries=tuple(glossaries),
+        errors=tuple(errors),
+        contents=tuple((file.where, file.content) for file in own if isinstance(file.content, bytes)),
+        foreign=tuple(file.where for file in files if file not in recognized),
+        copies=tuple(file.parsed for file in copies if file.locale and isinstance(file.parsed, Catalog)),
+    )
+
+
+def _list_files(folder: FilePath, pattern: str) -> list[FilePath]:
+    """Return the matching files of a folder, which need not exist."""
+    try:
+        return sorted(path for path in folder.iterdir() if path.match(pattern) and not is_leftover(path.name))
+    except (FileNotFoundError, NotADirectoryError):
+        return []
+
+
+def _open_catalog(file: FilePath, where: str, locale: str) -> CatalogFile:
+    try:
+        return CatalogFile(where, locale, file.read_bytes())
+    except OSError as error:
+        return CatalogFile(where, locale, error)
+
+
+def _read_glossary(file: FilePath, where: str, errors: list[CatalogError]) -> Iterator[Glossary]:
+    if not file.is_file():
+        return
+    try:
+        yield parse_glossary(file.read_bytes(), where)
+    except CatalogError as error:
+        errors.append(error)
+    except OSError as error:
+        errors.append(CatalogError(f"cannot be read: {error.strerror}; fix that and run again", where=where))
+
+
+class Layout(Record, frozen=True, kw_only=True):
+    """The paths and headers of a project's catalogs."""
+
+    locales: tuple[str, ...]
+    """Those that have catalogs, in the order of apiglot.yml."""
+    folder: str = "locales"
+    """POSIX, relative to the project."""
+    title: str = ""
+    """Project-Id-Version of a new header."""
+    source: str = ENGLISH
+    """The project's source locale, which the headers record."""
+
+    def pot_path(self, domain: str) -> str:
+        """`locales/storage.pot`."""
+        return f"{self.folder}/{domain}.pot"
+
+    def po_path(self, locale: str, domain: str) -> str:
+        """`locales/uk/LC_MESSAGES/storage.po`."""
+        return f"{self.folder}/{locale}/LC_MESSAGES/{domain}.po"
+
+    def glossary_path(self, locale: str) -> str:
+        """`locales/uk/glossary.csv`."""
+        return f"{self.folder}/{locale}/glossary.csv"
+
+    def pot(self, domain: str, messages: Iterable[Message], fields: Header = ()) -> Catalog:
+        """Build the POT file of a domain, which lists every path of each message. `fields` extend its header."""
+        entries = tuple(
+            Entry(
+                msgid=message.msgid,
+                msgctxt=message.msgctxt,
+                msgid_plural=message.msgid_plural,
+                plurals=("",) if message.msgid_plural else (),
+                flags=message_flags(message),
+                comment=message.comment,
+                references=message.references,
+            )
+            for message in messages
+        )
+        where = self.pot_path(domain)
+        header = (*make_header(self.title, source=self.source), *fields)
+        return Catalog(domain=domain, where=where, header=header, entries=entries)
+
+    def po(self, locale: str, domain: str, entries: Iterable[Entry], existing: Catalog | None = None) -> Catalog:
+        """Build a PO file, keeping the header of the existing one."""
+        if existing:
+            header = merge_header(existing, self.title, self.source)
+        else:
+            header = make_header(self.title, locale, self.source)
+        return Catalog(
+            domain=domain,
+            locale=locale,
+            where=self.po_path(locale, domain),
+            header=header,
+            notes=existing.notes if existing else "",
+            entries=tuple(entries),
+        )

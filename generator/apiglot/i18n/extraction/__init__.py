@@ -1,0 +1,1 @@
+"""Find the messages to translate."""

@@ -1,0 +1,141 @@
+"""The msgctxt of the places that are translated apart from others with the same text.
+
+People list such places in the `message_contexts` setting. `harvest` lists those that it finds in a file of its own,
+since there can be thousands. An entry of that file names its text, so it follows a paragraph that moves, and is
+skipped once it matches nothing.
+"""
+
+from __future__ import annotations
+
+from collections import Counter
+from collections.abc import Iterable, Mapping, Sequence
+from types import MappingProxyType
+from typing import NamedTuple
+
+import msgspec
+
+from apiglot.errors import ModelError
+from apiglot.i18n.extraction.texts import Path
+from apiglot.i18n.merging.cosmetic import normalize_wording
+from apiglot.model.comments import copy_comments
+from apiglot.model.files import read_format
+from apiglot.model.yaml_reader import parse_yaml
+from apiglot.model.yaml_records import parse_record
+from apiglot.model.yaml_writer import dump_data
+from apiglot.record import Record
+
+FORMAT = 1
+HARVESTED = "as in "
+"""The start of a msgctxt that `harvest` chose. The name of one of its places follows."""
+_HEADER = (
+    "# The places that `apiglot harvest` found translated differently from others with the same text.\n"
+    "# To let a place share the translation of the others again, remove its path and run `apiglot update`.\n"
+)
+
+Splits = Mapping[str, str]
+"""The `message_contexts` setting: the msgctxt of a block, or of a whole description, by its path."""
+
+
+def find_context(splits: Splits, path: Path) -> str:
+    """Return the configured msgctxt of a block. A rule for the block overrides one for the whole description."""
+    reference = str(path) if splits else ""
+    return splits.get(reference) or splits.get(reference.rpartition(":")[0], "")
+
+
+class Spot(NamedTuple):
+    """One block of a description. Its identity survives other blocks coming and going, and cosmetic changes."""
+
+    place: str
+    """The path of the description. `#2` follows for the second block with the same text."""
+    wording: str
+    """The msgid, without what a cosmetic change alters."""
+
+
+def list_spots(path: Path, msgids: Sequence[str]) -> list[Spot]:
+    """Return the spot of each block of the description at a path."""
+    place = str(path.at(1)).rpartition(":")[0]
+    counts: Counter[str] = Counter()
+    spots = []
+    for wording in map(normalize_wording, msgids):
+        counts[wording] += 1
+        spots.append(Spot(f"{place}#{counts[wording]}" if counts[wording] > 1 else place, wording))
+    return spots
+
+
+class HarvestedContext(Record, frozen=True, kw_only=True):
+    """The places that share one translation of a text."""
+
+    text: str
+    context: str
+    paths: tuple[str, ...] = ()
+
+
+class _File(Record, frozen=True, kw_only=True):
+    format: int
+    contexts: tuple[HarvestedContext, ...] = ()
+
+
+class Contexts:
+    """All message contexts of a project. The setting overrides the harvested ones."""
+
+    def __init__(self, splits: Splits = MappingProxyType({}), harvested: Iterable[HarvestedContext] = ()) -> None:
+        self.splits = splits
+        self.harvested = tuple(harvested)
+        self._by_spot: dict[Spot, HarvestedContext] = {}
+        for entry in self.harvested:
+            wording = normalize_wording(entry.text)
+            self._by_spot.update((Spot(path, wording), entry) for path in entry.paths)
+        self._wordings = {spot.wording for spot in self._by_spot}
+
+    def __bool__(self) -> bool:
+        return bool(self.splits or self._by_spot)
+
+    def has_harvested(self, msgids: Iterable[str]) -> bool:
+        """Return whether any of some texts has a harvested context at some place."""
+        return bool(self._wordings) and not self._wordings.isdisjoint(map(normalize_wording, msgids))
+
+    def list_harvested(self, paths: Iterable[Path], msgids: Sequence[str]) -> tuple[str, ...]:
+        """Return the harvested msgctxt of each block of a description, from the first of its paths that has one."""
+        contexts = [""] * len(msgids)
+        for path in paths if self.has_harvested(msgids) else ():
+            for index, spot in enumerate(list_spots(path, msgids)):
+                if not contexts[index] and spot in self._by_spot:
+                    contexts[index] = self._by_spot[spot].context
+        return tuple(contexts)
+
+    def list_for(self, path: Path, msgids: Sequence[str], use: Path | None = None) -> tuple[str, ...]:
+        """Return the msgctxt of each block of a description. `use` is a parameter's path in one operation."""
+        harvested = self.list_harvested([use, path] if use else [path], msgids)
+        return tuple(find_context(self.splits, path.at(number)) or each for number, each in enumerate(harvested, 1))
+
+    def reassign(self, changes: Mapping[Spot, tuple[str, str]]) -> Contexts:
+        """Return a copy in which some spots have another msgctxt, given with their msgid. An empty one is removed."""
+        keys = {spot: (entry.context, entry.text) for spot, entry in self._by_spot.items()} | dict(changes)
+        paths: dict[tuple[str, str], list[str]] = {}
+        for spot, (context, text) in sorted(keys.items()):
+            if context:
+                paths.setdefault((text, context), []).append(spot.place)
+        entries = (
+            HarvestedContext(text=text, context=context, paths=tuple(places))
+            for (text, context), places in sorted(paths.items())
+        )
+        return Contexts(self.splits, entries)
+
+
+def parse_harvested_contexts(text: str, where: str) -> tuple[HarvestedContext, ...]:
+    """Parse the file of harvested contexts, which can be empty.
+
+    Raises:
+        ModelError: It is invalid, or has a newer format.
+    """
+    if parse_yaml(text, where=where) is None:
+        return ()
+    if (read_format(text, where) or 0) > FORMAT:
+        raise ModelError("was written by a newer release; upgrade Apiglot", where=where)
+    return parse_record(text, _File, where=where).contexts
+
+
+def format_harvested_contexts(contexts: Contexts, old: str) -> str:
+    """Return the text of that file, with the comments of its old text."""
+    text = dump_data(msgspec.to_builtins(_File(format=FORMAT, contexts=contexts.harvested)))
+    return copy_comments(old, text) if old.strip() else _HEADER + text

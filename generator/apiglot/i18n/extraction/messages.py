@@ -1,0 +1,466 @@
+"""Extract messages from the API, the templates and the Python modules.
+
+Identical texts share one message, unless a place has its own msgctxt (contexts.py). Texts that differ only in a
+name share a message with a placeholder (PATTERNS; `a {kind}` also matches `an {kind}`). grammar.py fills placeholders,
+because gettext's formatting would read any % in a description as a directive.
+"""
+
+from __future__ import annotations
+
+import io
+import re
+from collections.abc import Iterable, Iterator, Mapping, Sequence
+from functools import cache, lru_cache
+from typing import Any
+
+from jinja2 import TemplateError, TemplateSyntaxError
+from msgspec.structs import replace
+
+from apiglot.errors import RenderError
+from apiglot.i18n.extraction.contexts import HARVESTED, Contexts, Splits
+from apiglot.i18n.extraction.texts import UI, Described, Path, TextPlace, iter_descriptions, iter_parameter_uses
+from apiglot.i18n.languages.grammar import PLACEHOLDER
+from apiglot.i18n.po.entries import CONTINUES_VALUE, SEVERAL_ENTRIES
+from apiglot.i18n.po.files import MessageKey
+from apiglot.model.api import Api
+from apiglot.record import Record
+from apiglot.text.blocks import iter_translatable
+from apiglot.text.contexts import add_contexts, read_contexts
+from apiglot.text.description import parse_description
+from apiglot.text.inline import rewrite_urls
+from apiglot.text.link_titles import LinkTitle, iter_link_titles
+
+OPTIONAL = "Optional: it only repeats a name."
+"""The hint of a message that `is_optional`. A POT file records that fact in no other way."""
+ALSO_IN_API = "Also a text of the API: "
+"""Starts the hint of a UI string that stands for such a text too. The text's own comment follows."""
+
+
+class Message(Record, frozen=True, kw_only=True):
+    """One text to translate. msgid and msgctxt are unique over all domains."""
+
+    msgid: str
+    """A block's text with inline code in backticks, nothing escaped; or a row of PATTERNS."""
+    msgid_plural: str = ""
+    """The English plural of a UI string that depends on a number."""
+    msgctxt: str = ""
+    domain: str
+    comment: str = ""
+    """One line for the translator: `storage/v1 CSIDriverSpec.attachRequired (boolean), paragraph 2`.
+
+    A hint may follow on a second line.
+    """
+    paths: tuple[Path, ...] = ()
+    """Every path that has this text, in model order; the first one defines the message."""
+    file: str = ""
+    """The model file that defines it, or the template: POSIX, relative to the project."""
+    flags: tuple[str, ...] = ()
+    locales: tuple[str, ...] | None = None
+    """The locales that need to translate it; None for all."""
+    is_optional: bool = False
+    """Whether it only repeats a name wherever it occurs. Only the locales that already have a text for it list it."""
+
+    @property
+    def key(self) -> MessageKey:
+        """The identity of the message across all domains."""
+        return (self.msgctxt, self.msgid)
+
+    @property
+    def references(self) -> tuple[str, ...]:
+        """The paths, as POT references."""
+        return tuple(map(str, self.paths))
+
+    def concerns(self, locale: str) -> bool:
+        """Return whether the message belongs in the catalogs of a locale."""
+        return self.locales is None or locale in self.locales
+
+
+def extract_api_messages(api: Api, contexts: Contexts | None = None) -> tuple[Message, ...]:
+    """Return each distinct text of the API in page order: types, then parameters, then operations."""
+    return extract_messages(iter_placed_descriptions(api, contexts) if contexts else iter_descriptions(api))
+
+
+def iter_placed_descriptions(api: Api, contexts: Contexts, *, every_use: bool = False) -> Iterator[Described]:
+    """Yield the texts of an API with their contexts.
+
+    A parameter's text has the path of its use in a REST operation if it has a context there, or with `every_use`.
+    """
+    uses: dict[Path, list[tuple[Described, Path]]] = {}
+    for described, use in iter_parameter_uses(api) if every_use or contexts.harvested else ():
+        uses.setdefault(described.path, []).append((described, use))
+
+    for described in iter_descriptions(api):
+        path, msgids = described.path, list_msgids(described.text)
+        own = [each for each in uses.get(path, ()) if every_use or any(contexts.list_harvested(each[1:], msgids))]
+        if not own or len(own) < len(uses[path]):
+            yield described._replace(text=add_contexts(described.text, contexts.list_for(path, msgids)))
+        for used, use in own:
+            yield used._replace(text=add_contexts(used.text, contexts.list_for(path, msgids, use)), path=use)
+
+
+def list_msgids(description: str) -> list[str]:
+    """Return the msgid of each block of a description."""
+    return [find_msgid(text) for _, text in _label_blocks(description)]
+
+
+def find_msgid(text: str) -> str:
+    """Return the msgid of a block: its text, or the pattern that it matches."""
+    match = match_pattern(text)
+    return match[0] if match else text
+
+
+def extract_messages(descriptions: Iterable[Described]) -> tuple[Message, ...]:
+    """Return a message for each distinct block of some descriptions, in their order."""
+    found: dict[MessageKey, list[Described]] = {}
+    for described in descriptions:
+        contexts = read_contexts(described.text)
+        for index, text in enumerate(_iter_blocks(described)):
+            found.setdefault((contexts[index] if contexts else "", find_msgid(text.text)), []).append(text)
+    return tuple(_make_api_message(key, texts) for key, texts in found.items())
+
+
+def explain_harvested_contexts(messages: Sequence[Message]) -> tuple[Message, ...]:
+    """Return the messages, with a hint on those whose text `harvest` has given several entries."""
+    divided = {message.msgid for message in messages if message.msgctxt.startswith(HARVESTED)}
+    explained = []
+    for message in messages:
+        # A message that was read back from a POT file has the hint already.
+        comment = message.comment.removesuffix(f"\n{SEVERAL_ENTRIES}")
+        explained.append(
+            replace(message, comment=f"{comment}\n{SEVERAL_ENTRIES}") if message.msgid in divided else message
+        )
+    return tuple(explained)
+
+
+def _make_api_message(key: MessageKey, texts: list[Described]) -> Message:
+    context, msgid = key
+    first = texts[0]
+    is_pattern = match_pattern(first.text) is not None
+    comment = explain_placeholders(msgid) if is_pattern else first.label
+    is_optional = all(text.is_name for text in texts)
+    return Message(
+        msgid=msgid,
+        msgctxt=context,
+        domain=TextPlace.shared_domain({text.place for text in texts}),
+        comment=f"{comment}\n{OPTIONAL}" if is_optional else comment,
+        paths=tuple(dict.fromkeys(text.path for text in texts)),
+        file=first.place.file,
+        flags=(FLAG,) if is_pattern else (),
+        is_optional=is_optional,
+    )
+
+
+def _iter_blocks(described: Described) -> Iterator[Described]:
+    """Yield each block of a description with its own path and label."""
+    labelled = _label_blocks(described.text)
+    for number, (name, text) in enumerate(labelled, 1):
+        label = f"{described.label}, {name}" if len(labelled) > 1 else described.label
+        if name.startswith("value ") and text[0].islower():
+            label += f"\n{CONTINUES_VALUE}"
+        yield described._replace(text=text, path=described.path.at(number), label=label)
+
+
+@lru_cache(maxsize=65536, typed=True)
+def _label_blocks(description: str) -> tuple[tuple[str, str], ...]:
+    counts: dict[str, int] = {}
+    found = []
+    for noun, node in iter_translatable(parse_description(description).blocks):
+        counts[noun] = counts.get(noun, 0) + 1
+        found.append((noun if noun.startswith("value ") else f"{noun} {counts[noun]}", node.text))
+    return tuple(found)
+
+
+def unused_splits(api: Api, splits: Splits) -> tuple[str, ...]:
+    """Return the sorted paths in `message_contexts` that match no text."""
+    blocks: set[str] = set()
+    for described in iter_descriptions(api) if splits else ():
+        blocks.update(str(text.path) for text in _iter_blocks(described))
+    return tuple(sorted(splits.keys() - blocks - {block.rpartition(":")[0] for block in blocks}))
+
+
+FLAG = "apiglot-format"
+"""The flag of a message whose braces are placeholders; elsewhere braces are text."""
+
+_DEPRECATED_WATCH = "deprecated: use the 'watch' parameter with a list operation instead."
+
+PATTERNS = (
+    # Our own wordings.
+    "A list of {kind} objects.",
+    "A {kind} describes a condition of a {item}.",
+    "Create a {kind}.",
+    "Delete a collection of {kind} objects.",
+    "Delete a {kind}.",
+    "List or watch {kind} objects.",
+    "Read a {kind}.",
+    "Read the status of a {kind}.",
+    "Replace a {kind}.",
+    "Replace the status of a {kind}.",
+    "The name of the {kind}.",
+    "The specification of a {kind}.",
+    "The status of a {kind}.",
+    "The {kind} objects in the list.",
+    "Update parts of a {kind}.",
+    "Update parts of the status of a {kind}.",
+    "Watch the changes to a {kind}.",
+    "Watch the individual changes to a list of {kind} objects.",
+    # Operations, as Kubernetes and the generators of custom resources word them.
+    "connect {method} requests to attach of {kind}",
+    "connect {method} requests to exec of {kind}",
+    "connect {method} requests to portforward of {kind}",
+    "connect {method} requests to proxy of {kind}",
+    "create a {kind}",
+    "create {subresource} of a {kind}",
+    "delete a {kind}",
+    "delete collection of {kind}",
+    "list objects of kind {kind}",
+    "list or watch objects of kind {kind}",
+    "partially update the specified {kind}",
+    "partially update {subresource} of the specified {kind}",
+    "read the specified {kind}",
+    "read {subresource} of the specified {kind}",
+    "replace the specified {kind}",
+    "replace {subresource} of the specified {kind}",
+    "watch changes to an object of kind {kind}.",
+    "watch changes to an object of kind {kind}. "
+    + _DEPRECATED_WATCH[:-1]
+    + ", filtered to a single item with the 'fieldSelector' parameter.",
+    "watch individual changes to a list of {kind}.",
+    "watch individual changes to a list of {kind}. " + _DEPRECATED_WATCH,
+    "name of the {kind}",
+    # Lists. A plural is recognised where the name of the list states its singular.
+    "Items is the list of {kind} objects.",
+    "Items is the list of {kind}",
+    "List of {kind}.",
+    "items is a collection of {kind} objects",
+    "items is a list of {kind} objects.",
+    "items is the list of {kind} objects.",
+    "items is the list of {kind}",
+    "{kind} contains a list of {item} resources.",
+    "{kind} is a collection of {item} objects",
+    "{kind} is a collection of {item} objects.",
+    "{kind} is a collection of {item} resources",
+    "{kind} is a collection of {item}s",
+    "{kind} is a collection of {item}s.",
+    "{kind} is a list of {item} items.",
+    "{kind} is a list of {item} objects.",
+    "{kind} is a list of {item} resources.",
+    "{kind} is a list of {item}",
+    "{kind} is a list of {item}.",
+    "{kind} is a list of {item}s.",
+    "{kind} is a resource containing a list of {item} objects.",
+    # Specifications and states.
+    "Specification of the desired behavior of the {kind}.",
+    "Most recently observed status of the {kind}.",
+    "spec defines the desired behavior of the {kind}.",
+    "spec is the desired state of the {kind}.",
+    "{kind} defines the desired state of a {item}.",
+    "{kind} is the current state of a {item}.",
+    "{kind} is the specification of a {item}.",
+    "{kind} represents the current state of a {item}.",
+    "{kind} describes the state of a {item} at a certain point.",
+)
+"""Every msgid with a placeholder, in the order in which they are tried."""
+
+_NAMES: Mapping[str, str] = {
+    # A kind opens with a capital and has a lower-case letter: "create a PATCH" names no kind.
+    "kind": r"(?P<kind>[A-Z][A-Za-z0-9]*?[a-z][A-Za-z0-9]*?)",
+    "item": r"(?P<item>[A-Z][A-Za-z0-9]*?[a-z][A-Za-z0-9]*?)",
+    "method": r"(?P<method>DELETE|GET|HEAD|OPTIONS|PATCH|POST|PUT)",
+    "subresource": r"(?P<subresource>[a-z]+)",
+}
+_EXPLAINED = {
+    "kind": "the name of a type, such as Pod",
+    "item": "the name of a type, such as Pod",
+    "method": "an HTTP method, such as GET",
+    "subresource": "the name of a subresource, such as status",
+}
+_SUFFIXES = ("List", "Spec", "Status", "Condition")
+_PLACEHOLDER = re.compile(r"\\\{([a-z]+)\\\}")
+
+
+def _pattern_to_regex(msgid: str) -> str:
+    escaped = re.escape(msgid).replace(r"\ ", " ")
+    escaped = re.sub(r"(?<![A-Za-z])([aA]) (?=\\\{)", r"\1n? ", escaped)
+    return _PLACEHOLDER.sub(lambda match: _NAMES[match[1]], escaped)
+
+
+@cache
+def _compile_patterns() -> tuple[tuple[str, re.Pattern[str]], ...]:
+    """Compile PATTERNS on first use; most commands never need them."""
+    return tuple((row, re.compile(_pattern_to_regex(row))) for row in PATTERNS)
+
+
+@lru_cache(maxsize=65536)
+def match_pattern(text: str) -> tuple[str, Mapping[str, str]] | None:
+    """Return the shared msgid of a text and its placeholder values; None if no pattern matches."""
+    for row, pattern in _compile_patterns():
+        match = pattern.fullmatch(text)
+        if match and _names_agree(match.groupdict()):
+            return row, match.groupdict()
+    return None
+
+
+def _names_agree(values: Mapping[str, str]) -> bool:
+    """Return whether the names belong together: `PodList` and `Pod`, but not `ClusterList` and `Clusterclasse`."""
+    item = values.get("item")
+    return item is None or any(values["kind"] == item + suffix for suffix in _SUFFIXES)
+
+
+def map_plural_names(names: Iterable[str]) -> dict[str, str]:
+    """Map the English plurals of type names to the names, for texts such as "items is the list of StorageClasses"."""
+    known = set(names)
+    plurals = ((plural, name) for name in sorted(known) for plural in (f"{name}s", f"{name}es", f"{name[:-1]}ies"))
+    return {plural: name for plural, name in plurals if plural not in known}
+
+
+def explain_placeholders(msgid: str) -> str:
+    """Return a comment that tells the translator what the placeholders mean."""
+    names = dict.fromkeys(re.findall(r"\{([a-z]+)\}", msgid))
+    return ", ".join(f"{{{name}}} is {_EXPLAINED[name]}" for name in names)
+
+
+NamedText = tuple[str, str]
+"""(name, text) of a template or module; the name is POSIX and relative to the project."""
+
+_FORMATS = {FLAG: PLACEHOLDER, "python-format": re.compile(r"%\(\w+\)s")}
+"""The flag for each placeholder syntax; `{% trans %}` blocks yield the second."""
+_TAGS = ("Translators:",)
+_TEMPLATE_KEYWORDS: dict[str, Any] = {
+    "_": None,
+    "gettext": None,
+    "pgettext": ((1, "c"), 2),
+    "ngettext": (1, 2),
+    "npgettext": ((1, "c"), 2, 3),
+}
+_PYTHON_KEYWORDS: dict[str, Any] = {"N_": None, "NP_": ((1, "c"), 2), "NN_": (1, 2)}
+
+
+def extract_ui_messages(templates: Iterable[NamedText], modules: Iterable[NamedText] = ()) -> tuple[Message, ...]:
+    """Return each distinct UI string, ordered by file name and position.
+
+    Raises:
+        RenderError: A template has a syntax error.
+    """
+    found: dict[MessageKey, tuple[list[str], list[str]]] = {}
+    plurals: dict[MessageKey, str] = {}
+    sources = [*((name, _extract_from_template(name, text)) for name, text in templates)]
+    sources += [(name, _extract_from_module(text)) for name, text in modules]
+    for name, words in sorted(sources, key=lambda source: source[0]):
+        for key, plural, comment in words:
+            plurals[key] = plural or plurals.get(key, "")
+            files, comments = found.setdefault(key, ([], []))
+            files += [name] if name not in files else []
+            comments += [comment] if comment and comment not in comments else []
+    return tuple(_make_ui_message(key, plurals[key], files, comments) for key, (files, comments) in found.items())
+
+
+def _make_ui_message(key: MessageKey, plural: str, files: list[str], comments: list[str]) -> Message:
+    context, msgid = key
+    return Message(
+        msgid=msgid,
+        msgctxt=context,
+        msgid_plural=plural,
+        domain=UI,
+        comment=" ".join(comments),
+        paths=tuple(Path(owner=file) for file in files),
+        file=files[0],
+        flags=tuple(flag for flag, pattern in _FORMATS.items() if pattern.search(f"{msgid} {plural}")),
+    )
+
+
+# A live preview asks for the same templates after each change of a catalog.
+@lru_cache(maxsize=512)
+def _extract_from_template(name: str, text: str) -> tuple[tuple[MessageKey, str, str], ...]:
+    from jinja2.ext import babel_extract  # noqa: PLC0415 - most runs have no templates to look at
+
+    # Babel leaves out a template with a syntax error unless told otherwise.
+    options = {"silent": "false", "trimmed": "true"}
+    try:
+        return tuple(_run_babel_extractor(babel_extract, text, _TEMPLATE_KEYWORDS, options))
+    except TemplateSyntaxError as error:
+        raise RenderError(f"{error.message}; fix the template", where=f"{name}:{error.lineno}") from None
+    except TemplateError as error:
+        raise RenderError(f"{error}; fix the template", where=name) from None
+
+
+@lru_cache(maxsize=64)
+def _extract_from_module(text: str) -> tuple[tuple[MessageKey, str, str], ...]:
+    from babel.messages.extract import extract_python  # noqa: PLC0415 - see above
+
+    return tuple(_run_babel_extractor(extract_python, text, _PYTHON_KEYWORDS, {}))
+
+
+def _run_babel_extractor(
+    method: Any, text: str, keywords: dict[str, Any], options: dict[str, str]
+) -> Iterator[tuple[MessageKey, str, str]]:
+    from babel.messages.extract import extract  # noqa: PLC0415 - see above
+
+    file = io.BytesIO(text.encode())
+    found = extract(method, file, keywords, _TAGS, options, strip_comment_tags=True)
+    for _, message, comments, context in found:
+        msgid, plural = (message, "") if isinstance(message, str) else message
+        if msgid:
+            yield (context or "", msgid), plural, " ".join(" ".join(comments).split())
+
+
+def extract_group_titles(titles: Iterable[str]) -> tuple[Message, ...]:
+    """Return a message for each title of an API group. Titles are navigation labels, so their domain is `ui`."""
+    file = "apiglot.yml"
+    return tuple(
+        Message(msgid=title, domain=UI, comment="The title of an API group", paths=(Path(owner=file),), file=file)
+        for title in sorted(set(titles) - {""})
+    )
+
+
+def extract_link_titles(descriptions: Iterable[Message], url_map: Mapping[str, str]) -> tuple[Message, ...]:
+    """Return a message for each title that pages show in place of a URL. Its context is the host of that URL.
+
+    Args:
+        descriptions: The messages of the API.
+        url_map: The project's replacements for URLs.
+    """
+    titles: dict[LinkTitle, Message] = {}
+    for description in descriptions:
+        for title, url in iter_link_titles(rewrite_urls(description.msgid, url_map)):
+            if title not in titles:
+                titles[title] = Message(
+                    msgid=title.text,
+                    msgctxt=title.host,
+                    domain=UI,
+                    comment=f"The title of a link. Name the page or section that it opens: {url}",
+                    paths=(Path(owner=description.file),),
+                    file=description.file,
+                )
+    return tuple(titles[title] for title in sorted(titles))
+
+
+def combine_messages(
+    api: Iterable[Message], words: Iterable[Message], package: Iterable[Message] = ()
+) -> tuple[Message, ...]:
+    """Return a project's own UI strings, then the built-in ones, then the texts of its API.
+
+    Built-in strings concern only the locales that have no built-in translation. An API text that is also a UI string,
+    such as `Accepted`, is translated once, as the UI string, which then also concerns the locales of that text.
+    """
+    texts = {message.key: message for message in api}
+    own, shipped = ([_join_label(label, texts.get(label.key)) for label in labels] for labels in (words, package))
+    brought = {message.key for message in shipped}
+    taken = brought | {message.key for message in own}
+    return (
+        *(message for message in own if message.key not in brought),
+        *(message for message in shipped if message.locales != ()),
+        *(message for message in texts.values() if message.key not in taken),
+    )
+
+
+def _join_label(label: Message, text: Message | None) -> Message:
+    """Return a UI string as the message of an equal text. The title of a group or link is a label too, not a text."""
+    if text is None or text.domain == UI:
+        return label
+    locales = None
+    if label.locales is not None and text.locales is not None:
+        locales = tuple(dict.fromkeys((*label.locales, *text.locales)))
+    if text.is_optional:
+        return replace(label, locales=locales)
+    place = text.comment.partition("\n")[0]
+    return replace(label, locales=locales, comment=f"{label.comment}\n{ALSO_IN_API}{place}".lstrip())

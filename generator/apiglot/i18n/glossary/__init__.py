@@ -1,0 +1,1 @@
+"""A locale's glossary. terms.py has its records and parser, and spreadsheet.py reads the dialects of CSV."""

@@ -1,0 +1,101 @@
+"""The archive of a locale: everything that people wrote for messages that are no longer used.
+
+A text is filed under the English that its record names. Without a valid record it is filed as it is, under its msgid,
+so it returns in the state in which it left.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Container, Iterable
+
+from msgspec.structs import replace
+
+from apiglot.i18n.catalogs.folder import PLACEHOLDER_FLAG
+from apiglot.i18n.extraction.messages import FLAG
+from apiglot.i18n.merging.provenance import restore_original
+from apiglot.i18n.merging.supplied import clear_supplied, has_own_text
+from apiglot.i18n.po.entries import AWAITS_REVIEW, Catalog, Entry, MessageKey
+
+MANAGED_FLAGS = frozenset({FLAG, PLACEHOLDER_FLAG, AWAITS_REVIEW, "python-format"})
+"""The flags that Apiglot derives. All others belong to translators and their tools."""
+
+
+class Archive:
+    """The archived entries of one locale, by message."""
+
+    def __init__(self) -> None:
+        self._entries: dict[MessageKey, Entry] = {}
+
+    def add(self, entry: Entry) -> None:
+        """File an entry's own text and its remarks. What Apiglot supplied can be supplied again, and is left out."""
+        original = restore_original(clear_supplied(entry))
+        if not original.has_text and not original.remarks:
+            return
+        flags = tuple(flag for flag in original.flags if flag not in MANAGED_FLAGS)
+        previous = original.previous if original.fuzzy else ""
+        bare = replace(original, flags=flags, previous=previous, comment="", references=(), obsolete=False, lineno=0)
+        self._entries[bare.key] = choose_entry(bare, self._entries.get(bare.key))
+
+    def has_text(self, key: MessageKey) -> bool:
+        """Return whether the archive has a translation of a message."""
+        return key in self._entries and self._entries[key].has_text
+
+    def has_only_elsewhere(self, entry: Entry) -> bool:
+        """Return whether the archive has an entry's text, but only for other messages."""
+        keys = [key for key, archived in self._entries.items() if archived.forms == entry.forms]
+        return bool(keys) and entry.key not in keys
+
+    def take(self, key: MessageKey) -> Entry | None:
+        """Remove the entry of a message, and return it."""
+        return self._entries.pop(key, None)
+
+    def list_entries(self) -> list[Entry]:
+        """Return the entries in the order of the file."""
+        return sorted(self._entries.values(), key=lambda entry: (entry.msgid, entry.msgctxt))
+
+
+def add_to_archive(catalog: Catalog, entries: Iterable[Entry]) -> Catalog:
+    """Return an archive's catalog with more entries."""
+    archive = Archive()
+    for entry in catalog.entries:
+        archive.add(entry)
+    stored = {entry.forms for entry in catalog.entries}
+    for entry in entries:
+        if not is_redundant(entry, stored):
+            archive.add(entry)
+    awaiting = [entry for entry in catalog.entries if AWAITS_REVIEW in entry.flags]
+    return replace(catalog, entries=tuple(mark_awaiting_review(archive.list_entries(), awaiting)))
+
+
+def mark_awaiting_review(archived: Iterable[Entry], awaiting: Iterable[Entry]) -> list[Entry]:
+    """Return the archived entries, with a flag on those that have the text of an entry that awaits review."""
+    texts = {entry.forms for entry in awaiting}
+    marked = []
+    for entry in archived:
+        flags = (*entry.flags, AWAITS_REVIEW) if entry.forms in texts else entry.flags
+        marked.append(replace(entry, flags=flags))
+    return marked
+
+
+def is_redundant(entry: Entry, stored: Container[tuple[str, ...]]) -> bool:
+    """Return whether an outdated entry of unknown origin only repeats a text whose forms are `stored` elsewhere."""
+    return entry.forms in stored and not entry.remarks and restore_original(entry).state == "outdated"
+
+
+def rank_entry(entry: Entry) -> tuple[bool, ...]:
+    """Return a key that orders two entries for one message by how complete they are."""
+    return entry.has_text, has_own_text(entry), entry.translated, entry.state != "outdated"
+
+
+def choose_entry(entry: Entry, other: Entry | None) -> Entry:
+    """Return the more complete of two entries for one message, with the other's text and remarks in its notes."""
+    if other is not None and rank_entry(other) > rank_entry(entry):
+        return absorb_entry(other, entry)
+    return absorb_entry(entry, other)
+
+
+def absorb_entry(entry: Entry, other: Entry | None) -> Entry:
+    """Return an entry whose notes also have the own text and the remarks of another."""
+    if other is None or other is entry:
+        return entry
+    return entry.with_remarks(*other.remarks).with_alternatives(*clear_supplied(other).forms)

@@ -1,0 +1,104 @@
+"""Record which English the text of a fuzzy entry was written for, and who wrote it.
+
+An entry without the fuzzy flag needs no record: a person approved its text for its msgid. A fuzzy one has a line in its
+translator's comment, with checksums of the English and of the text. If the text no longer has that checksum, a person
+has edited it. An entry without a valid record is therefore a person's unreviewed work, and nothing more is assumed.
+"""
+
+from __future__ import annotations
+
+import re
+from typing import Literal, NamedTuple
+
+from msgspec.structs import replace
+
+from apiglot.i18n.merging.supplied import checksum_text, is_supplied
+from apiglot.i18n.po.entries import DOUBTFUL, OUTDATED, PROPOSED_FROM, WRITTEN_FOR, Entry
+
+Author = Literal["reviewer", "person", "model"]
+
+# The line is short, because the second half of a wrapped one would pass for a translator's comment.
+_RECORD = re.compile(rf"^{WRITTEN_FOR}(\w{{8}}); text (\w{{8}}), (.+)\.[ \t]*$", re.MULTILINE)
+_WORDING: dict[Author, str] = {"reviewer": "then reviewed", "person": "by a person", "model": "by a model"}
+_AUTHORS = {wording: author for author, wording in _WORDING.items()}
+
+
+class Provenance(NamedTuple):
+    """The recorded origin of a text that has not been edited since."""
+
+    english: str
+    """The English that it was written for; empty if the entry no longer quotes it."""
+    author: Author
+    """`reviewer` if it was a reviewed translation of that English."""
+
+
+def record_text(entry: Entry, english: str, author: Author) -> Entry:
+    """Return an entry that records its present text as an author's translation of some English."""
+    note = f"{WRITTEN_FOR}{checksum_text(english)}; text {checksum_text(*entry.forms)}, {_WORDING[author]}."
+    return entry.without_notes(WRITTEN_FOR).with_notes(note)
+
+
+def read_provenance(entry: Entry) -> Provenance | None:
+    """Return what an entry records about its text, or None if it has no record or was edited since."""
+    for english_checksum, text_checksum, wording in _RECORD.findall(entry.notes):
+        if wording in _AUTHORS and text_checksum == checksum_text(*entry.forms):
+            quoted = (text for text in (entry.previous, entry.msgid) if checksum_text(text) == english_checksum)
+            return Provenance(next(quoted, ""), _AUTHORS[wording])
+    return None
+
+
+def record_machine_draft(entry: Entry) -> Entry:
+    """Return an entry that records its text as a model's translation of its msgid."""
+    return record_text(entry, entry.msgid, "model")
+
+
+def is_unedited_machine_draft(entry: Entry) -> bool:
+    """Return whether a model wrote an entry's text, and nobody has edited or approved it since."""
+    provenance = read_provenance(entry) if entry.fuzzy else None
+    return provenance is not None and provenance.author == "model"
+
+
+def end_doubts_if_edited(entry: Entry) -> Entry:
+    """Return an entry without the doubts about a text that it no longer has.
+
+    Those precede the record. A doubt below it is a reviewer's own.
+    """
+    record = _RECORD.search(entry.notes) if entry.has_note(DOUBTFUL) else None
+    if record is None or read_provenance(entry) is not None:
+        return entry
+    above = entry.notes[: record.start()].splitlines(keepends=True)
+    kept = "".join(line for line in above if not line.startswith(DOUBTFUL))
+    return replace(entry, notes=kept + entry.notes[record.start() :])
+
+
+def mark_outdated(entry: Entry) -> Entry:
+    """Return an entry for the message that replaces it: fuzzy, and with a record of the English that it had."""
+    if entry.state == "outdated":
+        return entry.with_notes(OUTDATED)
+    outdated = replace(entry, previous=entry.msgid).as_fuzzy().with_notes(OUTDATED)
+    has_unknown_english = entry.fuzzy and entry.has_note(PROPOSED_FROM) and not entry.previous
+    if is_supplied(entry) or has_unknown_english:
+        return outdated
+    if is_unedited_machine_draft(entry):
+        return record_text(outdated, entry.msgid, "model")
+    return record_text(outdated, entry.msgid, "reviewer" if entry.translated else "person")
+
+
+def carry_record(entry: Entry, carried: Entry) -> Entry:
+    """Return `carried`, which is `entry` after a cosmetic change of its msgid or its text, with the same origin."""
+    provenance = read_provenance(entry)
+    if provenance is None or not provenance.english:
+        return carried
+    if provenance.english == entry.msgid:
+        return record_text(carried, carried.msgid, provenance.author)
+    # The respelled text of an outdated entry is no longer the one that was written for the earlier English.
+    return carried
+
+
+def restore_original(entry: Entry) -> Entry:
+    """Return an outdated entry as it was before its English changed, if its record proves that; else unchanged."""
+    provenance = read_provenance(entry) if entry.state == "outdated" else None
+    if provenance is None or not provenance.english:
+        return entry
+    original = replace(entry, msgid=provenance.english)
+    return original.as_reviewed() if provenance.author == "reviewer" else original.without_notes(OUTDATED)

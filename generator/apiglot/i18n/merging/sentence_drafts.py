@@ -1,0 +1,131 @@
+"""Start the translation of a message from the sentences that other messages have translated.
+
+A sentence can need other words in a new context, so the result is always a draft.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Container, Iterable, Sequence
+from functools import cached_property
+from typing import NamedTuple
+
+from msgspec.structs import replace
+
+from apiglot.i18n.built_in.passages import Finder, Match, describe_case, digest_text, find_match
+from apiglot.i18n.built_in.sentences import join_sentences, pair_sentences
+from apiglot.i18n.extraction.messages import FLAG
+from apiglot.i18n.extraction.texts import ARCHIVE, UI
+from apiglot.i18n.merging.supplied import checksum_text, clear_supplied, is_unedited_sentence_draft
+from apiglot.i18n.po.entries import (
+    DELETED_DRAFT,
+    INCOMPLETE,
+    KNOWN_SENTENCE,
+    SENTENCE_DRAFT,
+    Catalog,
+    Entry,
+    MessageKey,
+)
+from apiglot.text.inline import split_sentences
+
+_MIN_KNOWN_WORDS = 3
+"""An incomplete draft with fewer translated words, such as "Required.", is more work to clear than it saves."""
+
+
+class Sentence(NamedTuple):
+    """One sentence of a message."""
+
+    english: str
+    translation: str = ""
+    """Empty if the sentence is not known."""
+    is_built_in: bool = False
+
+
+class SentenceMemory:
+    """The translated sentences of one locale. The project's own take precedence over the built-in ones."""
+
+    def __init__(self, catalogs: Iterable[Catalog], find_built_in: Finder | None = None) -> None:
+        self._catalogs = sorted(catalogs, key=lambda catalog: catalog.domain == ARCHIVE)
+        self._find_built_in = find_built_in
+
+    def split(self, english: str) -> list[Sentence]:
+        """Return the sentences of a text, each with its translation if one is known."""
+        return [self._look_up(sentence) for sentence in split_sentences(english)]
+
+    def _look_up(self, english: str) -> Sentence:
+        if own := find_match(english, self._own.get):
+            return Sentence(english, own.text)
+        if self._find_built_in and (built_in := find_match(english, self._find_built_in)):
+            return Sentence(english, built_in.text, is_built_in=True)
+        return Sentence(english)
+
+    @cached_property
+    def _own(self) -> dict[str, list[Match]]:
+        matches: dict[str, list[Match]] = {}
+        for catalog in self._catalogs:
+            for entry in catalog.by_key.values():
+                if entry.translated and _is_plain_description(entry, catalog):
+                    for english, translation in pair_sentences(entry.msgid, entry.msgstr):
+                        match = Match(text=translation, is_whole=True, case=describe_case(english))
+                        matches.setdefault(digest_text(english), []).append(match)
+        return matches
+
+
+def _is_plain_description(entry: Entry, catalog: Catalog) -> bool:
+    """Labels, templates and texts with a context of their own say nothing about the same words elsewhere."""
+    return catalog.domain != UI and not (entry.msgctxt or entry.msgid_plural or FLAG in entry.flags)
+
+
+def add_sentence_drafts(catalog: Catalog, memory: SentenceMemory, inherited: Container[MessageKey]) -> Catalog:
+    """Give each untranslated entry a draft from its known sentences, and bring unedited drafts up to date.
+
+    The `inherited` messages have a shared or built-in translation, and need no draft. An entry whose draft a translator
+    deleted stays empty until there is a different one, or for good if a model wrote it.
+    """
+
+    def draft(entry: Entry) -> Entry:
+        if entry.has_note(DELETED_DRAFT) or (entry.has_text and not is_unedited_sentence_draft(entry)):
+            return entry
+        empty = clear_supplied(entry).without_notes(SENTENCE_DRAFT)
+        if entry.key in inherited or not _is_plain_description(entry, catalog):
+            return empty
+        drafted = _compose_draft(empty, memory.split(entry.msgid))
+        was_deleted = not entry.has_text and entry.has_note(SENTENCE_DRAFT + checksum_text(drafted.msgstr))
+        return entry if was_deleted else drafted
+
+    return catalog if catalog.domain == ARCHIVE else catalog.mapped(draft)
+
+
+def _compose_draft(entry: Entry, sentences: Sequence[Sentence]) -> Entry:
+    known = [sentence for sentence in sentences if sentence.translation]
+    is_complete = len(known) == len(sentences)
+    if not known or (not is_complete and sum(len(sentence.english.split()) for sentence in known) < _MIN_KNOWN_WORDS):
+        return entry
+    msgstr = join_sentences([_end_like_english(sentence) for sentence in sentences])
+    # The note fits on one line, because the second half of a wrapped one would pass for a translator's comment.
+    origin = ", some model-written" if any(sentence.is_built_in for sentence in known) else ""
+    note = f"{SENTENCE_DRAFT}{checksum_text(msgstr)}{origin}. Check the fit."
+    return replace(entry, msgstr=msgstr).as_fuzzy().with_notes(note, "" if is_complete else INCOMPLETE)
+
+
+def _end_like_english(sentence: Sentence) -> str:
+    """Return a sentence's text, with the full stop that it lacks if it was the end of its message."""
+    text = sentence.translation or sentence.english
+    needs_stop = sentence.english.endswith(".") and (text[-1].isalnum() or text[-1] in '`"»)')
+    return f"{text}." if needs_stop else text
+
+
+def annotate_known_sentences(catalog: Catalog, memory: SentenceMemory, built_in: Container[MessageKey]) -> Catalog:
+    """Show beside an outdated translation the known translations of the sentences that the English gained.
+
+    The `built_in` messages show their whole built-in translation instead.
+    """
+
+    def annotate(entry: Entry) -> Entry:
+        if entry.state != "outdated" or entry.key in built_in or not _is_plain_description(entry, catalog):
+            return entry
+        earlier = set(map(digest_text, split_sentences(entry.previous)))
+        gained = [sentence for sentence in memory.split(entry.msgid) if digest_text(sentence.english) not in earlier]
+        hints = [f"{KNOWN_SENTENCE}{english} → {translation}" for english, translation, _ in gained if translation]
+        return replace(entry, comment="\n".join((entry.comment, *hints)))
+
+    return catalog if catalog.domain == ARCHIVE else catalog.mapped(annotate)

@@ -1,0 +1,46 @@
+"""Keep the labels that a site does not show out of its translators' way.
+
+`ui.pot` lists them last, with a mark in the extracted comment. That records them for the commands that render no pages.
+A `ui.po` lists one only if it has a reviewed translation, which `explain` and other projects can use. The merge moves a
+draft or a comment to the archive, and restores it when the site starts to show the label.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Container, Iterable, Sequence
+
+from msgspec.structs import replace
+
+from apiglot.i18n.extraction.messages import Message
+from apiglot.i18n.extraction.texts import ARCHIVE, UI
+from apiglot.i18n.po.entries import UNUSED_LABEL, Catalog, MessageKey
+
+
+def set_aside_labels(
+    messages: Iterable[Message], unused: Container[MessageKey], catalogs: Sequence[Catalog]
+) -> list[Message]:
+    """Return the messages with the unused labels last, marked, and only for the locales that have translated them."""
+    translators: dict[MessageKey, list[str]] = {}
+    for catalog in catalogs:
+        for key, entry in catalog.by_key.items():
+            if key in unused and entry.translated and catalog.domain != ARCHIVE:
+                translators.setdefault(key, []).append(catalog.locale)
+
+    in_use, set_aside = [], []
+    for message in messages:
+        if message.domain != UI or message.key not in unused:
+            in_use.append(message)
+            continue
+        locales = tuple(filter(message.concerns, translators.get(message.key, ())))
+        # The mark comes first, because an editor that wraps comments then leaves it in one piece.
+        set_aside.append(replace(message, locales=locales, comment=f"{UNUSED_LABEL}\n{message.comment}".rstrip()))
+    return in_use + set_aside
+
+
+def read_unused_labels(catalogs: Iterable[Catalog]) -> set[MessageKey]:
+    """Return the labels that have the mark."""
+    marked: set[MessageKey] = set()
+    for catalog in catalogs:
+        if catalog.domain == UI:
+            marked.update(entry.key for entry in catalog.entries if UNUSED_LABEL in entry.comment)
+    return marked

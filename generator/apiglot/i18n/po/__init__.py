@@ -1,0 +1,1 @@
+"""Read and write PO files, whichever tool saved them last."""

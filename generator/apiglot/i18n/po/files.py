@@ -1,0 +1,144 @@
+"""Read a PO file, whichever tool wrote it, and write one in canonical form.
+
+The canonical form is UTF-8 with LF line endings, one place per line, and no wrapping except at line breaks.
+"""
+
+from __future__ import annotations
+
+import codecs
+import re
+from collections.abc import Callable, Iterable
+from functools import lru_cache
+
+from apiglot.errors import CatalogError, DuplicateMessageError
+from apiglot.i18n.po.entries import DOUBTFUL, Catalog, Entry, Header, MessageKey
+from apiglot.i18n.po.headers import language_code, names_other_language
+from apiglot.i18n.po.syntax import ESCAPES, parse_entries
+
+__all__ = ["DOUBTFUL", "MAX_BYTES", "Catalog", "Entry", "MessageKey", "format_po", "language_code", "read_po"]
+
+MAX_BYTES = 64 * 1024 * 1024
+"""A larger PO file is a mistake: 30,000 messages take 10 MB."""
+
+_CONFLICT = re.compile(r"^(?:<{7}|={7}|>{7}|\|{7})(?: .*)?$", re.MULTILINE)
+_CHARSET = re.compile(rb"Content-Type:[^\n]{0,40}?charset=([\w.-]+)", re.IGNORECASE)
+_ESCAPED = {character: f"\\{letter}" for letter, character in ESCAPES.items()}
+_LINE_BREAK = re.compile(r"\r\n?|\n")
+_MARK = re.compile(r"[a-z]+-[a-z0-9]+")
+"""A reference that is no place, such as the checksum of the msgid. It shares the line of the one before it."""
+_NEEDS_ESCAPE = re.compile(f"[{re.escape(''.join(_ESCAPED))}]")
+
+
+@lru_cache(maxsize=512)
+def read_po(data: bytes, where: str, domain: str, locale: str = "") -> Catalog:
+    """Parse the content of a PO file, or of a POT file if there is no locale.
+
+    Raises:
+        CatalogError: The file has a syntax error, conflict markers or a duplicate message, is not in the encoding that
+            it declares, is too large, or is for another language.
+    """
+    text, encoding = _decode(data, where)
+    entries = parse_entries(text, where, encoding)
+    _reject_duplicates(entries, where)
+    head = next((entry for entry in entries if entry.key == ("", "") and not entry.obsolete), Entry(msgid=""))
+    header = _parse_header(head.msgstr)
+    language = dict(header).get("Language", "")
+    if locale and names_other_language(language, locale):
+        message = f"Language is {language!r}, but the file is in the {locale!r} folder; move it or correct the header"
+        raise CatalogError(message, where=where, lineno=head.lineno)
+    messages = tuple(entry for entry in entries if entry.msgid or entry.msgctxt)
+    return Catalog(domain=domain, locale=locale, where=where, header=header, notes=head.notes, entries=messages)
+
+
+def _parse_header(text: str) -> Header:
+    fields = (line.partition(":") for line in text.split("\n"))
+    return tuple({name.strip(): value.strip() for name, colon, value in fields if colon}.items())
+
+
+def _decode(data: bytes, where: str) -> tuple[str, str]:
+    """Return the text of a file, with LF line endings, and its encoding."""
+    if len(data) > MAX_BYTES:
+        raise CatalogError(f"the file is larger than the limit of {MAX_BYTES:,} bytes", where=where)
+    encoding = _declared_encoding(data)
+    try:
+        # Editors convert a file to UTF-8 without updating its header; other encodings are almost never valid UTF-8.
+        text = data.decode("utf-8-sig")
+    except UnicodeDecodeError as error:
+        try:
+            text = data.decode(encoding)
+        except UnicodeError:
+            lineno = data.count(b"\n", 0, error.start) + 1
+            raise CatalogError("not UTF-8; save the file as UTF-8", where=where, lineno=lineno) from None
+    text = text.replace("\r\n", "\n").replace("\r", "\n")
+    if conflict := _CONFLICT.search(text):
+        lineno = text.count("\n", 0, conflict.start()) + 1
+        raise CatalogError("the file has conflict markers; resolve the merge first", where=where, lineno=lineno)
+    return text, encoding
+
+
+def _declared_encoding(data: bytes) -> str:
+    charset = _CHARSET.search(data)
+    try:
+        name = codecs.lookup(charset[1].decode()).name if charset else "utf-8"
+        return name if b"\\n".decode(name) == "\\n" else "utf-8"
+    except (LookupError, UnicodeError):
+        return "utf-8"
+
+
+def _reject_duplicates(entries: Iterable[Entry], where: str) -> None:
+    seen: dict[MessageKey, Entry] = {}
+    for entry in entries:
+        if not entry.obsolete and (first := seen.setdefault(entry.key, entry)) is not entry:
+            message = f"duplicate of the message on line {first.lineno}; keep one of the two"
+            raise DuplicateMessageError(message, where=where, lineno=entry.lineno)
+
+
+def format_po(catalog: Catalog) -> str:
+    """Return the canonical text of a catalog."""
+    return "\n".join(map(format_entry, (header_entry(catalog), *catalog.entries)))
+
+
+def header_entry(catalog: Catalog) -> Entry:
+    """Return the entry with an empty msgid that stores a catalog's header."""
+    fields = "".join(f"{name}: {value}\n" for name, value in catalog.header)
+    return Entry(msgid="", msgstr=fields, notes=catalog.notes)
+
+
+def format_string(keyword: str, text: str) -> list[str]:
+    """Return the canonical lines of a keyword, such as `msgid`, and its string."""
+    if "\n" not in text[:-1]:
+        return [f"{keyword} {quote(text)}"]
+    return [f'{keyword} ""', *map(quote, re.findall(r".*\n|.+", text))]
+
+
+def quote(text: str) -> str:
+    """Return a text as a PO string."""
+    return '"' + _NEEDS_ESCAPE.sub(lambda match: _ESCAPED[match[0]], text) + '"'
+
+
+def format_entry(entry: Entry, format_string: Callable[[str, str], list[str]] = format_string) -> str:
+    """Return the text of one entry, which is canonical unless another `format_string` is given."""
+    lines = []
+    if entry.notes:
+        lines += [f"# {line}".rstrip() for line in _LINE_BREAK.split(entry.notes)]
+    if entry.comment:
+        lines += [f"#. {line}".rstrip() for line in _LINE_BREAK.split(entry.comment)]
+    for position, reference in enumerate(entry.references):
+        if position and _MARK.fullmatch(reference):
+            lines[-1] += f" {reference}"
+        else:
+            lines.append(f"#: {_LINE_BREAK.sub(' ', reference)}")
+    if entry.flags:
+        lines.append(f"#, {', '.join(entry.flags)}")
+    if entry.previous:
+        lines += [f"{'#~|' if entry.obsolete else '#|'} {line}" for line in format_string("msgid", entry.previous)]
+    body = format_string("msgctxt", entry.msgctxt) if entry.msgctxt else []
+    body += format_string("msgid", entry.msgid)
+    if entry.msgid_plural:
+        body += format_string("msgid_plural", entry.msgid_plural)
+        for index, form in enumerate(entry.forms):
+            body += format_string(f"msgstr[{index}]", form)
+    else:
+        body += format_string("msgstr", entry.msgstr)
+    lines += [f"#~ {line}" for line in body] if entry.obsolete else body
+    return "\n".join(lines) + "\n"

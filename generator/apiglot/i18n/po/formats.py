@@ -1,0 +1,53 @@
+"""The number of a catalog's format: the rules by which descriptions become msgids, and the notes that entries can have.
+
+1. Version 0.1.0, which recorded no number.
+2. Sentences that become badges stay in their msgid. POT files record the number.
+3. A paragraph of a block quote is one message, where format 2 had one for each line.
+4. PO files record the number too, and can have drafts from known sentences. The msgids are those of format 3.
+5. A fuzzy entry records the English that its text was written for and who wrote it. The msgids are those of format 3.
+6. The descriptions of REST APIs are read as CommonMark, which joins and splits some of their messages.
+   Two extracted comments mark a title that only repeats a name, and a label that is also a text of the API.
+   An empty entry with the note `DELETED_DRAFT` gets no new draft. A draft with the note `REVISED` keeps the previous
+   msgid for its reviewer, and is not outdated. An empty fuzzy entry with the note `MERGE_GUARD` is untranslated.
+   `ui.pot` marks the labels that the site does not use, and a `ui.po` lists only those of them that it translates.
+   A msgctxt that starts with `as in` comes from `harvest`, and an extracted comment marks the entries of its text.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Sequence
+
+from apiglot.errors import CatalogError
+from apiglot.i18n.po.entries import Catalog, Header
+
+FORMAT = 6
+FORMAT_HEADER = ("X-Apiglot-Catalog-Format", str(FORMAT))
+_FIRST_FORMAT_HEADER = ("X-Apiglot-Upgraded-From-Format", "1")
+"""In the POT files of a project that went from format 1 straight to one in which PO files record their format."""
+
+
+def read_format(catalog: Catalog) -> int | None:
+    """Return the format that a catalog records, if any."""
+    value = dict(catalog.header).get(FORMAT_HEADER[0], "").strip()
+    return int(value) if value.isascii() and value.isdecimal() else None
+
+
+def require_known_format(catalog: Catalog) -> None:
+    """Raise a CatalogError if a later release wrote a catalog."""
+    if (number := read_format(catalog) or 0) > FORMAT:
+        message = f"has catalog format {number}, but this release reads up to {FORMAT}; upgrade Apiglot"
+        raise CatalogError(message, where=catalog.where)
+
+
+def expects_first_format(pots: Iterable[Catalog]) -> bool:
+    """Return whether a PO file that records no format has format 1 in the project of these POT files.
+
+    In any other project, a msgid that the POT files lack is English that has changed since.
+    """
+    numbered = [pot for pot in pots if read_format(pot)]
+    return not numbered or any(_FIRST_FORMAT_HEADER in pot.header for pot in numbered)
+
+
+def describe_upgrade(pots: Sequence[Catalog]) -> Header:
+    """Return the header fields that the successors of some POT files need for `expects_first_format`."""
+    return (_FIRST_FORMAT_HEADER,) if pots and expects_first_format(pots) else ()

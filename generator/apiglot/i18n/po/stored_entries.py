@@ -1,0 +1,143 @@
+"""Convert between the entries of a PO file and those that Apiglot works with, so that a Git merge cannot mislead it.
+
+Git merges lines, and can put a branch's translation below a msgid that another branch has changed. Two kinds of
+content prevent that, and both survive any editor:
+
+- Every entry has a checksum of its msgid as its last reference, next to the flags. Removing the fuzzy flag on one
+  branch then conflicts with changing the English on another. If a resolution takes the flags from one side and the
+  msgid from the other, the checksum shows it, and the entry is outdated.
+- An untranslated entry that took the place of another has a fuzzy copy of its English as a stand-in. A translation of
+  the earlier entry then conflicts with it. An empty msgstr would not, and gettext drops the fuzzy flag of one.
+
+A message that only moved, or that has a built-in or shared translation, is no new work. It stays empty and gets the
+fuzzy flag alone, so that a text which Git adds to it is outdated. A note lets an update restore the flag after gettext.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Container
+
+from msgspec.structs import replace
+
+from apiglot.config import ENGLISH
+from apiglot.i18n.catalogs.english_copies import clear_english_copies
+from apiglot.i18n.extraction.texts import ARCHIVE
+from apiglot.i18n.merging.provenance import end_doubts_if_edited
+from apiglot.i18n.merging.supplied import checksum_text
+from apiglot.i18n.po.displacement import MARKS, trace_displacement
+from apiglot.i18n.po.entries import (
+    HAS_BUILT_IN,
+    HAS_SHARED,
+    INCOMPLETE,
+    MAYBE_OUTDATED,
+    MERGE_GUARD,
+    OUTDATED,
+    STAND_IN,
+    WRITTEN_FOR,
+    Catalog,
+    Entry,
+    MessageKey,
+)
+from apiglot.i18n.po.headers import primary_language, read_source_locale
+
+_CHECKSUM = "msgid-"
+_NEUTRAL_NOTES = {
+    OUTDATED: "Outdated: this was translated from a different source text.",
+    MAYBE_OUTDATED: "Outdated? This may be a translation of a different source text.",
+    INCOMPLETE: "Doubtful: some sentences are not translated yet.",
+    STAND_IN: "Not translated yet: replace the text, and remove the fuzzy flag.",
+    WRITTEN_FOR: "Written for source ",
+}
+"""The status notes as a project stores them if its source language is not English."""
+_ENGLISH_NOTES = {neutral: english for english, neutral in _NEUTRAL_NOTES.items()}
+
+
+def interpret_entries(stored: Catalog) -> Catalog:
+    """Return a PO file's catalog without stand-ins, checksums and copies of the English."""
+    return clear_english_copies(stored.mapped(interpret_entry))
+
+
+def interpret_entry(stored: Entry) -> Entry:
+    """Return an entry without its stand-in and its checksum. If its text may be misplaced, it is outdated."""
+    checksums = [reference for reference in stored.references if reference.startswith(_CHECKSUM)]
+    files = tuple(reference for reference in stored.references if reference not in (*checksums, *MARKS))
+    entry = _reword_notes(replace(stored, references=files), _ENGLISH_NOTES)
+    if _is_stand_in(entry):
+        return entry.without_text()
+    if entry.has_note(MERGE_GUARD) and not entry.has_text:
+        return replace(entry, flags=tuple(flag for flag in entry.flags if flag != "fuzzy")).without_notes(MERGE_GUARD)
+
+    is_misplaced = any(checksum != _format_checksum(entry) for checksum in checksums)
+    # A text that took the place of a guard but left its flag may be a branch's translation of the earlier English.
+    is_unconfirmed = entry.fuzzy and (entry.has_note(STAND_IN) or entry.has_note(MERGE_GUARD))
+    if entry.has_text and (is_misplaced or is_unconfirmed):
+        entry = entry.without_notes(WRITTEN_FOR).as_fuzzy().with_notes(MAYBE_OUTDATED)
+    return end_doubts_if_edited(entry.without_notes(STAND_IN, MERGE_GUARD)) if entry.notes else entry
+
+
+def prepare_entries(catalog: Catalog, stored: Catalog | None, unchanged: Container[MessageKey] = ()) -> Catalog:
+    """Return a catalog with the entries to write. This is the reverse of `interpret_entries`.
+
+    Args:
+        catalog: The new content of a PO file.
+        stored: Its present content as `read_po` returns it. For a new file, the one that it replaces, or None.
+        unchanged: The messages that the locale had before, in any file.
+    """
+    if catalog.domain != ARCHIVE:
+        stored = stored and stored.mapped(lambda old: _reword_notes(old, _ENGLISH_NOTES))
+        catalog = _add_merge_guards(catalog, stored, unchanged)
+    if primary_language(read_source_locale(catalog)) == ENGLISH:
+        return catalog
+    return catalog.mapped(lambda entry: _reword_notes(entry, _NEUTRAL_NOTES))
+
+
+def _reword_notes(entry: Entry, wordings: dict[str, str]) -> Entry:
+    if not entry.notes:
+        return entry
+    notes = f"\n{entry.notes}"
+    for old, new in wordings.items():
+        notes = notes.replace(f"\n{old}", f"\n{new}")
+    return replace(entry, notes=notes[1:])
+
+
+def _add_merge_guards(catalog: Catalog, stored: Catalog | None, unchanged: Container[MessageKey]) -> Catalog:
+    before = stored.by_key if stored else {}
+    marks, displacing = trace_displacement(stored, catalog) if stored else ({}, set())
+
+    def prepare(entry: Entry) -> Entry:
+        if not entry.has_text:
+            old = before.get(entry.key)
+            is_new = old is None and entry.key not in unchanged
+            entry = _fill_untranslated(entry, old, is_displacing=entry.key in displacing, is_new=is_new)
+        return replace(
+            entry, references=(*entry.references, *sorted(marks.get(entry.key, ())), _format_checksum(entry))
+        )
+
+    return catalog.mapped(prepare)
+
+
+def _fill_untranslated(entry: Entry, old: Entry | None, *, is_displacing: bool, is_new: bool) -> Entry:
+    if old is not None and old.translated and old.has_english and not is_displacing:
+        # The platform that wrote this copy would only write it again.
+        return replace(entry, msgstr=old.msgstr, plurals=old.plurals)
+    had_stand_in = old is not None and (old.has_note(STAND_IN) or _is_stand_in(old))
+    if (had_stand_in or (is_displacing and is_new)) and not _is_inherited(entry):
+        return entry.with_english().as_fuzzy().with_notes(STAND_IN)
+    if is_displacing or had_stand_in or (old is not None and old.has_note(MERGE_GUARD)):
+        return entry.as_fuzzy().with_notes(MERGE_GUARD)
+    return entry
+
+
+def _is_inherited(entry: Entry) -> bool:
+    """Return whether an entry's comment names a built-in or shared translation, however an editor wrapped it."""
+    comment = " ".join(entry.comment.split())
+    return HAS_BUILT_IN in comment or HAS_SHARED in comment
+
+
+def _is_stand_in(entry: Entry) -> bool:
+    # Some tools drop comments.
+    return entry.fuzzy and (entry.has_note(STAND_IN) or not entry.notes) and entry.has_english
+
+
+def _format_checksum(entry: Entry) -> str:
+    return _CHECKSUM + checksum_text(entry.msgid)

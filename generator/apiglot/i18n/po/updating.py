@@ -1,0 +1,106 @@
+"""Update a PO file with the smallest change, so that Git can merge it with the edits of other tools."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Container
+
+from msgspec.structs import replace
+
+from apiglot.errors import CatalogError
+from apiglot.i18n.catalogs.folder import PLACEHOLDER_FLAG
+from apiglot.i18n.po.entries import AWAITS_REVIEW, Catalog, Entry, MessageKey
+from apiglot.i18n.po.files import format_entry, format_po, format_string, header_entry, read_po
+from apiglot.i18n.po.formats import read_format
+from apiglot.i18n.po.headers import header_problems
+from apiglot.i18n.po.stored_entries import interpret_entry, prepare_entries
+from apiglot.i18n.po.syntax import parse_entries
+from apiglot.i18n.po.wrapping import Wrapping
+
+
+def update_po(
+    existing: bytes | None, catalog: Catalog, former: Catalog | None = None, unchanged: Container[MessageKey] = ()
+) -> bytes:
+    """Return the new content of a PO file.
+
+    If no message changed, and the file records the current format, that is the existing content. Otherwise the header
+    and every unchanged entry keep their text. The other entries follow the file's line wrapping.
+
+    Args:
+        existing: The content of the file, or None if it is new.
+        catalog: The messages to write.
+        former: For a new file, the one that it replaces, as `read_po` returns it. Git sees one renamed file.
+        unchanged: The messages that the locale had before, in any file.
+
+    Raises:
+        CatalogError: The existing content cannot be parsed.
+    """
+    if existing is None:
+        return format_po(prepare_entries(catalog, former, unchanged)).encode()
+    old = read_po(existing, catalog.where, catalog.domain, catalog.locale)
+    catalog = prepare_entries(catalog, old, unchanged)
+    if existing == format_po(catalog).encode():
+        return existing
+    entries = (header_entry(catalog), *catalog.entries)
+    if _needs_new_header(old):
+        # The file may be in another encoding, in which case only its ASCII strings are recognised.
+        wrapping = Wrapping(existing.decode("utf-8-sig", errors="replace").replace("\r\n", "\n"))
+        return "\n".join(format_entry(entry, wrapping.format_string) for entry in entries).encode()
+    has_same_head = old.notes == catalog.notes and read_format(old) == read_format(catalog)
+    if has_same_head and set(map(_content, old.entries)) == set(map(_content, catalog.entries)):
+        return existing
+
+    texts, format_usual = _learn_layout(existing, old)
+    return "\n".join(texts.get(_content(each)) or format_entry(each, format_usual) for each in entries).encode()
+
+
+def _learn_layout(
+    existing: bytes, old: Catalog
+) -> tuple[dict[tuple[object, ...], str], Callable[[str, str], list[str]]]:
+    """Return the text of a file's entries by their content, and a function that wraps a string as the file does."""
+    if existing == format_po(old).encode():
+        # No other tool has saved the file, so there is nothing to keep.
+        return {}, format_string
+    text = existing.decode("utf-8-sig").replace("\r\n", "\n")
+    return _split_entries(text), Wrapping(text).format_string
+
+
+def differ_only_in_hints(before: bytes, after: bytes) -> bool:
+    """Return whether two versions of a PO file differ only in the header, hints for editors and stale status lines."""
+
+    def strip_hints(stored: Entry) -> tuple[object, ...]:
+        entry = interpret_entry(stored)
+        entry = entry if entry.has_text and entry.fuzzy else entry.as_reviewed()
+        flags = tuple(flag for flag in entry.flags if flag not in {PLACEHOLDER_FLAG, AWAITS_REVIEW})
+        return _content(replace(entry, flags=flags, comment="", references=()))
+
+    old, new = (set(map(strip_hints, read_po(data, "", "").entries)) for data in (before, after))
+    return old == new
+
+
+def _needs_new_header(catalog: Catalog) -> bool:
+    fields = dict(catalog.header)
+    lacks_rule = "Plural-Forms" not in fields and any(entry.msgid_plural for entry in catalog.entries)
+    return lacks_rule or "Content-Type" not in fields or any(header_problems(catalog))
+
+
+def _content(entry: Entry) -> tuple[object, ...]:
+    """Return an entry's content, ignoring line wrapping and the fuzzy flag of the header."""
+    if not entry.msgid:
+        entry = entry.as_reviewed()
+    comments = ("".join(text.split()) for text in (entry.comment, "".join(entry.references)))
+    state = (frozenset(entry.flags), entry.previous, entry.notes, entry.obsolete)
+    return (entry.key, entry.msgid_plural, entry.forms, *state, *comments)
+
+
+def _split_entries(text: str) -> dict[tuple[object, ...], str]:
+    """Map the content of each entry that blank lines set apart to its text."""
+    texts = {}
+    for paragraph in text.split("\n\n"):
+        try:
+            (entry,) = parse_entries(paragraph, "")
+        except (CatalogError, ValueError):
+            continue
+        # A comment after the last string would become part of the next entry.
+        if paragraph.rstrip().endswith('"'):
+            texts[_content(entry)] = paragraph.strip("\n") + "\n"
+    return texts

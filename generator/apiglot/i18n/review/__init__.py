@@ -1,0 +1,1 @@
+"""The state of a locale's translations, and the work that remains."""

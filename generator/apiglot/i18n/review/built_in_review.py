@@ -1,0 +1,69 @@
+"""Show built-in translations in a project's PO files, so that translators can correct and approve them.
+
+Until someone edits or approves a copy, it follows the built-in translation, and pages go on showing that.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Container, Mapping, Sequence
+
+from msgspec.structs import replace
+
+from apiglot.i18n.extraction.texts import ARCHIVE
+from apiglot.i18n.merging.supplied import checksum_text, clear_supplied, has_own_text, is_unedited_copy
+from apiglot.i18n.po.entries import BUILT_IN_COPY, BUILT_IN_TEXT, HAS_BUILT_IN, HAS_SHARED, Catalog, Entry, MessageKey
+
+
+def make_copy(entry: Entry, msgstr: str, plurals: Sequence[str] = ()) -> Entry:
+    """Return an entry with a copy of a built-in translation as its text. It keeps its number of plural forms."""
+    # Tools disagree on the number of forms. The last one is what readers saw for the missing ones.
+    last = plurals[-1] if plurals else msgstr
+    plurals = (*plurals, *[last] * len(entry.plurals))[: len(entry.plurals)]
+    note = f"{BUILT_IN_COPY}{checksum_text(msgstr, *plurals)}, model-written. Review it."
+    return replace(entry.as_reviewed(), msgstr=msgstr, plurals=plurals).as_fuzzy().with_notes(note)
+
+
+def copy_built_in(
+    catalog: Catalog,
+    built_in: Mapping[MessageKey, str],
+    selected: Container[MessageKey],
+    shared: Container[MessageKey] = (),
+    labels: Catalog | None = None,
+) -> Catalog:
+    """Copy built-in translations into the selected empty entries, and bring earlier unedited copies up to date.
+
+    The `shared` messages get no copy and lose an unedited one: approving it would hide the shared translation.
+    The built-in `labels` supply plural forms.
+    """
+
+    def copy(entry: Entry) -> Entry:
+        if entry.key in shared:
+            return clear_supplied(entry)
+        if entry.key not in built_in:
+            return entry
+        is_wanted = is_unedited_copy(entry) or (entry.key in selected and not has_own_text(entry))
+        if not is_wanted:
+            return entry
+        label = labels.by_key.get(entry.key) if labels else None
+        return make_copy(entry, built_in[entry.key], label.plurals if label else ())
+
+    return catalog if catalog.domain == ARCHIVE else catalog.mapped(copy)
+
+
+def annotate_inherited(catalog: Catalog, built_in: Mapping[MessageKey, str], shared: Container[MessageKey]) -> Catalog:
+    """Tell translators which entries they can skip, and show the built-in text beside a fuzzy one of their own."""
+
+    def annotate(entry: Entry) -> Entry:
+        if entry.translated:
+            return entry
+        if entry.key in shared:
+            comment = HAS_SHARED
+        elif entry.key not in built_in or is_unedited_copy(entry):
+            return entry
+        elif entry.fuzzy:
+            comment = BUILT_IN_TEXT + built_in[entry.key]
+        else:
+            comment = HAS_BUILT_IN
+        return replace(entry, comment=f"{entry.comment}\n{comment}")
+
+    return catalog if catalog.domain == ARCHIVE else catalog.mapped(annotate)

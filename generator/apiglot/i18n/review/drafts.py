@@ -1,0 +1,113 @@
+"""Decide which drafts may be published or accepted in bulk."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Iterable, Iterator, Mapping
+from functools import partial
+from types import MappingProxyType
+
+from apiglot.i18n.checks.finding import Context, Finding
+from apiglot.i18n.checks.length import LengthLimits
+from apiglot.i18n.checks.locale import check_translation, learn_length_limits
+from apiglot.i18n.checks.registry import CONTENT_CHECKS
+from apiglot.i18n.extraction.texts import ARCHIVE
+from apiglot.i18n.merging.proposals import proposal_origin
+from apiglot.i18n.po.entries import DOUBTFUL, Catalog, Entry, MessageKey
+from apiglot.record import Record
+
+_REASONS = {
+    "outdated": "translated from a different source text; review each in a PO editor",
+    "doubtful": "the content may differ from the source text; review each, or add --doubtful to accept anyway",
+    "incomplete": "some sentences are not translated; translate them in a PO editor",
+    "unverified": "the source text is unknown; harvest with --source-pages, or add --unverified to accept anyway",
+    "untranslated": "a plural form is empty; complete it in a PO editor",
+}
+
+HeldDrafts = Mapping[tuple[str, MessageKey], str]
+"""The reason not to accept a draft, by locale and message."""
+
+
+class Skipped(Record, frozen=True, kw_only=True):
+    """A fuzzy entry that was selected, but not accepted."""
+
+    locale: str
+    file: str
+    msgid: str
+    reason: str
+    detail: str = ""
+    """The finding or the doubt about this entry, if that is the reason."""
+
+
+def find_errors(entry: Entry, context: Context) -> list[Finding]:
+    """Return the errors that `check` would report if an entry were accepted."""
+    return [finding for finding in check_translation(entry.as_reviewed(), context) if finding.severity == "error"]
+
+
+def publishable_drafts(catalogs: Iterable[Catalog], context: Context) -> Iterator[MessageKey]:
+    """Yield the keys of the drafts that have no errors."""
+    for catalog in catalogs:
+        for key, entry in catalog.by_key.items():
+            if catalog.domain != ARCHIVE and entry.state == "draft" and not find_errors(entry, context):
+                yield key
+
+
+def selector_names(catalog: Catalog, entry: Entry) -> tuple[str, ...]:
+    """Return the names that select an entry: its locale, domain and file, and the page that it was harvested from."""
+    origin = proposal_origin(entry)
+    return catalog.locale, catalog.domain, catalog.where, origin, origin.rpartition("/")[2]
+
+
+def accept_drafts(  # noqa: PLR0913 - each keyword widens or narrows the selection
+    catalogs: Iterable[Catalog],
+    is_selected: Callable[[Catalog, Entry], bool],
+    contexts: Mapping[str, Context],
+    *,
+    unverified: bool = False,
+    doubtful: bool = False,
+    held: HeldDrafts = MappingProxyType({}),
+) -> tuple[tuple[Catalog, ...], tuple[Skipped, ...]]:
+    """Mark the selected drafts as reviewed. A draft with an error is never accepted.
+
+    Args:
+        catalogs: The PO files.
+        is_selected: Whether to accept a fuzzy entry.
+        contexts: The context of the checks, by locale.
+        unverified: Also accept proposals whose English original is unknown.
+        doubtful: Also accept drafts that are marked as doubtful or have a warning about their content.
+        held: The drafts to skip whatever their content.
+
+    Returns:
+        The new catalogs, and the selected fuzzy entries that were skipped.
+    """
+    catalogs, skipped = tuple(catalogs), []
+    acceptable = {"draft", "unverified"} if unverified else {"draft"}
+    limits = {code: learn_length_limits(each for each in catalogs if each.locale == code) for code in contexts}
+
+    def accept(catalog: Catalog, entry: Entry) -> Entry:
+        if not entry.fuzzy or catalog.domain == ARCHIVE or not is_selected(catalog, entry):
+            return entry
+        locale = catalog.locale
+        state = entry.without_notes(DOUBTFUL).state if entry.state == "doubtful" else entry.state
+        if state in acceptable:
+            reason, detail = _find_objection(entry, contexts[locale], limits[locale], allow_doubts=doubtful)
+        else:
+            reason, detail = _REASONS[state], ""
+        reason = reason or held.get((locale, entry.key), "")
+        if not reason:
+            return entry.as_reviewed()
+        skipped.append(Skipped(locale=locale, file=catalog.where, msgid=entry.msgid, reason=reason, detail=detail))
+        return entry
+
+    accepted = tuple(catalog.mapped(partial(accept, catalog)) for catalog in catalogs)
+    return accepted, tuple(skipped)
+
+
+def _find_objection(entry: Entry, context: Context, limits: LengthLimits, *, allow_doubts: bool) -> tuple[str, str]:
+    """Return the reason and the detail of a `Skipped` for a draft, or two empty strings."""
+    findings = check_translation(entry.as_reviewed(), context, limits)
+    if error := next((each for each in findings if each.severity == "error"), None):
+        return f"failed the check {error.check}; see `apiglot check --only catalogs`", error.advice
+
+    doubts = [f"{each.name}: {each.advice}" for each in findings if each.check in CONTENT_CHECKS]
+    doubts += entry.doubts
+    return (_REASONS["doubtful"], doubts[0]) if doubts and not allow_doubts else ("", "")

@@ -1,0 +1,114 @@
+"""Order the untranslated or unreviewed messages of a locale by how soon a reader sees them."""
+
+from __future__ import annotations
+
+from collections.abc import Container, Iterable
+
+from apiglot.config import ENGLISH
+from apiglot.i18n.catalogs.folder import Layout
+from apiglot.i18n.extraction.messages import Message
+from apiglot.i18n.extraction.texts import UI
+from apiglot.i18n.languages.prose import count_words
+from apiglot.i18n.po.entries import MessageKey
+from apiglot.i18n.translations import Translations
+from apiglot.model.api import Api
+from apiglot.model.order import used_types
+from apiglot.record import Record
+
+STEP_TITLES = {
+    "labels": "Headings and labels on your pages",
+    "summaries": "Kinds and their top-level fields",
+    "fields": "Nested fields and shared types",
+    "theme": "Navigation, search and notices",
+    "operations": "Operations and parameters (collapsed)",
+    "unused": "Other labels: menus, editors, exports (not counted)",
+}
+"""The steps, in order."""
+_THEME_SOURCES = ("/theme/", "/root/", "/scaffold/", "/site/", "/fragments/", "/indexes/", "/coverage.md.j2")
+
+
+class Pending(Record, frozen=True, kw_only=True):
+    """A message to translate or to review."""
+
+    msgid: str
+    msgctxt: str
+    file: str
+    line: int
+    """0 until `update` has added the message to the file."""
+
+
+class Step(Record, frozen=True, kw_only=True):
+    """A group of equally visible messages: labels in reading order, other texts by their number of uses."""
+
+    name: str
+    """A key of STEP_TITLES."""
+    messages: tuple[Pending, ...]
+
+    @property
+    def words(self) -> int:
+        """The number of English words."""
+        return sum(count_words(message.msgid) for message in self.messages)
+
+
+class LabelRecorder(Translations):
+    """English "translations" that record the UI strings looked up while pages are rendered."""
+
+    def __init__(self) -> None:
+        super().__init__(ENGLISH)
+        self.keys: dict[MessageKey, None] = {}
+        """In the order of first use."""
+
+    def gettext(self, msgid: str, context: str = "") -> str:
+        """Record a UI string and return it."""
+        self.keys[context, msgid] = None
+        return msgid
+
+    def ngettext(self, singular: str, plural: str, count: int, context: str = "") -> str:
+        """Record a plural UI string and return its English form."""
+        self.keys[context, singular] = None
+        return super().ngettext(singular, plural, count, context)
+
+
+def group_into_steps(  # noqa: PLR0913 - `link_titles` is the one exception to the order of `labels`
+    messages: Iterable[Message],
+    api: Api,
+    labels: Iterable[MessageKey],
+    translations: Translations,
+    layout: Layout,
+    *,
+    link_titles: Container[MessageKey] = (),
+) -> tuple[Step, ...]:
+    """Sort messages into steps. `labels` are the UI strings on the project's pages, in reading order.
+
+    The `link_titles` among them are no more visible than the descriptions that have the links.
+    """
+    positions = {key: position for position, key in enumerate(labels) if key not in link_titles}
+    top = set()
+    for resource in api.resources:
+        kind = resource.definitions[0]
+        top |= {kind.name} | ({definition.name for definition in resource.definitions} & set(used_types(kind)))
+    groups: dict[str, list[Pending]] = {name: [] for name in STEP_TITLES}
+    for message in sorted(messages, key=lambda each: positions.get(each.key, -len(each.paths))):
+        location = translations.location(message.msgid, message.msgctxt)
+        file = location.where if location else layout.po_path(translations.locale, message.domain)
+        pending = Pending(
+            msgid=message.msgid, msgctxt=message.msgctxt, file=file, line=location.lineno if location else 0
+        )
+        groups["labels" if message.key in positions else _choose_step(message, top, link_titles)].append(pending)
+    return tuple(Step(name=name, messages=tuple(members)) for name, members in groups.items() if members)
+
+
+def is_theme_string(message: Message) -> bool:
+    """Return whether a UI string belongs to the navigation, the search or the notices, which every site has."""
+    return any(folder in path.owner for path in message.paths for folder in _THEME_SOURCES)
+
+
+def _choose_step(message: Message, top_types: set[str], link_titles: Container[MessageKey]) -> str:
+    owners = {path.owner for path in message.paths}
+    if message.domain == UI and message.key in link_titles:
+        return "fields"
+    if message.domain == UI:
+        return "theme" if is_theme_string(message) else "unused"
+    if owners & top_types:
+        return "summaries"
+    return "operations" if all(owner.startswith(("operations/", "parameters/")) for owner in owners) else "fields"

@@ -1,0 +1,164 @@
+"""Format the output of `apiglot stats`."""
+
+from __future__ import annotations
+
+import json
+import re
+from collections.abc import Iterable, Iterator, Mapping, Sequence
+from itertools import chain, islice
+from typing import Literal
+
+from msgspec.structs import asdict
+
+from apiglot.i18n.review.coverage import Coverage, LocaleStats, Part
+from apiglot.i18n.review.priorities import STEP_TITLES, Pending, Step
+from apiglot.output import format_count
+
+SCHEMA_VERSION = 1
+_ROWS = 8
+"""The number of domains, and of kinds, in a table that is not verbose."""
+_GROUP_SUFFIX = re.compile(r"(?<=\w)\.[\w.-]+(?=/)")
+"""Removed to fit a terminal: `.apiserver.k8s.io` in `flowcontrol.apiserver.k8s.io/v1 FlowSchema`."""
+_EXCERPT = 60
+_DRAFTED_COLUMN = 3
+
+Steps = Mapping[str, Sequence[Step]]
+"""The remaining work, by locale."""
+Job = Literal["Translate", "Review"]
+
+
+def format_stats(
+    stats: Iterable[LocaleStats],
+    steps: Steps | None = None,
+    review_steps: Steps | None = None,
+    *,
+    verbose: bool = False,
+    has_pages: bool = True,
+) -> Iterator[str]:
+    """Yield a table for each locale, with the most remaining work first, followed by the order of that work."""
+    for locale in stats:
+        code = locale.locale
+        yield from _format_table(locale, verbose=verbose)
+        yield from _format_origins(locale, "On the site" if has_pages else "In the documents")
+        if locale.built_in_labels:
+            yield f"Built-in labels (model-written, not counted above): {locale.built_in_labels}"
+        if locale.built_in_descriptions:
+            yield f"Built-in standard descriptions (model-written, not counted above): {locale.built_in_descriptions}"
+        verb, remaining = choose_work((steps or {}).get(code, ()), (review_steps or {}).get(code, ()))
+        if remaining:
+            yield f"{verb} in this order (`apiglot stats --locale {code} --next 20` lists the messages):"
+            rows = []
+            for number, step in enumerate(remaining, 1):
+                title = STEP_TITLES[step.name] if has_pages else STEP_TITLES[step.name].removesuffix(" (collapsed)")
+                rows.append((f"  {number}. {title}", _format_size(len(step.messages), step.words)))
+            yield from _align(rows)
+        yield ""
+
+
+def choose_work(steps: Sequence[Step], review_steps: Sequence[Step]) -> tuple[Job, Sequence[Step]]:
+    """Return what a locale should do next. Review comes after everything that the site shows is translated."""
+    if review_steps and all(step.name == "unused" for step in steps):
+        return "Review", review_steps
+    return "Translate", steps
+
+
+def _format_table(locale: LocaleStats, *, verbose: bool) -> Iterator[str]:
+    sections = {"domain": _rank(locale.domains), "kind": _rank(locale.kinds)}
+    shown = {noun: parts if verbose else _keep_most_urgent(parts) for noun, parts in sections.items()}
+    rows = [("", "translated", "reviewed", "drafted", "words", "fuzzy"), _format_row(locale.locale, locale.total)]
+    rows += [_format_row(f"  {_GROUP_SUFFIX.sub('', part.name)}", part.coverage) for part in chain(*shown.values())]
+    if not locale.total.drafts:
+        rows = [row[:_DRAFTED_COLUMN] + row[_DRAFTED_COLUMN + 1 :] for row in rows]
+
+    lines = _align(rows)
+    yield from islice(lines, 2)
+    for noun, parts in sections.items():
+        yield from islice(lines, len(shown[noun]))
+        if parts and not shown[noun]:
+            yield f"  {format_count(len(parts), noun)} with nothing to do"
+        elif hidden := len(parts) - len(shown[noun]):
+            finished = sum(part.coverage.is_finished for part in parts)
+            remark = f" ({finished} with nothing to do)" if finished else ""
+            yield f"  ... and {format_count(hidden, f'more {noun}')}{remark}; --verbose shows all"
+
+
+def _keep_most_urgent(parts: Sequence[Part]) -> list[Part]:
+    return [part for part in parts if not part.coverage.is_finished][:_ROWS]
+
+
+def _format_origins(locale: LocaleStats, scope: str) -> Iterator[str]:
+    total = locale.total
+    yield f"{scope}: {_format_size(total.messages, total.words)}"
+    if total.translated:
+        own = total.translated - total.built_in - total.shared
+        own_words = total.translated_words - total.built_in_words - total.shared_words
+        origin = "Written or translated" if locale.is_source else "Translated"
+        yield f"{origin} in this project: {_format_size(own, own_words)}"
+    if total.shared:
+        yield f"From shared catalogs: {_format_size(total.shared, total.shared_words)}"
+    if total.built_in:
+        yield f"Built-in translations (model-written): {_format_size(total.built_in, total.built_in_words)}"
+    if total.drafts:
+        yield f"Drafts that need review: {_format_size(total.drafts, total.draft_words)}"
+
+
+def _format_size(messages: int, words: int) -> str:
+    return f"{format_count(messages, 'message')}, {format_count(words, 'word')}"
+
+
+def _rank(parts: Iterable[Part]) -> list[Part]:
+    """Sort by untranslated words, and then by unreviewed ones."""
+
+    def count_work(part: Part) -> tuple[int, int]:
+        return part.coverage.words - part.coverage.translated_words, part.coverage.unreviewed_words
+
+    return sorted(parts, key=count_work, reverse=True)
+
+
+def _format_row(name: str, coverage: Coverage) -> tuple[str, ...]:
+    shares = (coverage.percent, coverage.reviewed_percent, coverage.draft_percent)
+    return name, *(f"{share:3} %" for share in shares), f"{coverage.words}", f"{coverage.fuzzy}"
+
+
+def _align(rows: Sequence[Sequence[str]]) -> Iterator[str]:
+    widths = [max(map(len, column)) for column in zip(*rows, strict=True)]
+    return ("  ".join(map(str.ljust, row, widths)).rstrip() for row in rows)
+
+
+def format_next(locale: str, steps: Sequence[Step], limit: int) -> Iterator[str]:
+    """Yield `file:line: text` for the first messages of a locale's steps."""
+    if not steps:
+        yield f"{locale}: nothing left to translate or review"
+    for message in _list_first(steps, limit):
+        excerpt = message.msgid if len(message.msgid) <= _EXCERPT else f"{message.msgid[:_EXCERPT]}..."
+        yield f"{message.file}:{message.line}: {excerpt}" if message.line else f"{message.file}: {excerpt}"
+
+
+def _list_first(steps: Sequence[Step], limit: int) -> list[Pending]:
+    return list(islice(chain.from_iterable(step.messages for step in steps), limit))
+
+
+def format_stats_json(stats: Iterable[LocaleStats], steps: Steps, review_steps: Steps, limit: int = 0) -> str:
+    """Return the JSON report, in which `next` and `next_review` list up to `limit` messages of each locale."""
+    locales = [
+        {
+            "locale": locale.locale,
+            "total": locale.total,
+            "domains": {part.name: part.coverage for part in locale.domains},
+            "kinds": {part.name: part.coverage for part in locale.kinds},
+            "built_in_labels": locale.built_in_labels,
+            "built_in_descriptions": locale.built_in_descriptions,
+            "steps": _summarize_steps(steps[locale.locale]),
+            "next": _list_first(steps[locale.locale], limit),
+            "review_steps": _summarize_steps(review_steps[locale.locale]),
+            "next_review": _list_first(review_steps[locale.locale], limit),
+        }
+        for locale in stats
+    ]
+    return json.dumps(
+        {"schema_version": SCHEMA_VERSION, "locales": locales}, default=asdict, ensure_ascii=False, indent=2
+    )
+
+
+def _summarize_steps(steps: Sequence[Step]) -> list[dict[str, object]]:
+    return [{"name": step.name, "messages": len(step.messages), "words": step.words} for step in steps]

@@ -1,0 +1,95 @@
+"""Find the texts that have a sentence which someone copied from a page.
+
+A page shows a text without its Markdown, with names for its placeholders and with titles for its URLs, and copying can
+change quotes, dashes and spaces. So only letters and digits are compared, whatever their case.
+"""
+
+from __future__ import annotations
+
+import html
+import re
+import unicodedata
+from collections.abc import Iterator
+from enum import IntEnum
+from itertools import accumulate
+
+from apiglot.i18n.languages.grammar import PLACEHOLDER
+from apiglot.text.inline import MASK, iter_leaf_spans, plain_text, split_sentences
+
+_NAME = r"\S*(?: \S+){0,3}"
+"""Matches the value of a placeholder."""
+_TITLE = r".{0,120}"
+"""Matches the title that a page gives to a URL."""
+_VARIABLE = re.compile(rf"{PLACEHOLDER.pattern}|%\(\w+\)s")
+_LINK_TARGET = re.compile(r"(?<=\])\([^\s()]*\)|\{[#.:][^{}]*\}")
+"""The target of a relative link, and the attributes that follow an element on a hand-written page."""
+_URL_MASK = "\N{REPLACEMENT CHARACTER}"
+_MIN_WIDTH = 4
+"""A shorter excerpt, or a shorter text around placeholders, could be anywhere."""
+
+
+class Fit(IntEnum):
+    """How well a text matches; a higher value is better."""
+
+    NONE = 0
+    PART = 1
+    """The search is an excerpt, or it has names and link titles in place of the placeholders and URLs."""
+    SENTENCES = 2
+    """The search is one or more whole sentences of the text."""
+    WHOLE = 3
+
+
+class TextSearch:
+    """One search for copied text."""
+
+    def __init__(self, copied: str) -> None:
+        self._words = " ".join(filter(None, map(_fold, _show(copied).split())))
+        self._letters = self._words.replace(" ", "")
+
+    def measure(self, text: str) -> Fit:
+        """Return how well a message, a translation or a paragraph of Markdown matches."""
+        if not self._letters:
+            return Fit.NONE
+        shown = _show(text)
+        letters = _fold(shown)
+        if self._letters == letters:
+            return Fit.WHOLE
+        if self._letters in letters:
+            if self._letters in _join_runs([_fold(sentence) for sentence in split_sentences(shown)]):
+                return Fit.SENTENCES
+            return Fit.PART if _is_distinctive(self._letters) else Fit.NONE
+        has_gaps = "{" in text or "%(" in text or "://" in text
+        return Fit.PART if has_gaps and self._fills_gaps(text) else Fit.NONE
+
+    def _fills_gaps(self, text: str) -> bool:
+        spans = iter_leaf_spans(_VARIABLE.sub(MASK, text))
+        masked = "".join(_URL_MASK if span.is_bare_url else span.text for span in spans)
+        for run in _join_runs(split_sentences(masked), " "):
+            parts = [_fold(part) for part in re.split(f"[{MASK}{_URL_MASK}]", run)]
+            if not _is_distinctive("".join(parts)) or not all(part in self._letters for part in parts):
+                continue
+            gap = _TITLE if _URL_MASK in run else _NAME
+            if re.fullmatch(f" ?{gap} ?".join(" ?".join(part) for part in parts), self._words):
+                return True
+        return False
+
+
+def _show(text: str) -> str:
+    return html.unescape(_LINK_TARGET.sub("", plain_text(" ".join(text.split()))))
+
+
+def _fold(text: str) -> str:
+    """Return the letters and digits of a text in lower case. The Ukrainian apostrophe is a letter to Unicode."""
+    letters = re.sub(r"[\W_\N{MODIFIER LETTER APOSTROPHE}]+", "", unicodedata.normalize("NFKC", text))
+    return letters.casefold()
+
+
+def _is_distinctive(letters: str) -> bool:
+    """Return whether there are enough letters to search for. One of Chinese, Japanese or Korean counts twice."""
+    return sum(1 + (unicodedata.east_asian_width(letter) == "W") for letter in letters) >= _MIN_WIDTH
+
+
+def _join_runs(sentences: list[str], separator: str = "") -> Iterator[str]:
+    """Yield each run of consecutive sentences as one text."""
+    for start in range(len(sentences)):
+        yield from accumulate(sentences[start:], lambda run, sentence: run + separator + sentence)

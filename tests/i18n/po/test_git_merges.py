@@ -1,0 +1,341 @@
+"""A branch's translation is never published for other English, however the two sides changed the file."""
+
+import shutil
+import subprocess
+
+import polib
+import pytest
+from apiglot.i18n.po.entries import STAND_IN
+
+from tests.i18n.projects import edit_entry, make_project, po_file, read_entries, run, write_crd
+
+pytestmark = [pytest.mark.gettext, pytest.mark.skipif(not shutil.which("msgcat"), reason="needs GNU gettext")]
+
+MAY = "The door of the kiln that the maker built may be opened while it is firing, by anyone who wears the gloves."
+NEVER = MAY.replace("wears the gloves", "is never to be named")
+GERMAN = "Die Tür dieses Ofens darf während des Brennens von allen geöffnet werden, die Handschuhe tragen."
+FIRST, LAST = {"age": "The age of the kiln."}, {"zone": "The zone of the kiln."}
+OTHER = {"dust": "How much dust has settled."}
+BUILT_IN = "The label key that the selector applies to."
+
+
+def git(project, *words):
+    identity = ("-c", "user.name=Test", "-c", "user.email=test@example.org")
+    return subprocess.run(["git", *identity, *words], cwd=project, check=False, capture_output=True).returncode
+
+
+def commit(project):
+    git(project, "add", "-A")
+    git(project, "commit", "-qm", "Change")
+
+
+def save_with_gettext(project):
+    subprocess.run(["msgcat", "--output-file", po_file(project, "de"), po_file(project, "de")], check=True)
+
+
+def translate(project, english, german):
+    catalog = polib.pofile(str(po_file(project, "de")))
+    entry = catalog.find(english)
+    entry.msgstr, entry.flags, entry.previous_msgid = german, [], None
+    catalog.save()
+
+
+def release(project, fields):
+    run(project, "import", write_crd(project, FIRST | fields | LAST))
+    run(project, "update")
+    save_with_gettext(project)
+    commit(project)
+
+
+def merge_after_releases(project, english, releases):
+    """Translate on a branch, import on main, and merge. A conflict is resolved with the translator's lines."""
+    save_with_gettext(project)
+    git(project, "init", "-qb", "main")
+    commit(project)
+    git(project, "checkout", "-qb", "translator")
+    translate(project, english, GERMAN)
+    save_with_gettext(project)
+    commit(project)
+    git(project, "checkout", "-q", "main")
+    for fields in releases:
+        release(project, fields)
+    assert git(project, "merge", "--no-edit", "--strategy-option=theirs", "translator") == 0
+
+
+@pytest.mark.parametrize(
+    "releases",
+    [
+        [{"door": NEVER}, {"door": NEVER, "vent": "The vent."}],
+        [{}, OTHER],
+        [{"door": MAY} | OTHER, OTHER],
+    ],
+    ids=["reworded", "removed, then another added", "another added, then removed"],
+)
+def test_a_translation_of_an_untranslated_entry_stays_with_its_english(tmp_path, releases):
+    project = make_project(tmp_path, "en,de", FIRST | {"door": MAY} | LAST)
+
+    merge_after_releases(project, MAY, releases)
+
+    run(project, "update")
+    assert not any(entry.translated for entry in read_entries(project, "de").values())
+    files = (polib.pofile(str(file)) for file in po_file(project, "de").parent.iterdir())
+    assert GERMAN in {entry.msgstr for catalog in files for entry in catalog}
+
+
+def test_the_revision_of_an_outdated_entry_is_not_published_after_another_change(tmp_path):
+    project = make_project(tmp_path, "en,de", FIRST | {"door": "The door."} | LAST)
+    translate(project, "The door.", "Die Tür.")
+    run(project, "import", write_crd(project, FIRST | {"door": MAY} | LAST), "--update")
+
+    merge_after_releases(project, MAY, [{"door": NEVER}])
+
+    # Not even before the next update.
+    assert "Handschuhe" not in run(project, "explain", "Lamp.spec.door", "--locale", "de")
+    run(project, "update")
+    entry = read_entries(project, "de")[NEVER]
+    assert (entry.state, entry.msgstr) == ("outdated", GERMAN)
+
+
+REVERSED = "Die Tür dieses Ofens darf während des Brennens nur von jemandem geöffnet werden, den keiner je nennt."
+
+
+def translate_on_a_branch(project, repository):
+    save_with_gettext(project)
+    git(repository, "init", "-qb", "main")
+    commit(repository)
+    git(project, "checkout", "-qb", "translator")
+    translate(project, MAY, GERMAN)
+    save_with_gettext(project)
+    commit(project)
+    git(project, "checkout", "-q", "main")
+
+
+def mix_two_entries(project, repository):
+    """Commit a merge that has the msgid of main above the wrapped translation of a branch."""
+    translate_on_a_branch(project, repository)
+    release(project, {"door": NEVER})
+    translate(project, NEVER, REVERSED)
+    run(project, "update")
+    save_with_gettext(project)
+    commit(project)
+    assert git(project, "merge", "--no-edit", "--strategy-option=theirs", "translator") == 0
+    assert read_entries(project, "de")[NEVER].msgstr == GERMAN
+
+
+@pytest.mark.parametrize("folder", ["", "docs"])
+def test_an_entry_that_a_merge_commit_mixed_is_outdated(tmp_path, folder):
+    (tmp_path / folder).mkdir(exist_ok=True)
+    project = make_project(tmp_path / folder, "en,de", FIRST | {"door": MAY} | LAST)
+    mix_two_entries(project, tmp_path)
+
+    run(project, "update")
+
+    entry = read_entries(project, "de")[NEVER]
+    assert (entry.state, entry.msgstr) == ("outdated", GERMAN)
+
+
+def test_a_person_can_approve_a_mixed_entry(tmp_path):
+    project = make_project(tmp_path, "en,de", FIRST | {"door": MAY} | LAST)
+    mix_two_entries(project, tmp_path)
+    run(project, "update")
+
+    translate(project, NEVER, GERMAN)
+    run(project, "update")
+    run(project, "update")
+
+    assert read_entries(project, "de")[NEVER].translated
+
+
+def test_an_approval_holds_that_leaves_the_file_as_the_merge_commit_has_it(tmp_path):
+    project = make_project(tmp_path, "en,de", FIRST | {"door": MAY} | LAST)
+    mix_two_entries(project, tmp_path)
+    run(project, "update")
+
+    git(project, "restore", po_file(project, "de"))
+    run(project, "update")
+
+    assert read_entries(project, "de")[NEVER].translated
+    assert read_entries(project, "de", "archive")[MAY].msgstr == GERMAN
+
+
+def test_a_review_before_the_merge_is_committed_holds(tmp_path):
+    project = make_project(tmp_path, "en,de", FIRST | {"door": MAY} | LAST)
+    translate_on_a_branch(project, project)
+    reworded = MAY.replace("anyone", "anybody")
+    release(project, {"door": reworded})
+    assert git(project, "merge", "translator") == 1
+    git(project, "checkout", "--theirs", ".")
+    run(project, "update")
+
+    translate(project, reworded, GERMAN)
+    commit(project)
+    run(project, "update")
+
+    assert read_entries(project, "de")[reworded].translated
+
+
+def test_a_text_that_a_merge_commit_gives_to_a_second_message_is_not_mixed(tmp_path):
+    project = make_project(tmp_path, "en,de", FIRST | {"door": MAY} | LAST)
+    translate_on_a_branch(project, project)
+    git(project, "merge", "--no-ff", "--no-commit", "translator")
+
+    translate(project, LAST["zone"], GERMAN)
+    commit(project)
+    run(project, "update")
+
+    assert read_entries(project, "de")[LAST["zone"]].translated
+
+
+def remove_the_group(project):
+    crd = write_crd(project, OTHER)
+    crd.write_text(crd.read_text().replace("light.", "air.").replace("Lamp", "Fan").replace("lamps", "fans"))
+    run(project, "import", crd)
+    run(project, "update")
+    assert not po_file(project, "de").exists()
+
+
+def restore_the_group(project, door):
+    fan = (project / "lamp.yaml").read_text()
+    crd = write_crd(project, FIRST | {"door": door} | LAST)
+    crd.write_text(f"{fan}---\n{crd.read_text()}")
+    run(project, "import", crd)
+    run(project, "update")
+    save_with_gettext(project)
+    commit(project)
+
+
+@pytest.mark.parametrize(("folder", "is_removal_committed"), [("", True), ("docs", True), ("", False)])
+def test_a_translation_stays_with_its_english_when_a_removed_file_returns(tmp_path, folder, is_removal_committed):
+    (tmp_path / folder).mkdir(exist_ok=True)
+    project = make_project(tmp_path / folder, "en,de", FIRST | {"door": MAY} | LAST)
+    translate_on_a_branch(project, tmp_path)
+    remove_the_group(project)
+    if is_removal_committed:
+        commit(project)
+    restore_the_group(project, NEVER)
+
+    git(project, "checkout", "-q", "translator")
+    assert git(project, "rebase", "--strategy-option=theirs", "main") == 0
+
+    run(project, "update")
+    entry = read_entries(project, "de")[NEVER]
+    assert (entry.state, entry.msgstr) == ("outdated", GERMAN)
+
+
+def test_a_removed_file_that_returns_unchanged_has_no_stand_ins(tmp_path):
+    project = make_project(tmp_path, "en,de", FIRST | {"door": MAY} | LAST)
+    translate_on_a_branch(project, project)
+    remove_the_group(project)
+    commit(project)
+
+    restore_the_group(project, MAY)
+
+    assert git(project, "merge", "--no-edit", "translator") == 0
+    assert read_entries(project, "de")[MAY].translated
+    assert STAND_IN not in po_file(project, "de").read_text(encoding="utf-8")
+
+
+def move_to_another_group(project):
+    crd = project / "lamp.yaml"
+    crd.write_text(crd.read_text().replace("light.example.com", "heat.example.com"))
+    run(project, "import", crd)
+    run(project, "update")
+    commit(project)
+
+
+@pytest.mark.parametrize(("is_one_release", "is_return"), [(True, False), (False, False), (True, True)])
+def test_a_translation_stays_with_its_english_when_git_follows_a_renamed_file(tmp_path, is_one_release, is_return):
+    others = {f"gauge{number}": f"Gauge {number} shows the heat{', and shows the heat' * 8}." for number in range(5)}
+    project = make_project(tmp_path, "en,de", others | {"door": MAY})
+    for english in others.values():
+        edit_entry(project, "de", english, msgstr=english.replace("shows the heat", "zeigt die Hitze"))
+    git(project, "init", "-qb", "main")
+    if is_return:
+        write_crd(project, others | {"door": NEVER})
+        # The file's last version has the final English. A translator clears each stand-in.
+        move_to_another_group(project)
+        edit_entry(project, "de", NEVER, "heat", msgstr="", flags=(), notes="", references=())
+        commit(project)
+        run(project, "import", write_crd(project, others | {"door": MAY}), "--update")
+        edit_entry(project, "de", MAY, msgstr="", flags=(), notes="")
+    commit(project)
+    git(project, "checkout", "-qb", "translator")
+    file, untranslated = po_file(project, "de"), f'msgid "{MAY}"\nmsgstr ""\n'
+    file.write_text(file.read_text("utf-8").replace(untranslated, f'{untranslated}"{GERMAN}"\n'), "utf-8")
+    commit(project)
+    git(project, "checkout", "-q", "main")
+    crd = write_crd(project, others | {"door": NEVER})
+    if not is_one_release:
+        run(project, "import", crd, "--update")
+    move_to_another_group(project)
+
+    # After a merge commit, `update` would notice a mixed entry even without a stand-in.
+    assert git(project, "merge", "--squash", "--strategy-option=theirs", "translator") == 0
+
+    run(project, "update")
+    entry = read_entries(project, "de", "heat")[NEVER]
+    assert (entry.state, entry.msgstr) == ("outdated", GERMAN)
+
+
+@pytest.mark.parametrize(("locale", "successor"), [("de", OTHER["dust"]), ("uk", BUILT_IN)], ids=["moved", "built in"])
+def test_a_message_that_is_no_new_work_has_no_stand_in_and_takes_no_translation(tmp_path, locale, successor):
+    project = make_project(tmp_path, f"en,{locale}", FIRST | {"door": MAY} | LAST | {"zzz": OTHER["dust"]})
+    git(project, "init", "-qb", "main")
+    commit(project)
+    git(project, "checkout", "-qb", "translator")
+    file, untranslated = po_file(project, locale), f'msgid "{MAY}"\nmsgstr ""\n'
+    file.write_text(file.read_text("utf-8").replace(untranslated, f'{untranslated}"{GERMAN}"\n'), "utf-8")
+    commit(project)
+    git(project, "checkout", "-q", "main")
+
+    run(project, "import", write_crd(project, FIRST | {"door": successor} | LAST), "--update")
+    subprocess.run(["msgcat", "--no-wrap", "--output-file", file, file], check=True)
+    run(project, "update")
+    assert not polib.pofile(str(file)).find(successor).msgstr
+    assert STAND_IN not in file.read_text("utf-8")
+    commit(project)
+    assert git(project, "merge", "--squash", "--strategy-option=theirs", "translator") == 0
+
+    run(project, "update")
+    assert not any(entry.translated for entry in read_entries(project, locale).values())
+    assert GERMAN in "".join(each.read_text("utf-8") for each in file.parent.iterdir())
+
+
+def test_a_stand_in_is_still_one_after_a_tool_drops_its_comment(tmp_path):
+    project = make_project(tmp_path, "en,de", {"door": MAY})
+    run(project, "import", write_crd(project, {"door": NEVER}), "--update")
+    file = po_file(project, "de")
+    written = file.read_text(encoding="utf-8")
+    file.write_text(written.replace(f"# {STAND_IN}\n", ""), encoding="utf-8")
+
+    assert not read_entries(project, "de")[NEVER].has_text
+    run(project, "update")
+    assert file.read_text(encoding="utf-8") == written
+
+
+def test_a_resolved_conflict_does_not_make_a_text_the_reviewed_translation_of_a_removed_message(tmp_path):
+    """Git takes the first line of a wrapped msgstr for the empty msgstr of the next entry."""
+    dust = OTHER["dust"]
+    project = make_project(tmp_path, "en,de", {"door": MAY} | OTHER)
+    earlier_file = po_file(project, "de").read_bytes()
+    translate(project, MAY, GERMAN)
+    run(project, "import", write_crd(project, {"door": NEVER}), "--update")
+    po_file(project, "de").write_bytes(earlier_file)
+    translate(project, dust, GERMAN)
+
+    run(project, "update")
+
+    run(project, "import", write_crd(project, {"door": MAY} | OTHER), "--update")
+    entries = read_entries(project, "de")
+    assert entries[MAY].translated
+    assert not entries[dust].translated
+
+
+def test_a_translation_that_git_merged_into_a_pot_file_is_not_overwritten(tmp_path):
+    """Git can take a new POT file for a renamed PO file that had few translations."""
+    project = make_project(tmp_path, "en,de", {"door": MAY})
+    file, untranslated = project / "locales/light.pot", f'msgid "{MAY}"\nmsgstr ""\n'
+    file.write_text(file.read_text("utf-8").replace(untranslated, f'{untranslated}"{GERMAN}"\n'), "utf-8")
+
+    assert "has a translation, but a POT file keeps none" in run(project, "update", code=3)
+    assert GERMAN in file.read_text("utf-8")

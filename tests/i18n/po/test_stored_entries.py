@@ -1,0 +1,147 @@
+"""A PO file guards its entries, so that a text that a merge has misplaced is not read as reviewed."""
+
+import pytest
+from apiglot.i18n.merging.provenance import mark_outdated, read_provenance
+from apiglot.i18n.po.entries import (
+    DELETED_DRAFT,
+    HAS_BUILT_IN,
+    HAS_SHARED,
+    MAYBE_OUTDATED,
+    MERGE_GUARD,
+    OUTDATED,
+    STAND_IN,
+    Catalog,
+    Entry,
+)
+from apiglot.i18n.po.stored_entries import interpret_entries, interpret_entry, prepare_entries
+from msgspec.structs import replace
+
+OPEN = Entry(msgid="The door stays open.", references=("model/oven.yaml",))
+LOCKED = replace(OPEN, msgid="The door stays locked.")
+GERMAN = "Die Tür bleibt offen."
+REVIEWED = replace(OPEN, msgstr=GERMAN)
+OUTDATED_ENTRY = replace(mark_outdated(REVIEWED), msgid=LOCKED.msgid)
+
+
+def catalog(*entries, domain="oven", source="en"):
+    return Catalog(domain=domain, locale="de", header=(("X-Source-Language", source),), entries=entries)
+
+
+def store(entry, before=None, **options):
+    """Return an entry as it is written to a file that had the stored entry `before`."""
+    (stored,) = prepare_entries(catalog(entry, **options), before and catalog(before, **options)).entries
+    return stored
+
+
+@pytest.mark.parametrize("source", ["en", "ja"])
+@pytest.mark.parametrize("entry", [OPEN, REVIEWED, REVIEWED.as_fuzzy(), OUTDATED_ENTRY.with_notes("Ask the baker.")])
+def test_an_entry_is_read_as_it_was_written(entry, source):
+    assert interpret_entries(catalog(store(entry, source=source))).entries == (entry,)
+
+
+def test_notes_name_english_only_if_it_is_the_source_language():
+    assert OUTDATED in store(OUTDATED_ENTRY).notes
+    assert "English" not in store(OUTDATED_ENTRY, source="ja").notes
+
+
+def test_the_archive_has_no_guards():
+    assert store(REVIEWED, domain="archive") == REVIEWED
+
+
+def test_a_text_below_another_msgid_is_outdated():
+    found = interpret_entry(replace(store(REVIEWED), msgid=LOCKED.msgid))
+
+    assert (found.msgstr, found.state, found.notes) == (GERMAN, "outdated", MAYBE_OUTDATED)
+
+
+def test_a_misplaced_text_loses_the_record_that_could_restore_its_review():
+    assert read_provenance(interpret_entry(replace(store(OUTDATED_ENTRY), msgid="The door stays warm."))) is None
+
+
+def test_an_empty_entry_below_another_msgid_is_just_untranslated():
+    assert interpret_entry(replace(store(OPEN), msgid=LOCKED.msgid)) == LOCKED
+
+
+@pytest.mark.parametrize("source", ["en", "ja"])
+def test_an_entry_that_takes_the_place_of_another_keeps_a_stand_in_until_it_is_translated(source):
+    stand_in = store(LOCKED, before=store(OPEN, source=source), source=source)
+
+    assert (stand_in.msgstr, stand_in.fuzzy) == (LOCKED.msgid, True)
+    assert interpret_entry(stand_in) == LOCKED
+    assert store(LOCKED, before=stand_in, source=source) == stand_in
+
+
+def test_a_stand_in_is_recognized_after_a_tool_dropped_its_comment():
+    stand_in = store(LOCKED, before=store(OPEN))
+
+    assert interpret_entry(replace(stand_in, notes="")) == LOCKED
+    assert store(LOCKED, before=replace(stand_in, notes="")) == stand_in
+
+
+def test_an_entry_that_stays_in_its_place_gets_no_stand_in():
+    assert not store(OPEN, before=store(OPEN)).has_text
+
+
+def test_a_deleted_translation_does_not_come_back():
+    assert not store(OPEN, before=store(REVIEWED)).has_text
+
+
+@pytest.mark.parametrize(("flags", "state"), [(("fuzzy",), "outdated"), ((), "translated")])
+def test_a_text_that_replaces_a_stand_in_counts_once_the_flag_is_removed(flags, state):
+    found = interpret_entry(replace(store(LOCKED, before=store(OPEN)), msgstr=GERMAN, flags=flags))
+
+    assert (found.msgstr, found.state) == (GERMAN, state)
+    assert not found.has_note(STAND_IN)
+
+
+def test_a_draft_that_repeats_the_english_and_has_a_comment_is_no_stand_in():
+    draft = OPEN.with_english().as_fuzzy().with_notes("The same in German?")
+
+    assert interpret_entry(store(draft)) == draft
+
+
+def test_a_platforms_copy_of_the_english_is_untranslated_and_stays_in_the_file():
+    copy = replace(store(OPEN), msgstr=OPEN.msgid)
+
+    (found,) = interpret_entries(catalog(copy)).entries
+
+    assert found.state == "untranslated"
+    assert store(OPEN, before=copy) == copy
+
+
+def test_an_entry_that_is_later_added_where_another_was_removed_gets_a_stand_in():
+    fan = Entry(msgid="The fan.", msgstr="Der Lüfter.")
+    stored = None
+    for entries in ((fan, OPEN), (fan,), (fan, LOCKED)):
+        stored = prepare_entries(catalog(*entries), stored)
+
+    assert stored.by_key[LOCKED.key].has_note(STAND_IN)
+
+
+def store_unchanged(entry, before):
+    (stored,) = prepare_entries(catalog(entry), catalog(before), {entry.key}).entries
+    return stored
+
+
+@pytest.mark.parametrize("entry", [LOCKED, LOCKED.with_notes(DELETED_DRAFT)])
+def test_an_unchanged_message_in_the_place_of_another_stays_empty(entry):
+    guard = store_unchanged(entry, store(OPEN))
+
+    assert (guard.has_text, guard.fuzzy, guard.has_note(STAND_IN)) == (False, True, False)
+    assert interpret_entry(guard) == entry
+    assert store_unchanged(entry, replace(guard, flags=())) == guard
+
+
+@pytest.mark.parametrize("hint", [HAS_BUILT_IN, HAS_SHARED])
+@pytest.mark.parametrize("before", [store(OPEN), store(LOCKED, before=store(OPEN))], ids=["another", "a stand-in"])
+def test_a_message_with_an_inherited_translation_is_never_called_untranslated(hint, before):
+    guard = store(replace(LOCKED, comment=hint), before=before)
+
+    assert (guard.has_text, guard.fuzzy, guard.notes) == (False, True, MERGE_GUARD)
+
+
+@pytest.mark.parametrize(("flags", "state"), [(("fuzzy",), "outdated"), ((), "translated")])
+def test_a_text_in_a_guarded_entry_counts_once_the_flag_is_removed(flags, state):
+    found = interpret_entry(replace(store_unchanged(LOCKED, store(OPEN)), msgstr=GERMAN, flags=flags))
+
+    assert (found.state, found.has_note(MERGE_GUARD)) == (state, False)

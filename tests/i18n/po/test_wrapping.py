@@ -1,0 +1,26 @@
+"""New strings follow the wrapping of their file, and wrapping never changes a string."""
+
+from apiglot.i18n.po.files import Entry, format_entry, read_po
+from apiglot.i18n.po.wrapping import Wrapping
+from hypothesis import given, settings
+from hypothesis import strategies as st
+
+LONG = "word " * 30 + "end"
+WRAPPED = 'msgid ""\n"Two "\n"lines."\nmsgstr ""\n'
+TEXTS = st.lists(st.sampled_from(["word", "слово", "낱말", " ", "  ", "\n", '"', "\\", "\t", "x" * 90]), min_size=1)
+
+
+def test_one_wrapped_string_among_long_ones_does_not_make_a_file_wrapped():
+    text = WRAPPED + "".join(f'\nmsgid "{LONG}{number}"\nmsgstr ""\n' for number in range(2))
+
+    assert [f'msgid "{LONG}"'] == Wrapping(text).format_string("msgid", LONG)
+    assert ['msgid ""', '"Two "', '"lines."'] == Wrapping(text).format_string("msgid", "Two lines.")
+
+
+@given(TEXTS.map("".join))
+@settings(max_examples=100, deadline=None, derandomize=True)
+def test_a_wrapped_string_reads_back_unchanged(text):
+    written = format_entry(Entry(msgid="A", msgstr=text, previous=text), Wrapping(WRAPPED).format_string)
+
+    (entry,) = read_po(written.encode(), "", "").entries
+    assert (text, text) == (entry.msgstr, entry.previous)
