@@ -4,10 +4,10 @@ import pytest
 from apiglot.i18n.checks.code import check_code, check_markup
 from apiglot.i18n.checks.finding import Context
 from apiglot.i18n.checks.locale import check_translation
-from apiglot.i18n.checks.number_words import read_numeral
-from apiglot.i18n.checks.numbers import check_numbers
+from apiglot.i18n.checks.meaning.number_words import read_numeral
+from apiglot.i18n.checks.meaning.numbers import check_numbers
+from apiglot.i18n.checks.meaning.placement import check_placement
 from apiglot.i18n.checks.pair import Pair
-from apiglot.i18n.checks.placement import check_placement
 from apiglot.i18n.po.entries import Entry
 
 

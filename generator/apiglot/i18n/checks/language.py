@@ -11,8 +11,8 @@ from functools import cache
 from babel import Locale
 
 from apiglot.i18n.checks.finding import Context, Hit, hit
+from apiglot.i18n.checks.meaning.vocabulary import COMMENTARY, LANGUAGE_MARKERS
 from apiglot.i18n.checks.pair import Pair
-from apiglot.i18n.checks.vocabulary import COMMENTARY, LANGUAGE_MARKERS
 from apiglot.i18n.languages.locale_matching import find_script, uses_latin_script
 from apiglot.i18n.languages.prose import is_english_prose
 

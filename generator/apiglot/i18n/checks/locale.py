@@ -14,7 +14,6 @@ from msgspec.structs import replace
 
 from apiglot.config import ENGLISH, language_of
 from apiglot.errors import CatalogError, DuplicateMessageError
-from apiglot.i18n.checks.claims import check_claims
 from apiglot.i18n.checks.code import check_code, check_identifiers, check_markup
 from apiglot.i18n.checks.consistency import check_consistency
 from apiglot.i18n.checks.finding import Context, Finding, Hit, create_finding, format_excerpt, hit
@@ -22,8 +21,9 @@ from apiglot.i18n.checks.formatting import check_formatting
 from apiglot.i18n.checks.ko import check_particles
 from apiglot.i18n.checks.language import check_language
 from apiglot.i18n.checks.length import LengthLimits
-from apiglot.i18n.checks.meaning import check_meaning
-from apiglot.i18n.checks.numbers import check_numbers
+from apiglot.i18n.checks.meaning.claims import check_claims
+from apiglot.i18n.checks.meaning.numbers import check_numbers
+from apiglot.i18n.checks.meaning.words import check_meaning
 from apiglot.i18n.checks.opening import drop_unrepeated_opening
 from apiglot.i18n.checks.pair import Pair
 from apiglot.i18n.checks.placeholders import check_glossary_grammar, check_placeholders

@@ -6,8 +6,8 @@ import re
 from collections.abc import Iterator, Sequence
 
 from apiglot.i18n.checks.finding import Context, Hit, hit
-from apiglot.i18n.checks.sentences import Excerpt, Passage
-from apiglot.i18n.checks.vocabulary import (
+from apiglot.i18n.checks.meaning.sentences import Excerpt, Passage
+from apiglot.i18n.checks.meaning.vocabulary import (
     COMPARISONS,
     NEGATIONS,
     NEGATIVE_COUNTERPARTS,

@@ -12,11 +12,11 @@ from collections.abc import Iterable, Iterator, Sequence
 from itertools import combinations
 
 from apiglot.i18n.checks.finding import Context, Hit, hit
-from apiglot.i18n.checks.number_words import read_numeral
+from apiglot.i18n.checks.meaning.number_words import read_numeral
+from apiglot.i18n.checks.meaning.quantities import find_unit_after
+from apiglot.i18n.checks.meaning.sentences import Excerpt, Passage, whole_passage
+from apiglot.i18n.checks.meaning.vocabulary import COMPARISONS, MINUS_WORDS, RANGES, WORDS
 from apiglot.i18n.checks.pair import Pair
-from apiglot.i18n.checks.quantities import find_unit_after
-from apiglot.i18n.checks.sentences import Excerpt, Passage, whole_passage
-from apiglot.i18n.checks.vocabulary import COMPARISONS, MINUS_WORDS, RANGES, WORDS
 
 _GROUPED = r"[1-9][0-9]{0,2}(?:[., \u00a0\u202f][0-9]{3})+(?![.,]?[0-9])"
 _NUMBER = re.compile(rf"(?<![A-Za-z0-9_.,/])(?:{_GROUPED}|[0-9]+(?:[.,][0-9]+)*(?: ?[万萬亿億]|[만억])?)")

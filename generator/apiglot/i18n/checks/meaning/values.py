@@ -12,10 +12,10 @@ from functools import lru_cache
 
 from apiglot.i18n.checks.code import must_keep_name
 from apiglot.i18n.checks.finding import Context, Hit, hit
+from apiglot.i18n.checks.meaning.sentences import Excerpt, Passage
+from apiglot.i18n.checks.meaning.vocabulary import WORDS
 from apiglot.i18n.checks.pair import Pair, to_ascii_digits
 from apiglot.i18n.checks.schemas import FieldSchema
-from apiglot.i18n.checks.sentences import Excerpt, Passage
-from apiglot.i18n.checks.vocabulary import WORDS
 
 _NO_SCHEMA = FieldSchema()
 _BOOLEANS = frozenset({"true", "false"})

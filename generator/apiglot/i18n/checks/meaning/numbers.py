@@ -15,7 +15,7 @@ from itertools import product
 from typing import NamedTuple
 
 from apiglot.i18n.checks.finding import Context, Hit, hit
-from apiglot.i18n.checks.number_words import (
+from apiglot.i18n.checks.meaning.number_words import (
     MULTIPLIER,
     count_number_words,
     find_implied_numbers,
@@ -23,9 +23,9 @@ from apiglot.i18n.checks.number_words import (
     format_decimal,
     read_numeral,
 )
+from apiglot.i18n.checks.meaning.quantities import find_unit_after
+from apiglot.i18n.checks.meaning.vocabulary import WORDS
 from apiglot.i18n.checks.pair import MaskedText, Pair, to_ascii_digits
-from apiglot.i18n.checks.quantities import find_unit_after
-from apiglot.i18n.checks.vocabulary import WORDS
 from apiglot.text.inline import MASK
 
 _DIGIT = re.compile("[0-9]")

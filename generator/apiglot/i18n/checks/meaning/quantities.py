@@ -15,8 +15,8 @@ from babel import Locale, UnknownLocaleError
 from babel.units import format_unit
 
 from apiglot.i18n.checks.finding import Context, Hit, hit
-from apiglot.i18n.checks.sentences import Excerpt, Passage
-from apiglot.i18n.checks.vocabulary import COMPARISONS, ComparisonWords
+from apiglot.i18n.checks.meaning.sentences import Excerpt, Passage
+from apiglot.i18n.checks.meaning.vocabulary import COMPARISONS, ComparisonWords
 
 _UNITS = (
     *(f"duration-{name}" for name in ("nanosecond", "microsecond", "millisecond", "second", "minute", "hour")),

@@ -7,13 +7,13 @@ from collections.abc import Iterator, Sequence
 
 from apiglot.i18n.checks.finding import Context, Hit, hit
 from apiglot.i18n.checks.length import LengthLimits
-from apiglot.i18n.checks.negation import check_negations
+from apiglot.i18n.checks.meaning.negation import check_negations
+from apiglot.i18n.checks.meaning.placement import check_placement
+from apiglot.i18n.checks.meaning.quantities import check_quantities
+from apiglot.i18n.checks.meaning.sentences import Passage, align_sentences, check_sentences, whole_passage
+from apiglot.i18n.checks.meaning.values import check_values
+from apiglot.i18n.checks.meaning.vocabulary import WORDS
 from apiglot.i18n.checks.pair import Pair
-from apiglot.i18n.checks.placement import check_placement
-from apiglot.i18n.checks.quantities import check_quantities
-from apiglot.i18n.checks.sentences import Passage, align_sentences, check_sentences, whole_passage
-from apiglot.i18n.checks.values import check_values
-from apiglot.i18n.checks.vocabulary import WORDS
 
 _REQUIRED = re.compile(r"(?<= )Required\.(?: |\Z)")
 

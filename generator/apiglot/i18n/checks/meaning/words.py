@@ -6,8 +6,8 @@ import re
 from collections.abc import Iterator
 
 from apiglot.i18n.checks.finding import Context, Hit, hit
+from apiglot.i18n.checks.meaning.vocabulary import EMPHASIS, OPPOSITES, WORDS, MeaningWords
 from apiglot.i18n.checks.pair import Pair, split_english_words
-from apiglot.i18n.checks.vocabulary import EMPHASIS, OPPOSITES, WORDS, MeaningWords
 
 _EMPHASIZED = frozenset({"MUST", "NOT", "NEVER", "SHALL", "SHOULD", "MAY", "ONLY", "CANNOT", "ALWAYS", "REQUIRED"})
 _EMPHASIZED_BY_LANGUAGE = {"ko": frozenset({"MUST", "NEVER", "SHALL", "REQUIRED"})}
