@@ -7,10 +7,10 @@ from pathlib import Path
 from typing import Any
 
 from apiglot.config import ConfigFile
-from apiglot.document.details import build_details
+from apiglot.document.fields.details import build_details
 from apiglot.document.localize import Locale, localize
 from apiglot.document.nodes import Entry, OperationSection, Outline, Page, Phrase, ResourcePage, Section
-from apiglot.document.outline import build_outline
+from apiglot.document.structure.outline import build_outline
 from apiglot.i18n.translations import Translations
 from apiglot.kubernetes.badges import BadgeResolver
 from apiglot.model.api import Api, CommonDefinition, Definition, Field, Operation, Parameter, Resource, Response

@@ -7,7 +7,7 @@ from typing import NamedTuple
 
 import pytest
 from apiglot.document.nodes import Outline
-from apiglot.document.outline import build_outline
+from apiglot.document.structure.outline import build_outline
 from apiglot.model.api import Api
 
 from tests.document.builders import rendered

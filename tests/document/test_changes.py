@@ -7,8 +7,8 @@ from typing import Any
 import msgspec
 import pytest
 from apiglot.document.nodes import ChangesPage, ReleaseSection, ResourcePage
-from apiglot.document.outline import build_outline
-from apiglot.document.releases import NOTHING, word_diff
+from apiglot.document.structure.outline import build_outline
+from apiglot.document.structure.releases import NOTHING, word_diff
 from apiglot.model.api import Api, CommonDefinition, Definition, Field, Release, ReleaseChange, Resource
 from apiglot.model.types import parse_type
 

@@ -11,7 +11,7 @@ from typing import Any
 
 import pytest
 import yaml
-from apiglot.document.outline import build_outline
+from apiglot.document.structure.outline import build_outline
 from apiglot.sources import Document, import_documents
 
 from tests.document.builders import ROOT, SPECS, rendered

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from apiglot.document.field_paths import path_suffix
+from apiglot.document.fields.field_paths import path_suffix
 from apiglot.document.nodes import FieldPaths, ResourcePage
 from apiglot.model.api import Definition
 from apiglot.model.types import Array, Map, Scalar

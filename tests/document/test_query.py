@@ -9,8 +9,8 @@ from apiglot.changes.reports.text import strip_styles
 from apiglot.document.briefs import build_briefs
 from apiglot.document.localize import Locale, localize
 from apiglot.document.nodes import Outline
-from apiglot.document.outline import build_outline
 from apiglot.document.query import Reference, build_reference, list_fields, resolve_query
+from apiglot.document.structure.outline import build_outline
 from apiglot.errors import QueryError
 from apiglot.i18n.translations import Translations
 from apiglot.model.api import Api

@@ -7,7 +7,7 @@ from typing import Any
 
 import pytest
 from apiglot.document.nodes import Outline
-from apiglot.document.outline import build_outline
+from apiglot.document.structure.outline import build_outline
 from apiglot.i18n.po.files import Catalog, Entry
 from apiglot.i18n.translations import Translations
 from apiglot.model.api import Body, Parameter

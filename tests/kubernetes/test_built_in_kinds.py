@@ -5,7 +5,7 @@ from __future__ import annotations
 import pytest
 import yaml
 from apiglot.document.nodes import ResourcePage
-from apiglot.document.outline import build_outline
+from apiglot.document.structure.outline import build_outline
 from apiglot.kubernetes.examples import choose_example
 from apiglot.kubernetes.kinds import known_kind
 

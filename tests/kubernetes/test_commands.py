@@ -9,7 +9,7 @@ from typing import Any
 
 import msgspec
 import pytest
-from apiglot.document.sitemap import group_versions
+from apiglot.document.structure.sitemap import group_versions
 from apiglot.kubernetes.commands import kubectl_names, raw_commands, resource_commands
 from apiglot.kubernetes.rbac import rbac_rule
 from apiglot.model.api import Body, Operation, Resource

@@ -1,7 +1,7 @@
 """The fields that refer to a ConfigMap or a Secret."""
 
 import pytest
-from apiglot.document.outline import build_outline
+from apiglot.document.structure.outline import build_outline
 from apiglot.kubernetes.references import core_kind_selected_by
 
 from tests.document.builders import definition, field

@@ -14,7 +14,7 @@ import pytest
 import yaml
 from apiglot.bundled import PACKAGE_DIR
 from apiglot.document.nodes import ResourcePage
-from apiglot.document.outline import build_outline
+from apiglot.document.structure.outline import build_outline
 from apiglot.i18n.glossary.terms import parse_glossary
 from apiglot.kubernetes.badges_context import load_known_badges
 from apiglot.kubernetes.examples import built_in_examples, choose_example

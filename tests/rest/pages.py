@@ -4,7 +4,7 @@ import lxml.html
 import markdown
 from apiglot.bundled import bundled_path
 from apiglot.document.localize import Locale, localize
-from apiglot.document.outline import build_outline
+from apiglot.document.structure.outline import build_outline
 from apiglot.i18n.translations import Translations
 from apiglot.model.idioms import resolve_idioms
 from apiglot.model.syntax import list_rest_sources, mark_commonmark

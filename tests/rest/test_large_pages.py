@@ -7,8 +7,8 @@ import lxml.html
 import polib
 import pytest
 from apiglot.bundled import bundled_path
-from apiglot.document.outline import build_outline
 from apiglot.document.rest.large_tags import name_operation_pages
+from apiglot.document.structure.outline import build_outline
 
 from tests.guest.hosts import HOSTS, run, write_files
 from tests.rest.large import CEILING, OPERATIONS, TEXT, describe_kilns, describe_object

@@ -4,7 +4,7 @@ import lxml.html
 import markdown
 import pytest
 from apiglot.document.localize import Locale, localize
-from apiglot.document.outline import build_outline
+from apiglot.document.structure.outline import build_outline
 from apiglot.fragments.conversion.blocks import convert_blocks
 from apiglot.i18n.po.entries import Catalog, Entry
 from apiglot.i18n.translations import Translations

@@ -18,7 +18,7 @@ import yaml
 from apiglot.bundled import bundled_path
 from apiglot.document.localize import Locale, localize
 from apiglot.document.nodes import Outline
-from apiglot.document.outline import build_outline
+from apiglot.document.structure.outline import build_outline
 from apiglot.errors import ApiglotError
 from apiglot.i18n.catalogs.folder import Layout
 from apiglot.i18n.extraction.messages import extract_api_messages

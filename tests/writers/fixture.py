@@ -8,7 +8,7 @@ from functools import cache
 import lxml.html
 import markdown
 from apiglot.document.localize import Locale, localize
-from apiglot.document.outline import build_outline
+from apiglot.document.structure.outline import build_outline
 from apiglot.i18n.translations import Translations
 from apiglot.model.api import (
     BadgeOverrides,

@@ -14,7 +14,7 @@ import yaml
 from apiglot.document.briefs import build_briefs
 from apiglot.document.localize import Locale, localize
 from apiglot.document.nodes import Outline, ResourcePage
-from apiglot.document.outline import build_outline
+from apiglot.document.structure.outline import build_outline
 from apiglot.i18n.translations import PseudoTranslations, Translations
 from apiglot.model.api import Api, Definition, RequiredSet, Validation
 from apiglot.model.types import Json

@@ -6,7 +6,7 @@ from pathlib import Path
 
 import pytest
 from apiglot.document.localize import message_id
-from apiglot.document.outline import build_outline
+from apiglot.document.structure.outline import build_outline
 from apiglot.errors import RenderError
 from apiglot.i18n.po.files import Catalog, Entry
 from apiglot.i18n.translations import Translations

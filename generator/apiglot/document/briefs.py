@@ -28,7 +28,7 @@ from apiglot.document.nodes import (
     Value,
 )
 from apiglot.document.phrases import SEPARATOR
-from apiglot.document.sitemap import folder_uri
+from apiglot.document.structure.sitemap import folder_uri
 from apiglot.document.texts import draft_sources, title_draft_sources
 from apiglot.document.type_words import spell_type
 from apiglot.model.types import Json

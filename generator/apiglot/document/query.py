@@ -12,7 +12,7 @@ from msgspec.structs import replace
 
 from apiglot.document import phrases
 from apiglot.document.briefs import Brief, TypeBrief
-from apiglot.document.sitemap import group_versions
+from apiglot.document.structure.sitemap import group_versions
 from apiglot.errors import QueryError, UnknownKindError
 from apiglot.i18n.languages.punctuation import find_punctuation
 from apiglot.i18n.translations import Translations

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from functools import cache, partial
 
-from apiglot.document.sitemap import ROOT
+from apiglot.document.structure.sitemap import ROOT
 from apiglot.guest.assets import SCRIPT
 from apiglot.guest.hosts import HostPage
 from apiglot.guest.links import PageUrl

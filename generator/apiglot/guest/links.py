@@ -11,7 +11,7 @@ from urllib.parse import unquote, urljoin
 from markdown.extensions.toc import slugify, strip_tags
 
 from apiglot.document.anchors import claim_anchor
-from apiglot.document.sitemap import folder_uri
+from apiglot.document.structure.sitemap import folder_uri
 
 PageUrl = Callable[[str], str]
 """Returns the link to a page of the reference, or "" if the host site lacks that page."""

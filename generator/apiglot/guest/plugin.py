@@ -18,7 +18,7 @@ from mkdocs.structure.files import File, Files, InclusionLevel
 from mkdocs.structure.nav import Navigation
 from mkdocs.structure.pages import Page
 
-from apiglot.document.sitemap import find_parent
+from apiglot.document.structure.sitemap import find_parent
 from apiglot.errors import ApiglotError
 from apiglot.fragments.forwarded_links import accept_forwarded_links
 from apiglot.fragments.originals import move_originals_to_files

@@ -12,9 +12,9 @@ from msgspec.structs import replace
 
 from apiglot.commands.publishing.corrections import create_corrections
 from apiglot.commands.publishing.coverage import create_link_finder
-from apiglot.document.forwarding import refuse_shared_urls
 from apiglot.document.nodes import DefinitionPage, ResourcePage
-from apiglot.document.sitemap import folder_uri
+from apiglot.document.structure.forwarding import refuse_shared_urls
+from apiglot.document.structure.sitemap import folder_uri
 from apiglot.fragments.notices import Notices
 from apiglot.fragments.originals import embed_originals, render_switch
 from apiglot.fragments.theme import configure_environment

@@ -15,7 +15,7 @@ import yaml
 
 from apiglot.document.localize import Document
 from apiglot.document.nodes import ResourcePage
-from apiglot.document.sitemap import ROOT
+from apiglot.document.structure.sitemap import ROOT
 from apiglot.files.ownership import plan_output
 from apiglot.files.ownership.signatures import is_asset
 from apiglot.files.plan import Plan, locate_errors_in, read_files, read_tree

@@ -7,7 +7,7 @@ from typing import Annotated
 
 import msgspec
 
-from apiglot.document.sitemap import ROOT
+from apiglot.document.structure.sitemap import ROOT
 from apiglot.errors import ConfigError
 from apiglot.files.ownership import is_generated_page
 from apiglot.hosting.settings import convert_options

@@ -11,7 +11,7 @@ from msgspec.structs import replace
 
 from apiglot.bundled import bundled_path
 from apiglot.config import ENGLISH, language_of
-from apiglot.document.sitemap import ROOT
+from apiglot.document.structure.sitemap import ROOT
 from apiglot.errors import ConfigError
 from apiglot.i18n.built_in.labels import list_label_files
 from apiglot.i18n.languages.locale_matching import have_same_script, rank_locales

@@ -12,10 +12,10 @@ from collections.abc import Callable, Iterable
 from functools import lru_cache, partial
 
 from apiglot.document import phrases
-from apiglot.document.badges import add_short_default, is_about_gate
+from apiglot.document.fields.badges import add_short_default, is_about_gate
 from apiglot.document.localize import Locale
 from apiglot.document.nodes import Badge, Details, Entry, Link, Page, PathFacts, Phrase, ResourcePage, Section, TypeText
-from apiglot.document.sitemap import folder_uri
+from apiglot.document.structure.sitemap import folder_uri
 from apiglot.document.texts import first_sentence, original_id
 from apiglot.document.type_words import abbreviate, count_alternatives, spell_in_go_style, spell_type
 from apiglot.indexes.example import link_example

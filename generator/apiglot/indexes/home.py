@@ -10,7 +10,7 @@ from msgspec.structs import replace
 from apiglot.document import phrases
 from apiglot.document.localize import Document, Locale
 from apiglot.document.nodes import DiscoveryPage, GroupPage, KindRow, Page, ReferencePage
-from apiglot.document.sitemap import folder_uri
+from apiglot.document.structure.sitemap import folder_uri
 from apiglot.document.texts import first_sentence
 from apiglot.indexes.field_tree import build_badges
 from apiglot.indexes.records import Home, HomeLink

@@ -9,7 +9,7 @@ from msgspec.structs import replace
 from apiglot.document import phrases
 from apiglot.document.localize import Document
 from apiglot.document.nodes import ReferencePage
-from apiglot.document.sitemap import find_parent, folder_uri
+from apiglot.document.structure.sitemap import find_parent, folder_uri
 from apiglot.indexes.coverage import LinkFinder, measure_page
 from apiglot.indexes.field_tree import TreeBuilder
 from apiglot.indexes.home import build_home

@@ -26,7 +26,7 @@ BadgeName = Literal[
 ]
 """Every badge, in display order. A flag of `Facts` sets the badge of the same name: `read_only` sets `read-only`.
 
-`document/badges.py` gives each badge its label, and shows those after `since` among the constraints. `ungated` takes
+`document/fields/badges.py` gives each badge its label, and shows those after `since` among the constraints. `ungated` takes
 the place of `stable` in an API version that is not stable itself.
 """
 STAGES: tuple[BadgeName, ...] = ("alpha", "beta")

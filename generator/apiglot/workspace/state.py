@@ -29,8 +29,8 @@ from apiglot.workspace.decoding import decode_yaml_files
 from apiglot.workspace.languages import Languages
 
 if TYPE_CHECKING:
-    from apiglot.document.forwarding import ForwardingPage
     from apiglot.document.nodes import Outline
+    from apiglot.document.structure.forwarding import ForwardingPage
     from apiglot.kubernetes.samples import Sample
     from apiglot.sources import Document
 
@@ -180,7 +180,7 @@ class ProjectState:
     def outline(self) -> Outline:
         """The outline of the whole reference."""
         # Loading these takes a tenth of the time of a large import, which does not need them.
-        from apiglot.document.outline import build_outline  # noqa: PLC0415
+        from apiglot.document.structure.outline import build_outline  # noqa: PLC0415
         from apiglot.kubernetes.samples import add_samples  # noqa: PLC0415
 
         shown = self.visible
@@ -190,7 +190,7 @@ class ProjectState:
     @cached_property
     def forwarding_pages(self) -> tuple[ForwardingPage, ...]:
         """The pages that take the place of adopted ones."""
-        from apiglot.document.forwarding import build_forwarding_pages  # noqa: PLC0415
+        from apiglot.document.structure.forwarding import build_forwarding_pages  # noqa: PLC0415
 
         return build_forwarding_pages(self.adoption, self.visible, self.outline, self.config)
 

@@ -10,7 +10,7 @@ from jinja2 import Environment
 from apiglot.config import By, FormatName
 from apiglot.document.localize import Document, Locale
 from apiglot.document.nodes import DefinitionsPage, GroupPage, Outline, Page, ReferencePage
-from apiglot.document.sitemap import ROOT
+from apiglot.document.structure.sitemap import ROOT
 from apiglot.document.website.outline import GroupVersionsPage
 from apiglot.i18n.catalogs.attribution import Attribution
 from apiglot.record import Record

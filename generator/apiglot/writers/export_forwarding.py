@@ -8,10 +8,10 @@ from jinja2 import Environment
 from msgspec.structs import replace
 
 from apiglot.config import FormatName
-from apiglot.document.forwarding import ForwardingPage
 from apiglot.document.localize import Document
 from apiglot.document.nodes import Link
-from apiglot.document.sitemap import INDEX
+from apiglot.document.structure.forwarding import ForwardingPage
+from apiglot.document.structure.sitemap import INDEX
 from apiglot.model.yaml_writer import format_scalar
 from apiglot.writers.commonmark import ExportLocation
 from apiglot.writers.export import FORMATS, Locations

@@ -8,8 +8,8 @@ from urllib.parse import quote
 
 from jinja2 import Environment
 
-from apiglot.document.forwarding import ForwardingPage
-from apiglot.document.sitemap import INDEX
+from apiglot.document.structure.forwarding import ForwardingPage
+from apiglot.document.structure.sitemap import INDEX
 from apiglot.files.ownership import is_generated_page
 from apiglot.model.yaml_writer import format_scalar
 from apiglot.writers.markdown import safe_uri

@@ -11,7 +11,7 @@ import msgspec
 from msgspec.structs import replace
 
 from apiglot.document.nodes import DefinitionPage, Link, Outline, Page, ResourcePage, SplitPage
-from apiglot.document.sitemap import ROOT, find_parent
+from apiglot.document.structure.sitemap import ROOT, find_parent
 from apiglot.writers.commonmark import ExportLocation
 from apiglot.writers.export_titles import shorten_paths
 

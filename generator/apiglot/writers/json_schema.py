@@ -15,7 +15,7 @@ from urllib.parse import quote
 from msgspec import UNSET
 
 from apiglot.document.briefs import Brief, TypeBrief
-from apiglot.document.constraints import fixed_values, format_value
+from apiglot.document.fields.constraints import fixed_values, format_value
 from apiglot.document.phrases import SEPARATOR
 from apiglot.kubernetes.schema import NO_FACTS, QUANTITY, is_built_in
 from apiglot.model.api import Api, Definition, Facts, Field, Resource

@@ -48,7 +48,7 @@ from apiglot.document.nodes import (
 )
 from apiglot.document.phrases import SEPARATOR
 from apiglot.document.relative_paths import relate_path
-from apiglot.document.sitemap import folder_uri
+from apiglot.document.structure.sitemap import folder_uri
 from apiglot.document.texts import (
     describe_page,
     draft_sources,

@@ -10,8 +10,8 @@ from msgspec.structs import replace
 
 from apiglot.config import ConfigFile
 from apiglot.document.nodes import DefinitionPage, GroupPage, Link, Outline, Page, ResourcePage, Section
-from apiglot.document.releases import CHANGES
-from apiglot.document.sitemap import DEFINITIONS, DISCOVERY, INDEX
+from apiglot.document.structure.releases import CHANGES
+from apiglot.document.structure.sitemap import DEFINITIONS, DISCOVERY, INDEX
 from apiglot.document.website.names import TypeName, find_api_groups, is_built_in_kind, is_listable, parse_type_name
 from apiglot.document.website.operations import map_operation_anchors
 from apiglot.document.website.outline import GROUP_VERSIONS

@@ -10,7 +10,7 @@ import lxml.html
 import pytest
 from apiglot import Output, Project
 from apiglot.config import By, FormatName
-from apiglot.document.splitting import MAX_PAGE_SIZE
+from apiglot.document.structure.splitting import MAX_PAGE_SIZE
 
 from tests.commands.publishing.test_formats import check_links, read
 from tests.host_engines import build_sphinx

@@ -5,7 +5,7 @@ import re
 import pytest
 from apiglot import Project
 from apiglot.cli import main
-from apiglot.document.home import name_release
+from apiglot.document.structure.home import name_release
 from apiglot.kubernetes.stages.release import fits_release, recognize_release
 from apiglot.kubernetes.stages.tables import load_tables
 from apiglot.model.api import Definition, Field

@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterable, Iterator
 
 from apiglot.config import compile_globs
-from apiglot.document.home import kind_names
+from apiglot.document.structure.home import kind_names
 from apiglot.kubernetes.schema import is_built_in
 from apiglot.kubernetes.stages.embedded import find_embedded_types
 from apiglot.model.hiding import iter_hideable_names

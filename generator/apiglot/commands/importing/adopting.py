@@ -8,7 +8,7 @@ from pathlib import Path
 import msgspec
 
 from apiglot.commands.importing.old_pages import Forward, Unmatched, match_old_page
-from apiglot.document.forwarding import build_forwarding_pages
+from apiglot.document.structure.forwarding import build_forwarding_pages
 from apiglot.errors import ConfigError, ModelError
 from apiglot.files.ownership import is_generated_page
 from apiglot.files.plan import Plan, plan_files, read_files

@@ -12,7 +12,7 @@ from apiglot.commands.publishing.unshown_briefs import add_unshown_briefs
 from apiglot.config import ENGLISH
 from apiglot.document.briefs import TypeBrief, build_briefs
 from apiglot.document.localize import Locale, localize
-from apiglot.document.outline import build_outline
+from apiglot.document.structure.outline import build_outline
 from apiglot.i18n.translations import Translations
 from apiglot.model.api import Api, CommonDefinition
 from apiglot.model.order import claim_reachable, used_types

@@ -13,7 +13,7 @@ from apiglot.commands.publishing.coverage import create_link_finder
 from apiglot.commands.publishing.schema_files import schema_files
 from apiglot.config import FILE_NAME
 from apiglot.document.localize import Document
-from apiglot.document.sitemap import folder_uri
+from apiglot.document.structure.sitemap import folder_uri
 from apiglot.i18n.catalogs.shared import list_shared_folders
 from apiglot.indexes.coverage import is_untranslated
 from apiglot.indexes.indexer import Indexer

@@ -14,7 +14,7 @@ import msgspec
 from apiglot.commands.publishing import download_checks
 from apiglot.commands.publishing.source_translation import SourceTranslation
 from apiglot.document.rest.overview import locate_overviews
-from apiglot.document.sitemap import INDEX
+from apiglot.document.structure.sitemap import INDEX
 from apiglot.errors import ConfigError, SourceError
 from apiglot.fragments.theme_strings import load_attributions
 from apiglot.site.records import Download, Downloads

@@ -15,9 +15,9 @@ from apiglot.commands.publishing.unlisted_pages import (
     find_unlisted_pages,
 )
 from apiglot.config import Output
-from apiglot.document.forwarding import refuse_shared_urls
 from apiglot.document.localize import Document, localize
-from apiglot.document.sitemap import ROOT
+from apiglot.document.structure.forwarding import refuse_shared_urls
+from apiglot.document.structure.sitemap import ROOT
 from apiglot.errors import ConfigError
 from apiglot.files.ownership import is_generated_page, plan_output
 from apiglot.files.ownership.references import find_included_partials

@@ -12,8 +12,8 @@ from pathlib import Path
 
 from apiglot.commands.publishing.export_layouts import ExportLayout, lay_out_export
 from apiglot.config import Output
-from apiglot.document.forwarding import ForwardingPage, build_forwarding_pages
-from apiglot.document.sitemap import folder_uri
+from apiglot.document.structure.forwarding import ForwardingPage, build_forwarding_pages
+from apiglot.document.structure.sitemap import folder_uri
 from apiglot.files.ownership import plan_output, read_record
 from apiglot.files.plan import Plan, locate_errors_in, read_files, relative_path
 from apiglot.workspace.docs_folders import find_docs_folder, is_in_sphinx_site

@@ -12,11 +12,11 @@ from collections.abc import Callable, Collection, Iterable, Iterator
 from pathlib import Path
 
 from apiglot.config import Output
-from apiglot.document.operation_titles import title_operations_by_path
 from apiglot.document.rest.inline_types import shared_page_stem
 from apiglot.document.rest.large_tags import name_operation_pages
-from apiglot.document.sitemap import ROOT, group_operations_by_page
-from apiglot.document.splitting import make_slugs
+from apiglot.document.structure.operation_titles import title_operations_by_path
+from apiglot.document.structure.sitemap import ROOT, group_operations_by_page
+from apiglot.document.structure.splitting import make_slugs
 from apiglot.document.website.names import parse_type_name
 from apiglot.files.ownership import is_generated_page
 from apiglot.files.plan import read_tree

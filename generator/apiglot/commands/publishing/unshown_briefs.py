@@ -10,7 +10,7 @@ from msgspec.structs import replace
 from apiglot.config import ConfigFile
 from apiglot.document.briefs import TypeBrief, build_briefs
 from apiglot.document.localize import Locale, localize
-from apiglot.document.outline import build_outline
+from apiglot.document.structure.outline import build_outline
 from apiglot.kubernetes.linking import load_website_urls
 from apiglot.kubernetes.schema import is_built_in
 from apiglot.model.api import Api, Definition

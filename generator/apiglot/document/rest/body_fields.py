@@ -10,7 +10,7 @@ from msgspec.structs import replace
 from apiglot.document import phrases
 from apiglot.document.anchors import anchor_id, claim_anchor
 from apiglot.document.nodes import BodyFields, Details, Entry, Section
-from apiglot.document.sitemap import SiteMap
+from apiglot.document.structure.sitemap import SiteMap
 from apiglot.document.type_words import abbreviate, read_short_title
 from apiglot.model.api import Definition, Discriminator, Facts, Parameter
 from apiglot.model.types import Array, Map, OneOf, Ref, Type

@@ -9,8 +9,8 @@ from msgspec.structs import replace
 
 from apiglot.document import phrases
 from apiglot.document.nodes import Link, Phrase
-from apiglot.document.operation_titles import title_operations_by_path
-from apiglot.document.sitemap import group_operations_by_page
+from apiglot.document.structure.operation_titles import title_operations_by_path
+from apiglot.document.structure.sitemap import group_operations_by_page
 from apiglot.model.api import Api, Operation
 
 _CALLBACK_PATH = re.compile(r"(?P<name>.+) \((?P<caller>[A-Z]+ /.*)\)")

@@ -27,8 +27,8 @@ from apiglot.document.nodes import (
 from apiglot.document.rest.overflow import divide_operation, link_topics
 from apiglot.document.rest.page_sizes import SizeEstimator
 from apiglot.document.rest.tags import link_operation
-from apiglot.document.sitemap import folder_uri, locate_subpage
-from apiglot.document.splitting import FRAME_SIZE, make_slugs
+from apiglot.document.structure.sitemap import folder_uri, locate_subpage
+from apiglot.document.structure.splitting import FRAME_SIZE, make_slugs
 
 _PUNCTUATION = re.compile(r"(?:-|~[2-7][0-9a-f])+")
 """Hyphens, and the escapes that an anchor has for signs such as `:`."""

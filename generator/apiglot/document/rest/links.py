@@ -14,7 +14,7 @@ from msgspec.structs import replace
 
 from apiglot.document.anchors import anchor_id, claim_anchor
 from apiglot.document.nodes import DefinitionPage, DiscoveryPage, OperationPage, Page
-from apiglot.document.sitemap import ROOT
+from apiglot.document.structure.sitemap import ROOT
 from apiglot.model.api import Api
 from apiglot.model.paths import iter_tag_stems
 from apiglot.text.blocks import Block, Paragraph

@@ -8,6 +8,7 @@ from functools import partial
 from msgspec.structs import replace
 
 from apiglot.document import phrases
+from apiglot.document.fields.sections import TypeSections
 from apiglot.document.nodes import Connection, Details, Link, OperationSection, ParameterGroup, Phrase
 from apiglot.document.rest.bodies.samples import BodySamples
 from apiglot.document.rest.bodies.value_examples import ValueExamples
@@ -20,8 +21,7 @@ from apiglot.document.rest.overview import locate_overviews, scheme_anchor
 from apiglot.document.rest.payloads import PayloadGroups
 from apiglot.document.rest.sample_entries import CommandWriter
 from apiglot.document.rest.summaries import add_summary
-from apiglot.document.sections import TypeSections
-from apiglot.document.sitemap import SiteMap
+from apiglot.document.structure.sitemap import SiteMap
 from apiglot.kubernetes.badges import BadgeResolver
 from apiglot.kubernetes.commands import commands_with_query
 from apiglot.model.api import Api, Body, Operation, Parameter, Response

@@ -11,7 +11,7 @@ from apiglot.document import phrases
 from apiglot.document.anchors import anchor_id, claim_anchor
 from apiglot.document.nodes import Details, DiscoveryPage, Entry, Link, Phrase, Property, Topic, TypeText, Value
 from apiglot.document.rest.links import mark_headings
-from apiglot.document.sitemap import ROOT
+from apiglot.document.structure.sitemap import ROOT
 from apiglot.model.api import Api, Operation, SecurityScheme, Source
 from apiglot.model.paths import iter_tag_stems, safe_segment
 from apiglot.text.blocks import Block

@@ -10,14 +10,14 @@ from msgspec.structs import asdict, replace
 
 from apiglot.document import phrases
 from apiglot.document.anchors import anchor_id
-from apiglot.document.details import build_details
+from apiglot.document.fields.details import build_details
 from apiglot.document.nodes import BodyFields, Details, Entry, Link, ParameterGroup, Phrase, TypeText
-from apiglot.document.operation_titles import response_anchor
 from apiglot.document.rest.bodies.choices import find_side, is_success
 from apiglot.document.rest.bodies.samples import BodySamples
 from apiglot.document.rest.body_fields import BodyFieldFinder
 from apiglot.document.rest.sample_entries import CommandWriter, SampleEntries, ShownBody, show_example
-from apiglot.document.sitemap import SiteMap
+from apiglot.document.structure.operation_titles import response_anchor
+from apiglot.document.structure.sitemap import SiteMap
 from apiglot.document.type_words import abbreviate, count_alternatives
 from apiglot.kubernetes.badges import BadgeResolver
 from apiglot.model.api import Body, Definition, Example, Facts, Field, Operation, Response

@@ -7,7 +7,7 @@ from collections.abc import Iterable, Mapping
 from msgspec.structs import replace
 
 from apiglot.document.nodes import Link, LinkedOperation, OperationSection
-from apiglot.document.sitemap import ROOT, group_operations_by_page
+from apiglot.document.structure.sitemap import ROOT, group_operations_by_page
 from apiglot.model.api import Api, Operation
 from apiglot.model.paths import iter_tag_stems
 

@@ -10,9 +10,9 @@ from msgspec.structs import replace
 from apiglot.config import ConfigFile
 from apiglot.document import phrases
 from apiglot.document.nodes import DefinitionPage, Entry, Outline, Page, ReferencePage, ResourcePage, Section
-from apiglot.document.outline import build_outline
-from apiglot.document.sitemap import ROOT
-from apiglot.document.splitting import MAX_PAGE_SIZE, estimate_page_size
+from apiglot.document.structure.outline import build_outline
+from apiglot.document.structure.sitemap import ROOT
+from apiglot.document.structure.splitting import MAX_PAGE_SIZE, estimate_page_size
 from apiglot.document.website.names import find_api_groups, is_built_in_kind, parse_type_name, parse_type_names
 from apiglot.document.website.operations import sort_operations
 from apiglot.document.website.owners import Owners

@@ -12,7 +12,7 @@ import msgspec
 from mkdocs.config.defaults import MkDocsConfig
 from mkdocs.structure.pages import Page
 
-from apiglot.document.sitemap import INDEX
+from apiglot.document.structure.sitemap import INDEX
 from apiglot.indexes.urls import relative_url
 from apiglot.site.locale.home import INTRODUCTION
 from apiglot.site.records import Download

@@ -8,7 +8,7 @@ from collections.abc import Mapping
 from mkdocs.exceptions import PluginError
 from mkdocs.structure.pages import Page
 
-from apiglot.document.sitemap import folder_uri
+from apiglot.document.structure.sitemap import folder_uri
 
 
 def read_former_urls(page: Page) -> tuple[str, ...]:

@@ -8,7 +8,7 @@ import re
 from mkdocs.structure.files import File, Files
 from mkdocs.structure.pages import Page
 
-from apiglot.document.sitemap import INDEX
+from apiglot.document.structure.sitemap import INDEX
 from apiglot.fragments.theme_strings import Translator
 from apiglot.indexes.records import Indexes
 from apiglot.mkdocs_helpers import get_data

@@ -13,7 +13,7 @@ from mkdocs.structure.pages import Page
 from mkdocs.structure.toc import TableOfContents
 
 from apiglot.document import phrases
-from apiglot.document.sitemap import DEFINITIONS
+from apiglot.document.structure.sitemap import DEFINITIONS
 from apiglot.fragments.theme_strings import HOME, Translator
 from apiglot.indexes.records import Indexes, PageIndex
 from apiglot.indexes.urls import OPERATIONS, REFERENCE

@@ -23,7 +23,7 @@ from apiglot.commands.comparing.sides.site_config import (
     read_site_url,
 )
 from apiglot.config import ENGLISH, ConfigFile
-from apiglot.document.sitemap import INDEX
+from apiglot.document.structure.sitemap import INDEX
 from apiglot.errors import ConfigError, QueryError
 from apiglot.files.plan import read_tree
 from apiglot.hosting.directive import DIRECTIVE, is_stub, parse_options

@@ -13,7 +13,7 @@ from apiglot.commands.comparing.pages.editions import Step, blame_steps
 from apiglot.commands.comparing.pages.passages import Hunk, Passage, find_hunks, split_versions
 from apiglot.commands.comparing.pages.reading import PageReader, list_includes, read_partial
 from apiglot.document.nodes import Outline
-from apiglot.document.sitemap import folder_uri
+from apiglot.document.structure.sitemap import folder_uri
 from apiglot.document.usage import find_affected_pages
 from apiglot.writers.mkdocs import FIRST
 

@@ -12,7 +12,7 @@ from apiglot.bundled import bundled_path
 from apiglot.commands.comparing.pages.editions import Edition
 from apiglot.commands.comparing.pages.passages import Passage, split_passages
 from apiglot.document.nodes import Entry, Page, ReferencePage
-from apiglot.document.sitemap import INDEX
+from apiglot.document.structure.sitemap import INDEX
 from apiglot.fragments.conversion.standalone import convert_markdown
 from apiglot.fragments.notices import Notices
 from apiglot.fragments.theme import configure_environment

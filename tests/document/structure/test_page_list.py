@@ -14,7 +14,7 @@ from apiglot.document.nodes import (
     ReferencePage,
     ResourcePage,
 )
-from apiglot.document.outline import build_outline
+from apiglot.document.structure.outline import build_outline
 from apiglot.model.api import Link as WebLink
 from apiglot.model.api import PrinterColumn, ScaleSubresource
 from apiglot.model.types import parse_type

@@ -8,7 +8,7 @@ from msgspec.structs import replace
 
 from apiglot.document import phrases
 from apiglot.document.nodes import Example, Link, Phrase, TypeWord
-from apiglot.document.sitemap import EXAMPLE_ANCHOR, SiteMap
+from apiglot.document.structure.sitemap import EXAMPLE_ANCHOR, SiteMap
 from apiglot.document.type_words import join_words
 from apiglot.kubernetes.examples import COMMENT_CONTEXT, Manifest, choose_example
 from apiglot.kubernetes.manifest_yaml import list_comments

@@ -2,9 +2,9 @@
 
 import pytest
 from apiglot.config import ConfigFile
-from apiglot.document.home import name_release
 from apiglot.document.localize import Locale, localize
-from apiglot.document.outline import build_outline
+from apiglot.document.structure.home import name_release
+from apiglot.document.structure.outline import build_outline
 from apiglot.i18n.translations import Translations
 from apiglot.indexes.home import build_home
 from apiglot.model.api import Release, Source

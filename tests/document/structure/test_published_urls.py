@@ -7,8 +7,8 @@ from functools import cache
 from pathlib import Path
 
 import pytest
-from apiglot.document.outline import build_outline
-from apiglot.document.sitemap import folder_uri
+from apiglot.document.structure.outline import build_outline
+from apiglot.document.structure.sitemap import folder_uri
 
 from tests.document.builders import rendered
 from tests.document.test_bundled import bundled

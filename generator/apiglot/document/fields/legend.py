@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterable, Iterator
 
 from apiglot.document import phrases
-from apiglot.document.badges import BADGE_TYPES, add_short_default
+from apiglot.document.fields.badges import BADGE_TYPES, add_short_default
 from apiglot.document.nodes import Badge, Details, Entry, LegendRow, Page, Partial
 from apiglot.document.traversal import BLOCK_TYPES, attributes_with_text
 

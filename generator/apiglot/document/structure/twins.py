@@ -22,7 +22,7 @@ from apiglot.document.nodes import (
     ResourcePage,
     Section,
 )
-from apiglot.document.splitting import MAX_PAGE_SIZE
+from apiglot.document.structure.splitting import MAX_PAGE_SIZE
 from apiglot.document.traversal import BLOCK_TYPES
 from apiglot.kubernetes.schema import is_built_in
 from apiglot.model.api import Api, Definition

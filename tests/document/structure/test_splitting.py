@@ -5,8 +5,8 @@ from __future__ import annotations
 import pytest
 from apiglot.document.localize import Locale, localize
 from apiglot.document.nodes import Link, ResourcePage, SplitPage
-from apiglot.document.outline import build_outline
-from apiglot.document.splitting import MAX_PAGE_SIZE, Split, estimate_page_size, split_resource
+from apiglot.document.structure.outline import build_outline
+from apiglot.document.structure.splitting import MAX_PAGE_SIZE, Split, estimate_page_size, split_resource
 from apiglot.i18n.translations import Translations
 from apiglot.model.api import Definition, Resource
 from apiglot.writers.export import export_files

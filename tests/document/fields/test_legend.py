@@ -5,9 +5,9 @@ from __future__ import annotations
 from typing import get_args
 
 import pytest
-from apiglot.document.badges import AMONG_CONSTRAINTS, BADGE_TYPES
-from apiglot.document.outline import build_outline
-from apiglot.document.sitemap import INDEX
+from apiglot.document.fields.badges import AMONG_CONSTRAINTS, BADGE_TYPES
+from apiglot.document.structure.outline import build_outline
+from apiglot.document.structure.sitemap import INDEX
 from apiglot.kubernetes.badges_record import BadgeName
 from apiglot.model.api import Api, BadgeOverrides
 from apiglot.model.types import Json

@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterator
 
 from apiglot.document import phrases
-from apiglot.document.constraints import format_value
+from apiglot.document.fields.constraints import format_value
 from apiglot.document.nodes import Phrase
 from apiglot.model.api import DocumentedValue, Facts
 from apiglot.text.blocks import EnumTable, EnumValue, Paragraph

@@ -9,18 +9,18 @@ from msgspec.structs import replace
 
 from apiglot.document import phrases
 from apiglot.document.anchors import anchor_id, claim_anchor
-from apiglot.document.back_references import find_back_references
-from apiglot.document.badges import explain_missing_badges
-from apiglot.document.constraints import (
+from apiglot.document.fields.back_references import find_back_references
+from apiglot.document.fields.badges import explain_missing_badges
+from apiglot.document.fields.constraints import (
     fixed_values,
 )
-from apiglot.document.details import build_details
-from apiglot.document.field_paths import find_field_paths
+from apiglot.document.fields.details import build_details
+from apiglot.document.fields.field_paths import find_field_paths
+from apiglot.document.fields.object_references import ObjectReferences
 from apiglot.document.nodes import Badge, Details, Entry, Link, PathFacts, Phrase, Section, Shape, TypeText, Uses
-from apiglot.document.object_references import ObjectReferences
-from apiglot.document.releases import find_changed_fields, find_removed_fields
 from apiglot.document.rest.bodies.value_examples import ValueExamples
-from apiglot.document.sitemap import SiteMap
+from apiglot.document.structure.releases import find_changed_fields, find_removed_fields
+from apiglot.document.structure.sitemap import SiteMap
 from apiglot.kubernetes.badges import Badge as ResolvedBadge
 from apiglot.kubernetes.badges import BadgeResolver
 from apiglot.kubernetes.crossplane import RequiredParameter, find_parameter_types

@@ -23,7 +23,7 @@ from apiglot.document.nodes import (
     TextGroup,
     TextPart,
 )
-from apiglot.document.sitemap import OPERATIONS_ANCHOR, SiteMap
+from apiglot.document.structure.sitemap import OPERATIONS_ANCHOR, SiteMap
 from apiglot.model.api import Api, Release, ReleaseChange
 from apiglot.model.types import parse_type
 from apiglot.text.literals import find_literals, mask_literals

@@ -6,7 +6,7 @@ import pytest
 from apiglot.config import ConfigFile
 from apiglot.document.localize import Locale, localize
 from apiglot.document.nodes import ResourcePage
-from apiglot.document.outline import build_outline
+from apiglot.document.structure.outline import build_outline
 from apiglot.i18n.translations import Translations
 from apiglot.model.api import Api, Field
 from apiglot.writers.template_context import PageMarkdown

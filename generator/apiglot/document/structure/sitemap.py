@@ -14,9 +14,9 @@ from apiglot.config import ConfigFile
 from apiglot.document import nodes, phrases
 from apiglot.document.anchors import anchor_id, claim_anchor
 from apiglot.document.nodes import WIDE_CHOICE, Link, Phrase, Shape, TypeText, TypeWord
-from apiglot.document.operation_titles import operation_anchors
 from apiglot.document.rest.inline_types import find_shared_pages
-from apiglot.document.splitting import MAX_PAGE_SIZE, Part, split_resource, split_shared_type, split_type_list
+from apiglot.document.structure.operation_titles import operation_anchors
+from apiglot.document.structure.splitting import MAX_PAGE_SIZE, Part, split_resource, split_shared_type, split_type_list
 from apiglot.document.type_words import join_words, read_short_title, spell_count
 from apiglot.kubernetes.linking import load_website_urls
 from apiglot.model.api import Api, CommonDefinition, Definition, Operation, Page, Resource

@@ -7,7 +7,7 @@ from collections.abc import Iterable, Iterator, Mapping
 from typing import Literal, NamedTuple
 
 from apiglot.document import phrases
-from apiglot.document.constraints import format_default, format_value
+from apiglot.document.fields.constraints import format_default, format_value
 from apiglot.document.nodes import Badge, Phrase
 from apiglot.kubernetes.badges import Badge as ResolvedBadge
 from apiglot.kubernetes.badges_record import BadgeName

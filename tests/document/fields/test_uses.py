@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from apiglot.document import phrases
-from apiglot.document.back_references import MAX_UNFOLDED_FIELDS, fold_links
+from apiglot.document.fields.back_references import MAX_UNFOLDED_FIELDS, fold_links
 from apiglot.document.nodes import Link, Section
 from apiglot.model.api import Body
 from apiglot.model.types import GroupVersionKind, parse_type

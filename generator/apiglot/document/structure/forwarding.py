@@ -9,7 +9,7 @@ from msgspec.structs import replace
 
 from apiglot.config import ConfigFile
 from apiglot.document.nodes import GroupPage, Link, Outline, ResourcePage, Section
-from apiglot.document.sitemap import INDEX, folder_uri, list_external_urls
+from apiglot.document.structure.sitemap import INDEX, folder_uri, list_external_urls
 from apiglot.errors import ConfigError
 from apiglot.kubernetes.stages.tables import load_tables
 from apiglot.model import adoption

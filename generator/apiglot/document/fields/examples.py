@@ -8,7 +8,7 @@ from collections.abc import Iterator
 from msgspec import UNSET
 
 from apiglot.document import phrases
-from apiglot.document.constraints import format_value
+from apiglot.document.fields.constraints import format_value
 from apiglot.document.nodes import Phrase
 from apiglot.model.api import Example, Facts
 from apiglot.text.blocks import Block, CodeBlock

@@ -5,7 +5,7 @@ from __future__ import annotations
 from typing import Any
 
 import pytest
-from apiglot.document.constraints import list_constraints, list_rules, split_values
+from apiglot.document.fields.constraints import list_constraints, list_rules, split_values
 from apiglot.document.nodes import Phrase
 from apiglot.model.api import BadgeOverrides, Facts, RequiredSet, Union, Validation
 from apiglot.model.types import Json

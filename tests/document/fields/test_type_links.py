@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import pytest
 from apiglot.document.nodes import Link
-from apiglot.document.sitemap import SiteMap
+from apiglot.document.structure.sitemap import SiteMap
 from apiglot.model.types import parse_type
 
 from tests.document.builders import api, definition, resource

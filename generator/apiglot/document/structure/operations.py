@@ -14,9 +14,10 @@ from msgspec.structs import replace
 
 from apiglot.document import phrases
 from apiglot.document.anchors import anchor_id
-from apiglot.document.badges import OPERATION_LABELS, label_badges
 from apiglot.document.contexts import attach_parameter_contexts
-from apiglot.document.details import build_details
+from apiglot.document.fields.badges import OPERATION_LABELS, label_badges
+from apiglot.document.fields.details import build_details
+from apiglot.document.fields.sections import TypeSections
 from apiglot.document.nodes import (
     Details,
     Entry,
@@ -27,17 +28,16 @@ from apiglot.document.nodes import (
     Setup,
     WholeText,
 )
-from apiglot.document.operation_titles import (
+from apiglot.document.rest.operations import RestSections
+from apiglot.document.rest.payloads import is_undescribed
+from apiglot.document.rest.tags import Tags
+from apiglot.document.structure.operation_titles import (
     parameter_anchor,
     response_anchor,
     title_operations,
     title_operations_by_path,
 )
-from apiglot.document.rest.operations import RestSections
-from apiglot.document.rest.payloads import is_undescribed
-from apiglot.document.rest.tags import Tags
-from apiglot.document.sections import TypeSections
-from apiglot.document.sitemap import SiteMap
+from apiglot.document.structure.sitemap import SiteMap
 from apiglot.document.type_words import abbreviate
 from apiglot.i18n.extraction.contexts import Contexts
 from apiglot.kubernetes.badges import BadgeResolver

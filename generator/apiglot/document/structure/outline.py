@@ -11,13 +11,12 @@ from msgspec.structs import replace
 from apiglot.config import ConfigFile
 from apiglot.document import phrases
 from apiglot.document.anchors import anchor_id
-from apiglot.document.badges import VERSION_LABELS, label_badges
 from apiglot.document.commonmark import find_commonmark_texts, find_illustrated_texts
 from apiglot.document.contexts import attach_contexts, list_tag_titles
-from apiglot.document.header import add_header
-from apiglot.document.home import choose_featured, name_release
-from apiglot.document.legend import build_legend
-from apiglot.document.manifests import build_example
+from apiglot.document.fields.badges import VERSION_LABELS, label_badges
+from apiglot.document.fields.legend import build_legend
+from apiglot.document.fields.object_references import ObjectReferences
+from apiglot.document.fields.sections import TypeSections
 from apiglot.document.nodes import (
     Badge,
     Column,
@@ -40,17 +39,18 @@ from apiglot.document.nodes import (
     TagGroupRow,
     VersionLink,
 )
-from apiglot.document.object_references import ObjectReferences
-from apiglot.document.operations import OperationSections, is_inline, partial_name
-from apiglot.document.redirects import build_redirects, find_former_title_anchor
-from apiglot.document.releases import CHANGES, Releases
 from apiglot.document.rest.inline_types import SharedPage, nest_sections
 from apiglot.document.rest.large_tags import TagSplitter
 from apiglot.document.rest.links import find_link_targets
 from apiglot.document.rest.overview import build_overviews, describe_tags
 from apiglot.document.rest.tags import Tags, link_operations, list_tagged_operations
-from apiglot.document.sections import TypeSections
-from apiglot.document.sitemap import (
+from apiglot.document.structure.header import add_header
+from apiglot.document.structure.home import choose_featured, name_release
+from apiglot.document.structure.manifests import build_example
+from apiglot.document.structure.operations import OperationSections, is_inline, partial_name
+from apiglot.document.structure.redirects import build_redirects, find_former_title_anchor
+from apiglot.document.structure.releases import CHANGES, Releases
+from apiglot.document.structure.sitemap import (
     DEFINITIONS,
     DISCOVERY,
     INDEX,
@@ -61,7 +61,7 @@ from apiglot.document.sitemap import (
     list_external_urls,
     locate_subpage,
 )
-from apiglot.document.splitting import MAX_PAGE_SIZE, Part
+from apiglot.document.structure.splitting import MAX_PAGE_SIZE, Part
 from apiglot.document.website.names import is_built_in_kind
 from apiglot.i18n.extraction.contexts import Contexts
 from apiglot.i18n.extraction.group_titles import group_title

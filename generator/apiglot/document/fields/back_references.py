@@ -6,11 +6,11 @@ from collections import Counter
 from collections.abc import Iterable, Mapping
 
 from apiglot.document import phrases
-from apiglot.document.field_paths import referenced_types
+from apiglot.document.fields.field_paths import referenced_types
+from apiglot.document.fields.object_references import ObjectReferences
 from apiglot.document.nodes import FieldPaths, Link, Phrase, Uses
-from apiglot.document.object_references import ObjectReferences
-from apiglot.document.operation_titles import title_operations_by_path
-from apiglot.document.sitemap import OPERATIONS_ANCHOR, SiteMap, group_operations_by_page
+from apiglot.document.structure.operation_titles import title_operations_by_path
+from apiglot.document.structure.sitemap import OPERATIONS_ANCHOR, SiteMap, group_operations_by_page
 from apiglot.model.api import Api, Operation
 from apiglot.model.order import claim_reachable, is_list
 from apiglot.model.types import iter_references

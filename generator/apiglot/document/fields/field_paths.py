@@ -6,7 +6,7 @@ from collections import deque
 from collections.abc import Iterable, Iterator
 
 from apiglot.document.nodes import FieldPaths, Link
-from apiglot.document.sitemap import SiteMap
+from apiglot.document.structure.sitemap import SiteMap
 from apiglot.model.api import Definition, Field, Resource
 from apiglot.model.types import Array, Map, Type, iter_references
 

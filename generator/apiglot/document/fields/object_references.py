@@ -9,9 +9,9 @@ from heapq import heappop, heappush
 from itertools import count
 from typing import NamedTuple
 
-from apiglot.document.field_paths import path_suffix
+from apiglot.document.fields.field_paths import path_suffix
 from apiglot.document.nodes import KindWord, Link
-from apiglot.document.sitemap import Family, SiteMap
+from apiglot.document.structure.sitemap import Family, SiteMap
 from apiglot.kubernetes.references import core_kind_selected_by, kind_named_by
 from apiglot.model.api import Api, Definition, Field
 from apiglot.model.types import iter_references

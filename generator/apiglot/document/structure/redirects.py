@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterable, Iterator
 
 from apiglot.document.nodes import Redirect
-from apiglot.document.sitemap import INDEX, ROOT, SiteMap, folder_uri
+from apiglot.document.structure.sitemap import INDEX, ROOT, SiteMap, folder_uri
 from apiglot.model.api import Api, Page, Resource
 from apiglot.model.paths import RESERVED, former_operation_stem, operation_stem, safe_segment, to_kebab_case
 from apiglot.model.types import strip_version

@@ -9,21 +9,21 @@ from msgspec import UNSET
 from msgspec.structs import replace
 
 from apiglot.document import phrases
-from apiglot.document.badges import (
+from apiglot.document.fields.badges import (
     FIELD_LABELS,
     PARAMETER_LABELS,
     describe_feature_gate,
     is_schema_default,
     label_badges,
 )
-from apiglot.document.constraints import (
+from apiglot.document.fields.constraints import (
     list_constraints,
     list_rules,
     split_values,
 )
-from apiglot.document.examples import described_examples, plain_examples
+from apiglot.document.fields.examples import described_examples, plain_examples
+from apiglot.document.fields.values import describe_discriminator, tabulate_values
 from apiglot.document.nodes import Badge, Details, Phrase
-from apiglot.document.values import describe_discriminator, tabulate_values
 from apiglot.kubernetes.badges import Badge as ResolvedBadge
 from apiglot.model.api import Definition, Facts, Field, Parameter
 from apiglot.model.types import Map
