@@ -17,10 +17,10 @@ import msgspec
 
 from apiglot.compat.settings import find_conflicting_names, merge_renamed_settings
 from apiglot.errors import ConfigError, ProjectInSubfolderError
-from apiglot.model.limits import Limits
 from apiglot.model.paths import to_kebab_case
-from apiglot.model.yaml_reader import escape_pointer, parse_yaml
-from apiglot.model.yaml_records import locate_error, parse_record
+from apiglot.model.storage.limits import Limits
+from apiglot.model.storage.yaml_reader import escape_pointer, parse_yaml
+from apiglot.model.storage.yaml_records import locate_error, parse_record
 from apiglot.record import Record
 
 FILE_NAME = "apiglot.yml"

@@ -4,7 +4,7 @@ import json
 from pathlib import Path
 
 import pytest
-from apiglot.model.files import FORMAT, read_format
+from apiglot.model.storage.files import FORMAT, read_format
 
 from tests.compat.freeze import HERE
 
@@ -28,4 +28,4 @@ def test_a_key_that_a_release_does_not_know_needs_a_higher_format(root: Path, mo
 
     new_keys = list_keys(root / "model") - list_keys(model)
 
-    assert released_format < FORMAT or not new_keys, f"raise FORMAT in model/files.py for {sorted(new_keys)}"
+    assert released_format < FORMAT or not new_keys, f"raise FORMAT in model/storage/files.py for {sorted(new_keys)}"

@@ -9,7 +9,7 @@ from apiglot import Project
 from apiglot.commands.checking.overlays import check_overlay_effects
 from apiglot.commands.publishing.generating import render_pages
 from apiglot.model.api import Facts
-from apiglot.model.patches import CHILDREN, IDENTITY
+from apiglot.model.overlays.patches import CHILDREN, IDENTITY
 
 from tests.compat.freeze import HERE, write
 from tests.compat.overlay_keys import FACTS, LAMP, LINKS, MANIFEST, TARGETS

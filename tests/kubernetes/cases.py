@@ -4,8 +4,8 @@ from functools import cache
 from typing import Any, NamedTuple
 
 from apiglot.kubernetes.validation import Validator
-from apiglot.model.limits import Limits
-from apiglot.model.yaml_reader import parse_source_yaml
+from apiglot.model.storage.limits import Limits
+from apiglot.model.storage.yaml_reader import parse_source_yaml
 from apiglot.schema.scalars import SAMPLES
 
 from tests.sources import build

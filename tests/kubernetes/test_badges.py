@@ -1,6 +1,6 @@
 import pytest
 from apiglot.kubernetes.badges import BadgeResolver
-from apiglot.model.overlay import apply_overlays, load_overlays
+from apiglot.model.overlays.overlay import apply_overlays, load_overlays
 
 from tests.kubernetes.badge_builders import badges_at, label
 from tests.sources.build import crd, crd_data, document, result

@@ -19,8 +19,8 @@ from apiglot.model.api import (
     Union,
     Validation,
 )
-from apiglot.model.files import format_file, split_into_files
 from apiglot.model.order import sort_for_reading
+from apiglot.model.storage.files import format_file, split_into_files
 from apiglot.model.types import GroupVersionKind, Json, parse_type
 from hypothesis import settings
 from hypothesis import strategies as st

@@ -6,8 +6,8 @@ from apiglot.bundled import bundled_path
 from apiglot.document.localize import Locale, localize
 from apiglot.document.structure.outline import build_outline
 from apiglot.i18n.translations import Translations
-from apiglot.model.idioms import resolve_idioms
-from apiglot.model.syntax import list_rest_sources, mark_commonmark
+from apiglot.model.views.idioms import resolve_idioms
+from apiglot.model.views.syntax import list_rest_sources, mark_commonmark
 from apiglot.writers.mkdocs import MkDocsWriter
 from apiglot.writers.templates import create_environment
 

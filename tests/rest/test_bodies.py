@@ -2,8 +2,8 @@
 
 import pytest
 from apiglot.document.rest.bodies.samples import BodySamples
-from apiglot.model.idioms import resolve_idioms
 from apiglot.model.media_types import find_syntax
+from apiglot.model.views.idioms import resolve_idioms
 from apiglot.sources import Document
 
 from tests.rest import oracle

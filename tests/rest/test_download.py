@@ -10,7 +10,7 @@ import pytest
 import yaml
 from apiglot.cli import main
 from apiglot.commands.publishing.downloads import DownloadWriter
-from apiglot.model.syntax import list_rest_sources
+from apiglot.model.views.syntax import list_rest_sources
 from apiglot.project import Project
 from apiglot.sources.prose.comments import remove_comments
 from click.testing import CliRunner

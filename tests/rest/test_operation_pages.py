@@ -9,7 +9,7 @@ from apiglot.fragments.conversion.blocks import convert_blocks
 from apiglot.i18n.po.entries import Catalog, Entry
 from apiglot.i18n.translations import Translations
 from apiglot.indexes.field_tree import TreeBuilder
-from apiglot.model.idioms import resolve_idioms
+from apiglot.model.views.idioms import resolve_idioms
 from apiglot.writers.export import export_files
 from apiglot.writers.mkdocs import MkDocsWriter
 from apiglot.writers.templates import create_environment

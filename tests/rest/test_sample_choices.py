@@ -7,7 +7,7 @@ import pytest
 from apiglot.document.rest.bodies.abridging import MAX_NESTED_LINES
 from apiglot.document.rest.bodies.labels import list_labels
 from apiglot.document.rest.bodies.samples import BodySamples
-from apiglot.model.idioms import resolve_idioms
+from apiglot.model.views.idioms import resolve_idioms
 from msgspec.structs import replace
 
 from tests.rest.test_bodies import STRING, build_samples, ref, requiring

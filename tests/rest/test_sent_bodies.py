@@ -7,7 +7,7 @@ from collections import Counter
 import pytest
 from apiglot.document.rest.bodies.samples import BodySamples
 from apiglot.document.rest.curl import CurlCommand
-from apiglot.model.idioms import resolve_idioms
+from apiglot.model.views.idioms import resolve_idioms
 from apiglot.sources import Document
 from msgspec.structs import replace
 

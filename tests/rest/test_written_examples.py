@@ -7,7 +7,7 @@ import pytest
 import yaml
 from apiglot.document.rest.bodies.labels import list_labels
 from apiglot.document.rest.bodies.samples import BodySamples
-from apiglot.model.idioms import resolve_idioms
+from apiglot.model.views.idioms import resolve_idioms
 from apiglot.sources import Document
 
 from tests.rest import oracle

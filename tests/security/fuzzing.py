@@ -26,7 +26,7 @@ from apiglot.i18n.merging.merge import merge_catalogs
 from apiglot.i18n.po.files import read_po
 from apiglot.i18n.translations import Translations
 from apiglot.model.api import Api
-from apiglot.model.files import load_model
+from apiglot.model.storage.files import load_model
 from apiglot.sources import Document, ImportOptions, Limits, import_documents
 from apiglot.writers.mkdocs import MkDocsWriter
 from apiglot.writers.templates import create_environment

@@ -13,7 +13,7 @@ import pytest
 from apiglot.document.nodes import OperationSection, Page, Section
 from apiglot.i18n.translations import Translations
 from apiglot.model.api import Api, Definition, Parameter
-from apiglot.model.boilerplate import trim_field_description, trim_operation_description
+from apiglot.model.views.boilerplate import trim_field_description, trim_operation_description
 from apiglot.text.blocks import Block, EnumTable, iter_texts, map_texts, split_first_sentence
 from apiglot.text.description import parse_description
 from apiglot.text.inline import plain_text

@@ -5,7 +5,7 @@ from __future__ import annotations
 from typing import Any
 
 from apiglot.errors import SourceError
-from apiglot.model.files import load_model
+from apiglot.model.storage.files import load_model
 from apiglot.sources.combinations import KEYWORDS
 from apiglot.sources.keywords import FACTS, STRUCTURE
 from hypothesis import HealthCheck, given, settings

@@ -6,8 +6,8 @@ import pytest
 from apiglot.changes.diff import find_changes
 from apiglot.cli import main
 from apiglot.model.api import Api, Operation
-from apiglot.model.files import load_model
 from apiglot.model.merging import merge_import
+from apiglot.model.storage.files import load_model
 from click.testing import CliRunner
 from msgspec.structs import replace
 

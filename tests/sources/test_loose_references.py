@@ -4,7 +4,7 @@ import json
 
 import pytest
 from apiglot.errors import SourceError
-from apiglot.model.limits import Limits
+from apiglot.model.storage.limits import Limits
 from apiglot.sources import Document
 
 from tests.sources.build import definition, result

@@ -5,7 +5,7 @@ from __future__ import annotations
 from typing import Any
 
 import pytest
-from apiglot.model.limits import Limits
+from apiglot.model.storage.limits import Limits
 from apiglot.sources.documents import Document
 from apiglot.sources.prose.files import SourceFile
 from apiglot.sources.prose.rewriting import Rewriter

@@ -1,6 +1,6 @@
 """The author's structure in the model: media types, and the order of fields, tags and operations."""
 
-from apiglot.model.files import load_model
+from apiglot.model.storage.files import load_model
 
 from tests.model.apis import dump_model
 from tests.sources.build import api, definition, document, v2, v3

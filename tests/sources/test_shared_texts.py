@@ -6,7 +6,7 @@ from pathlib import Path
 
 import pytest
 from apiglot.model.api import Api
-from apiglot.model.files import load_model
+from apiglot.model.storage.files import load_model
 from apiglot.sources import import_documents
 
 from tests.sources.build import spec

@@ -39,10 +39,10 @@ ALLOWED = {
     "matches a value or a fixed sentence": (
         "kubernetes/cel_library.py:_URL",
         "kubernetes/defaults.py:_LITERAL",
-        "model/boilerplate.py:_CONVENTIONS",
-        "model/yaml_records.py:_EXPECTED",
-        "model/yaml_records.py:_MISSING",
-        "model/yaml_records.py:_UNKNOWN",
+        "model/views/boilerplate.py:_CONVENTIONS",
+        "model/storage/yaml_records.py:_EXPECTED",
+        "model/storage/yaml_records.py:_MISSING",
+        "model/storage/yaml_records.py:_UNKNOWN",
     ),
 }
 """The expressions that do not search prose, by the reason for each."""

@@ -17,8 +17,8 @@ from apiglot.document.nodes import Outline, ResourcePage
 from apiglot.document.structure.outline import build_outline
 from apiglot.i18n.translations import PseudoTranslations, Translations
 from apiglot.model.api import Api, Definition, RequiredSet, Validation
+from apiglot.model.storage.yaml_reader import parse_yaml
 from apiglot.model.types import Json
-from apiglot.model.yaml_reader import parse_yaml
 from apiglot.writers.json_schema import JsonSchemaWriter
 from apiglot.writers.json_schema_patterns import translate_pattern
 from jsonschema import Draft7Validator

@@ -18,7 +18,7 @@ from apiglot.changes.schemas import compare_definitions
 from apiglot.changes.unread_parts import may_lack_sunset_dates
 from apiglot.changes.verdicts.causes import hide_implied_changes
 from apiglot.model.api import Api
-from apiglot.model.idioms import resolve_idioms
+from apiglot.model.views.idioms import resolve_idioms
 
 
 def find_changes(base: Api, revision: Api, *, examples: Iterable[Any] = (), search: bool = True) -> Iterator[Change]:

@@ -9,8 +9,8 @@ from apiglot.changes.location import Location
 from apiglot.changes.nodes import Node
 from apiglot.changes.rules import classify
 from apiglot.model.api import Discriminator
-from apiglot.model.idioms import read_discriminator
 from apiglot.model.types import Json, OneOf, Ref
+from apiglot.model.views.idioms import read_discriminator
 
 
 def compare_discriminators(location: Location) -> Iterator[Change]:

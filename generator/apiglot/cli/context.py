@@ -116,8 +116,8 @@ class Run:
 def _read_settings(file: Path | None, source_locale: str, locales: tuple[str, ...]) -> dict[str, Any]:
     """Return the settings of a --settings file, if there is one, with the languages that options add."""
     from apiglot.config import parse_config
-    from apiglot.model.encoding import decode_unicode
-    from apiglot.model.yaml_reader import parse_yaml
+    from apiglot.model.storage.encoding import decode_unicode
+    from apiglot.model.storage.yaml_reader import parse_yaml
     from apiglot.workspace.samples import find_sample_files
 
     where = str(file)

@@ -15,7 +15,7 @@ from apiglot.document.alerts import has_alert, is_marker, mark_alerts
 from apiglot.document.nodes import Outline, Text
 from apiglot.i18n.extraction.texts import iter_descriptions
 from apiglot.model.api import Api
-from apiglot.model.syntax import is_commonmark_page, list_rest_sources
+from apiglot.model.views.syntax import is_commonmark_page, list_rest_sources
 from apiglot.text.blocks import Block, Fold, ListBlock, Paragraph, Quote, iter_texts, map_texts
 from apiglot.text.commonmark import CommonMark
 from apiglot.text.commonmark.inline import QUOTE, LinkResolver, list_images

@@ -14,7 +14,7 @@ from apiglot.files.stamps import Stamp, stamp_files
 from apiglot.guest.renderer import Renderer
 from apiglot.hosting.settings import GuestSettings, complete_settings, match_locales
 from apiglot.i18n.catalogs.shared import list_shared_folders
-from apiglot.model.adoption import STANDALONE, find_stale_paths
+from apiglot.model.overlays.adoption import STANDALONE, find_stale_paths
 from apiglot.output import format_list, sanitize_line
 from apiglot.project import Project
 

@@ -25,7 +25,7 @@ from apiglot.i18n.extraction.contexts import Spot, list_spots
 from apiglot.i18n.extraction.messages import FLAG, Message, list_msgids, match_pattern
 from apiglot.i18n.extraction.texts import Path as MessagePath
 from apiglot.model.api import Api
-from apiglot.model.limits import Limits
+from apiglot.model.storage.limits import Limits
 from apiglot.sources.documents import Document
 from apiglot.sources.gate import Gate
 from apiglot.sources.prose.files import FileSet, Pointer, SourceFile, is_openapi

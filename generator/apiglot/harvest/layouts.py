@@ -17,8 +17,8 @@ from apiglot.harvest.kubernetes_pages import read_kubernetes_page
 from apiglot.harvest.print_view import read_print_view
 from apiglot.i18n.extraction.texts import Path
 from apiglot.model.api import Definition
-from apiglot.model.limits import Limits
-from apiglot.model.yaml_reader import parse_source_yaml
+from apiglot.model.storage.limits import Limits
+from apiglot.model.storage.yaml_reader import parse_source_yaml
 
 _MARKED_UP = re.compile(r"^api_metadata:|^#{1,6} |^ *- \*\*|<(?:html|table|h[1-6]|td)\b", re.MULTILINE | re.IGNORECASE)
 _SCHEMA = re.compile(r"^ *openAPIV3Schema:", re.MULTILINE)

@@ -11,7 +11,7 @@ from apiglot.document.structure.sitemap import ROOT
 from apiglot.errors import ConfigError
 from apiglot.files.ownership import is_generated_page
 from apiglot.hosting.settings import convert_options
-from apiglot.model.yaml_reader import parse_yaml
+from apiglot.model.storage.yaml_reader import parse_yaml
 from apiglot.record import Record
 
 DIRECTIVE = re.compile(r"^ {0,3}::: *apiglot(?: +(?P<target>.*))?$(?P<options>(?:\n +(?!:::)\S.*)*)", re.MULTILINE)

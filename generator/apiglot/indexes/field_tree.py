@@ -25,8 +25,8 @@ from apiglot.indexes.tree_filters import TreeFilters
 from apiglot.indexes.urls import relative_url
 from apiglot.kubernetes.requirements import format_inline
 from apiglot.kubernetes.stages.tables import format_release, load_tables
+from apiglot.model.storage.yaml_writer import format_scalar
 from apiglot.model.types import Json
-from apiglot.model.yaml_writer import format_scalar
 from apiglot.text.inline import plain_text
 from apiglot.text.punctuation import join_parts
 

@@ -31,8 +31,8 @@ from apiglot.kubernetes.stages.maturity import list_unusable_releases
 from apiglot.kubernetes.stages.release import BUILT_IN_PREFIXES, KUBERNETES_PREFIXES
 from apiglot.kubernetes.stages.tables import format_release
 from apiglot.model.api import Api, BadgeOverrides, Definition, Facts, Field, Operation, Parameter, Resource
-from apiglot.model.boilerplate import trim_field_description
 from apiglot.model.types import Json, Ref, iter_references
+from apiglot.model.views.boilerplate import trim_field_description
 from apiglot.text.defaults import find_stated_default
 from apiglot.text.inference import infer_status
 

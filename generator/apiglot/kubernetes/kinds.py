@@ -9,7 +9,7 @@ from pathlib import Path
 import msgspec
 
 from apiglot.model.api import Resource
-from apiglot.model.yaml_reader import parse_yaml
+from apiglot.model.storage.yaml_reader import parse_yaml
 from apiglot.record import Record
 
 

@@ -15,8 +15,8 @@ from apiglot.kubernetes.stages.embedded import find_original
 from apiglot.kubernetes.stages.tables import KnownType, load_tables, read_rows
 from apiglot.model.api import OBJECT_FACTS, Api, Definition, Facts, Field
 from apiglot.model.order import claim_reachable
-from apiglot.model.retargeting import retarget_type, rewrite_definitions
 from apiglot.model.types import Array, Map, Type, iter_references
+from apiglot.model.views.retargeting import retarget_type, rewrite_definitions
 
 WEBSITE_PAGES = Path(__file__).with_name("website_pages.tsv")
 """The page of kubernetes.io that has each type. tools/website_pages.py writes it."""

@@ -7,9 +7,9 @@ import re
 from collections.abc import Iterator, Mapping
 from typing import Any
 
-from apiglot.model.limits import Limits
-from apiglot.model.yaml_reader import parse_source_yaml
-from apiglot.model.yaml_writer import format_scalar
+from apiglot.model.storage.limits import Limits
+from apiglot.model.storage.yaml_reader import parse_source_yaml
+from apiglot.model.storage.yaml_writer import format_scalar
 from apiglot.record import Record
 from apiglot.text.lines import normalize_text
 

@@ -14,8 +14,8 @@ from apiglot.kubernetes.clauses import Clause, Condition, parse_allowed_values, 
 from apiglot.kubernetes.rules import is_transition_rule
 from apiglot.kubernetes.schema import RESOURCE_FIELDS, is_built_in
 from apiglot.model.api import Definition, Facts, Field
+from apiglot.model.storage.yaml_writer import needs_quotes
 from apiglot.model.types import Json, iter_references
-from apiglot.model.yaml_writer import needs_quotes
 from apiglot.record import Record
 
 _MAX_SETS = 16

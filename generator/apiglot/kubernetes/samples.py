@@ -10,8 +10,8 @@ from msgspec.structs import replace
 
 from apiglot.kubernetes.manifest_yaml import format_manifest, parse_manifest
 from apiglot.model.api import Api
-from apiglot.model.limits import Limits
-from apiglot.model.yaml_reader import parse_source_yaml
+from apiglot.model.storage.limits import Limits
+from apiglot.model.storage.yaml_reader import parse_source_yaml
 from apiglot.record import Record
 
 _BOUNDARY = re.compile(r"(?:---|\.\.\.)(?:\s|$)")

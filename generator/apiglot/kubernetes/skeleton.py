@@ -6,8 +6,8 @@ from collections.abc import Callable, Iterable, Iterator, Mapping
 
 from apiglot.kubernetes.schema import RESOURCE_FIELDS
 from apiglot.model.api import Definition, Field, Resource
+from apiglot.model.storage.yaml_writer import format_scalar
 from apiglot.model.types import Array, Ref, Type, iter_references
-from apiglot.model.yaml_writer import format_scalar
 
 _MAX_LINES = 300
 

@@ -18,8 +18,8 @@ from typing import Any
 import msgspec
 from msgspec import inspect as info
 
-from apiglot.model.files import SCHEMAS
-from apiglot.model.overlay import OverlayFile
+from apiglot.model.overlays.overlay import OverlayFile
+from apiglot.model.storage.files import SCHEMAS
 from apiglot.model.types import Type
 from apiglot.record import Record
 

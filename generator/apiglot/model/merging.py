@@ -8,10 +8,10 @@ from typing import NamedTuple, TypeVar
 from msgspec.structs import replace
 
 from apiglot.model.api import Api, CommonDefinition, Definition, Operation, Parameter, Resource, Source
-from apiglot.model.files import sort_model
 from apiglot.model.order import sort_for_reading
-from apiglot.model.overlay import EntryPath
+from apiglot.model.overlays.overlay import EntryPath
 from apiglot.model.paths import Stems, record_urls
+from apiglot.model.storage.files import sort_model
 
 _Page = TypeVar("_Page", Resource, CommonDefinition)
 

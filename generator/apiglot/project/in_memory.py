@@ -19,9 +19,9 @@ from apiglot.errors import ConfigError, ModelError
 from apiglot.files.plan import File, Plan, plan_files, read_files, read_tree
 from apiglot.files.stamps import stamp_files
 from apiglot.files.writing import apply_plan
-from apiglot.model.adoption import IN_MODEL, STANDALONE
-from apiglot.model.encoding import decode_unicode
-from apiglot.model.syntax import list_rest_sources
+from apiglot.model.overlays.adoption import IN_MODEL, STANDALONE
+from apiglot.model.storage.encoding import decode_unicode
+from apiglot.model.views.syntax import list_rest_sources
 from apiglot.project.on_disk import Project
 from apiglot.workspace.state import ProjectState
 

@@ -18,7 +18,7 @@ from apiglot.errors import ApiglotError, ConfigError, ModelError
 from apiglot.files.locking import lock_project, recover_project, write_project
 from apiglot.files.plan import Plan, merge_plans, retry_if_changed, summarize_steps
 from apiglot.files.writing import apply_plan
-from apiglot.model.adoption import STANDALONE
+from apiglot.model.overlays.adoption import STANDALONE
 from apiglot.workspace.state import ProjectState
 
 if TYPE_CHECKING:

@@ -9,7 +9,7 @@ schema                          JSON Schema, with keywords, dialects, combinatio
 assembly                        builds pages, with ownership, paths, packages and parameter_keys
 """
 
-from apiglot.model.limits import Limits
+from apiglot.model.storage.limits import Limits
 from apiglot.sources.documents import Document
 from apiglot.sources.importing import ImportResult, import_documents
 from apiglot.sources.options import ImportOptions

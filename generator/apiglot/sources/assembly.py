@@ -20,7 +20,7 @@ from apiglot.model.api import (
     Source,
     Tag,
 )
-from apiglot.model.files import sort_model
+from apiglot.model.storage.files import sort_model
 from apiglot.model.types import GroupVersionKind, version_priority
 from apiglot.sources.api_types import classify_operation, find_independent_sources, find_kubernetes_sources
 from apiglot.sources.crd import CustomResource

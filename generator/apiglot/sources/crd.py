@@ -13,9 +13,9 @@ import msgspec
 
 from apiglot.errors import SourceError, UnresolvedRefError
 from apiglot.model.api import Definition, Field, PrinterColumn, Resource, ScaleSubresource
-from apiglot.model.limits import Limits, suggest_limit
+from apiglot.model.storage.limits import Limits, suggest_limit
+from apiglot.model.storage.yaml_reader import escape_pointer
 from apiglot.model.types import Array, GroupVersionKind, Ref, Scalar
-from apiglot.model.yaml_reader import escape_pointer
 from apiglot.sources.crd_operations import derive_operations
 from apiglot.sources.documents import ParsedDocument
 from apiglot.sources.openapi import ParsedOperation

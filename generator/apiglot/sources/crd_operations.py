@@ -11,9 +11,9 @@ from typing import Literal, NamedTuple
 
 from apiglot.bundled import bundled_path
 from apiglot.model.api import Body, Operation, Parameter, Resource, Response
-from apiglot.model.files import ParametersFile
+from apiglot.model.storage.files import ParametersFile
+from apiglot.model.storage.yaml_records import parse_record
 from apiglot.model.types import GroupVersionKind, Ref, Scalar
-from apiglot.model.yaml_records import parse_record
 from apiglot.sources.openapi import ParsedOperation
 
 _META = "io.k8s.apimachinery.pkg.apis.meta.v1"

@@ -14,9 +14,9 @@ from pathlib import Path
 from typing import Any, Literal, NamedTuple, NoReturn
 
 from apiglot.errors import SourceError
-from apiglot.model.encoding import decode_unicode
-from apiglot.model.limits import Limits, Usage, suggest_limit
-from apiglot.model.yaml_reader import parse_source_yaml
+from apiglot.model.storage.encoding import decode_unicode
+from apiglot.model.storage.limits import Limits, Usage, suggest_limit
+from apiglot.model.storage.yaml_reader import parse_source_yaml
 from apiglot.record import Record
 from apiglot.sources.olm import find_alm_examples
 from apiglot.sources.position import Position

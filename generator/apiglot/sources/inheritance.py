@@ -11,7 +11,7 @@ from msgspec.structs import asdict, replace
 
 from apiglot.errors import SourceError
 from apiglot.model.api import Definition, Field
-from apiglot.model.limits import Limits, suggest_limit
+from apiglot.model.storage.limits import Limits, suggest_limit
 from apiglot.model.types import AnyType, Json, Ref
 
 _UNSPECIFIED = asdict(Field(name="", type=AnyType()))

@@ -7,8 +7,8 @@ from collections.abc import Callable, Iterator
 from typing import Any
 
 from apiglot.model.api import Union, Validation
+from apiglot.model.storage.yaml_reader import parse_scalar_1_1
 from apiglot.model.types import GroupVersionKind, Json
-from apiglot.model.yaml_reader import parse_scalar_1_1
 from apiglot.text.lines import normalize_text
 
 INTERNAL = "x-internal"

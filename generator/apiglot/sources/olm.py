@@ -6,8 +6,8 @@ import json
 from collections.abc import Iterator
 from typing import Any
 
+from apiglot.model.storage.yaml_writer import dump_data
 from apiglot.model.types import GroupVersionKind
-from apiglot.model.yaml_writer import dump_data
 from apiglot.sources.report import Notes
 
 

@@ -6,7 +6,7 @@ from collections.abc import Iterable
 
 from apiglot.errors import UnresolvedRefError
 from apiglot.model.api import Parameter
-from apiglot.model.limits import Limits
+from apiglot.model.storage.limits import Limits
 from apiglot.record import Record
 from apiglot.sources.position import Position
 from apiglot.sources.report import Notes

@@ -16,7 +16,7 @@ from typing import Any, NamedTuple
 from urllib.parse import unquote
 
 from apiglot.files.plan import relative_path
-from apiglot.model.limits import Usage, suggest_limit
+from apiglot.model.storage.limits import Usage, suggest_limit
 from apiglot.sources.documents import Document, ParsedDocument, named_schemas, parse_values
 from apiglot.sources.gate import Gate, OutsideRootError
 from apiglot.sources.loose_references import LooseReferences

@@ -13,8 +13,7 @@ from typing import Any, NamedTuple
 from msgspec.structs import replace
 
 from apiglot.model.api import OBJECT_FACTS, Definition, DocumentedValue, Example, Facts, Field, Xml
-from apiglot.model.idioms import read_discriminator
-from apiglot.model.limits import suggest_limit
+from apiglot.model.storage.limits import suggest_limit
 from apiglot.model.types import (
     SCALARS,
     AnyType,
@@ -29,6 +28,7 @@ from apiglot.model.types import (
     Type,
     iter_references,
 )
+from apiglot.model.views.idioms import read_discriminator
 from apiglot.sources import keywords
 from apiglot.sources.combinations import Combined, flatten_schema
 from apiglot.sources.dialects import normalize_schema

@@ -11,12 +11,12 @@ from apiglot.config import ConfigFile, compile_globs
 from apiglot.kubernetes.linking import link_copies, link_named_types, load_website_urls
 from apiglot.kubernetes.schema import is_built_in
 from apiglot.model.api import Api, Definition, Resource
-from apiglot.model.hiding import Visible, apply_hide_rules, strip_request_details, strip_standard_operations
-from apiglot.model.idioms import resolve_idioms
 from apiglot.model.order import is_list, used_types
-from apiglot.model.repeats import Subset, merge_repeats
-from apiglot.model.retargeting import rewrite_definitions
-from apiglot.model.withholding import withhold_requests, withhold_values
+from apiglot.model.views.hiding import Visible, apply_hide_rules, strip_request_details, strip_standard_operations
+from apiglot.model.views.idioms import resolve_idioms
+from apiglot.model.views.repeats import Subset, merge_repeats
+from apiglot.model.views.retargeting import rewrite_definitions
+from apiglot.model.views.withholding import withhold_requests, withhold_values
 
 
 def abridge_model(api: Api, config: ConfigFile, edited: Collection[str] = ()) -> Visible:

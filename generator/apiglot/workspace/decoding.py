@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Mapping
 
 from apiglot.errors import ModelError
-from apiglot.model.encoding import decode_unicode
+from apiglot.model.storage.encoding import decode_unicode
 
 
 def decode_yaml_files(files: Mapping[str, bytes], folder: str) -> dict[str, str]:

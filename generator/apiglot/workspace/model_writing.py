@@ -7,9 +7,9 @@ from collections.abc import Mapping
 from apiglot.config import ConfigFile
 from apiglot.files.plan import Plan, plan_files
 from apiglot.model.api import Api, Page, Resource
-from apiglot.model.comments import copy_comments, find_comments
-from apiglot.model.files import FORMAT, format_file, index_files, read_format, split_into_files
 from apiglot.model.jsonschema import FOLDER, build_model_schemas, build_schema
+from apiglot.model.storage.comments import copy_comments, find_comments
+from apiglot.model.storage.files import FORMAT, format_file, index_files, read_format, split_into_files
 from apiglot.record import Record
 from apiglot.workspace.state import ProjectState
 

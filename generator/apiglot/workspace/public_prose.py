@@ -5,8 +5,8 @@ from __future__ import annotations
 from functools import cached_property, partial
 
 from apiglot.config import compile_globs
-from apiglot.model.hiding import Visible
-from apiglot.model.withholding import find_filtered_values
+from apiglot.model.views.hiding import Visible
+from apiglot.model.views.withholding import find_filtered_values
 from apiglot.sources.prose.places import REF, Node, Place, ProseDocument, split_request
 from apiglot.sources.prose.withholding import InternalParts
 from apiglot.text.commonmark import copy_syntax

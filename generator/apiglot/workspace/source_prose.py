@@ -16,7 +16,7 @@ from apiglot.i18n.extraction.generated_titles import repeats_field_name, repeats
 from apiglot.i18n.extraction.messages import ALSO_IN_API, FLAG, OPTIONAL, Message, extract_messages, list_msgids
 from apiglot.i18n.extraction.texts import COMMON, UI, Described, Path, TextPlace, parse_reference
 from apiglot.i18n.po.entries import Catalog
-from apiglot.model.syntax import list_rest_sources, mark_commonmark
+from apiglot.model.views.syntax import list_rest_sources, mark_commonmark
 from apiglot.sources.documents import Document
 from apiglot.sources.keywords import INTERNAL
 from apiglot.sources.prose.files import FileSet

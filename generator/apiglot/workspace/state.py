@@ -15,15 +15,15 @@ from apiglot.errors import ConfigError
 from apiglot.files.plan import read_tree
 from apiglot.i18n.extraction.contexts import Contexts, parse_harvested_contexts
 from apiglot.kubernetes.stages.release import add_recognized_release
-from apiglot.model.adoption import IN_MODEL, Adoption, apply_adoption, parse_adoption
 from apiglot.model.api import Api
-from apiglot.model.boilerplate import strip_internal_texts
-from apiglot.model.files import load_model
-from apiglot.model.hiding import Visible
-from apiglot.model.idioms import resolve_idioms
-from apiglot.model.overlay import HARVESTED_CONTEXTS, Overlay, apply_overlays, follow_renames, load_overlays
-from apiglot.model.syntax import list_rest_sources, mark_commonmark
-from apiglot.model.withholding import Withheld, withhold_internal
+from apiglot.model.overlays.adoption import IN_MODEL, Adoption, apply_adoption, parse_adoption
+from apiglot.model.overlays.overlay import HARVESTED_CONTEXTS, Overlay, apply_overlays, follow_renames, load_overlays
+from apiglot.model.storage.files import load_model
+from apiglot.model.views.boilerplate import strip_internal_texts
+from apiglot.model.views.hiding import Visible
+from apiglot.model.views.idioms import resolve_idioms
+from apiglot.model.views.syntax import list_rest_sources, mark_commonmark
+from apiglot.model.views.withholding import Withheld, withhold_internal
 from apiglot.workspace.abridging import abridge_model
 from apiglot.workspace.decoding import decode_yaml_files
 from apiglot.workspace.languages import Languages

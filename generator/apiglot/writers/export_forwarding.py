@@ -12,7 +12,7 @@ from apiglot.document.localize import Document
 from apiglot.document.nodes import Link
 from apiglot.document.structure.forwarding import ForwardingPage
 from apiglot.document.structure.sitemap import INDEX
-from apiglot.model.yaml_writer import format_scalar
+from apiglot.model.storage.yaml_writer import format_scalar
 from apiglot.writers.commonmark import ExportLocation
 from apiglot.writers.export import FORMATS, Locations
 from apiglot.writers.markdown import safe_uri

@@ -11,7 +11,7 @@ from jinja2 import Environment
 from apiglot.document.structure.forwarding import ForwardingPage
 from apiglot.document.structure.sitemap import INDEX
 from apiglot.files.ownership import is_generated_page
-from apiglot.model.yaml_writer import format_scalar
+from apiglot.model.storage.yaml_writer import format_scalar
 from apiglot.writers.markdown import safe_uri
 from apiglot.writers.templates import render_template
 

@@ -8,7 +8,7 @@ from functools import cached_property
 
 from apiglot.document.nodes import Link, Page, Phrase
 from apiglot.document.texts import describe_page
-from apiglot.model.yaml_writer import quote
+from apiglot.model.storage.yaml_writer import quote
 from apiglot.writers.commonmark import CommonMarkPage, escape_text
 from apiglot.writers.hugo_layout import HugoLocation
 from apiglot.writers.wrapping import WRAPPING

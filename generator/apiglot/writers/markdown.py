@@ -19,7 +19,7 @@ from msgspec.structs import replace
 from apiglot.document.anchors import escape_id
 from apiglot.document.mentions import Mentions
 from apiglot.document.nodes import Text
-from apiglot.model.yaml_writer import needs_quotes, quote
+from apiglot.model.storage.yaml_writer import needs_quotes, quote
 from apiglot.text.blocks import (
     Block,
     CodeBlock,

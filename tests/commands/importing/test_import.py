@@ -9,7 +9,7 @@ from typing import Any
 import pytest
 from apiglot.files.locking import lock_project
 from apiglot.files.plan import read_tree
-from apiglot.model.files import load_model
+from apiglot.model.storage.files import load_model
 from click.testing import Result
 
 from tests.commands.conftest import Apiglot

@@ -14,7 +14,7 @@ from apiglot import Project
 from apiglot.changes.rules import TEXT_RULES
 from apiglot.commands.comparing.request import DiffRequest
 from apiglot.config import Output
-from apiglot.model.limits import Limits, Usage
+from apiglot.model.storage.limits import Limits, Usage
 from apiglot.sources.documents import Document, parse_values
 
 PROSE = {"description", "summary", "title", "label", "x-displayName"}

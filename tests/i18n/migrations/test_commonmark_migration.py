@@ -4,7 +4,7 @@ import pytest
 from apiglot.i18n.catalogs.folder import Catalogs
 from apiglot.i18n.migrations.msgids import ENGLISH_NOTE, migrate_catalogs
 from apiglot.i18n.po.entries import Catalog
-from apiglot.model.syntax import list_rest_sources, mark_commonmark
+from apiglot.model.views.syntax import list_rest_sources, mark_commonmark
 from apiglot.text.blocks import iter_texts
 from apiglot.text.commonmark import CommonMark
 from apiglot.text.description import parse_description

@@ -11,8 +11,8 @@ from apiglot.changes.pages import PAGE_RULES
 from apiglot.changes.rules import RULE_IDS, TEXT_RULES
 from apiglot.changes.shared_changes import join_split_changes, select_operations, split_by_operation
 from apiglot.errors import ConfigError
+from apiglot.model.storage.yaml_records import locate_error, parse_record
 from apiglot.model.suggestions import suggest_name
-from apiglot.model.yaml_records import locate_error, parse_record
 from apiglot.output import sanitize_value, truncate_middle
 from apiglot.record import Record
 

@@ -16,7 +16,7 @@ from apiglot.changes.operation_urls import match_operations
 from apiglot.changes.shared_changes import select_operations
 from apiglot.changes.unread_parts import may_lack_sunset_dates
 from apiglot.model.api import Api, Release, ReleaseChange
-from apiglot.model.idioms import resolve_idioms
+from apiglot.model.views.idioms import resolve_idioms
 
 
 def mark_due_removals(changes: Sequence[Change], base: Api, now: datetime) -> list[Change]:

@@ -5,8 +5,8 @@ from __future__ import annotations
 from collections.abc import Iterator
 
 from apiglot.i18n.checks.finding import Finding, create_finding
-from apiglot.model.adoption import find_stale_paths
-from apiglot.model.yaml_reader import index_lines
+from apiglot.model.overlays.adoption import find_stale_paths
+from apiglot.model.storage.yaml_reader import index_lines
 from apiglot.workspace.state import ProjectState
 
 

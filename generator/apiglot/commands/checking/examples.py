@@ -14,9 +14,9 @@ from apiglot.kubernetes.manifest_yaml import parse_manifest
 from apiglot.kubernetes.samples import Sample
 from apiglot.kubernetes.validation import Problem, Validator
 from apiglot.model.api import Api, Page, Resource
-from apiglot.model.overlay import Overlay, index_types
+from apiglot.model.overlays.overlay import Overlay, index_types
 from apiglot.model.paths import Stems
-from apiglot.model.yaml_reader import escape_pointer, index_lines
+from apiglot.model.storage.yaml_reader import escape_pointer, index_lines
 from apiglot.schema.cel_support import explain_library_fault, watch_demand
 from apiglot.workspace.samples import read_samples
 from apiglot.workspace.state import ProjectState

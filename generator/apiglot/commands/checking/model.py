@@ -14,14 +14,14 @@ from apiglot.commands.importing.planning import ImportRequest, plan_import
 from apiglot.commands.importing.tracking import iter_unchecked_sources, list_missing_sources, list_tracked_sources
 from apiglot.i18n.checks.finding import Finding, create_finding
 from apiglot.kubernetes.stages.release import add_recognized_release
-from apiglot.model.baseline import FILE
-from apiglot.model.files import index_files, split_into_files
 from apiglot.model.jsonschema import FOLDER as SCHEMAS
 from apiglot.model.order import used_types
-from apiglot.model.overlay import FOLDER, Content, index_targets, split_model
+from apiglot.model.overlays.baseline import FILE
+from apiglot.model.overlays.overlay import FOLDER, Content, index_targets, split_model
+from apiglot.model.storage.files import index_files, split_into_files
+from apiglot.model.storage.yaml_reader import escape_pointer, index_lines
 from apiglot.model.suggestions import suggest_name
 from apiglot.model.types import iter_references
-from apiglot.model.yaml_reader import escape_pointer, index_lines
 from apiglot.workspace.model_writing import plan_model
 from apiglot.workspace.state import ProjectState
 

@@ -5,9 +5,9 @@ from __future__ import annotations
 from collections.abc import Iterator
 
 from apiglot.i18n.checks.finding import Finding, create_finding
-from apiglot.model.overlay import split_model
-from apiglot.model.overlay_effects import find_unused_keys
-from apiglot.model.yaml_reader import index_lines
+from apiglot.model.overlays.effects import find_unused_keys
+from apiglot.model.overlays.overlay import split_model
+from apiglot.model.storage.yaml_reader import index_lines
 from apiglot.workspace.state import ProjectState
 
 

@@ -14,7 +14,7 @@ from apiglot.i18n.checks.suppression import apply_ignores
 from apiglot.model.api import Api, Body, Definition, Example, Field, Operation, Response
 from apiglot.model.paths import Stems
 from apiglot.model.rest import find_rest_pages
-from apiglot.model.yaml_writer import format_scalar
+from apiglot.model.storage.yaml_writer import format_scalar
 from apiglot.schema.verdicts import Violation
 from apiglot.workspace.state import ProjectState
 

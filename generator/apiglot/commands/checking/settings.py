@@ -8,9 +8,9 @@ from apiglot.config import compile_globs
 from apiglot.document.structure.home import kind_names
 from apiglot.kubernetes.schema import is_built_in
 from apiglot.kubernetes.stages.embedded import find_embedded_types
-from apiglot.model.hiding import iter_hideable_names
 from apiglot.model.suggestions import suggest_name
-from apiglot.model.withholding import iter_request_names
+from apiglot.model.views.hiding import iter_hideable_names
+from apiglot.model.views.withholding import iter_request_names
 from apiglot.workspace.state import ProjectState
 
 

@@ -12,10 +12,10 @@ from apiglot.document.structure.forwarding import build_forwarding_pages
 from apiglot.errors import ConfigError, ModelError
 from apiglot.files.ownership import is_generated_page
 from apiglot.files.plan import Plan, plan_files, read_files
-from apiglot.model.adoption import ANCHOR, FORMAT, Adoption, is_page_path, parse_adoption
-from apiglot.model.comments import copy_comments
-from apiglot.model.encoding import decode_unicode
-from apiglot.model.yaml_writer import dump_data
+from apiglot.model.overlays.adoption import ANCHOR, FORMAT, Adoption, is_page_path, parse_adoption
+from apiglot.model.storage.comments import copy_comments
+from apiglot.model.storage.encoding import decode_unicode
+from apiglot.model.storage.yaml_writer import dump_data
 from apiglot.record import Record
 from apiglot.workspace.docs_folders import find_docs_folder
 from apiglot.workspace.state import ProjectState

@@ -10,13 +10,20 @@ from typing import Literal
 
 from apiglot.commands.importing.edit_history import confirm_edits
 from apiglot.errors import ModelError
-from apiglot.model.baseline import FILE, Baseline, digest_attributes, flatten_model, format_baseline, parse_baseline
-from apiglot.model.comments import find_comments
-from apiglot.model.edits import Edit, EditFinder
-from apiglot.model.files import index_files, split_into_files
 from apiglot.model.merging import MergedModel
-from apiglot.model.overlay import EntryPath, apply_overlays, load_overlays
-from apiglot.model.overlay_editor import OverlayEditor
+from apiglot.model.overlays.baseline import (
+    FILE,
+    Baseline,
+    digest_attributes,
+    flatten_model,
+    format_baseline,
+    parse_baseline,
+)
+from apiglot.model.overlays.editor import OverlayEditor
+from apiglot.model.overlays.edits import Edit, EditFinder
+from apiglot.model.overlays.overlay import EntryPath, apply_overlays, load_overlays
+from apiglot.model.storage.comments import find_comments
+from apiglot.model.storage.files import index_files, split_into_files
 from apiglot.output import format_list
 from apiglot.workspace.model_writing import match_files
 from apiglot.workspace.state import ProjectState

@@ -10,9 +10,9 @@ from pathlib import Path
 
 from apiglot.errors import ModelError
 from apiglot.git_process import run_git
-from apiglot.model.baseline import Entries, flatten_model
-from apiglot.model.edits import Edit
-from apiglot.model.files import load_model
+from apiglot.model.overlays.baseline import Entries, flatten_model
+from apiglot.model.overlays.edits import Edit
+from apiglot.model.storage.files import load_model
 from apiglot.workspace.decoding import decode_yaml_files
 
 

@@ -14,9 +14,9 @@ from apiglot.harvest.go_matching import Match, match_go_types
 from apiglot.harvest.go_types import GoPage, GoType, read_go_page
 from apiglot.harvest.headings import iter_headings, parse_old_page
 from apiglot.harvest.path_sections import PathSection, match_path, read_path_sections
-from apiglot.model.adoption import ANCHOR, INDEX, AdoptedType
 from apiglot.model.api import Api
 from apiglot.model.field_paths import FieldPath, FieldPathResolver
+from apiglot.model.overlays.adoption import ANCHOR, INDEX, AdoptedType
 from apiglot.model.types import GroupVersionKind, version_priority
 from apiglot.record import Record
 

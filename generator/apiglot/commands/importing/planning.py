@@ -15,9 +15,9 @@ from apiglot.commands.importing.summary import describe_import, describe_unliste
 from apiglot.errors import SourceError
 from apiglot.files.plan import File, Plan
 from apiglot.kubernetes.stages.release import mark_mixed_sources
-from apiglot.model import baseline
 from apiglot.model.api import Api
 from apiglot.model.merging import merge_import
+from apiglot.model.overlays import baseline
 from apiglot.output import StatusLine
 from apiglot.record import Record
 from apiglot.sources import Document, ImportOptions, ImportResult, Selector, import_documents

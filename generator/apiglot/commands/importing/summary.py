@@ -12,7 +12,7 @@ from apiglot.config import ConfigFile
 from apiglot.kubernetes.stages.release import describe_releases
 from apiglot.model.api import Api, Definition, Facts, Page, Resource
 from apiglot.model.paths import operation_stem
-from apiglot.model.withholding import withhold_internal
+from apiglot.model.views.withholding import withhold_internal
 from apiglot.output import StatusLine, create_warning, format_count, format_list
 from apiglot.sources import ImportResult, left_out_lines
 from apiglot.workspace.state import ProjectState

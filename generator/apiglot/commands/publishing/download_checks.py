@@ -9,7 +9,7 @@ import msgspec
 
 from apiglot.errors import SourceError
 from apiglot.model.api import Api
-from apiglot.model.overlay import apply_overlays
+from apiglot.model.overlays.overlay import apply_overlays
 from apiglot.model.types import Json
 from apiglot.sources import Document, ImportOptions, import_documents
 from apiglot.workspace.model_places import index_texts

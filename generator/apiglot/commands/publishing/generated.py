@@ -32,7 +32,7 @@ from apiglot.commands.publishing.site_url import describe_site_url
 from apiglot.files.plan import Plan
 from apiglot.i18n.po.entries import MessageKey
 from apiglot.indexes.records import decode_indexes, encode_indexes
-from apiglot.model.syntax import list_rest_sources
+from apiglot.model.views.syntax import list_rest_sources
 from apiglot.record import Record
 from apiglot.site.cache import InputFiles, digest, digest_values, read_entry, write_entry
 from apiglot.site.records import Downloads, Site

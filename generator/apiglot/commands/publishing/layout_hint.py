@@ -8,7 +8,7 @@ from msgspec.structs import replace
 
 from apiglot.config import FILE_NAME
 from apiglot.model.api import Api
-from apiglot.model.yaml_reader import parse_yaml
+from apiglot.model.storage.yaml_reader import parse_yaml
 from apiglot.workspace.abridging import abridge_model
 from apiglot.workspace.state import ProjectState
 

@@ -8,7 +8,7 @@ from apiglot.commands.publishing.record_pickles import pickle_record, unpickle_r
 from apiglot.document.nodes import Outline
 from apiglot.i18n.extraction.messages import Message
 from apiglot.model.api import Api
-from apiglot.model.hiding import Visible
+from apiglot.model.views.hiding import Visible
 from apiglot.record import Record
 
 if TYPE_CHECKING:

@@ -15,8 +15,8 @@ from apiglot.kubernetes.linking import load_website_urls
 from apiglot.kubernetes.schema import is_built_in
 from apiglot.model.api import Api, Definition
 from apiglot.model.order import claim_reachable, used_types
-from apiglot.model.retargeting import rewrite_definitions
 from apiglot.model.types import iter_references
+from apiglot.model.views.retargeting import rewrite_definitions
 from apiglot.workspace.abridging import abridge_model
 from apiglot.workspace.state import ProjectState
 

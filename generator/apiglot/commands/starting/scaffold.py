@@ -13,7 +13,7 @@ from apiglot.config import ENGLISH, PSEUDO_LOCALE
 from apiglot.fragments.theme_strings import Translator, language_name, load_ui_translations
 from apiglot.i18n.languages.locale_matching import language_tag
 from apiglot.i18n.translations import pseudo
-from apiglot.model.yaml_writer import needs_quotes, quote
+from apiglot.model.storage.yaml_writer import needs_quotes, quote
 from apiglot.record import Record
 from apiglot.site.languages import DEFAULT_TITLE, theme_language
 from apiglot.writers import markdown

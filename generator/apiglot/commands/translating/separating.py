@@ -28,7 +28,7 @@ from apiglot.i18n.extraction.texts import ARCHIVE
 from apiglot.i18n.merging.merge import Merged, merge_catalogs
 from apiglot.i18n.merging.supplied import has_own_text
 from apiglot.i18n.po.entries import Catalog, Entry, MessageKey
-from apiglot.model.overlay import HARVESTED_CONTEXTS
+from apiglot.model.overlays.overlay import HARVESTED_CONTEXTS
 from apiglot.text.contexts import read_contexts
 from apiglot.workspace.languages import Languages
 from apiglot.workspace.state import ProjectState

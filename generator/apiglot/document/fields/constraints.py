@@ -15,8 +15,8 @@ from msgspec.structs import replace
 from apiglot.document import phrases
 from apiglot.document.nodes import Phrase, Rule
 from apiglot.model.api import Definition, Facts, Number, Parameter, RequiredSet, Union, Validation
+from apiglot.model.storage.yaml_writer import needs_quotes
 from apiglot.model.types import Json
-from apiglot.model.yaml_writer import needs_quotes
 from apiglot.sources.keywords import FACTS
 from apiglot.sources.prose.public_keys import remove_notes
 from apiglot.text.blocks import Block, EnumTable, EnumValue

@@ -26,11 +26,11 @@ from apiglot.kubernetes.badges import BadgeResolver
 from apiglot.kubernetes.crossplane import RequiredParameter, find_parameter_types
 from apiglot.kubernetes.requirements import FieldRequirements, find_requirements, is_required
 from apiglot.model.api import Api, Definition, Field, Resource
-from apiglot.model.boilerplate import trim_field_description
 from apiglot.model.order import group_by_branch, is_list
-from apiglot.model.repeats import Subset, title_shared_shape
 from apiglot.model.rest import find_rest_pages
 from apiglot.model.types import Array, Json, Map, Object, Ref, Scalar, Type, iter_references
+from apiglot.model.views.boilerplate import trim_field_description
+from apiglot.model.views.repeats import Subset, title_shared_shape
 from apiglot.text.description import parse_description
 
 _WRITE_ONLY = Json({"writeOnly": True})

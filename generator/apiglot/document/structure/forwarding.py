@@ -12,10 +12,10 @@ from apiglot.document.nodes import GroupPage, Link, Outline, ResourcePage, Secti
 from apiglot.document.structure.sitemap import INDEX, folder_uri, list_external_urls
 from apiglot.errors import ConfigError
 from apiglot.kubernetes.stages.tables import load_tables
-from apiglot.model import adoption
 from apiglot.model.field_paths import FieldPath, FieldPathResolver, parse_field_path
-from apiglot.model.hiding import Visible
-from apiglot.model.repeats import Subset
+from apiglot.model.overlays import adoption
+from apiglot.model.views.hiding import Visible
+from apiglot.model.views.repeats import Subset
 from apiglot.record import Record
 
 

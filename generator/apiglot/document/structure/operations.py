@@ -44,8 +44,8 @@ from apiglot.kubernetes.badges import BadgeResolver
 from apiglot.kubernetes.commands import CONNECTION_SETUP, kubectl_names, raw_commands, replaces_lists, resource_commands
 from apiglot.kubernetes.rbac import RbacRule, rbac_rule
 from apiglot.model.api import Api, Body, Operation, Parameter, Resource, Response
-from apiglot.model.boilerplate import trim_operation_description
 from apiglot.model.paths import safe_name
+from apiglot.model.views.boilerplate import trim_operation_description
 from apiglot.schema.conversion import Side
 from apiglot.text.blocks import iter_texts, split_first_sentence
 from apiglot.text.description import parse_description

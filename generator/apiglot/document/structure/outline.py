@@ -69,10 +69,10 @@ from apiglot.i18n.languages.source_language import SourceLanguage
 from apiglot.kubernetes.badges import BadgeResolver
 from apiglot.kubernetes.kinds import known_kind
 from apiglot.model.api import Api, CommonDefinition, Operation, PrinterColumn, Resource
-from apiglot.model.named_values import copy_named_values
 from apiglot.model.paths import RESERVED
-from apiglot.model.repeats import Subset
 from apiglot.model.types import has_stage, stability
+from apiglot.model.views.named_values import copy_named_values
+from apiglot.model.views.repeats import Subset
 from apiglot.sources.assembly import go_import
 from apiglot.text.description import parse_description
 

@@ -20,7 +20,6 @@ from apiglot.document.structure.splitting import MAX_PAGE_SIZE, Part, split_reso
 from apiglot.document.type_words import join_words, read_short_title, spell_count
 from apiglot.kubernetes.linking import load_website_urls
 from apiglot.model.api import Api, CommonDefinition, Definition, Operation, Page, Resource
-from apiglot.model.named_values import find_base_type
 from apiglot.model.paths import Stems, operation_stem
 from apiglot.model.rest import find_rest_pages
 from apiglot.model.types import (
@@ -36,6 +35,7 @@ from apiglot.model.types import (
     iter_references,
     version_priority,
 )
+from apiglot.model.views.named_values import find_base_type
 
 ROOT = "reference"
 INDEX = f"{ROOT}/index.md"

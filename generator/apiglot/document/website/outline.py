@@ -18,9 +18,9 @@ from apiglot.document.website.operations import sort_operations
 from apiglot.document.website.owners import Owners
 from apiglot.i18n.extraction.contexts import Contexts
 from apiglot.model.api import Api
-from apiglot.model.boilerplate import trim_field_description
-from apiglot.model.repeats import Subset
 from apiglot.model.types import version_priority
+from apiglot.model.views.boilerplate import trim_field_description
+from apiglot.model.views.repeats import Subset
 from apiglot.text.description import parse_description
 
 GROUP_VERSIONS = f"{ROOT}/group-versions.md"

@@ -9,7 +9,7 @@ import msgspec
 import yaml
 
 from apiglot.errors import CatalogError
-from apiglot.model.comments import copy_comments
+from apiglot.model.storage.comments import copy_comments
 from apiglot.text.literals import is_url
 
 _CREATIVE_COMMONS = re.compile(r"cc-(by(?:-nc)?(?:-sa|-nd)?)-([34]\.0)")

@@ -17,11 +17,11 @@ import msgspec
 from apiglot.errors import ModelError
 from apiglot.i18n.extraction.texts import Path
 from apiglot.i18n.merging.cosmetic import normalize_wording
-from apiglot.model.comments import copy_comments
-from apiglot.model.files import read_format
-from apiglot.model.yaml_reader import parse_yaml
-from apiglot.model.yaml_records import parse_record
-from apiglot.model.yaml_writer import dump_data
+from apiglot.model.storage.comments import copy_comments
+from apiglot.model.storage.files import read_format
+from apiglot.model.storage.yaml_reader import parse_yaml
+from apiglot.model.storage.yaml_records import parse_record
+from apiglot.model.storage.yaml_writer import dump_data
 from apiglot.record import Record
 
 FORMAT = 1

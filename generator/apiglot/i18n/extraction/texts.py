@@ -28,10 +28,10 @@ from apiglot.model.api import (
     Response,
     Source,
 )
-from apiglot.model.boilerplate import trim_field_description, trim_operation_description
 from apiglot.model.paths import Stems, safe_segment, to_kebab_case
-from apiglot.model.syntax import is_commonmark_page, list_rest_sources
 from apiglot.model.types import Array, Map, Object, Ref, Type
+from apiglot.model.views.boilerplate import trim_field_description, trim_operation_description
+from apiglot.model.views.syntax import is_commonmark_page, list_rest_sources
 from apiglot.record import Record
 
 

@@ -13,7 +13,7 @@ from urllib.parse import quote, unquote
 from msgspec import UNSET
 
 from apiglot.errors import SourceError
-from apiglot.model.yaml_reader import escape_pointer
+from apiglot.model.storage.yaml_reader import escape_pointer
 from apiglot.sources.prose.comments import remove_comments
 from apiglot.sources.prose.files import Located, Pointer, SourceFile
 from apiglot.sources.prose.places import LIST, MAP, REF, TEXTS, ProseDocument, find_child_kind

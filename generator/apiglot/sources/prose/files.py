@@ -14,8 +14,8 @@ from urllib.parse import unquote
 from msgspec.structs import replace
 
 from apiglot.errors import SourceError
-from apiglot.model.encoding import decode_unicode
-from apiglot.model.limits import Limits, Usage
+from apiglot.model.storage.encoding import decode_unicode
+from apiglot.model.storage.limits import Limits, Usage
 from apiglot.sources.documents import Document, parse_values
 from apiglot.sources.gate import Gate
 from apiglot.sources.references import unescape_segment

@@ -17,8 +17,8 @@ from typing import Any, NamedTuple
 import yaml
 
 from apiglot.errors import SourceError
-from apiglot.model.encoding import decode_unicode
-from apiglot.model.yaml_reader import Loader, parse_scalar_1_1, parse_scalar_1_2
+from apiglot.model.storage.encoding import decode_unicode
+from apiglot.model.storage.yaml_reader import Loader, parse_scalar_1_1, parse_scalar_1_2
 from apiglot.sources.prose.files import Pointer, SourceFile
 
 Edits = Mapping[Pointer, Any]

@@ -23,8 +23,8 @@ from apiglot.commands.comparing.sides.trees import CommitTree
 from apiglot.config import Diff
 from apiglot.errors import ApiglotError, ConfigError
 from apiglot.model.api import Api, Omission
-from apiglot.model.withholding import has_internal_parts
-from apiglot.model.yaml_reader import parse_yaml
+from apiglot.model.storage.yaml_reader import parse_yaml
+from apiglot.model.views.withholding import has_internal_parts
 from apiglot.schema.cel_support import watch_demand
 from apiglot.workspace.samples import read_samples
 from apiglot.workspace.state import ProjectState

@@ -11,9 +11,9 @@ from apiglot.changes.rules import TEXT_RULES
 from apiglot.commands.comparing.api.source_lines import SourceLines
 from apiglot.commands.comparing.sides.loading import Side
 from apiglot.model.api import Page, Resource
-from apiglot.model.overlay import FOLDER as OVERLAYS
+from apiglot.model.overlays.overlay import FOLDER as OVERLAYS
 from apiglot.model.paths import Stems
-from apiglot.model.yaml_reader import escape_pointer, index_lines
+from apiglot.model.storage.yaml_reader import escape_pointer, index_lines
 from apiglot.sources import Document
 from apiglot.workspace.state import ProjectState, path_in_repository
 

@@ -14,8 +14,8 @@ from apiglot.changes.verdicts.policy import apply_policy
 from apiglot.errors import ConfigError
 from apiglot.model.api import Api, Release, ReleaseChange
 from apiglot.model.merging import set_since
-from apiglot.model.syntax import list_rest_sources
-from apiglot.model.withholding import withhold_internal
+from apiglot.model.views.syntax import list_rest_sources
+from apiglot.model.views.withholding import withhold_internal
 from apiglot.text.commonmark.repairs import remove_comments
 
 _ADDED = frozenset({"field-added", "definition-added"})

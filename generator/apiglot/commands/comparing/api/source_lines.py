@@ -11,8 +11,8 @@ import yaml
 
 from apiglot.changes.change import Change
 from apiglot.commands.comparing.sides.moves import looks_like_api
+from apiglot.model.storage.yaml_reader import Loader
 from apiglot.model.types import GroupVersionKind
-from apiglot.model.yaml_reader import Loader
 from apiglot.sources import Document
 
 _WRAPPERS = ("items", "additionalProperties", "allOf")

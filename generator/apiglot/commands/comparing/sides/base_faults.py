@@ -15,9 +15,9 @@ from msgspec.structs import replace
 from apiglot.errors import ApiglotError, ModelError
 from apiglot.i18n.catalogs.folder import Catalogs
 from apiglot.model.api import Api
-from apiglot.model.baseline import parse_baseline
-from apiglot.model.files import FORMAT, read_format
+from apiglot.model.overlays.baseline import parse_baseline
 from apiglot.model.paths import Stems
+from apiglot.model.storage.files import FORMAT, read_format
 
 _T = TypeVar("_T")
 Faults = dict[str, str]

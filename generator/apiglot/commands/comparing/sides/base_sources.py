@@ -18,8 +18,8 @@ from apiglot.commands.comparing.sides.source_sides import Imported, check_skippe
 from apiglot.commands.comparing.sides.trees import CommitTree
 from apiglot.config import ConfigFile
 from apiglot.errors import ConfigError, ModelError, SourceConflictError, SourceError
-from apiglot.model.adoption import STANDALONE
 from apiglot.model.api import Api
+from apiglot.model.overlays.adoption import STANDALONE
 from apiglot.sources import Document
 
 

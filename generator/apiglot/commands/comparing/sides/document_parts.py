@@ -12,7 +12,7 @@ from typing import Any, NamedTuple
 import msgspec
 
 from apiglot.errors import SourceError
-from apiglot.model.limits import Limits, Usage
+from apiglot.model.storage.limits import Limits, Usage
 from apiglot.sources.documents import Document, parse_values
 
 Pointer = tuple[str, ...]

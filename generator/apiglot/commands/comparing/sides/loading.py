@@ -27,12 +27,12 @@ from apiglot.files.plan import read_tree
 from apiglot.i18n.catalogs.folder import Catalogs, Layout, read_catalogs
 from apiglot.i18n.extraction.contexts import parse_harvested_contexts
 from apiglot.i18n.migrations.msgids import migrate_catalogs
-from apiglot.model import baseline
-from apiglot.model.adoption import IN_MODEL, parse_adoption
 from apiglot.model.api import Api, Omission
-from apiglot.model.files import load_model
-from apiglot.model.overlay import FOLDER as OVERLAYS
-from apiglot.model.overlay import HARVESTED_CONTEXTS, apply_overlays, follow_renames, load_overlays
+from apiglot.model.overlays import baseline
+from apiglot.model.overlays.adoption import IN_MODEL, parse_adoption
+from apiglot.model.overlays.overlay import FOLDER as OVERLAYS
+from apiglot.model.overlays.overlay import HARVESTED_CONTEXTS, apply_overlays, follow_renames, load_overlays
+from apiglot.model.storage.files import load_model
 from apiglot.record import Record
 from apiglot.sources import Document, ImportOptions, import_documents
 from apiglot.workspace.decoding import decode_yaml_files

@@ -18,7 +18,7 @@ from apiglot.commands.comparing.sides.document_parts import (
 )
 from apiglot.commands.comparing.sides.moves import is_openapi
 from apiglot.errors import SourceError
-from apiglot.model.limits import Limits, Usage
+from apiglot.model.storage.limits import Limits, Usage
 from apiglot.sources.documents import Document, parse_values
 
 Place = tuple[str, ...]

@@ -22,7 +22,7 @@ from apiglot.commands.comparing.sides.source_sides import WORKING_TREE, import_r
 from apiglot.commands.comparing.sides.trees import CommitTree, Tree
 from apiglot.config import ConfigFile, parse_config
 from apiglot.errors import ConfigError
-from apiglot.model.encoding import decode_unicode
+from apiglot.model.storage.encoding import decode_unicode
 
 
 def load_named_sources(request: DiffRequest) -> tuple[Side, Side]:

@@ -13,8 +13,8 @@ from apiglot.commands.comparing.sides.loading import Inputs, Side, import_api
 from apiglot.commands.comparing.sides.moves import looks_like_api
 from apiglot.commands.comparing.sides.trees import CommitTree, strip_glob
 from apiglot.errors import ConfigError, ModelError, SourceError
-from apiglot.model.adoption import IN_MODEL, STANDALONE, parse_adoption
-from apiglot.model.encoding import decode_unicode
+from apiglot.model.overlays.adoption import IN_MODEL, STANDALONE, parse_adoption
+from apiglot.model.storage.encoding import decode_unicode
 from apiglot.sources import Document
 from apiglot.workspace.source_files import SUFFIXES, read_documents
 

@@ -15,8 +15,8 @@ from apiglot.document.rest.bodies.xml_text import format_unnamed_xml, format_xml
 from apiglot.kubernetes.schema import NO_FACTS
 from apiglot.model.api import Encoding, MediaType
 from apiglot.model.media_types import find_syntax
+from apiglot.model.storage.yaml_writer import dump_data
 from apiglot.model.types import AnyType, Ref
-from apiglot.model.yaml_writer import dump_data
 
 _HIGHLIGHTED = ("json", "xml", "yaml")
 _ONLY_MORE = re.compile(rf'\{{\n *"{MORE}": "{MORE}"\n *\}}')

@@ -9,10 +9,10 @@ import pytest
 import yaml
 from apiglot.errors import ModelError
 from apiglot.model.api import Definition, Facts, Field
+from apiglot.model.storage.yaml_reader import index_lines, parse_yaml
+from apiglot.model.storage.yaml_records import parse_record
+from apiglot.model.storage.yaml_writer import dump_record
 from apiglot.model.types import GroupVersionKind, Json, parse_type
-from apiglot.model.yaml_reader import index_lines, parse_yaml
-from apiglot.model.yaml_records import parse_record
-from apiglot.model.yaml_writer import dump_record
 from hypothesis import given
 from hypothesis import strategies as st
 

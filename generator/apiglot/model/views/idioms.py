@@ -26,10 +26,10 @@ from apiglot.model.api import (
     Parameter,
     Response,
 )
-from apiglot.model.labels import label_alternatives
 from apiglot.model.order import used_types
 from apiglot.model.rest import find_rest_pages
 from apiglot.model.types import AnyType, Array, Json, Map, Object, OneOf, Ref, Scalar, Type
+from apiglot.model.views.labels import label_alternatives
 
 _Facts = TypeVar("_Facts", bound=Facts)
 _Value = TypeVar("_Value", Field, Parameter, Definition)

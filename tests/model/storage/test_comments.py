@@ -4,7 +4,7 @@ import random
 
 import pytest
 import yaml
-from apiglot.model.comments import copy_comments, find_comments
+from apiglot.model.storage.comments import copy_comments, find_comments
 
 from tests.model.apis import dump_model, small_api
 

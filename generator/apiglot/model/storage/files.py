@@ -30,11 +30,11 @@ from apiglot.model.api import (
 from apiglot.model.order import sort_for_reading
 from apiglot.model.paths import Stems
 from apiglot.model.rest import find_rest_pages
+from apiglot.model.storage.yaml_reader import parse_yaml
+from apiglot.model.storage.yaml_records import locate_error, parse_record
+from apiglot.model.storage.yaml_writer import dump_record
 from apiglot.model.suggestions import suggest_name
 from apiglot.model.types import version_priority
-from apiglot.model.yaml_reader import parse_yaml
-from apiglot.model.yaml_records import locate_error, parse_record
-from apiglot.model.yaml_writer import dump_record
 from apiglot.record import Record
 
 FORMAT = 6

@@ -2,8 +2,8 @@
 
 import pytest
 from apiglot.model.api import Discriminator
-from apiglot.model.idioms import resolve_idioms
 from apiglot.model.types import Json
+from apiglot.model.views.idioms import resolve_idioms
 
 from tests.sources.build import api, crd, definition, document
 

@@ -8,11 +8,11 @@ from typing import Any, NamedTuple
 import msgspec
 
 from apiglot.model.api import CommonDefinition, Definition, Field, Operation, Parameter, Resource, Source
-from apiglot.model.overlay import Content, EntryPath, Overlay, index_targets, patch_content
-from apiglot.model.patches import CHILDREN, IDENTITY
+from apiglot.model.overlays.overlay import Content, EntryPath, Overlay, index_targets, patch_content
+from apiglot.model.overlays.patches import CHILDREN, IDENTITY
+from apiglot.model.storage.yaml_reader import escape_pointer
 from apiglot.model.suggestions import suggest_name
 from apiglot.model.types import Scalar
-from apiglot.model.yaml_reader import escape_pointer
 
 _NEVER_SHOWN: dict[type, tuple[str, ...]] = {
     CommonDefinition: ("source",),

@@ -10,12 +10,20 @@ from typing import Any
 
 from apiglot.errors import ModelError
 from apiglot.model.api import Api
-from apiglot.model.baseline import Entries
-from apiglot.model.comments import copy_comments
-from apiglot.model.edits import Edit
-from apiglot.model.overlay import FOLDER, EntryPath, Overlay, follow_renames, index_targets, read_sections, split_model
-from apiglot.model.yaml_reader import parse_yaml
-from apiglot.model.yaml_writer import dump_data
+from apiglot.model.overlays.baseline import Entries
+from apiglot.model.overlays.edits import Edit
+from apiglot.model.overlays.overlay import (
+    FOLDER,
+    EntryPath,
+    Overlay,
+    follow_renames,
+    index_targets,
+    read_sections,
+    split_model,
+)
+from apiglot.model.storage.comments import copy_comments
+from apiglot.model.storage.yaml_reader import parse_yaml
+from apiglot.model.storage.yaml_writer import dump_data
 
 
 class OverlayEditor:

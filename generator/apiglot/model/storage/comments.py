@@ -14,7 +14,7 @@ from typing import Any, NamedTuple
 
 import yaml
 
-from apiglot.model.yaml_reader import Loader
+from apiglot.model.storage.yaml_reader import Loader
 
 _LINE_BREAK = re.compile("\r\n|[\n\r\x85\u2028\u2029]")
 _HASH = re.compile(r"#(?<!\S#)(?! yaml-language-server: \$schema=[./]*\.schema/(?!overlay))")

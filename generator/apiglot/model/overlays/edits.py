@@ -5,8 +5,8 @@ from __future__ import annotations
 from collections.abc import Iterator, Mapping
 from typing import Literal, NamedTuple
 
-from apiglot.model.baseline import Baseline, Entries, digest_attributes
-from apiglot.model.overlay import EntryPath
+from apiglot.model.overlays.baseline import Baseline, Entries, digest_attributes
+from apiglot.model.overlays.overlay import EntryPath
 
 
 class Edit(NamedTuple):

@@ -6,8 +6,8 @@ from typing import Any
 
 import pytest
 from apiglot.errors import SourceError
-from apiglot.model.limits import Limits
-from apiglot.model.yaml_reader import parse_source_yaml
+from apiglot.model.storage.limits import Limits
+from apiglot.model.storage.yaml_reader import parse_source_yaml
 
 
 def read(text: str, limits: Limits | None = None) -> Any:

@@ -11,7 +11,7 @@ import msgspec
 import pytest
 from apiglot.errors import ModelError
 from apiglot.model.api import Api, Definition, Field, Operation
-from apiglot.model.files import FORMAT, load_model
+from apiglot.model.storage.files import FORMAT, load_model
 from apiglot.model.types import parse_type
 from hypothesis import given
 

@@ -4,8 +4,8 @@ from __future__ import annotations
 
 import pytest
 from apiglot.model.api import Definition, Field
-from apiglot.model.boilerplate import trim_field_description
 from apiglot.model.types import GroupVersionKind, Scalar
+from apiglot.model.views.boilerplate import trim_field_description
 
 MORE = "More info: https://git.k8s.io/community/contributors/devel/sig-architecture/api-conventions.md#metadata"
 KIND = Definition(name="a.v1.Tree", kinds=(GroupVersionKind(group="a", version="v1", kind="Tree"),))

@@ -10,9 +10,9 @@ from typing import Any, TypeVar
 import msgspec
 
 from apiglot.errors import ApiglotError, ModelError
+from apiglot.model.storage.yaml_reader import escape_pointer, index_lines, parse_yaml
 from apiglot.model.suggestions import suggest_name
 from apiglot.model.types import Json, Type, parse_type
-from apiglot.model.yaml_reader import escape_pointer, index_lines, parse_yaml
 from apiglot.record import Record
 
 _Record = TypeVar("_Record", bound=Record)

@@ -6,7 +6,7 @@ import msgspec
 import pytest
 from apiglot.errors import ModelError
 from apiglot.model.api import Api, Definition, Field, Link
-from apiglot.model.overlay import apply_overlays, load_overlays
+from apiglot.model.overlays.overlay import apply_overlays, load_overlays
 from apiglot.model.types import Json, parse_type
 
 from tests.model.apis import csi_driver, quantity, small_api

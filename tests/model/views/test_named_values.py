@@ -1,6 +1,6 @@
 """A named scalar says as much at the field as an inline one."""
 
-from apiglot.model.named_values import copy_named_values
+from apiglot.model.views.named_values import copy_named_values
 
 from tests.sources.build import api, definition, v3
 

@@ -19,10 +19,10 @@ from msgspec.structs import replace
 from apiglot.errors import ModelError
 from apiglot.model.api import Api, CommonDefinition, Definition, DocumentedValue, Facts, Field, Resource
 from apiglot.model.field_paths import FieldPathResolver, Place, parse_field_path
-from apiglot.model.files import read_format
+from apiglot.model.storage.files import read_format
+from apiglot.model.storage.yaml_reader import escape_pointer, parse_yaml
+from apiglot.model.storage.yaml_records import ConversionError, convert_data, locate_error
 from apiglot.model.types import Array, Json, Map, Scalar, Type
-from apiglot.model.yaml_reader import escape_pointer, parse_yaml
-from apiglot.model.yaml_records import ConversionError, convert_data, locate_error
 from apiglot.record import Record
 
 FORMAT = 1

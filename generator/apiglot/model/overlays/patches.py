@@ -11,10 +11,10 @@ from typing import Any, TypeVar
 
 import msgspec
 
+from apiglot.model.storage.yaml_reader import escape_pointer
+from apiglot.model.storage.yaml_records import ConversionError, convert_data
 from apiglot.model.suggestions import suggest_name
 from apiglot.model.types import Json
-from apiglot.model.yaml_reader import escape_pointer
-from apiglot.model.yaml_records import ConversionError, convert_data
 from apiglot.record import Record
 
 _Record = TypeVar("_Record", bound=Record)

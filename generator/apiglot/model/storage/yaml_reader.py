@@ -19,7 +19,7 @@ from typing import Any, NamedTuple
 import yaml
 
 from apiglot.errors import ApiglotError, ModelError, SourceError
-from apiglot.model.limits import Limits, Usage, suggest_limit
+from apiglot.model.storage.limits import Limits, Usage, suggest_limit
 
 MAX_DEPTH = 100
 """The nesting limit for project files."""

@@ -18,9 +18,9 @@ from apiglot.model.api import (
     Union,
     Validation,
 )
-from apiglot.model.boilerplate import strip_internal_texts
-from apiglot.model.hiding import Visible, apply_hide_rules, iter_hideable_names
 from apiglot.model.types import parse_type
+from apiglot.model.views.boilerplate import strip_internal_texts
+from apiglot.model.views.hiding import Visible, apply_hide_rules, iter_hideable_names
 from msgspec.structs import replace
 
 

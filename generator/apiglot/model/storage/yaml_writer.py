@@ -16,8 +16,8 @@ import yaml
 from msgspec import NODEFAULT
 
 from apiglot.errors import ModelError
+from apiglot.model.storage.yaml_reader import MAX_DEPTH, parse_scalar_1_2
 from apiglot.model.types import GroupVersionKind, Json, Type
-from apiglot.model.yaml_reader import MAX_DEPTH, parse_scalar_1_2
 from apiglot.record import Record
 
 WIDTH = 100

@@ -30,12 +30,12 @@ from apiglot.model.api import (
     Source,
     Tag,
 )
-from apiglot.model.hidden_values import ValueFilter
-from apiglot.model.hiding import filter_changes, remove_fields
-from apiglot.model.internal_access import withhold_access
 from apiglot.model.order import used_types
-from apiglot.model.retargeting import rewrite_definitions
 from apiglot.model.types import AnyType, Array, Json, Map, Object, OneOf, Ref, Type, iter_references
+from apiglot.model.views.hidden_values import ValueFilter
+from apiglot.model.views.hiding import filter_changes, remove_fields
+from apiglot.model.views.internal_access import withhold_access
+from apiglot.model.views.retargeting import rewrite_definitions
 from apiglot.record import Record
 
 _Value = TypeVar("_Value", Field, Parameter, Definition)

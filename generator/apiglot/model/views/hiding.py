@@ -10,7 +10,7 @@ from typing import TypeVar
 import msgspec
 
 from apiglot.model.api import Api, CommonDefinition, Definition, Operation, ReleaseChange, Resource
-from apiglot.model.repeats import Subset
+from apiglot.model.views.repeats import Subset
 from apiglot.record import Record
 
 _Page = TypeVar("_Page", Resource, CommonDefinition)

@@ -12,8 +12,8 @@ from msgspec.structs import replace
 
 from apiglot.model.api import Definition, Resource
 from apiglot.model.order import claim_reachable, sort_for_reading, used_types
-from apiglot.model.retargeting import retarget_definition
 from apiglot.model.types import iter_references
+from apiglot.model.views.retargeting import retarget_definition
 from apiglot.record import Record
 
 _MIN_SHARED_FIELDS = 4

@@ -14,8 +14,8 @@ import msgspec
 
 from apiglot.errors import ModelError
 from apiglot.model.api import Api, Page
-from apiglot.model.overlay import EntryPath, split_model
-from apiglot.model.patches import CHILDREN, IDENTITY, entry_name, to_data
+from apiglot.model.overlays.overlay import EntryPath, split_model
+from apiglot.model.overlays.patches import CHILDREN, IDENTITY, entry_name, to_data
 from apiglot.record import Record
 
 FILE = ".imported.json"

@@ -13,7 +13,6 @@ import msgspec
 from msgspec.structs import replace
 
 from apiglot.errors import ModelError
-from apiglot.model import adoption
 from apiglot.model.api import (
     Api,
     BadgeOverrides,
@@ -27,15 +26,16 @@ from apiglot.model.api import (
     Resource,
     Source,
 )
-from apiglot.model.files import DiscoveryFile, ParametersFile, sort_fields
-from apiglot.model.media_patches import align_media_types
 from apiglot.model.order import sort_for_reading
-from apiglot.model.patches import apply_patch
+from apiglot.model.overlays import adoption
+from apiglot.model.overlays.media_patches import align_media_types
+from apiglot.model.overlays.patches import apply_patch
 from apiglot.model.paths import Stems
+from apiglot.model.storage.files import DiscoveryFile, ParametersFile, sort_fields
+from apiglot.model.storage.yaml_reader import escape_pointer, parse_yaml
+from apiglot.model.storage.yaml_records import ConversionError, convert_data, locate_error
 from apiglot.model.suggestions import suggest_name
 from apiglot.model.types import Json, iter_references
-from apiglot.model.yaml_reader import escape_pointer, parse_yaml
-from apiglot.model.yaml_records import ConversionError, convert_data, locate_error
 from apiglot.record import Record
 
 HARVESTED_CONTEXTS = "overlay/harvested.yaml"
