@@ -6,9 +6,9 @@ from typing import Any
 
 import pytest
 from apiglot.model.storage.limits import Limits
-from apiglot.sources.documents import Document
 from apiglot.sources.prose.files import SourceFile
 from apiglot.sources.prose.rewriting import Rewriter
+from apiglot.sources.reading.documents import Document
 
 
 def rewrite(text: str, edits: dict[Any, Any], name: str = "api.yaml") -> str:

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import pytest
 from apiglot.model.api import Api
-from apiglot.sources.keywords import read_description as normalised
+from apiglot.sources.schemas.keywords import read_description as normalised
 from apiglot.text.lines import split_internal_lines
 from hypothesis import given
 from hypothesis import strategies as st

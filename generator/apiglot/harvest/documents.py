@@ -26,11 +26,11 @@ from apiglot.i18n.extraction.messages import FLAG, Message, list_msgids, match_p
 from apiglot.i18n.extraction.texts import Path as MessagePath
 from apiglot.model.api import Api
 from apiglot.model.storage.limits import Limits
-from apiglot.sources.documents import Document
-from apiglot.sources.gate import Gate
 from apiglot.sources.prose.files import FileSet, Pointer, SourceFile, is_openapi
 from apiglot.sources.prose.pairing import Pairing, count_shared_parts
 from apiglot.sources.prose.places import Place, ProseDocument, find_heading_scope, is_localized_path, localize_path
+from apiglot.sources.reading.documents import Document
+from apiglot.sources.reading.gate import Gate
 from apiglot.text.commonmark import CommonMark, copy_syntax
 from apiglot.text.escaping import unescape_markup
 from apiglot.text.heading_links import HeadingLinks

@@ -10,9 +10,9 @@ assembly                        builds pages, with ownership, paths, packages an
 """
 
 from apiglot.model.storage.limits import Limits
-from apiglot.sources.documents import Document
 from apiglot.sources.importing import ImportResult, import_documents
 from apiglot.sources.options import ImportOptions
+from apiglot.sources.reading.documents import Document
 from apiglot.sources.report import LeftOut, left_out_lines
 from apiglot.sources.selection import Selector, parse_selector
 

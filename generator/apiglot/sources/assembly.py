@@ -23,15 +23,15 @@ from apiglot.model.api import (
 from apiglot.model.storage.files import sort_model
 from apiglot.model.types import GroupVersionKind, version_priority
 from apiglot.sources.api_types import classify_operation, find_independent_sources, find_kubernetes_sources
-from apiglot.sources.crd import CustomResource
-from apiglot.sources.documents import ParsedDocument, named_schemas
-from apiglot.sources.keywords import join_paragraphs, read_selectable_fields
-from apiglot.sources.openapi import ParsedOperation
+from apiglot.sources.crds.crd import CustomResource
+from apiglot.sources.openapi.reader import ParsedOperation
 from apiglot.sources.ownership import Ownership, assign_pages
 from apiglot.sources.packages import label_pages
 from apiglot.sources.parameter_keys import assign_keys, reuse_hashed_keys
 from apiglot.sources.paths import Uses, group_by_resource, infer_kinds, parse_path
+from apiglot.sources.reading.documents import ParsedDocument, named_schemas
 from apiglot.sources.report import Notes
+from apiglot.sources.schemas.keywords import join_paragraphs, read_selectable_fields
 
 # Groups such as snapshot.storage.k8s.io give names with the same prefix, so only the known repositories count.
 _GO_PACKAGE = re.compile(r"io\.k8s\.((?:api|apimachinery|[a-z-]+\.pkg)\.[a-z0-9.-]+)\Z")

@@ -18,20 +18,20 @@ from apiglot.model.media_types import SERIALIZATION_KEYWORDS
 from apiglot.model.order import used_types
 from apiglot.output import format_list
 from apiglot.record import Record
-from apiglot.sources import xrd
 from apiglot.sources.api_types import find_independent_sources
 from apiglot.sources.assembly import Parts, assemble_model
-from apiglot.sources.crd import CustomResource, read_crd
-from apiglot.sources.documents import Document, ParsedDocument, named_schemas, parse_documents
-from apiglot.sources.inheritance import inherit_fields
-from apiglot.sources.olm import read_samples
-from apiglot.sources.openapi import OpenApiReader
+from apiglot.sources.crds import xrd
+from apiglot.sources.crds.crd import CustomResource, read_crd
+from apiglot.sources.crds.olm import read_samples
+from apiglot.sources.openapi.reader import OpenApiReader
 from apiglot.sources.options import ImportOptions, ReadContext
 from apiglot.sources.ownership import is_kind
-from apiglot.sources.references import Registry
+from apiglot.sources.reading.documents import Document, ParsedDocument, named_schemas, parse_documents
+from apiglot.sources.reading.references import Registry
 from apiglot.sources.report import LeftOut, Notes, left_out_lines
+from apiglot.sources.schemas.inheritance import inherit_fields
+from apiglot.sources.schemas.zero_values import is_custom_resource
 from apiglot.sources.selection import Selector, select_pages
-from apiglot.sources.zero_values import is_custom_resource
 
 
 class ImportResult(Record, frozen=True, kw_only=True):

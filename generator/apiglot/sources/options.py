@@ -8,7 +8,7 @@ from apiglot.errors import UnresolvedRefError
 from apiglot.model.api import Parameter
 from apiglot.model.storage.limits import Limits
 from apiglot.record import Record
-from apiglot.sources.position import Position
+from apiglot.sources.reading.position import Position
 from apiglot.sources.report import Notes
 
 

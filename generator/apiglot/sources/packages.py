@@ -11,7 +11,7 @@ from msgspec.structs import replace
 from apiglot.model.api import CommonDefinition
 from apiglot.model.paths import to_kebab_case
 from apiglot.model.types import has_stage
-from apiglot.sources.payloads import INLINE_PREFIX
+from apiglot.sources.openapi.payloads import INLINE_PREFIX
 
 
 def label_pages(pages: Sequence[CommonDefinition]) -> Iterator[CommonDefinition]:

@@ -16,7 +16,7 @@ import msgspec
 
 from apiglot.model.api import Facts, Operation, Parameter
 from apiglot.model.types import Json
-from apiglot.sources.openapi import ParsedOperation
+from apiglot.sources.openapi.reader import ParsedOperation
 from apiglot.sources.paths import parse_path
 
 _OF_A_KIND = re.compile(r"(?:The )?name of the (\S+?)\.?\Z")

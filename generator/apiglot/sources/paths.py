@@ -17,7 +17,7 @@ import msgspec
 from apiglot.model.api import Definition, Operation
 from apiglot.model.order import find_item_type
 from apiglot.model.types import GroupVersionKind, Ref
-from apiglot.sources.openapi import ParsedOperation
+from apiglot.sources.openapi.reader import ParsedOperation
 from apiglot.sources.ownership import is_object
 
 _PATH = re.compile(

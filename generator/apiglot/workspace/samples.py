@@ -12,7 +12,7 @@ from pathlib import Path
 from apiglot.errors import ConfigError, SourceError
 from apiglot.files.plan import relative_path
 from apiglot.kubernetes.samples import Sample, parse_samples
-from apiglot.sources.gate import open_gate
+from apiglot.sources.reading.gate import open_gate
 
 _SUFFIXES = frozenset({".yaml", ".yml", ".json"})
 _MAX_MEBIBYTES = 16

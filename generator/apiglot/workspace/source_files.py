@@ -14,7 +14,7 @@ from apiglot.config import ConfigFile
 from apiglot.errors import SourceError
 from apiglot.files.plan import is_leftover, relative_path
 from apiglot.sources import Document
-from apiglot.sources.gate import OutsideRootError, open_gate
+from apiglot.sources.reading.gate import OutsideRootError, open_gate
 from apiglot.workspace.state import ProjectState
 
 SUFFIXES = (".json", ".yaml", ".yml")

@@ -17,11 +17,11 @@ from apiglot.i18n.extraction.messages import ALSO_IN_API, FLAG, OPTIONAL, Messag
 from apiglot.i18n.extraction.texts import COMMON, UI, Described, Path, TextPlace, parse_reference
 from apiglot.i18n.po.entries import Catalog
 from apiglot.model.views.syntax import list_rest_sources, mark_commonmark
-from apiglot.sources.documents import Document
-from apiglot.sources.keywords import INTERNAL
 from apiglot.sources.prose.files import FileSet
 from apiglot.sources.prose.places import REF, Place, ProseDocument, Trail, is_localized_path
 from apiglot.sources.prose.withholding import InternalParts
+from apiglot.sources.reading.documents import Document
+from apiglot.sources.schemas.keywords import INTERNAL
 from apiglot.text.blocks import iter_texts
 from apiglot.text.commonmark import CommonMark
 from apiglot.text.contexts import add_contexts

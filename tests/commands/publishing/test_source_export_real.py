@@ -15,7 +15,7 @@ from apiglot.changes.rules import TEXT_RULES
 from apiglot.commands.comparing.request import DiffRequest
 from apiglot.config import Output
 from apiglot.model.storage.limits import Limits, Usage
-from apiglot.sources.documents import Document, parse_values
+from apiglot.sources.reading.documents import Document, parse_values
 
 PROSE = {"description", "summary", "title", "label", "x-displayName"}
 PROSE_CONTAINERS = {"scopes", "x-enumDescriptions", "x-enum-descriptions", "x-tagGroups"}

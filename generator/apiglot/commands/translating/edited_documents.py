@@ -23,11 +23,11 @@ from apiglot.files.plan import read_files, relative_path
 from apiglot.harvest.documents import English
 from apiglot.harvest.results import Candidate
 from apiglot.i18n.po.entries import MessageKey
-from apiglot.sources.documents import Document
-from apiglot.sources.gate import Gate
 from apiglot.sources.prose.files import FileSet, SourceFile
 from apiglot.sources.prose.places import Place, ProseDocument
 from apiglot.sources.prose.rewriting import Rewriter
+from apiglot.sources.reading.documents import Document
+from apiglot.sources.reading.gate import Gate
 from apiglot.workspace.document_outputs import iter_written_documents
 from apiglot.workspace.state import ProjectState
 

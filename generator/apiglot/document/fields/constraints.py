@@ -17,8 +17,8 @@ from apiglot.document.nodes import Phrase, Rule
 from apiglot.model.api import Definition, Facts, Number, Parameter, RequiredSet, Union, Validation
 from apiglot.model.storage.yaml_writer import needs_quotes
 from apiglot.model.types import Json
-from apiglot.sources.keywords import FACTS
 from apiglot.sources.prose.public_keys import remove_notes
+from apiglot.sources.schemas.keywords import FACTS
 from apiglot.text.blocks import Block, EnumTable, EnumValue
 from apiglot.text.description import parse_description
 

@@ -16,10 +16,10 @@ from msgspec.structs import replace
 from apiglot.errors import SourceError
 from apiglot.model.storage.encoding import decode_unicode
 from apiglot.model.storage.limits import Limits, Usage
-from apiglot.sources.documents import Document, parse_values
-from apiglot.sources.gate import Gate
-from apiglot.sources.references import unescape_segment
-from apiglot.sources.xrd import is_xrd
+from apiglot.sources.crds.xrd import is_xrd
+from apiglot.sources.reading.documents import Document, parse_values
+from apiglot.sources.reading.gate import Gate
+from apiglot.sources.reading.references import unescape_segment
 
 Pointer = tuple[str | int, ...]
 """The keys and indexes that lead to a value. The first is the number of the document in its file."""

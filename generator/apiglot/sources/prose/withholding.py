@@ -11,9 +11,9 @@ from typing import Any
 from msgspec import UNSET, UnsetType
 
 from apiglot.model.types import Json
-from apiglot.sources.keywords import INTERNAL, read_mark
 from apiglot.sources.prose.files import Pointer, SourceFile
 from apiglot.sources.prose.places import LIST, MAP, METHODS, REF, Node, ProseDocument, list_operation_tags
+from apiglot.sources.schemas.keywords import INTERNAL, read_mark
 
 _Key = tuple[SourceFile, Pointer]
 _MARKABLE = frozenset({"path", "operation", "parameter", "body", "response", "schema", "example", "server"})

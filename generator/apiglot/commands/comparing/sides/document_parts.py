@@ -13,7 +13,7 @@ import msgspec
 
 from apiglot.errors import SourceError
 from apiglot.model.storage.limits import Limits, Usage
-from apiglot.sources.documents import Document, parse_values
+from apiglot.sources.reading.documents import Document, parse_values
 
 Pointer = tuple[str, ...]
 Entry = tuple[str | None, bytes]

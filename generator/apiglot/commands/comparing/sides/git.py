@@ -17,7 +17,7 @@ from typing import NamedTuple
 
 from apiglot.errors import ConfigError
 from apiglot.git_process import run_git
-from apiglot.sources.gate import Gate, OutsideRootError
+from apiglot.sources.reading.gate import Gate, OutsideRootError
 
 _EXECUTABLE, _LINK, _SUBMODULE = "100755", "120000", "160000"
 _MAX_STEPS = 256

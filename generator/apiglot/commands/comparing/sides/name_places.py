@@ -19,7 +19,7 @@ from apiglot.commands.comparing.sides.document_parts import (
 from apiglot.commands.comparing.sides.moves import is_openapi
 from apiglot.errors import SourceError
 from apiglot.model.storage.limits import Limits, Usage
-from apiglot.sources.documents import Document, parse_values
+from apiglot.sources.reading.documents import Document, parse_values
 
 Place = tuple[str, ...]
 """The keys that lead to a name. Versions and parameters are identified by their content, and not by their index."""

@@ -18,10 +18,10 @@ from apiglot.model.storage.encoding import decode_unicode
 from apiglot.model.storage.limits import Limits, Usage, suggest_limit
 from apiglot.model.storage.yaml_reader import parse_source_yaml
 from apiglot.record import Record
-from apiglot.sources.olm import find_alm_examples
-from apiglot.sources.position import Position
+from apiglot.sources.crds.olm import find_alm_examples
+from apiglot.sources.crds.xrd import is_xrd
+from apiglot.sources.reading.position import Position
 from apiglot.sources.report import Notes
-from apiglot.sources.xrd import is_xrd
 
 Format = Literal["openapi-v2", "openapi-v3", "crd", "xrd", "olm"]
 

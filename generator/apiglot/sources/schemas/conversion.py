@@ -29,13 +29,13 @@ from apiglot.model.types import (
     iter_references,
 )
 from apiglot.model.views.idioms import read_discriminator
-from apiglot.sources import keywords
-from apiglot.sources.combinations import Combined, flatten_schema
-from apiglot.sources.dialects import normalize_schema
 from apiglot.sources.options import ReadContext
-from apiglot.sources.position import Position
-from apiglot.sources.references import Resolver, Target, unescape_segment
-from apiglot.sources.zero_values import ZeroPolicy, is_custom_resource
+from apiglot.sources.reading.position import Position
+from apiglot.sources.reading.references import Resolver, Target, unescape_segment
+from apiglot.sources.schemas import keywords
+from apiglot.sources.schemas.combinations import Combined, flatten_schema
+from apiglot.sources.schemas.dialects import normalize_schema
+from apiglot.sources.schemas.zero_values import ZeroPolicy, is_custom_resource
 from apiglot.text.lines import split_internal_lines
 
 OBJECT_META = "io.k8s.apimachinery.pkg.apis.meta.v1.ObjectMeta"

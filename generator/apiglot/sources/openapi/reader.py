@@ -10,16 +10,16 @@ from msgspec.structs import replace
 
 from apiglot.errors import SourceError
 from apiglot.model.api import Body, Definition, MediaType, Operation, Parameter, Response, Server, Source
-from apiglot.sources.api_info import InfoReader
-from apiglot.sources.code_samples import CODE_SAMPLE_KEYS, read_code_samples
-from apiglot.sources.documents import ParsedDocument, named_schemas
-from apiglot.sources.keywords import INTERNAL, join_paragraphs, read_kinds, read_mark, read_sunset
+from apiglot.sources.openapi.api_info import InfoReader
+from apiglot.sources.openapi.code_samples import CODE_SAMPLE_KEYS, read_code_samples
+from apiglot.sources.openapi.payloads import PayloadReader, name_xml_root
 from apiglot.sources.options import ReadContext
-from apiglot.sources.payloads import PayloadReader, name_xml_root
-from apiglot.sources.position import Position
-from apiglot.sources.references import Registry, Resolver, Target
-from apiglot.sources.schema import SchemaPath, SchemaReader
-from apiglot.sources.zero_values import ZeroPolicy, is_generated_from_go
+from apiglot.sources.reading.documents import ParsedDocument, named_schemas
+from apiglot.sources.reading.position import Position
+from apiglot.sources.reading.references import Registry, Resolver, Target
+from apiglot.sources.schemas.conversion import SchemaPath, SchemaReader
+from apiglot.sources.schemas.keywords import INTERNAL, join_paragraphs, read_kinds, read_mark, read_sunset
+from apiglot.sources.schemas.zero_values import ZeroPolicy, is_generated_from_go
 
 METHODS = ("get", "put", "post", "delete", "options", "head", "patch", "trace", "query")
 _HTTP_TOKEN = re.compile(r"[\w!#$%&'*+.^`|~-]+", re.ASCII)

@@ -16,13 +16,13 @@ from apiglot.model.api import Definition, Field, PrinterColumn, Resource, ScaleS
 from apiglot.model.storage.limits import Limits, suggest_limit
 from apiglot.model.storage.yaml_reader import escape_pointer
 from apiglot.model.types import Array, GroupVersionKind, Ref, Scalar
-from apiglot.sources.crd_operations import derive_operations
-from apiglot.sources.documents import ParsedDocument
-from apiglot.sources.openapi import ParsedOperation
+from apiglot.sources.crds.operations import derive_operations
+from apiglot.sources.openapi.reader import ParsedOperation
 from apiglot.sources.options import ReadContext
-from apiglot.sources.position import Position
-from apiglot.sources.schema import SchemaPath, SchemaReader, as_object_meta
-from apiglot.sources.zero_values import custom_resource_name
+from apiglot.sources.reading.documents import ParsedDocument
+from apiglot.sources.reading.position import Position
+from apiglot.sources.schemas.conversion import SchemaPath, SchemaReader, as_object_meta
+from apiglot.sources.schemas.zero_values import custom_resource_name
 
 _CONVENTIONS = "https://git.k8s.io/community/contributors/devel/sig-architecture/api-conventions.md"
 # Fields that custom resources share with built-in kinds use the bundled wording, so that one translation serves all.

@@ -10,12 +10,12 @@ from msgspec.structs import replace
 from apiglot.model.api import Body, Definition, Encoding, Example, Facts, Field, MediaType, Parameter, Response
 from apiglot.model.media_types import find_syntax
 from apiglot.model.types import AnyType, Array, Json, OneOf, Ref, Type
-from apiglot.sources.examples import EXAMPLE_KEYS, read_example
-from apiglot.sources.keywords import INTERNAL, join_paragraphs, read_mark
+from apiglot.sources.openapi.examples import EXAMPLE_KEYS, read_example
 from apiglot.sources.options import ReadContext
-from apiglot.sources.position import Position
-from apiglot.sources.references import Resolver, Target
-from apiglot.sources.schema import Attributes, SchemaPath, SchemaReader
+from apiglot.sources.reading.position import Position
+from apiglot.sources.reading.references import Resolver, Target
+from apiglot.sources.schemas.conversion import Attributes, SchemaPath, SchemaReader
+from apiglot.sources.schemas.keywords import INTERNAL, join_paragraphs, read_mark
 
 INLINE_PREFIX = "operations."
 """The start of the full name of a type that is declared inside an operation."""

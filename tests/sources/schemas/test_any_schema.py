@@ -6,8 +6,8 @@ from typing import Any
 
 from apiglot.errors import SourceError
 from apiglot.model.storage.files import load_model
-from apiglot.sources.combinations import KEYWORDS
-from apiglot.sources.keywords import FACTS, STRUCTURE
+from apiglot.sources.schemas.combinations import KEYWORDS
+from apiglot.sources.schemas.keywords import FACTS, STRUCTURE
 from hypothesis import HealthCheck, given, settings
 from hypothesis import strategies as st
 

@@ -17,11 +17,11 @@ from urllib.parse import unquote
 
 from apiglot.files.plan import relative_path
 from apiglot.model.storage.limits import Usage, suggest_limit
-from apiglot.sources.documents import Document, ParsedDocument, named_schemas, parse_values
-from apiglot.sources.gate import Gate, OutsideRootError
-from apiglot.sources.loose_references import LooseReferences
 from apiglot.sources.options import ReadContext
-from apiglot.sources.position import Position
+from apiglot.sources.reading.documents import Document, ParsedDocument, named_schemas, parse_values
+from apiglot.sources.reading.gate import Gate, OutsideRootError
+from apiglot.sources.reading.loose_references import LooseReferences
+from apiglot.sources.reading.position import Position
 
 _URL = re.compile(r"[a-z][a-z0-9+.-]*:|[/\\]{2}", re.IGNORECASE)
 _EXTENSION = re.compile(r"(?<=.)\.(?:json|ya?ml)#?\Z")

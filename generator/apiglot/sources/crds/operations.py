@@ -14,7 +14,7 @@ from apiglot.model.api import Body, Operation, Parameter, Resource, Response
 from apiglot.model.storage.files import ParametersFile
 from apiglot.model.storage.yaml_records import parse_record
 from apiglot.model.types import GroupVersionKind, Ref, Scalar
-from apiglot.sources.openapi import ParsedOperation
+from apiglot.sources.openapi.reader import ParsedOperation
 
 _META = "io.k8s.apimachinery.pkg.apis.meta.v1"
 _SCALE = "io.k8s.api.autoscaling.v1.Scale"

@@ -9,7 +9,7 @@ from __future__ import annotations
 from collections.abc import Callable
 from typing import Any
 
-from apiglot.sources.position import Position
+from apiglot.sources.reading.position import Position
 
 Fetch = Callable[[str], Any]
 """Returns the value that a reference points to, or None."""

@@ -11,8 +11,8 @@ from msgspec import UNSET
 from apiglot.model.api import Example
 from apiglot.model.media_types import find_syntax
 from apiglot.model.types import Json
-from apiglot.sources.keywords import INTERNAL, join_paragraphs, read_mark
-from apiglot.sources.position import Position
+from apiglot.sources.reading.position import Position
+from apiglot.sources.schemas.keywords import INTERNAL, join_paragraphs, read_mark
 
 EXAMPLE_KEYS = frozenset({"summary", "description", "value", "dataValue", "serializedValue", "externalValue", INTERNAL})
 

@@ -11,7 +11,7 @@ from collections.abc import Iterator
 from typing import Any
 
 from apiglot.sources.options import ReadContext
-from apiglot.sources.position import Position
+from apiglot.sources.reading.position import Position
 
 _VERSIONS = {"apiextensions.crossplane.io/v1": "LegacyCluster", "apiextensions.crossplane.io/v2": "Namespaced"}
 """The default scope in each version of the XRD API."""

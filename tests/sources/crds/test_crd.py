@@ -9,7 +9,7 @@ from apiglot.errors import SourceError, UnresolvedRefError
 from apiglot.model.api import Parameter, PrinterColumn, Resource, ScaleSubresource
 from apiglot.model.types import Json, Ref, Scalar, parse_type
 from apiglot.sources import Document
-from apiglot.sources.crd import METADATA
+from apiglot.sources.crds.crd import METADATA
 
 from tests.sources.build import api, crd, crd_data, crd_field, definition, document, left_out, result, spec, text, v2
 

@@ -7,8 +7,8 @@ from typing import Any, NamedTuple
 
 from apiglot.model.api import RequiredSet
 from apiglot.model.types import Json
-from apiglot.sources.keywords import ANNOTATIONS, INTERNAL, RULES, join_paragraphs, read_mark
-from apiglot.sources.required_sets import read_required_sets
+from apiglot.sources.schemas.keywords import ANNOTATIONS, INTERNAL, RULES, join_paragraphs, read_mark
+from apiglot.sources.schemas.required_sets import read_required_sets
 
 KEYWORDS = ("allOf", "oneOf", "anyOf", "not")
 

@@ -19,12 +19,12 @@ from apiglot.model.api import (
     Tag,
     TagGroup,
 )
-from apiglot.sources.documents import ParsedDocument
-from apiglot.sources.keywords import INTERNAL, join_paragraphs, read_mark
+from apiglot.sources.openapi.tag_parents import group_by_root
 from apiglot.sources.options import ReadContext
-from apiglot.sources.position import Position
-from apiglot.sources.references import Resolver
-from apiglot.sources.tag_parents import group_by_root
+from apiglot.sources.reading.documents import ParsedDocument
+from apiglot.sources.reading.position import Position
+from apiglot.sources.reading.references import Resolver
+from apiglot.sources.schemas.keywords import INTERNAL, join_paragraphs, read_mark
 
 _INFO_KEYS = {"title", "version", "summary", "description", "contact", "license", "termsOfService"}
 _FLOW_KEYS = {"authorizationUrl", "deviceAuthorizationUrl", "tokenUrl", "refreshUrl", "scopes"}

@@ -7,7 +7,7 @@ from typing import Any, NamedTuple
 
 from apiglot.errors import SourceError
 from apiglot.model.storage.yaml_reader import escape_pointer
-from apiglot.sources.keywords import read_description, read_external_docs, read_flag
+from apiglot.sources.schemas.keywords import read_description, read_external_docs, read_flag
 
 _SHOWN_SEGMENTS = 12
 

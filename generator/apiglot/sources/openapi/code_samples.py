@@ -5,10 +5,10 @@ from __future__ import annotations
 from typing import Any
 
 from apiglot.model.api import CodeSample
-from apiglot.sources.keywords import INTERNAL, read_mark
 from apiglot.sources.options import ReadContext
-from apiglot.sources.position import Position
-from apiglot.sources.references import Resolver
+from apiglot.sources.reading.position import Position
+from apiglot.sources.reading.references import Resolver
+from apiglot.sources.schemas.keywords import INTERNAL, read_mark
 
 CODE_SAMPLE_KEYS = ("x-codeSamples", "x-code-samples")
 

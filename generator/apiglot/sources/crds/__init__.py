@@ -1,0 +1,1 @@
+"""Read custom resources. crd.py reads a CustomResourceDefinition, and operations.py derives its operations."""

@@ -1,0 +1,1 @@
+"""Read Swagger 2.0 and OpenAPI 3 documents. reader.py is the entry point."""
