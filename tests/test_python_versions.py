@@ -8,7 +8,7 @@ import sys
 import pytest
 
 pytestmark = pytest.mark.slow
-NEEDS_CEL = "tests/kubernetes/test_validation.py::test_a_failed_rule_reports_its_computed_message"
+NEEDS_CEL = "tests/kubernetes/validation/test_validation.py::test_a_failed_rule_reports_its_computed_message"
 
 
 def write_python(path, minor):

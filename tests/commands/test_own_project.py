@@ -25,7 +25,9 @@ def test_an_update_leaves_the_catalogs_alone(apiglot, root, checkout):
     assert snapshot(checkout / "locales") == snapshot(root / "locales")
 
 
-@pytest.mark.parametrize("name", ["fragments/theme_strings.py", "changes/rules.yaml", "kubernetes/examples.yaml"])
+@pytest.mark.parametrize(
+    "name", ["fragments/theme_strings.py", "changes/rules.yaml", "kubernetes/examples/built_in.yaml"]
+)
 def test_the_labels_are_those_of_the_checkout(root, checkout, name):
     file = checkout / "generator/apiglot" / name
     text = file.read_text(encoding="utf-8")

@@ -12,7 +12,7 @@ from apiglot.document.localize import Locale, localize
 from apiglot.document.nodes import Entry, OperationSection, Outline, Page, Phrase, ResourcePage, Section
 from apiglot.document.structure.outline import build_outline
 from apiglot.i18n.translations import Translations
-from apiglot.kubernetes.badges import BadgeResolver
+from apiglot.kubernetes.badges.deciding import BadgeResolver
 from apiglot.model.api import Api, CommonDefinition, Definition, Field, Operation, Parameter, Resource, Response
 from apiglot.model.types import parse_type
 from apiglot.sources import Document, import_documents

@@ -61,7 +61,7 @@ def shown_values(row: Entry) -> set[str]:
 
 def read_server_requirements() -> set[tuple[str, str]]:
     """The fields that the API server requires although the schema does not."""
-    table = yaml.safe_load((PACKAGE_DIR / "kubernetes/requirements.yaml").read_bytes())
+    table = yaml.safe_load((PACKAGE_DIR / "kubernetes/examples/requirements.yaml").read_bytes())
     return {(f"io.k8s.api.{name}", field) for name, rules in table.items() for field in rules.get("required", ())}
 
 

@@ -1,6 +1,6 @@
 """Small APIs for the tests of badges."""
 
-from apiglot.kubernetes.badges import BadgeResolver
+from apiglot.kubernetes.badges.deciding import BadgeResolver
 from apiglot.model.types import iter_references
 
 from tests.sources.build import crd, result

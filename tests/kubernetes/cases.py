@@ -3,7 +3,7 @@
 from functools import cache
 from typing import Any, NamedTuple
 
-from apiglot.kubernetes.validation import Validator
+from apiglot.kubernetes.validation.validator import Validator
 from apiglot.model.storage.limits import Limits
 from apiglot.model.storage.yaml_reader import parse_source_yaml
 from apiglot.schema.scalars import SAMPLES

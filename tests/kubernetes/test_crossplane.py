@@ -4,7 +4,7 @@ import pytest
 import yaml
 from apiglot import Project
 from apiglot.config import Output
-from apiglot.kubernetes.example_generator import generate_example
+from apiglot.kubernetes.examples.generating import generate_example
 
 from tests.pottery import describe_object, describe_text, write_crd
 

@@ -16,8 +16,8 @@ from apiglot.bundled import PACKAGE_DIR
 from apiglot.document.nodes import ResourcePage
 from apiglot.document.structure.outline import build_outline
 from apiglot.i18n.glossary.terms import parse_glossary
-from apiglot.kubernetes.badges_context import load_known_badges
-from apiglot.kubernetes.examples import built_in_examples, choose_example
+from apiglot.kubernetes.badges.context import load_known_badges
+from apiglot.kubernetes.examples.choosing import built_in_examples, choose_example
 from apiglot.kubernetes.kinds import known_kind
 from apiglot.model.api import Api, Definition, Resource
 from apiglot.model.types import iter_references
@@ -103,7 +103,7 @@ def test_requirements_name_fields_of_the_newest_release(newest: Api):
         known |= {name, *(f"{name}.{field.name}" for field in definition.fields)}
 
     named = set()
-    for name, rules in yaml.safe_load((TABLES / "requirements.yaml").read_bytes()).items():
+    for name, rules in yaml.safe_load((TABLES / "examples/requirements.yaml").read_bytes()).items():
         named |= {name, *(f"{name}.{field}" for field in iter_required_names(rules))}
 
     assert set() == named - known

@@ -8,8 +8,8 @@ from pathlib import Path
 
 import pytest
 import yaml
-from apiglot.kubernetes.badges import Badge
-from apiglot.kubernetes.badges_context import load_known_badges
+from apiglot.kubernetes.badges.context import load_known_badges
+from apiglot.kubernetes.badges.deciding import Badge
 from apiglot.model.types import Json, iter_references
 from apiglot.workspace.state import ProjectState
 

@@ -7,7 +7,7 @@ import secrets
 import pytest
 import yaml
 from apiglot.kubernetes.commands import CONNECTION_SETUP, kubectl_names, kubectl_verb, replaces_lists, resource_commands
-from apiglot.kubernetes.examples import built_in_examples
+from apiglot.kubernetes.examples.choosing import built_in_examples
 from apiglot.kubernetes.rbac import rbac_rule
 
 from tests.commands.conftest import apiglot  # noqa: F401 - a fixture

@@ -1,8 +1,8 @@
 """The server accepts every example as printed. All of them are sent as dry runs."""
 
 import pytest
-from apiglot.kubernetes.examples import built_in_examples, choose_example
-from apiglot.kubernetes.manifest_yaml import parse_manifest
+from apiglot.kubernetes.examples.choosing import built_in_examples, choose_example
+from apiglot.kubernetes.examples.manifest_yaml import parse_manifest
 from apiglot.workspace.state import ProjectState
 
 from tests.kubernetes.cases import definitions_of, read_documents

@@ -15,8 +15,8 @@ from typing import NamedTuple
 
 import pytest
 from apiglot import Project
-from apiglot.kubernetes.manifest_yaml import parse_manifest
-from apiglot.kubernetes.requirements import has_known_requirements
+from apiglot.kubernetes.examples.manifest_yaml import parse_manifest
+from apiglot.kubernetes.examples.requirements import has_known_requirements
 
 from tests.fragments.yaml_fragments import Trees
 from tests.kubernetes.cases import read_documents

@@ -37,8 +37,8 @@ ALLOWED = {
         "harvest/matching.py:_restore_breaks",
     ),
     "matches a value or a fixed sentence": (
-        "kubernetes/cel_library.py:_URL",
-        "kubernetes/defaults.py:_LITERAL",
+        "kubernetes/cel/library.py:_URL",
+        "kubernetes/badges/defaults.py:_LITERAL",
         "model/views/boilerplate.py:_CONVENTIONS",
         "model/storage/yaml_records.py:_EXPECTED",
         "model/storage/yaml_records.py:_MISSING",

@@ -13,9 +13,9 @@ from apiglot.changes.empty_objects import define_empty_objects
 from apiglot.changes.location import WRITE_ONLY, Location
 from apiglot.changes.nodes import Node, iter_json_leaves
 from apiglot.changes.verdicts.effects import Context
-from apiglot.kubernetes.metadata import is_custom_resource
 from apiglot.kubernetes.stages.lookup import StageLookup
 from apiglot.kubernetes.stages.release import add_recognized_release
+from apiglot.kubernetes.validation.metadata import is_custom_resource
 from apiglot.model.api import (
     SECOND_SERVER,
     Api,

@@ -49,7 +49,7 @@ from apiglot.i18n.languages.collation import collation_key, has_alphabet
 from apiglot.i18n.languages.locale_matching import language_tag
 from apiglot.i18n.languages.punctuation import find_punctuation
 from apiglot.i18n.translations import Localized, Translations
-from apiglot.kubernetes.manifest_yaml import replace_comments
+from apiglot.kubernetes.examples.manifest_yaml import replace_comments
 from apiglot.text.blocks import Block, Paragraph, iter_texts, iter_translatable, map_texts
 from apiglot.text.commonmark.inline import LinkResolver, keep_target, read_inline
 from apiglot.text.contexts import add_contexts

@@ -14,7 +14,7 @@ from typing import Literal
 from msgspec.structs import replace
 
 from apiglot.compat.template_nodes import with_released_attributes
-from apiglot.kubernetes.requirements import FieldRequirements
+from apiglot.kubernetes.examples.requirements import FieldRequirements
 from apiglot.model.api import Link as WebLink
 from apiglot.model.types import GroupVersionKind
 from apiglot.record import Record

@@ -23,7 +23,7 @@ from apiglot.indexes.records import FieldTree, TreeExample
 from apiglot.indexes.tree_data import TreeBadge, TreeField, TreeLink, TreePath, TreeSchema, TreeText, TreeTypes
 from apiglot.indexes.tree_filters import TreeFilters
 from apiglot.indexes.urls import relative_url
-from apiglot.kubernetes.requirements import format_inline
+from apiglot.kubernetes.examples.requirements import format_inline
 from apiglot.kubernetes.stages.tables import format_release, load_tables
 from apiglot.model.storage.yaml_writer import format_scalar
 from apiglot.model.types import Json

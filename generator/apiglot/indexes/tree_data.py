@@ -9,7 +9,7 @@ from typing import Literal
 
 import msgspec
 
-from apiglot.kubernetes.requirements import FieldRequirements
+from apiglot.kubernetes.examples.requirements import FieldRequirements
 from apiglot.record import Record
 from apiglot.text.blocks import TextOrigin, TextState
 

@@ -8,7 +8,7 @@ from collections.abc import Iterator, Sequence
 from urllib.parse import quote
 
 from apiglot.kubernetes.kinds import owns_plural
-from apiglot.kubernetes.metadata import is_custom_resource
+from apiglot.kubernetes.validation.metadata import is_custom_resource
 from apiglot.model.api import Operation, Resource
 from apiglot.model.paths import to_kebab_case
 from apiglot.model.types import GroupVersionKind

@@ -11,7 +11,7 @@ from __future__ import annotations
 import re
 from collections.abc import Iterable, Iterator
 
-from apiglot.kubernetes.cel_syntax import parse_operation, tokenize, unescape_field
+from apiglot.kubernetes.cel.syntax import parse_operation, tokenize, unescape_field
 from apiglot.model.api import Definition, Field
 from apiglot.model.types import Ref, Scalar
 from apiglot.record import Record

@@ -1,6 +1,6 @@
 """Find the default that a description states unconditionally.
 
-This module reads English only. `apiglot.kubernetes.defaults` decides whether the words are a value of the field.
+This module reads English only. `apiglot.kubernetes.badges.defaults` decides whether the words are a value of the field.
 """
 
 from __future__ import annotations

@@ -40,9 +40,9 @@ from apiglot.i18n.migrations.msgids import migrate_catalogs
 from apiglot.i18n.migrations.template_strings import add_released_wordings
 from apiglot.i18n.po.entries import Catalog, MessageKey
 from apiglot.i18n.translations import PseudoTranslations, Translations
-from apiglot.kubernetes.examples import COMMENT_CONTEXT, list_built_in_comments
-from apiglot.kubernetes.metadata import is_custom_resource
+from apiglot.kubernetes.examples.choosing import COMMENT_CONTEXT, list_built_in_comments
 from apiglot.kubernetes.schema import is_built_in
+from apiglot.kubernetes.validation.metadata import is_custom_resource
 from apiglot.model.api import Api
 from apiglot.model.paths import Stems
 from apiglot.workspace.decoding import decode_utf8
@@ -546,7 +546,7 @@ def _extract_rule_sentences(root: Path) -> Iterator[Message]:
 
 
 def _extract_example_comments(root: Path) -> Iterator[Message]:
-    file = "generator/apiglot/kubernetes/examples.yaml"
+    file = "generator/apiglot/kubernetes/examples/built_in.yaml"
     for comment, kind in list_built_in_comments(root / file).items():
         yield Message(
             msgid=comment,

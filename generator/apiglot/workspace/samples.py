@@ -11,7 +11,7 @@ from pathlib import Path
 
 from apiglot.errors import ConfigError, SourceError
 from apiglot.files.plan import relative_path
-from apiglot.kubernetes.samples import Sample, parse_samples
+from apiglot.kubernetes.examples.samples import Sample, parse_samples
 from apiglot.sources.reading.gate import open_gate
 
 _SUFFIXES = frozenset({".yaml", ".yml", ".json"})

@@ -31,7 +31,7 @@ from apiglot.workspace.languages import Languages
 if TYPE_CHECKING:
     from apiglot.document.nodes import Outline
     from apiglot.document.structure.forwarding import ForwardingPage
-    from apiglot.kubernetes.samples import Sample
+    from apiglot.kubernetes.examples.samples import Sample
     from apiglot.sources import Document
 
 
@@ -181,7 +181,7 @@ class ProjectState:
         """The outline of the whole reference."""
         # Loading these takes a tenth of the time of a large import, which does not need them.
         from apiglot.document.structure.outline import build_outline  # noqa: PLC0415
-        from apiglot.kubernetes.samples import add_samples  # noqa: PLC0415
+        from apiglot.kubernetes.examples.samples import add_samples  # noqa: PLC0415
 
         shown = self.visible
         api = add_samples(shown.api, self.samples)

@@ -8,7 +8,7 @@ import pytest
 from apiglot.document.fields.badges import AMONG_CONSTRAINTS, BADGE_TYPES
 from apiglot.document.structure.outline import build_outline
 from apiglot.document.structure.sitemap import INDEX
-from apiglot.kubernetes.badges_record import BadgeName
+from apiglot.kubernetes.badges.record import BadgeName
 from apiglot.model.api import Api, BadgeOverrides
 from apiglot.model.types import Json
 

@@ -8,7 +8,7 @@ from apiglot import Project
 from apiglot.commands.publishing.generating import create_writer
 from apiglot.document.texts import first_sentence
 from apiglot.i18n.checks.length import weighted_length
-from apiglot.kubernetes.manifest_yaml import list_comments
+from apiglot.kubernetes.examples.manifest_yaml import list_comments
 from apiglot.text.blocks import Paragraph
 from apiglot.text.inline import iter_leaf_spans, split_sentences
 from apiglot.workspace.documents import build_document

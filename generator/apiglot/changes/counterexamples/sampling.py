@@ -14,8 +14,8 @@ from msgspec import UNSET
 from apiglot.changes.nodes import Node
 from apiglot.changes.strings import iter_strings
 from apiglot.changes.verdicts.effects import iter_subsets
-from apiglot.kubernetes.cel_syntax import parse_literal, tokenize, unescape_field
-from apiglot.kubernetes.validation import Result, Validator
+from apiglot.kubernetes.cel.syntax import parse_literal, tokenize, unescape_field
+from apiglot.kubernetes.validation.validator import Result, Validator
 from apiglot.model.types import AnyType, Array, IntOrString, Json, Map, Object, Ref
 from apiglot.schema.scalars import iter_numbers
 

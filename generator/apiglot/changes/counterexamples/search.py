@@ -24,9 +24,9 @@ from apiglot.changes.nodes import Node, Route
 from apiglot.changes.rules import classify
 from apiglot.changes.verdicts.effects import list_removed_rules
 from apiglot.changes.verdicts.restatement import may_be_restated
-from apiglot.kubernetes.metadata import is_custom_resource
 from apiglot.kubernetes.schema import Path
-from apiglot.kubernetes.validation import Problem, Result, Validator
+from apiglot.kubernetes.validation.metadata import is_custom_resource
+from apiglot.kubernetes.validation.validator import Problem, Result, Validator
 from apiglot.model.types import AnyType, Array, GroupVersionKind, Json, Map
 
 STEPS_PER_CHANGE = 2_000

@@ -13,7 +13,7 @@ from functools import lru_cache
 from typing import Any, NamedTuple
 
 from apiglot.changes.nodes import Node
-from apiglot.kubernetes.cel_syntax import COMPARISONS, parse_literal, parse_operation, tokenize, unescape_field
+from apiglot.kubernetes.cel.syntax import COMPARISONS, parse_literal, parse_operation, tokenize, unescape_field
 from apiglot.model.api import Facts, Validation
 from apiglot.model.types import Array, Json, Map
 

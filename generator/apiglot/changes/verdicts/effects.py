@@ -23,9 +23,9 @@ from apiglot.changes.nodes import Node
 from apiglot.changes.strings import iter_strings, list_matches, measure_pattern
 from apiglot.changes.verdicts.cel_logic import always_holds
 from apiglot.changes.verdicts.strictness import is_stricter
-from apiglot.kubernetes.cel_syntax import tokenize, unescape_field
+from apiglot.kubernetes.cel.syntax import tokenize, unescape_field
 from apiglot.kubernetes.schema import is_built_in
-from apiglot.kubernetes.validation import Result, Validator
+from apiglot.kubernetes.validation.validator import Result, Validator
 from apiglot.model.api import Facts, RequiredSet, Validation
 from apiglot.model.types import AnyType, Array, Json, Map
 from apiglot.schema.patterns import matches

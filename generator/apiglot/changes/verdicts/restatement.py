@@ -7,7 +7,7 @@ from functools import lru_cache
 
 from apiglot.changes.change import Change
 from apiglot.changes.nodes import Node, Route
-from apiglot.kubernetes.cel_syntax import tokenize, unescape_field
+from apiglot.kubernetes.cel.syntax import tokenize, unescape_field
 from apiglot.model.types import Array, Map
 
 _ARBITRARY = ("validation-", "pattern-", "schema-rule-")

@@ -9,10 +9,10 @@ from apiglot.commands.checking.rest_examples import check_rest_examples
 from apiglot.config import FILE_NAME
 from apiglot.errors import SourceError
 from apiglot.i18n.checks.finding import Finding, create_finding
-from apiglot.kubernetes.examples import source_examples
-from apiglot.kubernetes.manifest_yaml import parse_manifest
-from apiglot.kubernetes.samples import Sample
-from apiglot.kubernetes.validation import Problem, Validator
+from apiglot.kubernetes.examples.choosing import source_examples
+from apiglot.kubernetes.examples.manifest_yaml import parse_manifest
+from apiglot.kubernetes.examples.samples import Sample
+from apiglot.kubernetes.validation.validator import Problem, Validator
 from apiglot.model.api import Api, Page, Resource
 from apiglot.model.overlays.overlay import Overlay, index_types
 from apiglot.model.paths import Stems

@@ -9,7 +9,7 @@ from apiglot.document.website.names import is_built_in_kind
 from apiglot.document.website.outline import build_website_outline
 from apiglot.document.website.owners import Owners
 from apiglot.indexes.navigation import build_navigation
-from apiglot.kubernetes.samples import add_samples
+from apiglot.kubernetes.examples.samples import add_samples
 from apiglot.record import Record
 from apiglot.workspace.state import ProjectState
 from apiglot.writers.export import FORMATS, INDEX_PAGES, Locations

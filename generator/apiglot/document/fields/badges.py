@@ -1,4 +1,4 @@
-"""Give display labels to the badges that `kubernetes.badges` decides on."""
+"""Give display labels to the badges that `kubernetes.badges.deciding` decides on."""
 
 from __future__ import annotations
 
@@ -9,8 +9,8 @@ from typing import Literal, NamedTuple
 from apiglot.document import phrases
 from apiglot.document.fields.constraints import format_default, format_value
 from apiglot.document.nodes import Badge, Phrase
-from apiglot.kubernetes.badges import Badge as ResolvedBadge
-from apiglot.kubernetes.badges_record import BadgeName
+from apiglot.kubernetes.badges.deciding import Badge as ResolvedBadge
+from apiglot.kubernetes.badges.record import BadgeName
 from apiglot.kubernetes.stages.maturity import History
 from apiglot.kubernetes.stages.tables import format_release
 from apiglot.model.types import Json

@@ -24,7 +24,7 @@ from apiglot.document.fields.constraints import (
 from apiglot.document.fields.examples import described_examples, plain_examples
 from apiglot.document.fields.values import describe_discriminator, tabulate_values
 from apiglot.document.nodes import Badge, Details, Phrase
-from apiglot.kubernetes.badges import Badge as ResolvedBadge
+from apiglot.kubernetes.badges.deciding import Badge as ResolvedBadge
 from apiglot.model.api import Definition, Facts, Field, Parameter
 from apiglot.model.types import Map
 from apiglot.text.description import parse_description

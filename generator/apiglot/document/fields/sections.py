@@ -21,10 +21,10 @@ from apiglot.document.nodes import Badge, Details, Entry, Link, PathFacts, Phras
 from apiglot.document.rest.bodies.value_examples import ValueExamples
 from apiglot.document.structure.releases import find_changed_fields, find_removed_fields
 from apiglot.document.structure.sitemap import SiteMap
-from apiglot.kubernetes.badges import Badge as ResolvedBadge
-from apiglot.kubernetes.badges import BadgeResolver
+from apiglot.kubernetes.badges.deciding import Badge as ResolvedBadge
+from apiglot.kubernetes.badges.deciding import BadgeResolver
 from apiglot.kubernetes.crossplane import RequiredParameter, find_parameter_types
-from apiglot.kubernetes.requirements import FieldRequirements, find_requirements, is_required
+from apiglot.kubernetes.examples.requirements import FieldRequirements, find_requirements, is_required
 from apiglot.model.api import Api, Definition, Field, Resource
 from apiglot.model.order import group_by_branch, is_list
 from apiglot.model.rest import find_rest_pages

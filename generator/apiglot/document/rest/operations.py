@@ -22,7 +22,7 @@ from apiglot.document.rest.payloads import PayloadGroups
 from apiglot.document.rest.sample_entries import CommandWriter
 from apiglot.document.rest.summaries import add_summary
 from apiglot.document.structure.sitemap import SiteMap
-from apiglot.kubernetes.badges import BadgeResolver
+from apiglot.kubernetes.badges.deciding import BadgeResolver
 from apiglot.kubernetes.commands import commands_with_query
 from apiglot.model.api import Api, Body, Operation, Parameter, Response
 

@@ -19,7 +19,7 @@ from apiglot.document.rest.sample_entries import CommandWriter, SampleEntries, S
 from apiglot.document.structure.operation_titles import response_anchor
 from apiglot.document.structure.sitemap import SiteMap
 from apiglot.document.type_words import abbreviate, count_alternatives
-from apiglot.kubernetes.badges import BadgeResolver
+from apiglot.kubernetes.badges.deciding import BadgeResolver
 from apiglot.model.api import Body, Definition, Example, Facts, Field, Operation, Response
 from apiglot.model.media_types import find_syntax
 from apiglot.model.types import AnyType, Type

@@ -10,9 +10,9 @@ from apiglot.document import phrases
 from apiglot.document.nodes import Example, Link, Phrase, TypeWord
 from apiglot.document.structure.sitemap import EXAMPLE_ANCHOR, SiteMap
 from apiglot.document.type_words import join_words
-from apiglot.kubernetes.examples import COMMENT_CONTEXT, Manifest, choose_example
-from apiglot.kubernetes.manifest_yaml import list_comments
-from apiglot.kubernetes.skeleton import build_skeleton
+from apiglot.kubernetes.examples.choosing import COMMENT_CONTEXT, Manifest, choose_example
+from apiglot.kubernetes.examples.manifest_yaml import list_comments
+from apiglot.kubernetes.examples.skeleton import build_skeleton
 from apiglot.model.api import Definition, Resource
 from apiglot.model.types import Type, iter_references
 

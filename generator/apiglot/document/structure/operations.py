@@ -40,7 +40,7 @@ from apiglot.document.structure.operation_titles import (
 from apiglot.document.structure.sitemap import SiteMap
 from apiglot.document.type_words import abbreviate
 from apiglot.i18n.extraction.contexts import Contexts
-from apiglot.kubernetes.badges import BadgeResolver
+from apiglot.kubernetes.badges.deciding import BadgeResolver
 from apiglot.kubernetes.commands import CONNECTION_SETUP, kubectl_names, raw_commands, replaces_lists, resource_commands
 from apiglot.kubernetes.rbac import RbacRule, rbac_rule
 from apiglot.model.api import Api, Body, Operation, Parameter, Resource, Response

@@ -66,7 +66,7 @@ from apiglot.document.website.names import is_built_in_kind
 from apiglot.i18n.extraction.contexts import Contexts
 from apiglot.i18n.extraction.group_titles import group_title
 from apiglot.i18n.languages.source_language import SourceLanguage
-from apiglot.kubernetes.badges import BadgeResolver
+from apiglot.kubernetes.badges.deciding import BadgeResolver
 from apiglot.kubernetes.kinds import known_kind
 from apiglot.model.api import Api, CommonDefinition, Operation, PrinterColumn, Resource
 from apiglot.model.paths import RESERVED

@@ -18,7 +18,7 @@ from apiglot.errors import ApiglotError, ConfigError
 from apiglot.files.ownership import is_generated_page
 from apiglot.files.plan import read_tree
 from apiglot.i18n.catalogs.shared import list_shared_files, read_shared_catalogs
-from apiglot.kubernetes.samples import Sample
+from apiglot.kubernetes.examples.samples import Sample
 from apiglot.model.overlays.overlay import FOLDER as OVERLAYS
 from apiglot.site.records import CONFIG_FILE, config_path
 from apiglot.workspace.languages import list_targets

@@ -9,7 +9,7 @@ from collections.abc import Callable, Iterator
 from functools import cache, lru_cache
 from typing import Any
 
-from apiglot.kubernetes.problem import Problem
+from apiglot.kubernetes.validation.problem import Problem
 from apiglot.model.types import Json
 from apiglot.schema.formats import matches_format
 from apiglot.schema.patterns import matches

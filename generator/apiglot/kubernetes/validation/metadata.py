@@ -6,7 +6,7 @@ import re
 from collections.abc import Iterator
 from typing import Any
 
-from apiglot.kubernetes.problem import Problem
+from apiglot.kubernetes.validation.problem import Problem
 from apiglot.model.api import Definition, Field, Resource
 from apiglot.model.types import parse_type
 from apiglot.schema.formats import matches_format

@@ -1,5 +1,5 @@
 import pytest
-from apiglot.kubernetes.badges import BadgeResolver
+from apiglot.kubernetes.badges.deciding import BadgeResolver
 from apiglot.model.overlays.overlay import apply_overlays, load_overlays
 
 from tests.kubernetes.badge_builders import badges_at, label

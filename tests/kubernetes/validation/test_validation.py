@@ -4,7 +4,7 @@ import subprocess
 import sys
 
 import pytest
-from apiglot.kubernetes.validation import Validator
+from apiglot.kubernetes.validation.validator import Validator
 from apiglot.model.api import Facts
 from apiglot.model.types import Json, Ref, parse_type
 
@@ -92,6 +92,6 @@ def test_recursive_defaults_and_types_end():
 
 
 def test_heavy_libraries_load_only_on_demand():
-    script = "import sys, apiglot.kubernetes.examples; assert not {'jsonschema', 'cel_expr_python'} & {*sys.modules}"
+    script = "import sys, apiglot.kubernetes.examples.choosing; assert not {'jsonschema', 'cel_expr_python'} & {*sys.modules}"
 
     assert 0 == subprocess.run([sys.executable, "-c", script], check=False).returncode

@@ -5,7 +5,7 @@ from __future__ import annotations
 import re
 from collections.abc import Collection, Mapping
 
-from apiglot.kubernetes.validation import Validator
+from apiglot.kubernetes.validation.validator import Validator
 from apiglot.model.api import Definition, Field, Parameter
 from apiglot.model.types import IntOrString, Json, OneOf, Ref, Scalar, Type
 from apiglot.text.blocks import EnumTable

@@ -16,16 +16,16 @@ from typing import NamedTuple, get_args
 from msgspec import UNSET
 from msgspec.structs import asdict, replace
 
-from apiglot.kubernetes.badges_context import CORRECTIONS, Context, Embedding, load_known_badges, root_context
-from apiglot.kubernetes.badges_record import STAGES, Badge, BadgeName, Badges, Origin
-from apiglot.kubernetes.badges_stages import (
+from apiglot.kubernetes.badges.context import CORRECTIONS, Context, Embedding, load_known_badges, root_context
+from apiglot.kubernetes.badges.defaults import Subject, infer_default
+from apiglot.kubernetes.badges.record import STAGES, Badge, BadgeName, Badges, Origin
+from apiglot.kubernetes.badges.stages import (
     apply_tables,
     drop_overridden_status,
     generalize_disabled_gates,
     inherit_disabled_gates,
     mark_unconfirmed,
 )
-from apiglot.kubernetes.defaults import Subject, infer_default
 from apiglot.kubernetes.stages.lookup import StageLookup
 from apiglot.kubernetes.stages.maturity import list_unusable_releases
 from apiglot.kubernetes.stages.release import BUILT_IN_PREFIXES, KUBERNETES_PREFIXES

@@ -105,6 +105,6 @@ def _compile(expression: str) -> Expression | None:
 
 @cache
 def _environment() -> Env:
-    from apiglot.kubernetes.cel_library import create_environment  # noqa: PLC0415 - many builds evaluate no rule
+    from apiglot.kubernetes.cel.library import create_environment  # noqa: PLC0415 - many builds evaluate no rule
 
     return create_environment()

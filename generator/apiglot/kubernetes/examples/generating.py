@@ -9,12 +9,12 @@ from typing import Any
 
 from msgspec import UNSET
 
-from apiglot.kubernetes.cel_syntax import parse_literal, tokenize
+from apiglot.kubernetes.cel.syntax import parse_literal, tokenize
 from apiglot.kubernetes.crossplane import choose_sample_parameters, find_parameter_types
-from apiglot.kubernetes.manifest_yaml import PLACEHOLDER, Commented, format_manifest, strip_comments
-from apiglot.kubernetes.metadata import is_custom_resource
+from apiglot.kubernetes.examples.manifest_yaml import PLACEHOLDER, Commented, format_manifest, strip_comments
 from apiglot.kubernetes.schema import NO_FACTS
-from apiglot.kubernetes.validation import Validator
+from apiglot.kubernetes.validation.metadata import is_custom_resource
+from apiglot.kubernetes.validation.validator import Validator
 from apiglot.model.api import Definition, Facts, Field, Number, Resource
 from apiglot.model.order import used_types
 from apiglot.model.types import Array, IntOrString, Map, OneOf, Ref, Scalar, Type, iter_references

@@ -11,10 +11,10 @@ from typing import Literal
 from msgspec import UNSET
 
 from apiglot.errors import SourceError
-from apiglot.kubernetes.example_generator import generate_example, manifest_header
-from apiglot.kubernetes.manifest_yaml import PLACEHOLDER, format_manifest, list_comments, parse_manifest
+from apiglot.kubernetes.examples.generating import generate_example, manifest_header
+from apiglot.kubernetes.examples.manifest_yaml import PLACEHOLDER, format_manifest, list_comments, parse_manifest
 from apiglot.kubernetes.schema import is_built_in
-from apiglot.kubernetes.validation import Validator
+from apiglot.kubernetes.validation.validator import Validator
 from apiglot.model.api import Definition, Resource
 from apiglot.record import Record
 
@@ -75,8 +75,8 @@ def source_examples(resource: Resource) -> Iterator[tuple[Origin, str]]:
 
 @cache
 def built_in_examples() -> Mapping[tuple[str, str], str]:
-    """Return the manifests of examples.yaml by apiVersion and kind, as text with their comments."""
-    return _read_examples(Path(__file__).with_suffix(".yaml"))
+    """Return the manifests of built_in.yaml by apiVersion and kind, as text with their comments."""
+    return _read_examples(Path(__file__).with_name("built_in.yaml"))
 
 
 def _read_examples(file: Path) -> Mapping[tuple[str, str], str]:

@@ -6,7 +6,7 @@ from collections.abc import Collection, Iterable, Iterator
 
 from msgspec.structs import replace
 
-from apiglot.kubernetes.badges_record import STAGES, Badge, BadgeName, Badges
+from apiglot.kubernetes.badges.record import STAGES, Badge, BadgeName, Badges
 from apiglot.kubernetes.stages.lookup import Placement, names_kubernetes_gate
 from apiglot.kubernetes.stages.maturity import (
     History,

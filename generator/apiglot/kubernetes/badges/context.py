@@ -16,7 +16,7 @@ from typing import Literal, NamedTuple
 
 import msgspec
 
-from apiglot.kubernetes.badges_record import Badge, Origin
+from apiglot.kubernetes.badges.record import Badge, Origin
 from apiglot.kubernetes.stages.release import BUILT_IN_PREFIXES
 from apiglot.model.api import BadgeOverrides, Definition, Field, Resource
 from apiglot.model.types import Json

@@ -1,7 +1,7 @@
 """Every bound and every choice of fields accepts the values up to its limit, and no others."""
 
 import pytest
-from apiglot.kubernetes.validation import Validator
+from apiglot.kubernetes.validation.validator import Validator
 from apiglot.model.api import RequiredSet
 
 from tests.changes.builders import of_field

@@ -12,12 +12,12 @@ from typing import Any
 from msgspec import UNSET
 from msgspec.structs import replace
 
-from apiglot.kubernetes import rules
-from apiglot.kubernetes.constraints import check_constraints, check_type, same_value
-from apiglot.kubernetes.defaulting import Normalizer
-from apiglot.kubernetes.metadata import OBJECT_META, check_metadata, is_custom_resource
-from apiglot.kubernetes.problem import Problem
 from apiglot.kubernetes.schema import Path, Schema
+from apiglot.kubernetes.validation import rules
+from apiglot.kubernetes.validation.constraints import check_constraints, check_type, same_value
+from apiglot.kubernetes.validation.defaulting import Normalizer
+from apiglot.kubernetes.validation.metadata import OBJECT_META, check_metadata, is_custom_resource
+from apiglot.kubernetes.validation.problem import Problem
 from apiglot.model.api import Definition, Facts, Resource
 from apiglot.model.suggestions import suggest_name
 from apiglot.model.types import Json, OneOf, Ref, Type

@@ -11,9 +11,9 @@ from typing import Any
 
 from msgspec import UNSET
 
-from apiglot.kubernetes.problem import Problem
-from apiglot.kubernetes.raw_schemas import check_raw_schema
 from apiglot.kubernetes.schema import QUANTITY, Schema
+from apiglot.kubernetes.validation.problem import Problem
+from apiglot.kubernetes.validation.raw_schemas import check_raw_schema
 from apiglot.model.api import Facts, RequiredSet
 from apiglot.model.types import Array, IntOrString, Json, Map, Object, Scalar
 from apiglot.schema.cel_support import find_library_fault

@@ -12,7 +12,7 @@ from itertools import combinations, product
 
 from msgspec.structs import replace
 
-from apiglot.kubernetes.cel_syntax import parse_operation, tokenize
+from apiglot.kubernetes.cel.syntax import parse_operation, tokenize
 from apiglot.record import Record
 
 _MAX_CLAUSES = 64

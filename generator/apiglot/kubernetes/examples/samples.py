@@ -8,7 +8,7 @@ from typing import Any
 
 from msgspec.structs import replace
 
-from apiglot.kubernetes.manifest_yaml import format_manifest, parse_manifest
+from apiglot.kubernetes.examples.manifest_yaml import format_manifest, parse_manifest
 from apiglot.model.api import Api
 from apiglot.model.storage.limits import Limits
 from apiglot.model.storage.yaml_reader import parse_source_yaml

@@ -1,7 +1,7 @@
 """A CEL rule is reduced to what it says about fields being set."""
 
 import pytest
-from apiglot.kubernetes.clauses import parse_clauses
+from apiglot.kubernetes.cel.clauses import parse_clauses
 
 
 def spell(clause):

@@ -6,8 +6,8 @@ from typing import Any
 
 import pytest
 import yaml
-from apiglot.kubernetes.example_generator import generate_example
-from apiglot.kubernetes.skeleton import build_skeleton
+from apiglot.kubernetes.examples.generating import generate_example
+from apiglot.kubernetes.examples.skeleton import build_skeleton
 from apiglot.model.api import Definition, Facts, RequiredSet, Resource, Union, Validation
 from apiglot.model.types import Json, parse_type
 from apiglot.schema.patterns import matches, sample_string

@@ -8,8 +8,8 @@ from typing import Any
 
 import pytest
 import yaml
-from apiglot.kubernetes import cel
-from apiglot.kubernetes.example_generator import generate_example
+from apiglot.kubernetes.cel import evaluation as cel
+from apiglot.kubernetes.examples.generating import generate_example
 from apiglot.model.api import Resource
 from jsonschema import Draft4Validator
 

@@ -11,9 +11,9 @@ from typing import Any
 
 from msgspec import UNSET
 
-from apiglot.kubernetes.cel import Call, EvaluationError, UnsupportedError, evaluate
-from apiglot.kubernetes.problem import Problem
+from apiglot.kubernetes.cel.evaluation import Call, EvaluationError, UnsupportedError, evaluate
 from apiglot.kubernetes.schema import RESOURCE_FIELDS, Schema
+from apiglot.kubernetes.validation.problem import Problem
 from apiglot.model.api import Validation
 from apiglot.model.types import Json, Map, Scalar
 from apiglot.schema.formats import GO_DURATION, matches_format

@@ -1,0 +1,1 @@
+"""The example manifest of a kind. choosing.py is the entry point."""
