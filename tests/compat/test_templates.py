@@ -15,7 +15,7 @@ from apiglot.i18n.po.files import read_po
 
 from tests.document.builders import TEMPLATES
 from tests.writers.fixture import PAGE, document_of, outline, render, to_html, walk
-from tests.writers.test_translation_states import with_drafts
+from tests.writers.pages.test_translation_states import with_drafts
 
 RELEASED = Path(__file__).parent / "released_templates"
 RELEASES = sorted(path.name for path in RELEASED.iterdir())

@@ -16,7 +16,7 @@ from apiglot.kubernetes.badges.deciding import BadgeResolver
 from apiglot.model.api import Api, CommonDefinition, Definition, Field, Operation, Parameter, Resource, Response
 from apiglot.model.types import parse_type
 from apiglot.sources import Document, import_documents
-from apiglot.writers.mkdocs import MkDocsWriter
+from apiglot.writers.pages.mkdocs import MkDocsWriter
 from apiglot.writers.templates import create_environment
 
 ROOT = Path(__file__).parents[2]

@@ -16,8 +16,8 @@ from apiglot.i18n.translations import Translations
 from apiglot.model.api import Api
 from apiglot.sources import import_documents
 from apiglot.workspace.state import ProjectState
-from apiglot.writers.explain import flatten_fields, format_json, format_markdown
-from apiglot.writers.terminal import format_answer
+from apiglot.writers.terminal.explain import flatten_fields, format_json, format_markdown
+from apiglot.writers.terminal.styling import format_answer
 
 from tests.conftest import ROOT, Golden
 from tests.document.builders import api, definition, field, resource

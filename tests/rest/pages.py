@@ -8,7 +8,7 @@ from apiglot.document.structure.outline import build_outline
 from apiglot.i18n.translations import Translations
 from apiglot.model.views.idioms import resolve_idioms
 from apiglot.model.views.syntax import list_rest_sources, mark_commonmark
-from apiglot.writers.mkdocs import MkDocsWriter
+from apiglot.writers.pages.mkdocs import MkDocsWriter
 from apiglot.writers.templates import create_environment
 
 from tests.sources import build

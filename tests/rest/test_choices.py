@@ -5,8 +5,8 @@ import re
 import lxml.html
 import pytest
 from apiglot.fragments.conversion.blocks import convert_blocks
-from apiglot.writers.export import export_files
-from apiglot.writers.plain_markdown import strip_front_matter, to_plain_markdown
+from apiglot.writers.exports.export import export_files
+from apiglot.writers.pages.plain_markdown import strip_front_matter, to_plain_markdown
 from apiglot.writers.templates import create_environment
 
 from tests.document.builders import TEMPLATES

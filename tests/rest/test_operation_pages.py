@@ -10,8 +10,8 @@ from apiglot.i18n.po.entries import Catalog, Entry
 from apiglot.i18n.translations import Translations
 from apiglot.indexes.field_tree import TreeBuilder
 from apiglot.model.views.idioms import resolve_idioms
-from apiglot.writers.export import export_files
-from apiglot.writers.mkdocs import MkDocsWriter
+from apiglot.writers.exports.export import export_files
+from apiglot.writers.pages.mkdocs import MkDocsWriter
 from apiglot.writers.templates import create_environment
 
 from tests.document.builders import TEMPLATES

@@ -28,7 +28,7 @@ from apiglot.i18n.translations import Translations
 from apiglot.model.api import Api
 from apiglot.model.storage.files import load_model
 from apiglot.sources import Document, ImportOptions, Limits, import_documents
-from apiglot.writers.mkdocs import MkDocsWriter
+from apiglot.writers.pages.mkdocs import MkDocsWriter
 from apiglot.writers.templates import create_environment
 from hypothesis import HealthCheck, settings
 

@@ -34,9 +34,9 @@ from apiglot.model.api import (
 )
 from apiglot.model.types import Json, parse_type
 from apiglot.record import Record
-from apiglot.writers.export import export_files
-from apiglot.writers.mkdocs import MkDocsWriter
-from apiglot.writers.plain_markdown import strip_front_matter, to_plain_markdown
+from apiglot.writers.exports.export import export_files
+from apiglot.writers.pages.mkdocs import MkDocsWriter
+from apiglot.writers.pages.plain_markdown import strip_front_matter, to_plain_markdown
 from apiglot.writers.templates import create_environment
 from markdown_it import MarkdownIt
 from msgspec.structs import astuple, replace

@@ -17,10 +17,10 @@ from apiglot.fragments.conversion.standalone import convert_markdown
 from apiglot.indexes.field_tree import TreeBuilder
 from apiglot.indexes.search import build_search_page
 from apiglot.text.blocks import Paragraph
-from apiglot.writers.explain import format_json, format_markdown
-from apiglot.writers.export import INDEX_PAGES
-from apiglot.writers.plain_markdown import strip_front_matter
-from apiglot.writers.terminal import format_answer
+from apiglot.writers.exports.export import INDEX_PAGES
+from apiglot.writers.pages.plain_markdown import strip_front_matter
+from apiglot.writers.terminal.explain import format_json, format_markdown
+from apiglot.writers.terminal.styling import format_answer
 
 from tests.writers.fixture import FORMATS, render
 

@@ -18,9 +18,9 @@ from apiglot.document.query import build_reference, resolve_query
 from apiglot.model.api import Facts
 from apiglot.record import Record
 from apiglot.text.blocks import EnumValue, Item, Paragraph
-from apiglot.writers.explain import format_json, format_markdown
-from apiglot.writers.json_schema import JsonSchemaWriter
-from apiglot.writers.terminal import format_answer
+from apiglot.writers.schemas.json_schema import JsonSchemaWriter
+from apiglot.writers.terminal.explain import format_json, format_markdown
+from apiglot.writers.terminal.styling import format_answer
 from msgspec.structs import asdict, replace
 
 from tests.document.builders import details_of

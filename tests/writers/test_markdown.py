@@ -8,8 +8,8 @@ import pytest
 from apiglot.text.blocks import Block, CodeBlock, EnumTable, EnumValue, Item, ListBlock, Paragraph
 from apiglot.text.description import parse_description
 from apiglot.writers import markdown
-from apiglot.writers.marks import TemplateMarks
-from apiglot.writers.template_context import PageMarkdown
+from apiglot.writers.pages.marks import TemplateMarks
+from apiglot.writers.pages.template_context import PageMarkdown
 from apiglot.writers.templates import as_definition
 from hypothesis import given, settings
 from hypothesis import strategies as st

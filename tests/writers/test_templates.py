@@ -9,8 +9,8 @@ from apiglot.document import nodes
 from apiglot.i18n.extraction.messages import extract_ui_messages
 from apiglot.i18n.po.files import read_po
 from apiglot.i18n.translations import Translations
-from apiglot.writers.hugo import HugoPage
-from apiglot.writers.template_context import PageMarkdown
+from apiglot.writers.exports.hugo import HugoPage
+from apiglot.writers.pages.template_context import PageMarkdown
 from apiglot.writers.templates import create_environment
 
 from tests.conftest import ROOT

@@ -55,8 +55,8 @@ def explain(
     from apiglot.commands.publishing.explaining import choose_terminal_locale
     from apiglot.document.query import resolve_query
     from apiglot.project import Project
-    from apiglot.writers.explain import format_json, format_markdown
-    from apiglot.writers.terminal import format_answer, format_kinds
+    from apiglot.writers.terminal.explain import format_json, format_markdown
+    from apiglot.writers.terminal.styling import format_answer, format_kinds
 
     format_option = "--output" if kubectl_form else "--format"
     form = _choose_format(form, kubectl_form)

@@ -6,8 +6,8 @@ from collections.abc import Mapping
 from pathlib import Path
 
 from apiglot.fragments.conversion.standalone import convert_markdown
-from apiglot.writers.plain_markdown import strip_front_matter
-from apiglot.writers.snippets import Snippet, expand_snippets
+from apiglot.writers.pages.plain_markdown import strip_front_matter
+from apiglot.writers.pages.snippets import Snippet, expand_snippets
 
 
 def convert_page(source: str, partials: Mapping[str, str], docs: Path) -> str:

@@ -36,9 +36,9 @@ from apiglot.record import Record
 from apiglot.text.direction import is_right_to_left
 from apiglot.text.isolation import isolate_values
 from apiglot.workspace.documents import build_document
-from apiglot.writers.forwarding import render_forwarding_page
-from apiglot.writers.mkdocs import MkDocsWriter
-from apiglot.writers.template_context import PageMarkdown, RenderCache
+from apiglot.writers.pages.forwarding import render_forwarding_page
+from apiglot.writers.pages.mkdocs import MkDocsWriter
+from apiglot.writers.pages.template_context import PageMarkdown, RenderCache
 from apiglot.writers.templates import create_environment, render_template
 
 

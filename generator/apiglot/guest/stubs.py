@@ -26,7 +26,7 @@ from apiglot.guest.site_config import SiteConfig
 from apiglot.hosting.directive import embeds_page, is_stub, page_target
 from apiglot.hosting.settings import GuestSettings
 from apiglot.indexes.navigation import build_navigation
-from apiglot.writers.forwarding import is_forwarding_page
+from apiglot.writers.pages.forwarding import is_forwarding_page
 
 
 def iter_titles(document: Document) -> Iterator[tuple[str, str]]:

@@ -800,7 +800,7 @@ class Project(ProjectState):
             recursive: List all nested fields.
         """
         from apiglot.document.query import resolve_query
-        from apiglot.writers.explain import format_json
+        from apiglot.writers.terminal.explain import format_json
 
         reference = self.load_reference(locale)
         return json.loads(format_json(reference, resolve_query(reference, query, api_version), recursive=recursive))

@@ -15,7 +15,7 @@ from apiglot.i18n.languages.locale_matching import language_tag
 from apiglot.i18n.review.coverage import Coverage, LocaleStats, Part
 from apiglot.record import Record
 from apiglot.writers import markdown
-from apiglot.writers.template_context import PageMarkdown
+from apiglot.writers.pages.template_context import PageMarkdown
 from apiglot.writers.template_i18n import unescaped
 from apiglot.writers.templates import render_template
 

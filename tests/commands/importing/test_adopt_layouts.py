@@ -7,7 +7,7 @@ import pytest
 import yaml
 from apiglot import Project
 from apiglot.kubernetes.linking import load_website_urls
-from apiglot.writers.forwarding import render_forwarding_page
+from apiglot.writers.pages.forwarding import render_forwarding_page
 from apiglot.writers.templates import create_environment
 
 from tests.operator_sources import POD_TEMPLATE, firing

@@ -16,7 +16,7 @@ import lxml.html
 import pytest
 import yaml
 from apiglot import Output, Project
-from apiglot.writers.hugo_layout import name_files, page_url
+from apiglot.writers.exports.hugo_layout import name_files, page_url
 
 from tests.data_folder import require_data
 

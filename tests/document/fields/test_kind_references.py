@@ -9,7 +9,7 @@ from apiglot.document.nodes import ResourcePage
 from apiglot.document.structure.outline import build_outline
 from apiglot.i18n.translations import Translations
 from apiglot.model.api import Api, Field
-from apiglot.writers.template_context import PageMarkdown
+from apiglot.writers.pages.template_context import PageMarkdown
 
 from tests.document.builders import api, definition, field, resource
 

@@ -9,7 +9,7 @@ from apiglot.document.structure.outline import build_outline
 from apiglot.document.structure.splitting import MAX_PAGE_SIZE, Split, estimate_page_size, split_resource
 from apiglot.i18n.translations import Translations
 from apiglot.model.api import Definition, Resource
-from apiglot.writers.export import export_files
+from apiglot.writers.exports.export import export_files
 from apiglot.writers.templates import create_environment
 
 from tests.document.builders import TEMPLATES, api, common, definition, field, pages, rendered, resource

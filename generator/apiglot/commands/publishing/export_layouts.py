@@ -12,8 +12,8 @@ from apiglot.indexes.navigation import build_navigation
 from apiglot.kubernetes.examples.samples import add_samples
 from apiglot.record import Record
 from apiglot.workspace.state import ProjectState
-from apiglot.writers.export import FORMATS, INDEX_PAGES, Locations
-from apiglot.writers.website_layout import WebsiteLayout
+from apiglot.writers.exports.export import FORMATS, INDEX_PAGES, Locations
+from apiglot.writers.exports.website_layout import WebsiteLayout
 
 
 class ExportLayout(Record, frozen=True, kw_only=True):

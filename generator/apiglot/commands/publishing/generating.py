@@ -27,10 +27,10 @@ from apiglot.harvest.record import digest_page, read_harvested
 from apiglot.workspace.docs_folders import is_in_sphinx_site
 from apiglot.workspace.documents import build_document
 from apiglot.workspace.state import ProjectState
-from apiglot.writers.export import export_files
-from apiglot.writers.forwarding import render_forwarding_page
-from apiglot.writers.mkdocs import PARTIALS, MkDocsWriter
-from apiglot.writers.sphinx import adapt_to_sphinx
+from apiglot.writers.exports.export import export_files
+from apiglot.writers.exports.sphinx import adapt_to_sphinx
+from apiglot.writers.pages.forwarding import render_forwarding_page
+from apiglot.writers.pages.mkdocs import PARTIALS, MkDocsWriter
 from apiglot.writers.templates import create_environment
 
 _OPERATIONS = "operations"

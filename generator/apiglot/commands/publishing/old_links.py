@@ -19,8 +19,8 @@ from apiglot.files.plan import Plan, locate_errors_in, read_files, relative_path
 from apiglot.workspace.docs_folders import find_docs_folder, is_in_sphinx_site
 from apiglot.workspace.documents import build_document
 from apiglot.workspace.state import ProjectState
-from apiglot.writers.export_forwarding import move_locations, render_export_forwarding
-from apiglot.writers.forwarding import is_forwarding_page
+from apiglot.writers.exports.forwarding import move_locations, render_export_forwarding
+from apiglot.writers.pages.forwarding import is_forwarding_page
 from apiglot.writers.templates import create_environment
 
 _OTHER_SUFFIXES = (".rst", ".mdx", ".markdown")

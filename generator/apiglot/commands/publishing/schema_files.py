@@ -26,7 +26,7 @@ from apiglot.record import Record
 from apiglot.site.cache import digest, digest_values
 from apiglot.workspace.documents import build_document
 from apiglot.workspace.state import ProjectState
-from apiglot.writers.json_schema import JsonSchemaWriter, dispatch_schema
+from apiglot.writers.schemas.json_schema import JsonSchemaWriter, dispatch_schema
 
 
 class Schemas(Record, frozen=True, kw_only=True):

@@ -23,8 +23,8 @@ from apiglot.files.plan import read_tree
 from apiglot.model.api import Api
 from apiglot.model.paths import Stems, former_operation_stem, iter_tag_stems
 from apiglot.workspace.state import ProjectState
-from apiglot.writers.forwarding import is_forwarding_page
-from apiglot.writers.website_layout import website_stem
+from apiglot.writers.exports.website_layout import website_stem
+from apiglot.writers.pages.forwarding import is_forwarding_page
 
 _FIXED_STEMS = ("changes", "discovery")
 _WEBSITE_STEMS = ("discovery-endpoints", "group-versions")

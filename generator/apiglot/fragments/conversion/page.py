@@ -20,7 +20,7 @@ from mkdocs.structure.pages import Page
 from apiglot.fragments.conversion.attributes import UnsupportedSyntaxError
 from apiglot.fragments.conversion.blocks import convert_blocks
 from apiglot.mkdocs_helpers import get_relative_url, get_toc
-from apiglot.writers.snippets import Snippet, expand_snippets
+from apiglot.writers.pages.snippets import Snippet, expand_snippets
 
 _SNIPPETS = "pymdownx.snippets"
 _SUPPORTED_OPTIONS = {

@@ -33,8 +33,8 @@ from apiglot.site.locale.private_api import create_theme_context
 from apiglot.site.records import SCHEMAS
 from apiglot.text.isolation import isolate_values
 from apiglot.writers import markdown
-from apiglot.writers.plain_markdown import to_plain_markdown
-from apiglot.writers.snippets import Snippet
+from apiglot.writers.pages.plain_markdown import to_plain_markdown
+from apiglot.writers.pages.snippets import Snippet
 
 COPY = "index.md"
 LLMS = "llms.txt"

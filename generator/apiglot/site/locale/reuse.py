@@ -27,7 +27,7 @@ from apiglot.site.locale.extras import Extras
 from apiglot.site.locale.inputs import LocaleInputs
 from apiglot.site.locale.private_api import skip_writing
 from apiglot.site.records import BuiltLocale
-from apiglot.writers.snippets import expand_snippets
+from apiglot.writers.pages.snippets import expand_snippets
 
 _NAMED_INPUTS = 3
 _SITEMAPS = frozenset({"sitemap.xml", "sitemap.xml.gz"})

@@ -30,7 +30,7 @@ from apiglot.hosting.directive import DIRECTIVE, is_stub, parse_options
 from apiglot.hosting.excerpt import ExcerptBuilder
 from apiglot.hosting.settings import match_locales
 from apiglot.text.literals import find_fenced_blocks, replace_literals
-from apiglot.writers.forwarding import is_forwarding_page
+from apiglot.writers.pages.forwarding import is_forwarding_page
 
 _NESTED_DIRECTIVE = re.compile(r"^( +)::: *apiglot.*(?:\n\1 +\S.*)*", re.MULTILINE)
 """A directive inside an admonition, a tab or a list."""

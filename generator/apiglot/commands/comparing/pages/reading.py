@@ -23,11 +23,11 @@ from apiglot.indexes.home import build_home
 from apiglot.indexes.records import MessageLink
 from apiglot.workspace.documents import build_document
 from apiglot.writers.bytecode import get_bytecode_cache
-from apiglot.writers.mkdocs import MkDocsWriter
-from apiglot.writers.plain_markdown import strip_front_matter
+from apiglot.writers.pages.mkdocs import MkDocsWriter
+from apiglot.writers.pages.plain_markdown import strip_front_matter
+from apiglot.writers.pages.snippets import Snippet, expand_snippets
+from apiglot.writers.pages.template_context import PageMarkdown
 from apiglot.writers.sandbox import Sandbox
-from apiglot.writers.snippets import Snippet, expand_snippets
-from apiglot.writers.template_context import PageMarkdown
 from apiglot.writers.templates import create_environment, render_template
 
 _KIND_ON_HOME_PAGE = re.compile(r'<\w+ class="marks"')

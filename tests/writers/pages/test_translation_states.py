@@ -8,7 +8,7 @@ from apiglot.document.localize import message_id
 from apiglot.i18n.po.entries import Catalog, Entry
 from apiglot.i18n.translations import PseudoTranslations, Translations
 from apiglot.text.blocks import EnumValue, Item, Paragraph, iter_texts
-from apiglot.writers.mkdocs import MkDocsWriter
+from apiglot.writers.pages.mkdocs import MkDocsWriter
 from apiglot.writers.templates import create_environment
 
 from tests.document.builders import TEMPLATES

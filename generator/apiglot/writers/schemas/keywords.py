@@ -17,7 +17,7 @@ from apiglot.kubernetes.schema import is_built_in
 from apiglot.kubernetes.validation import rules
 from apiglot.kubernetes.validation.raw_schemas import is_draft_7
 from apiglot.model.api import Definition, Facts, Field
-from apiglot.writers.json_schema_patterns import translate_pattern
+from apiglot.writers.schemas.patterns import translate_pattern
 
 JsonSchema = dict[str, Any]
 

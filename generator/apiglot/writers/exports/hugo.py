@@ -9,9 +9,9 @@ from functools import cached_property
 from apiglot.document.nodes import Link, Page, Phrase
 from apiglot.document.texts import describe_page
 from apiglot.model.storage.yaml_writer import quote
-from apiglot.writers.commonmark import CommonMarkPage, escape_text
-from apiglot.writers.hugo_layout import HugoLocation
-from apiglot.writers.wrapping import WRAPPING
+from apiglot.writers.exports.commonmark import CommonMarkPage, escape_text
+from apiglot.writers.exports.hugo_layout import HugoLocation
+from apiglot.writers.exports.wrapping import WRAPPING
 
 
 class HugoPage(CommonMarkPage):

@@ -48,12 +48,12 @@ from apiglot.text.blocks import (
 from apiglot.text.inline import Span, iter_leaf_spans, parse_spans, plain_text
 from apiglot.text.lines import normalize_text
 from apiglot.text.punctuation import join_parts
-from apiglot.writers.export_context import ExportContext
-from apiglot.writers.export_titles import shorten_section_titles
+from apiglot.writers.exports.context import ExportContext
+from apiglot.writers.exports.titles import shorten_section_titles
+from apiglot.writers.exports.wrapping import WRAPPING, has_long_word, wrap_long_words
 from apiglot.writers.markdown import safe_uri, write_image
+from apiglot.writers.pages.template_context import PageMarkdown
 from apiglot.writers.plain_text import EMPTY_STRING
-from apiglot.writers.template_context import PageMarkdown
-from apiglot.writers.wrapping import WRAPPING, has_long_word, wrap_long_words
 
 # Syntax of Markdown dialects, shortcodes, mathematics and emoji, and URLs that GFM would link automatically.
 # No dialect reads one underscore inside a word as syntax, so `max_size` stays whole.

@@ -6,8 +6,8 @@ from functools import cached_property
 
 from apiglot.document.nodes import DefinitionPage, Outline, Page
 from apiglot.document.website.outline import GroupVersionsPage
-from apiglot.writers.export_titles import find_ambiguous_kinds, title_page
-from apiglot.writers.heading_links import HeadingLinks
+from apiglot.writers.exports.heading_links import HeadingLinks
+from apiglot.writers.exports.titles import find_ambiguous_kinds, title_page
 
 
 class ExportContext:

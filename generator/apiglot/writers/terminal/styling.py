@@ -17,8 +17,8 @@ from apiglot.document.query import Answer, Reference, list_fields
 from apiglot.document.texts import first_sentence
 from apiglot.output import is_displayable, sanitize_value
 from apiglot.text.inline import iter_leaf_spans
-from apiglot.writers.explain import answer_sections, answer_title, flatten_fields
 from apiglot.writers.plain_text import Row, as_typed, layout_blocks, spell_span
+from apiglot.writers.terminal.explain import answer_sections, answer_title, flatten_fields
 
 _SPACE = r"[^\S\u00a0\u202f]"
 """Any but a no-break space."""

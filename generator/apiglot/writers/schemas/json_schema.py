@@ -34,14 +34,14 @@ from apiglot.model.types import (
 )
 from apiglot.text.blocks import EnumTable
 from apiglot.writers import markdown
-from apiglot.writers.json_schema_keywords import (
+from apiglot.writers.plain_text import as_typed, plain_lines
+from apiglot.writers.schemas.keywords import (
     NOT_NULL,
     JsonSchema,
     constraint_keywords,
     defaulted_fields,
     is_portable_format,
 )
-from apiglot.writers.plain_text import as_typed, plain_lines
 
 DRAFT = "http://json-schema.org/draft-07/schema#"
 # Python-Markdown needs this separator before a code block in a list. An editor would display it.

@@ -14,10 +14,10 @@ from apiglot.document.structure.sitemap import ROOT
 from apiglot.document.website.outline import GroupVersionsPage
 from apiglot.i18n.catalogs.attribution import Attribution
 from apiglot.record import Record
-from apiglot.writers.commonmark import CommonMarkPage, ExportLocation
-from apiglot.writers.export_context import ExportContext
-from apiglot.writers.hugo import HugoPage
-from apiglot.writers.hugo_layout import HugoLocation, locate_hugo_pages
+from apiglot.writers.exports.commonmark import CommonMarkPage, ExportLocation
+from apiglot.writers.exports.context import ExportContext
+from apiglot.writers.exports.hugo import HugoPage
+from apiglot.writers.exports.hugo_layout import HugoLocation, locate_hugo_pages
 from apiglot.writers.templates import render_template
 
 INDEX_PAGES = (ReferencePage, GroupPage, DefinitionsPage)

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import pytest
 from apiglot.writers import markdown
-from apiglot.writers.plain_markdown import to_plain_markdown
+from apiglot.writers.pages.plain_markdown import to_plain_markdown
 
 URI = "reference/app/pod-v1.md"
 

@@ -18,7 +18,7 @@ from apiglot.document.website.outline import GROUP_VERSIONS
 from apiglot.document.website.owners import Owners
 from apiglot.model.api import Api
 from apiglot.model.paths import safe_segment, to_kebab_case
-from apiglot.writers.hugo_layout import (
+from apiglot.writers.exports.hugo_layout import (
     INDEX_FILE,
     HugoLocation,
     assign_weights,

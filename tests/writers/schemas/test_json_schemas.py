@@ -19,8 +19,8 @@ from apiglot.i18n.translations import PseudoTranslations, Translations
 from apiglot.model.api import Api, Definition, RequiredSet, Validation
 from apiglot.model.storage.yaml_reader import parse_yaml
 from apiglot.model.types import Json
-from apiglot.writers.json_schema import JsonSchemaWriter
-from apiglot.writers.json_schema_patterns import translate_pattern
+from apiglot.writers.schemas.json_schema import JsonSchemaWriter
+from apiglot.writers.schemas.patterns import translate_pattern
 from jsonschema import Draft7Validator
 
 from tests.document.builders import api, definition, field, imported, resource

@@ -13,8 +13,8 @@ from apiglot.document.nodes import Link
 from apiglot.document.structure.forwarding import ForwardingPage
 from apiglot.document.structure.sitemap import INDEX
 from apiglot.model.storage.yaml_writer import format_scalar
-from apiglot.writers.commonmark import ExportLocation
-from apiglot.writers.export import FORMATS, Locations
+from apiglot.writers.exports.commonmark import ExportLocation
+from apiglot.writers.exports.export import FORMATS, Locations
 from apiglot.writers.markdown import safe_uri
 from apiglot.writers.templates import render_template
 

@@ -76,8 +76,8 @@ from apiglot.text.inline import plain_text
 from apiglot.text.punctuation import join_parts
 from apiglot.text.stand_ins import make_literal
 from apiglot.writers import markdown
-from apiglot.writers.marks import TemplateMarks
-from apiglot.writers.released_layouts import ReleasedLayouts
+from apiglot.writers.pages.marks import TemplateMarks
+from apiglot.writers.pages.released_layouts import ReleasedLayouts
 from apiglot.writers.template_i18n import unescaped
 
 _FIRST_MARKER = 0xE000

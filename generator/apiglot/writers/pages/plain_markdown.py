@@ -18,7 +18,7 @@ from apiglot.document.relative_paths import relate_path
 from apiglot.document.structure.sitemap import folder_uri
 from apiglot.text.punctuation import ENGLISH_PUNCTUATION, Punctuation
 from apiglot.writers.markdown import APART, remove_original_slots, unescape_snippet_line
-from apiglot.writers.snippets import Snippet, expand_snippets
+from apiglot.writers.pages.snippets import Snippet, expand_snippets
 
 _ATTRIBUTE = r"(?:#[^\s{}]+|\.[\w-]+|[\w-]+=(?:\"[^\"]*\"|[^\s{}\"]+))"
 _LIST = rf"\{{:?[ ]*{_ATTRIBUTE}(?:\s+{_ATTRIBUTE})*[ ]*\}}"

@@ -7,7 +7,7 @@ from collections.abc import Iterator
 from jinja2 import Environment
 
 from apiglot.document.localize import Document
-from apiglot.writers.template_context import PageMarkdown, RenderCache
+from apiglot.writers.pages.template_context import PageMarkdown, RenderCache
 from apiglot.writers.templates import render_template
 
 PARTIALS = "_partials"

@@ -1,0 +1,1 @@
+"""Write kinds as JSON Schemas for editors and validators. json_schema.py is the entry point."""
