@@ -1,7 +1,7 @@
 """Validation and the diff resolve a type in the same way."""
 
 import pytest
-from apiglot.changes.nodes import Node
+from apiglot.changes.schemas.nodes import Node
 from apiglot.kubernetes.schema import Schema
 from apiglot.model.api import Definition, Facts, Field
 from apiglot.model.types import Json, Object, Ref, Scalar

@@ -8,10 +8,10 @@ from __future__ import annotations
 from collections.abc import Iterator
 
 from apiglot.changes.change import Change
-from apiglot.changes.constraints import FACTS
 from apiglot.changes.location import Location
 from apiglot.changes.models import Index, ModelPair, locate_resource
-from apiglot.changes.nodes import Node, Route
+from apiglot.changes.schemas.constraints import FACTS
+from apiglot.changes.schemas.nodes import Node, Route
 from apiglot.changes.tables import compare_records
 from apiglot.changes.verdicts.effects import Context
 from apiglot.model.types import Array, GroupVersionKind, Map

@@ -5,17 +5,17 @@ from __future__ import annotations
 from collections.abc import Iterable, Iterator
 from typing import Any
 
-from apiglot.changes.alternatives import align_alternatives
 from apiglot.changes.change import Change, change_order
-from apiglot.changes.constraints import compare_descriptions
 from apiglot.changes.conversion import compare_conversions
 from apiglot.changes.counterexamples.search import attach_counterexamples
 from apiglot.changes.location import Location
 from apiglot.changes.models import ModelPair
-from apiglot.changes.operations import compare_operations
 from apiglot.changes.resources import compare_resources
-from apiglot.changes.schemas import compare_definitions
-from apiglot.changes.unread_parts import may_lack_sunset_dates
+from apiglot.changes.rest.operations import compare_operations
+from apiglot.changes.rest.unread_parts import may_lack_sunset_dates
+from apiglot.changes.schemas.alternatives import align_alternatives
+from apiglot.changes.schemas.constraints import compare_descriptions
+from apiglot.changes.schemas.structure import compare_definitions
 from apiglot.changes.verdicts.causes import hide_implied_changes
 from apiglot.model.api import Api
 from apiglot.model.views.idioms import resolve_idioms

@@ -7,8 +7,8 @@ from collections.abc import Iterable, Iterator
 from msgspec.structs import replace
 
 from apiglot.changes.change import Change, Direction
-from apiglot.changes.nodes import Node
 from apiglot.changes.rules import classify, get_rule
+from apiglot.changes.schemas.nodes import Node
 from apiglot.changes.verdicts.effects import Context, judge_change
 from apiglot.kubernetes.stages.lookup import StageLookup
 from apiglot.model.api import Api

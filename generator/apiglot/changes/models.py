@@ -9,9 +9,9 @@ from functools import cached_property
 from typing import Any, NamedTuple
 
 from apiglot.changes.change import Change, Direction
-from apiglot.changes.empty_objects import define_empty_objects
 from apiglot.changes.location import WRITE_ONLY, Location
-from apiglot.changes.nodes import Node, iter_json_leaves
+from apiglot.changes.schemas.empty_objects import define_empty_objects
+from apiglot.changes.schemas.nodes import Node, iter_json_leaves
 from apiglot.changes.verdicts.effects import Context
 from apiglot.kubernetes.stages.lookup import StageLookup
 from apiglot.kubernetes.stages.release import add_recognized_release

@@ -9,10 +9,10 @@ from collections.abc import Iterator
 from msgspec.structs import replace
 
 from apiglot.changes.change import Change
-from apiglot.changes.constraints import compare_descriptions
 from apiglot.changes.location import Location
 from apiglot.changes.models import Index, ModelPair, Side, get_stage, locate_resource
-from apiglot.changes.schemas import SchemaComparer
+from apiglot.changes.schemas.constraints import compare_descriptions
+from apiglot.changes.schemas.structure import SchemaComparer
 from apiglot.changes.tables import Comparison, compare_records, flag_row, set_row, value_row
 from apiglot.changes.verdicts.causes import hide_as_implied
 from apiglot.model.api import PrinterColumn, Resource, ScaleSubresource

@@ -10,7 +10,7 @@ import subprocess
 import sys
 
 import pytest
-from apiglot.changes.strings import measure_pattern
+from apiglot.changes.schemas.strings import measure_pattern
 
 from tests.commands.comparing.ovens import format_crd, format_rest, run_gate, save_oven, start_branch
 from tests.commands.comparing.pages.lamps import write

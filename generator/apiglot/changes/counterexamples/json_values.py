@@ -10,7 +10,7 @@ from random import Random
 from typing import Any
 
 from apiglot.changes.counterexamples.sampling import UNKNOWN_FIELD, BudgetError
-from apiglot.changes.strings import MAX_LENGTH
+from apiglot.changes.schemas.strings import MAX_LENGTH
 from apiglot.schema.patterns import sample_string
 from apiglot.schema.raw_keywords import JsonSchema
 from apiglot.schema.scalars import REST_SAMPLES, iter_numbers, iter_resized

@@ -11,8 +11,8 @@ from typing import Any, NamedTuple
 
 from msgspec import UNSET
 
-from apiglot.changes.nodes import Node
-from apiglot.changes.strings import iter_strings
+from apiglot.changes.schemas.nodes import Node
+from apiglot.changes.schemas.strings import iter_strings
 from apiglot.changes.verdicts.effects import iter_subsets
 from apiglot.kubernetes.cel.syntax import parse_literal, tokenize, unescape_field
 from apiglot.kubernetes.validation.validator import Result, Validator

@@ -20,8 +20,8 @@ from apiglot.changes.change import Change, Counterexample, Outcome
 from apiglot.changes.conversion import list_lost_fields
 from apiglot.changes.counterexamples.sampling import BudgetError, Sampler, extract_hints
 from apiglot.changes.models import ModelPair
-from apiglot.changes.nodes import Node, Route
 from apiglot.changes.rules import classify
+from apiglot.changes.schemas.nodes import Node, Route
 from apiglot.changes.verdicts.effects import list_removed_rules
 from apiglot.changes.verdicts.restatement import may_be_restated
 from apiglot.kubernetes.schema import Path

@@ -12,7 +12,7 @@ from bisect import bisect
 from functools import lru_cache
 from typing import Any, NamedTuple
 
-from apiglot.changes.nodes import Node
+from apiglot.changes.schemas.nodes import Node
 from apiglot.kubernetes.cel.syntax import COMPARISONS, parse_literal, parse_operation, tokenize, unescape_field
 from apiglot.model.api import Facts, Validation
 from apiglot.model.types import Array, Json, Map

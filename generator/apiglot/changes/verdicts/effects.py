@@ -19,8 +19,8 @@ from msgspec import UNSET
 from msgspec.structs import replace
 
 from apiglot.changes.change import Change
-from apiglot.changes.nodes import Node
-from apiglot.changes.strings import iter_strings, list_matches, measure_pattern
+from apiglot.changes.schemas.nodes import Node
+from apiglot.changes.schemas.strings import iter_strings, list_matches, measure_pattern
 from apiglot.changes.verdicts.cel_logic import always_holds
 from apiglot.changes.verdicts.strictness import is_stricter
 from apiglot.kubernetes.cel.syntax import tokenize, unescape_field

@@ -12,9 +12,9 @@ from msgspec.structs import replace
 
 from apiglot.changes.change import Change
 from apiglot.changes.models import Index
-from apiglot.changes.operation_urls import match_operations
+from apiglot.changes.rest.operation_urls import match_operations
+from apiglot.changes.rest.unread_parts import may_lack_sunset_dates
 from apiglot.changes.shared_changes import select_operations
-from apiglot.changes.unread_parts import may_lack_sunset_dates
 from apiglot.model.api import Api, Release, ReleaseChange
 from apiglot.model.views.idioms import resolve_idioms
 

@@ -6,7 +6,7 @@ from collections.abc import Iterator
 from functools import lru_cache
 
 from apiglot.changes.change import Change
-from apiglot.changes.nodes import Node, Route
+from apiglot.changes.schemas.nodes import Node, Route
 from apiglot.kubernetes.cel.syntax import tokenize, unescape_field
 from apiglot.model.types import Array, Map
 

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from typing import Any
 
-from apiglot.changes.nodes import Node
+from apiglot.changes.schemas.nodes import Node
 
 _TEXTS = frozenset({"description", "title", "example", "examples", "default", "deprecated", "$comment"})
 _NEEDS_EQUAL = {

@@ -8,13 +8,13 @@ from typing import Any
 from msgspec.structs import replace
 
 from apiglot.changes.change import Change, fingerprint_changes, severity_order
-from apiglot.changes.constraints import FACTS
-from apiglot.changes.discriminators import compare_discriminators, map_values
 from apiglot.changes.location import Location
 from apiglot.changes.models import ModelPair
-from apiglot.changes.nodes import INTEGER_LIMITS, Node
-from apiglot.changes.raw_rules import doubt_unproven_breaks
 from apiglot.changes.rules import TEXT_RULES, classify, format_change
+from apiglot.changes.schemas.constraints import FACTS
+from apiglot.changes.schemas.discriminators import compare_discriminators, map_values
+from apiglot.changes.schemas.nodes import INTEGER_LIMITS, Node
+from apiglot.changes.schemas.raw_rules import doubt_unproven_breaks
 from apiglot.changes.tables import Comparison, compare_records, flag_row, normalize_type
 from apiglot.model.api import Definition, Facts, Field
 from apiglot.model.types import AnyType, Array, IntOrString, Map, Object, OneOf, Ref, Scalar, Type

@@ -14,8 +14,8 @@ from typing import Any
 from msgspec import Struct
 from msgspec.structs import asdict
 
-from apiglot.changes.media_types import find_inline_renames
-from apiglot.changes.retitled import find_retitled
+from apiglot.changes.rest.media_types import find_inline_renames
+from apiglot.changes.schemas.retitled import find_retitled
 from apiglot.model.api import Api, Definition
 from apiglot.model.types import Array, Map, OneOf, Ref
 

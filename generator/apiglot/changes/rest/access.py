@@ -10,7 +10,7 @@ from msgspec.structs import replace
 from apiglot.changes.change import Change
 from apiglot.changes.location import Location
 from apiglot.changes.models import ModelPair
-from apiglot.changes.operation_urls import DEFAULT_SERVER, join_url, list_servers, may_be_same_url, strip_origin
+from apiglot.changes.rest.operation_urls import DEFAULT_SERVER, join_url, list_servers, may_be_same_url, strip_origin
 from apiglot.model.api import Credential, Operation, Source
 
 _MAX_EXPANSIONS = 1_000

@@ -8,7 +8,7 @@ import warnings
 from collections.abc import Iterable, Iterator
 from typing import Any
 
-from apiglot.changes.nodes import Node
+from apiglot.changes.schemas.nodes import Node
 from apiglot.schema.patterns import OPCODES, parse_pattern, sample_string
 from apiglot.schema.scalars import SAMPLES, iter_resized
 

@@ -9,25 +9,25 @@ from typing import NamedTuple
 
 from msgspec.structs import replace
 
-from apiglot.changes.access import compare_access
-from apiglot.changes.body_encodings import EncodingComparer
 from apiglot.changes.change import Change, severity_order
-from apiglot.changes.constraints import compare_descriptions
 from apiglot.changes.location import Location
-from apiglot.changes.media_types import (
+from apiglot.changes.models import Index, ModelPair, Part, get_facts
+from apiglot.changes.rest.access import compare_access
+from apiglot.changes.rest.body_encodings import EncodingComparer
+from apiglot.changes.rest.media_types import (
     compare_response_media_types,
     knows_each_response,
     media_type_row,
     pair_by_media_type,
 )
-from apiglot.changes.models import Index, ModelPair, Part, get_facts
-from apiglot.changes.nodes import Node
-from apiglot.changes.operation_urls import PLACEHOLDER, match_operations
+from apiglot.changes.rest.operation_urls import PLACEHOLDER, match_operations
+from apiglot.changes.rest.unread_parts import drop_unread_parts
 from apiglot.changes.rules import classify
-from apiglot.changes.schemas import FIELD, SchemaComparer
+from apiglot.changes.schemas.constraints import compare_descriptions
+from apiglot.changes.schemas.nodes import Node
+from apiglot.changes.schemas.structure import FIELD, SchemaComparer
 from apiglot.changes.shared_changes import assign_operations
 from apiglot.changes.tables import Comparison, compare_records, flag_row, value_row
-from apiglot.changes.unread_parts import drop_unread_parts
 from apiglot.model.api import Body, Facts, Field, Operation, Parameter, Response
 from apiglot.model.types import Array, IntOrString, Map, Object, OneOf, Scalar
 

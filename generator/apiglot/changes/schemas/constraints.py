@@ -11,9 +11,9 @@ from msgspec.structs import replace
 
 from apiglot.changes.change import Change
 from apiglot.changes.location import WRITE_ONLY, Location
-from apiglot.changes.pairing import compare_choices, compare_validations
-from apiglot.changes.raw_rules import judge_raw_rules
 from apiglot.changes.rules import classify
+from apiglot.changes.schemas.pairing import compare_choices, compare_validations
+from apiglot.changes.schemas.raw_rules import judge_raw_rules
 from apiglot.changes.tables import Comparison, compare_records, flag_row, format_value, optional_row, value_row
 from apiglot.changes.verdicts.effects import find_refused_string
 from apiglot.model.api import Facts, Number

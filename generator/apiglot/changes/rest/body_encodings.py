@@ -12,10 +12,10 @@ from msgspec.structs import replace
 
 from apiglot.changes.change import Change
 from apiglot.changes.location import Location
-from apiglot.changes.media_types import find_successor, match_media_types
 from apiglot.changes.models import Index, ModelPair
-from apiglot.changes.nodes import Node
-from apiglot.changes.xml_names import XmlComparer, iter_hints
+from apiglot.changes.rest.media_types import find_successor, match_media_types
+from apiglot.changes.rest.xml_names import XmlComparer, iter_hints
+from apiglot.changes.schemas.nodes import Node
 from apiglot.model.api import Body, Encoding, MediaType, Operation, Response, Source
 from apiglot.model.media_types import SERIALIZATION_KEYWORDS, find_syntax, is_form
 from apiglot.model.types import AnyType, Array, Map, Object, OneOf

@@ -6,8 +6,8 @@ from collections.abc import Iterator
 
 from apiglot.changes.change import Change
 from apiglot.changes.location import Location
-from apiglot.changes.nodes import Node
 from apiglot.changes.rules import classify
+from apiglot.changes.schemas.nodes import Node
 from apiglot.model.api import Discriminator
 from apiglot.model.types import Json, OneOf, Ref
 from apiglot.model.views.idioms import read_discriminator

@@ -15,8 +15,8 @@ from apiglot.changes.change import Change
 from apiglot.changes.counterexamples.json_values import ValueSampler, exceeds_sampled_sizes
 from apiglot.changes.counterexamples.sampling import BudgetError
 from apiglot.changes.location import WRITE_ONLY, Location
-from apiglot.changes.nodes import Node
 from apiglot.changes.rules import classify
+from apiglot.changes.schemas.nodes import Node
 from apiglot.changes.verdicts.strictness import is_implied
 from apiglot.model.types import Array, Json
 from apiglot.schema.conversion import Converter, Subschema

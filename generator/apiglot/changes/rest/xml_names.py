@@ -10,10 +10,10 @@ from typing import NamedTuple
 from msgspec.structs import replace
 
 from apiglot.changes.change import Change
-from apiglot.changes.discriminators import list_subtypes
 from apiglot.changes.location import Location
 from apiglot.changes.models import Index, ModelPair
-from apiglot.changes.nodes import Node
+from apiglot.changes.schemas.discriminators import list_subtypes
+from apiglot.changes.schemas.nodes import Node
 from apiglot.model.api import Definition, Facts, Xml
 from apiglot.model.resolution import merge_xml
 from apiglot.model.types import Array, Map, OneOf, Type

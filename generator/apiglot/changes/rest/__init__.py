@@ -1,0 +1,1 @@
+"""Compare operations. operations.py is the entry point."""

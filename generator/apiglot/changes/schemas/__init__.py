@@ -1,0 +1,1 @@
+"""Compare types and fields. structure.py is the entry point, and nodes.py resolves their references."""
