@@ -6,7 +6,7 @@ import sys
 from collections import defaultdict
 
 from apiglot import Output, Project
-from apiglot.commands.publishing.export_layouts import lay_out_export
+from apiglot.commands.publishing.exports.layouts import lay_out_export
 from apiglot.document.website.owners import Owners
 from apiglot.kubernetes.linking import WEBSITE_PAGES
 

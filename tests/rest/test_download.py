@@ -9,7 +9,7 @@ import polib
 import pytest
 import yaml
 from apiglot.cli import main
-from apiglot.commands.publishing.downloads import DownloadWriter
+from apiglot.commands.publishing.documents.downloads import DownloadWriter
 from apiglot.model.views.syntax import list_rest_sources
 from apiglot.project import Project
 from apiglot.sources.prose.comments import remove_comments

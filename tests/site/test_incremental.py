@@ -11,9 +11,9 @@ import polib
 import pytest
 from apiglot import Project
 from apiglot.commands.publishing.building import describe_site
+from apiglot.commands.publishing.cache.generated import GeneratedFiles
 from apiglot.commands.publishing.coverage import plan_progress
 from apiglot.commands.publishing.explaining import load_reference
-from apiglot.commands.publishing.generated import GeneratedFiles
 from apiglot.commands.publishing.generating import plan_pages
 from apiglot.commands.publishing.layout_hint import recommend_layout
 from apiglot.config import load_config

@@ -188,7 +188,7 @@ def _require_own_folders(output: Output | None, locales: tuple[str, ...]) -> Non
 
 def report_hand_edited(run: Run, folder: Path, name: str, plan: Plan) -> None:
     """List every hand-edited page that an export replaced, and warn of the reference pages that remain beside it."""
-    from apiglot.commands.publishing.hand_edited import find_reference_pages, list_replaced
+    from apiglot.commands.publishing.exports.hand_edited import find_reference_pages, list_replaced
     from apiglot.files.ownership import read_record
 
     for file in (*plan.added, *plan.changed):
@@ -218,8 +218,8 @@ def print_generation_notices(
     from apiglot.commands.checking.examples import check_examples
     from apiglot.commands.checking.rest_examples import CHECK, format_warning, list_warnings
     from apiglot.commands.checking.settings import find_unused_hide_rules
+    from apiglot.commands.publishing.exports.old_links import find_unforwarded_pages
     from apiglot.commands.publishing.generating import find_misplaced_exports
-    from apiglot.commands.publishing.old_links import find_unforwarded_pages
     from apiglot.files.plan import relative_path
 
     for warning in (*find_misplaced_exports(root, outputs), *find_unforwarded_pages(project, root, outputs)):

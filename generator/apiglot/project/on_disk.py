@@ -31,7 +31,7 @@ if TYPE_CHECKING:
     from apiglot.commands.importing.edit_guard import EditPolicy
     from apiglot.commands.importing.planning import Import
     from apiglot.commands.intake import Intake
-    from apiglot.commands.publishing.generated import GeneratedFiles
+    from apiglot.commands.publishing.cache.generated import GeneratedFiles
     from apiglot.commands.publishing.previewing import Regeneration
     from apiglot.commands.translating.drafting import TranslationReport
     from apiglot.commands.translating.prioritizing import Stats
@@ -150,7 +150,7 @@ class Project(ProjectState):
         """
         from apiglot.commands.checking.source_status import record_current_sources
         from apiglot.commands.intake import Intake
-        from apiglot.commands.publishing.imported_model import store_imported_model
+        from apiglot.commands.publishing.cache.imported_model import store_imported_model
         from apiglot.commands.translating.backlog import collect_backlogs
 
         self._writing_thread = threading.get_ident()
@@ -194,7 +194,7 @@ class Project(ProjectState):
         Raises:
             ModelError: A model file is invalid.
         """
-        from apiglot.commands.publishing.imported_model import load_imported_model
+        from apiglot.commands.publishing.cache.imported_model import load_imported_model
 
         return load_imported_model(self.root, self.model_files) or super().imported
 
@@ -273,7 +273,7 @@ class Project(ProjectState):
         from apiglot.commands.checking.source_status import record_current_sources
         from apiglot.commands.importing.edit_guard import EditPolicy
         from apiglot.commands.importing.planning import ImportRequest, plan_import
-        from apiglot.commands.publishing.imported_model import store_imported_model
+        from apiglot.commands.publishing.cache.imported_model import store_imported_model
         from apiglot.sources import parse_selector
 
         edits = edits or "stop"
@@ -573,7 +573,7 @@ class Project(ProjectState):
         Returns:
             The changed files, by output directory.
         """
-        from apiglot.commands.publishing.generated import GeneratedFiles
+        from apiglot.commands.publishing.cache.generated import GeneratedFiles
         from apiglot.commands.publishing.generating import plan_exports
 
         if output:
@@ -727,7 +727,7 @@ class Project(ProjectState):
             the model is behind its sources.
         """
         from apiglot.commands.checking.source_status import find_source_status, was_never_imported
-        from apiglot.commands.publishing.generated import GeneratedFiles
+        from apiglot.commands.publishing.cache.generated import GeneratedFiles
         from apiglot.commands.publishing.layout_hint import recommend_layout
         from apiglot.site.assembly.build import build_site
         from apiglot.site.records import BuildReport
@@ -827,7 +827,7 @@ class Project(ProjectState):
 
     def prepare_site(self, locales: Sequence[str] = ()) -> Plan:
         """Write the pages and statistics that MkDocs reads, and return the changes to the pages, as `build` does."""
-        from apiglot.commands.publishing.generated import GeneratedFiles
+        from apiglot.commands.publishing.cache.generated import GeneratedFiles
 
         self._require_site()
         return self._write_site_inputs(GeneratedFiles(self), self.config.select_locales(locales))

@@ -8,7 +8,7 @@ import yaml
 from apiglot import Project
 from apiglot.files.ownership import read_record
 
-from tests.commands.publishing.test_website_layout import describe_api
+from tests.commands.publishing.exports.test_website_layout import describe_api
 from tests.installed_commands import ROOT
 from tests.small_sources import write
 

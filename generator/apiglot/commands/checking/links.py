@@ -8,7 +8,7 @@ from collections.abc import Iterator, Mapping
 from functools import cache
 from itertools import count
 
-from apiglot.commands.publishing.generated import GeneratedFiles
+from apiglot.commands.publishing.cache.generated import GeneratedFiles
 from apiglot.files.ownership import is_generated_page
 from apiglot.files.plan import read_tree
 from apiglot.i18n.checks.finding import Finding, create_finding

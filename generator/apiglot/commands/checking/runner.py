@@ -17,7 +17,7 @@ from apiglot.commands.checking.overlays import check_overlay_effects
 from apiglot.commands.checking.settings import find_unused_settings
 from apiglot.commands.checking.templates import check_templates
 from apiglot.commands.checking.withheld_translations import check_withheld_translations
-from apiglot.commands.publishing.generated import GeneratedFiles
+from apiglot.commands.publishing.cache.generated import GeneratedFiles
 from apiglot.commands.publishing.generating import plan_exports
 from apiglot.config import FILE_NAME
 from apiglot.errors import ApiglotError

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Iterator
 
-from apiglot.commands.publishing.source_translation import SourceTranslation
+from apiglot.commands.publishing.documents.source_translation import SourceTranslation
 from apiglot.i18n.checks.finding import Finding, create_finding
 from apiglot.workspace.state import ProjectState
 

@@ -6,9 +6,9 @@ from collections.abc import Callable, Collection, Container, Iterator, Mapping
 from functools import cache, partial
 from pathlib import Path
 
-from apiglot.commands.publishing.export_layouts import ExportLayout, lay_out_export
-from apiglot.commands.publishing.hand_edited import find_hand_edited, plan_removals
-from apiglot.commands.publishing.old_links import plan_old_links
+from apiglot.commands.publishing.exports.hand_edited import find_hand_edited, plan_removals
+from apiglot.commands.publishing.exports.layouts import ExportLayout, lay_out_export
+from apiglot.commands.publishing.exports.old_links import plan_old_links
 from apiglot.commands.publishing.unlisted_pages import (
     find_unlisted_exports,
     find_unlisted_forwarding_pages,
@@ -74,7 +74,7 @@ def plan_exports(
 
     source_plans, documents = [], {}
     if source_outputs := [output for output in outputs if output.format == "source"]:
-        from apiglot.commands.publishing.source_export import SourceExport  # noqa: PLC0415 - it loads the importers
+        from apiglot.commands.publishing.documents.source_export import SourceExport  # noqa: PLC0415 - it loads the importers
 
         export = SourceExport(project, replace_harvested=replace_harvested)
         source_plans, documents = list(export.plan(source_outputs, locales)), export.replacements
@@ -82,7 +82,7 @@ def plan_exports(
 
     plans = list(_plan_each_export(project, locales, outputs, replace_harvested=replace_harvested))
     if replace_harvested or documents:
-        from apiglot.commands.publishing.archiving import plan_archiving  # noqa: PLC0415 - loads the harvester
+        from apiglot.commands.publishing.exports.archiving import plan_archiving  # noqa: PLC0415 - loads the harvester
 
         exports = {locale: [plan for each, _, plan in plans if each == locale] for locale in locales}
         archives = [plan_archiving(project, locale, exports[locale], documents.get(locale, ())) for locale in locales]

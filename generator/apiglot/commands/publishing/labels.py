@@ -6,7 +6,7 @@ from collections import deque
 from collections.abc import Iterator
 from weakref import WeakKeyDictionary
 
-from apiglot.commands.publishing.export_layouts import lay_out_export
+from apiglot.commands.publishing.exports.layouts import lay_out_export
 from apiglot.commands.publishing.generating import create_writer, render_export
 from apiglot.config import ENGLISH
 from apiglot.document.briefs import build_briefs

@@ -8,9 +8,9 @@ from pathlib import Path
 from msgspec.structs import replace
 
 from apiglot.commands.publishing.building import create_indexer
+from apiglot.commands.publishing.cache.page_keys import PageKeys
 from apiglot.commands.publishing.coverage import plan_progress
 from apiglot.commands.publishing.generating import create_writer, plan_docs
-from apiglot.commands.publishing.page_keys import PageKeys
 from apiglot.document.structure.sitemap import folder_uri
 from apiglot.files.locking import write_project
 from apiglot.files.plan import Plan, plan_files, read_tree, retry_if_changed

@@ -12,9 +12,9 @@ from typing import Any
 
 from msgspec.structs import replace
 
-from apiglot.commands.publishing.document_history import DocumentHistory
-from apiglot.commands.publishing.former_built_in import list_former_built_in
-from apiglot.commands.publishing.source_translation import list_possible_notices
+from apiglot.commands.publishing.documents.former_built_in import list_former_built_in
+from apiglot.commands.publishing.documents.history import DocumentHistory
+from apiglot.commands.publishing.documents.source_translation import list_possible_notices
 from apiglot.errors import ConfigError, SourceError
 from apiglot.files.ownership import read_record
 from apiglot.files.ownership.checksums import find_new_lines, is_unedited, read_checksums

@@ -11,8 +11,8 @@ from typing import Any
 
 import msgspec
 
-from apiglot.commands.publishing import download_checks
-from apiglot.commands.publishing.source_translation import SourceTranslation
+from apiglot.commands.publishing.documents import download_checks
+from apiglot.commands.publishing.documents.source_translation import SourceTranslation
 from apiglot.document.rest.overview import locate_overviews
 from apiglot.document.structure.sitemap import INDEX
 from apiglot.errors import ConfigError, SourceError

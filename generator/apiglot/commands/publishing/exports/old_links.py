@@ -10,7 +10,7 @@ import os
 from collections.abc import Iterator
 from pathlib import Path
 
-from apiglot.commands.publishing.export_layouts import ExportLayout, lay_out_export
+from apiglot.commands.publishing.exports.layouts import ExportLayout, lay_out_export
 from apiglot.config import Output
 from apiglot.document.structure.forwarding import ForwardingPage, build_forwarding_pages
 from apiglot.document.structure.sitemap import folder_uri

@@ -10,10 +10,10 @@ from pathlib import Path
 
 from msgspec.structs import replace
 
-from apiglot.commands.publishing.document_edits import DocumentFolder
-from apiglot.commands.publishing.document_history import DocumentHistory
-from apiglot.commands.publishing.source_rendering import SourceRenderer
-from apiglot.commands.publishing.source_translation import SourceTranslation
+from apiglot.commands.publishing.documents.edits import DocumentFolder
+from apiglot.commands.publishing.documents.history import DocumentHistory
+from apiglot.commands.publishing.documents.source_rendering import SourceRenderer
+from apiglot.commands.publishing.documents.source_translation import SourceTranslation
 from apiglot.config import FILE_NAME, Output
 from apiglot.errors import ConfigError
 from apiglot.files.plan import Plan, locate_errors_in, relative_path

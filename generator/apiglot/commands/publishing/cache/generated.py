@@ -23,10 +23,10 @@ from apiglot.commands.publishing.building import (
     list_redirects,
     list_untranslated,
 )
+from apiglot.commands.publishing.cache.page_keys import PageKeys
+from apiglot.commands.publishing.cache.parsed_model import dump_parsed_model, restore_parsed_model
 from apiglot.commands.publishing.coverage import plan_progress_files, render_progress
 from apiglot.commands.publishing.generating import create_writer, plan_docs
-from apiglot.commands.publishing.page_keys import PageKeys
-from apiglot.commands.publishing.parsed_model import dump_parsed_model, restore_parsed_model
 from apiglot.commands.publishing.schema_files import Schemas, render_described_schemas, render_strict_schemas
 from apiglot.commands.publishing.site_url import describe_site_url
 from apiglot.files.plan import Plan
@@ -41,7 +41,7 @@ from apiglot.workspace.languages import Languages
 from apiglot.workspace.state import path_in_repository
 
 if TYPE_CHECKING:
-    from apiglot.commands.publishing.downloads import DownloadWriter
+    from apiglot.commands.publishing.documents.downloads import DownloadWriter
     from apiglot.sources import Document
     from apiglot.workspace.state import ProjectState
 
@@ -179,7 +179,7 @@ class GeneratedFiles:
 
         @cache
         def load_writer() -> DownloadWriter:
-            from apiglot.commands.publishing.downloads import DownloadWriter  # noqa: PLC0415 - for REST APIs only
+            from apiglot.commands.publishing.documents.downloads import DownloadWriter  # noqa: PLC0415 - for REST APIs only
 
             self.load_model()
             return DownloadWriter(project, names, read_files)

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING
 
-from apiglot.commands.publishing.record_pickles import pickle_record, unpickle_record
+from apiglot.commands.publishing.cache.record_pickles import pickle_record, unpickle_record
 from apiglot.document.nodes import Outline
 from apiglot.i18n.extraction.messages import Message
 from apiglot.model.api import Api

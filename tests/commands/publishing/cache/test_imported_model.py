@@ -5,11 +5,11 @@ from pathlib import Path
 
 import pytest
 from apiglot import Project
-from apiglot.commands.publishing.imported_model import load_imported_model, store_imported_model
+from apiglot.commands.publishing.cache.imported_model import load_imported_model, store_imported_model
 from apiglot.model.api import Api
 from apiglot.workspace.state import ProjectState
 
-SPECS = Path(__file__).parents[2] / "specs"
+SPECS = Path(__file__).parents[3] / "specs"
 DOCUMENTS = [SPECS / "greenhouse.yaml", SPECS / "harbour.yaml", SPECS / "crd-versions.yaml"]
 DOCUMENTS += sorted(SPECS.glob("rest/*.yaml"))
 

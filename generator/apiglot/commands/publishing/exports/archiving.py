@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Iterable, Sequence
 
-from apiglot.commands.publishing.hand_edited import iter_replaced
+from apiglot.commands.publishing.exports.hand_edited import iter_replaced
 from apiglot.files.plan import Plan, plan_files
 from apiglot.harvest.document_leftovers import Replacement, collect_document_leftovers
 from apiglot.harvest.files import decode_page

@@ -14,7 +14,7 @@ from typing import NamedTuple
 
 from msgspec.structs import replace
 
-from apiglot.commands.publishing.source_rendering import SourceRenderer
+from apiglot.commands.publishing.documents.source_rendering import SourceRenderer
 from apiglot.errors import ApiglotError, CatalogError
 from apiglot.files.ownership.checksums import (
     count_differences,

@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Mapping
 from pathlib import Path
 
-from apiglot.commands.publishing.record_pickles import pickle_record, unpickle_record
+from apiglot.commands.publishing.cache.record_pickles import pickle_record, unpickle_record
 from apiglot.model.api import Api
 from apiglot.record import Record
 from apiglot.site.cache import digest, digest_values, read_entry, write_entry

@@ -6,7 +6,7 @@ import posixpath
 from functools import cached_property
 from typing import Any
 
-from apiglot.commands.publishing.source_translation import SourceTranslation
+from apiglot.commands.publishing.documents.source_translation import SourceTranslation
 from apiglot.fragments.theme_strings import load_attributions
 from apiglot.sources.prose.files import Pointer, SourceFile
 from apiglot.sources.prose.rewriting import Rewriter, apply_edits, is_json, mark_as_generated

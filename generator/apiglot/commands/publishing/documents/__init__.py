@@ -1,0 +1,1 @@
+"""Translated copies of a project's OpenAPI documents and CRDs."""
