@@ -19,7 +19,7 @@ from apiglot.commands.comparing.api.last_release import read_comparison_time, re
 from apiglot.commands.comparing.api.release_apis import get_commit_tree, list_sources, read_commit
 from apiglot.commands.comparing.request import DiffRequest
 from apiglot.commands.comparing.sides.loading import Side
-from apiglot.commands.comparing.sides.release_tags import find_last_release
+from apiglot.commands.comparing.sides.releases.release_tags import find_last_release
 from apiglot.config import Diff
 from apiglot.errors import ApiglotError
 from apiglot.model.api import Api

@@ -14,7 +14,7 @@ from apiglot.changes.shared_changes import identify_parts
 from apiglot.commands.comparing.api.release_apis import get_commit_tree, list_sources, read_commit
 from apiglot.commands.comparing.request import DiffRequest
 from apiglot.commands.comparing.sides.loading import Side
-from apiglot.commands.comparing.sides.release_tags import list_final_releases
+from apiglot.commands.comparing.sides.releases.release_tags import list_final_releases
 from apiglot.errors import ApiglotError
 from apiglot.workspace.state import ProjectState
 

@@ -16,7 +16,7 @@ from apiglot.commands.comparing.api.compare import compare_sides
 from apiglot.commands.comparing.api.releases import record_report, shorten_base_name
 from apiglot.commands.comparing.sides.git import GitRevision
 from apiglot.commands.comparing.sides.loading import Side, load_git_revision, load_side
-from apiglot.commands.comparing.sides.tags import VERSION_TAG, load_sources_at_tag, parse_version
+from apiglot.commands.comparing.sides.releases.tags import VERSION_TAG, load_sources_at_tag, parse_version
 from apiglot.errors import ConfigError
 from apiglot.kubernetes.stages.release import add_recognized_release, states_version
 from apiglot.model.api import Api, Release

@@ -24,8 +24,8 @@ from apiglot.commands.comparing.api.release_apis import (
 from apiglot.commands.comparing.request import DiffRequest
 from apiglot.commands.comparing.sides.git import GitRevision
 from apiglot.commands.comparing.sides.loading import Side
-from apiglot.commands.comparing.sides.release_tags import DAY_SECONDS, MAX_AGE_DAYS, find_last_release
-from apiglot.commands.comparing.sides.tag_search import Suspect, TagSearch
+from apiglot.commands.comparing.sides.releases.release_tags import DAY_SECONDS, MAX_AGE_DAYS, find_last_release
+from apiglot.commands.comparing.sides.releases.tag_search import Suspect, TagSearch
 from apiglot.commands.comparing.sides.trees import CommitTree
 from apiglot.errors import ApiglotError, ConfigError
 from apiglot.workspace.state import ProjectState

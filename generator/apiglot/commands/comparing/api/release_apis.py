@@ -9,9 +9,9 @@ from apiglot.commands.comparing.request import DiffRequest
 from apiglot.commands.comparing.sides.base_sources import import_base
 from apiglot.commands.comparing.sides.git import GitRevision
 from apiglot.commands.comparing.sides.loading import Inputs, Side, load_git_revision, load_side
-from apiglot.commands.comparing.sides.rendering import open_commit
+from apiglot.commands.comparing.sides.releases.tags import load_sources_at_tag
+from apiglot.commands.comparing.sides.rendering.command import open_commit
 from apiglot.commands.comparing.sides.source_sides import Imported
-from apiglot.commands.comparing.sides.tags import load_sources_at_tag
 from apiglot.commands.comparing.sides.trees import CommitTree, strip_glob
 from apiglot.commands.importing.tracking import list_tracked_sources
 from apiglot.errors import ConfigError

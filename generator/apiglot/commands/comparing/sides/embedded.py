@@ -16,7 +16,7 @@ from apiglot.commands.comparing.sides.git import GitRevision
 from apiglot.commands.comparing.sides.hosts import HOST_FILES, Host, iter_host_files, iter_nearby_host_files, read_host
 from apiglot.commands.comparing.sides.loading import NULL_COMMIT, Inputs, Side, create_empty_side
 from apiglot.commands.comparing.sides.moves import list_lost_files
-from apiglot.commands.comparing.sides.rendering import (
+from apiglot.commands.comparing.sides.rendering.command import (
     RenderFailedError,
     create_unrendered_side,
     open_commit,

@@ -12,7 +12,7 @@ from apiglot.commands.comparing.sides.absent_files import report_generated_sourc
 from apiglot.commands.comparing.sides.base_sources import import_base
 from apiglot.commands.comparing.sides.git import GitRevision
 from apiglot.commands.comparing.sides.loading import NULL_COMMIT, Inputs, Side, create_empty_side
-from apiglot.commands.comparing.sides.rendering import (
+from apiglot.commands.comparing.sides.rendering.command import (
     RenderFailedError,
     create_unrendered_side,
     open_commit,

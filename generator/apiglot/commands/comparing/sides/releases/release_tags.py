@@ -9,7 +9,7 @@ from typing import NamedTuple
 
 from apiglot.changes.reports.advice import quote_tag
 from apiglot.commands.comparing.sides.git import GitRevision
-from apiglot.commands.comparing.sides.tags import VERSION_TAG
+from apiglot.commands.comparing.sides.releases.tags import VERSION_TAG
 
 MAX_AGE_DAYS = 180
 """Users are unlikely to have waited longer than this for a release. They may well run the main branch."""

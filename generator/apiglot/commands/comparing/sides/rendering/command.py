@@ -10,8 +10,8 @@ from collections.abc import Mapping, Sequence
 from pathlib import Path
 
 from apiglot.changes.notices import report_unchecked_api
-from apiglot.commands.comparing.sides.isolation import Isolation, find_escape
 from apiglot.commands.comparing.sides.loading import Side
+from apiglot.commands.comparing.sides.rendering.isolation import Isolation, find_escape
 from apiglot.commands.comparing.sides.trees import CommitTree, Tree
 from apiglot.errors import ConfigError, SourceError
 from apiglot.git_process import copy_environment, run_git

@@ -11,7 +11,7 @@ from importlib.resources import files
 from pathlib import Path
 from string import Template
 
-from apiglot.commands.comparing.sides.python_startup import SETTINGS_VARIABLE, Checkout
+from apiglot.commands.comparing.sides.rendering.python_startup import SETTINGS_VARIABLE, Checkout
 from apiglot.git_process import copy_environment, read_git_output
 
 _MACHINE_VARIABLES = ("HOME", "TMPDIR")

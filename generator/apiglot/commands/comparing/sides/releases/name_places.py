@@ -8,7 +8,8 @@ from contextlib import suppress
 from functools import cache
 from typing import Any, NamedTuple
 
-from apiglot.commands.comparing.sides.document_parts import (
+from apiglot.commands.comparing.sides.moves import is_openapi
+from apiglot.commands.comparing.sides.releases.document_parts import (
     Entry,
     IndivisibleError,
     Pointer,
@@ -16,7 +17,6 @@ from apiglot.commands.comparing.sides.document_parts import (
     parse_entry,
     split_document,
 )
-from apiglot.commands.comparing.sides.moves import is_openapi
 from apiglot.errors import SourceError
 from apiglot.model.storage.limits import Limits, Usage
 from apiglot.sources.reading.documents import Document, parse_values
