@@ -6,8 +6,8 @@ from collections.abc import Mapping
 from typing import Any
 
 from apiglot.harvest.api_index import ApiIndex
-from apiglot.harvest.layouts import read_page
 from apiglot.harvest.outcomes import Harvester
+from apiglot.harvest.pages.layouts import read_page
 from apiglot.harvest.storing import rank_candidates
 from apiglot.i18n.checks.finding import Context
 from apiglot.i18n.checks.pair import collect_api_names

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import yaml
 from apiglot.harvest.api_index import ApiIndex, PageText
-from apiglot.harvest.layouts import original_file_name, read_page
+from apiglot.harvest.pages.layouts import original_file_name, read_page
 
 from tests.sources.build import crd_data, document, result
 

@@ -4,8 +4,8 @@ import json
 
 import pytest
 from apiglot.harvest.api_index import ApiIndex
-from apiglot.harvest.files import load_pages
 from apiglot.harvest.outcomes import Harvester
+from apiglot.harvest.pages.files import load_pages
 from apiglot.harvest.storing import rank_candidates, store_candidates
 from apiglot.i18n.checks.finding import Context
 from apiglot.i18n.checks.locale import check_locale_catalogs

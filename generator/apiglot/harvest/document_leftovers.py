@@ -13,8 +13,8 @@ from typing import Any, NamedTuple
 import yaml
 
 from apiglot.errors import SourceError
-from apiglot.harvest.files import decode_page
 from apiglot.harvest.leftovers import CONTEXT, StoredText, collect_leftovers
+from apiglot.harvest.pages.files import decode_page
 from apiglot.i18n.po.entries import ALTERNATIVE, Catalog, Entry
 from apiglot.sources.prose.files import SourceFile
 from apiglot.sources.prose.places import format_trail

@@ -9,11 +9,11 @@ from pathlib import Path
 from string import punctuation
 
 from apiglot.errors import SourceError
-from apiglot.harvest.files import read_text
-from apiglot.harvest.go_matching import Match, match_go_types
-from apiglot.harvest.go_types import GoPage, GoType, read_go_page
-from apiglot.harvest.headings import iter_headings, parse_old_page
-from apiglot.harvest.path_sections import PathSection, match_path, read_path_sections
+from apiglot.harvest.generators.go_matching import Match, match_go_types
+from apiglot.harvest.generators.go_types import GoPage, GoType, read_go_page
+from apiglot.harvest.generators.headings import iter_headings, parse_old_page
+from apiglot.harvest.generators.path_sections import PathSection, match_path, read_path_sections
+from apiglot.harvest.pages.files import read_text
 from apiglot.model.api import Api
 from apiglot.model.field_paths import FieldPath, FieldPathResolver
 from apiglot.model.overlays.adoption import ANCHOR, INDEX, AdoptedType

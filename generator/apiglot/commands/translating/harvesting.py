@@ -15,7 +15,7 @@ from apiglot.errors import ConfigError
 from apiglot.files.plan import Plan, merge_plans, plan_files, read_files
 from apiglot.harvest.api_index import ApiIndex
 from apiglot.harvest.documents import DocumentHarvester
-from apiglot.harvest.files import Page, load_pages
+from apiglot.harvest.pages.files import Page, load_pages
 from apiglot.harvest.readings import Readings
 from apiglot.harvest.record import plan_record, read_harvested
 from apiglot.harvest.results import Candidate, Harvest, PageReport

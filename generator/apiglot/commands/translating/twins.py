@@ -10,7 +10,7 @@ from apiglot.commands.translating.edited_documents import EditedDocuments
 from apiglot.errors import ConfigError, SourceError
 from apiglot.harvest.dividing import Occurrence
 from apiglot.harvest.documents import DocumentHarvester, English, choose_counterpart, load_documents, require_original
-from apiglot.harvest.files import Page
+from apiglot.harvest.pages.files import Page
 from apiglot.harvest.record import digest_page
 from apiglot.i18n.extraction.contexts import list_spots
 from apiglot.i18n.extraction.messages import list_msgids

@@ -7,8 +7,8 @@ from collections.abc import Iterable, Sequence
 from apiglot.commands.publishing.exports.hand_edited import iter_replaced
 from apiglot.files.plan import Plan, plan_files
 from apiglot.harvest.document_leftovers import Replacement, collect_document_leftovers
-from apiglot.harvest.files import decode_page
 from apiglot.harvest.leftovers import StoredText, collect_leftovers
+from apiglot.harvest.pages.files import decode_page
 from apiglot.i18n.extraction.texts import ARCHIVE
 from apiglot.i18n.merging.archive import add_to_archive
 from apiglot.i18n.po.updating import update_po

@@ -13,8 +13,8 @@ from typing import Any
 
 from apiglot.errors import SourceError
 from apiglot.harvest.api_index import ApiIndex, PageText
-from apiglot.harvest.kubernetes_pages import read_kubernetes_page
-from apiglot.harvest.print_view import read_print_view
+from apiglot.harvest.pages.kubernetes_pages import read_kubernetes_page
+from apiglot.harvest.pages.print_view import read_print_view
 from apiglot.i18n.extraction.texts import Path
 from apiglot.model.api import Definition
 from apiglot.model.storage.limits import Limits

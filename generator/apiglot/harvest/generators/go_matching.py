@@ -9,7 +9,7 @@ from typing import Literal
 
 from msgspec.structs import replace
 
-from apiglot.harvest.go_types import GoType, Mention
+from apiglot.harvest.generators.go_types import GoType, Mention
 from apiglot.model.api import Api, Definition
 from apiglot.model.field_paths import FieldPath, FieldPathResolver
 from apiglot.model.types import GroupVersionKind

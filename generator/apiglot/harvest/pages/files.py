@@ -13,8 +13,8 @@ from apiglot.errors import ConfigError
 from apiglot.files.ownership import is_generated_page
 from apiglot.files.ownership.records import Records
 from apiglot.harvest.api_index import ApiIndex, PageText
-from apiglot.harvest.layouts import original_file_name, read_page
 from apiglot.harvest.matching import fingerprint
+from apiglot.harvest.pages.layouts import original_file_name, read_page
 from apiglot.harvest.record import digest_page, is_reference_page
 from apiglot.i18n.extraction.texts import Path as MessagePath
 

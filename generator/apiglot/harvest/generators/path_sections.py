@@ -10,7 +10,7 @@ import re
 from lxml.html import HtmlElement
 from msgspec.structs import replace
 
-from apiglot.harvest.headings import HEADINGS, PACKAGE, iter_headings, list_api_versions, parse_old_page
+from apiglot.harvest.generators.headings import HEADINGS, PACKAGE, iter_headings, list_api_versions, parse_old_page
 from apiglot.model.field_paths import FieldPath, FieldPathResolver
 from apiglot.model.types import GroupVersionKind
 from apiglot.record import Record

@@ -14,7 +14,14 @@ from urllib.parse import unquote
 
 from lxml.html import HtmlElement
 
-from apiglot.harvest.headings import HEADINGS, PACKAGE, iter_headings, list_api_versions, parse_old_page, read_heading
+from apiglot.harvest.generators.headings import (
+    HEADINGS,
+    PACKAGE,
+    iter_headings,
+    list_api_versions,
+    parse_old_page,
+    read_heading,
+)
 from apiglot.harvest.html_text import extract_text, iter_nodes
 from apiglot.record import Record
 
