@@ -12,8 +12,8 @@ from random import Random
 import pytest
 from apiglot.text.blocks import iter_texts
 from apiglot.text.description import parse_description
-from apiglot.text.heading_slugs import create_redoc_slug
-from apiglot.text.inserting import insert_translations
+from apiglot.text.translated.heading_slugs import create_redoc_slug
+from apiglot.text.translated.inserting import insert_translations
 from playwright.sync_api import Browser, Page
 
 from tests.browser.chromium import serving

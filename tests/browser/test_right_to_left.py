@@ -16,7 +16,7 @@ from tests.browser.chromium import serving
 from tests.browser.test_search import ready, results
 from tests.guest.hosts import run, write_files
 from tests.sources.build import crd_data
-from tests.text.test_direction import VALUES
+from tests.text.translated.test_direction import VALUES
 
 pytestmark = pytest.mark.browser
 

@@ -5,7 +5,7 @@ import pytest
 from apiglot.text.blocks import iter_texts
 from apiglot.text.commonmark import CommonMark
 from apiglot.text.description import parse_description
-from apiglot.text.replacing import replace_texts
+from apiglot.text.translated.replacing import replace_texts
 
 from tests.rest.pages import OK, describe_api, render
 from tests.security.fuzzing import bounded

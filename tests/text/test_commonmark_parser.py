@@ -4,7 +4,7 @@ import pytest
 from apiglot.text.blocks import CodeBlock, Divider, Fold, ListBlock, Paragraph, Quote, Table, iter_texts
 from apiglot.text.commonmark import CommonMark
 from apiglot.text.description import parse_description
-from apiglot.text.replacing import replace_texts
+from apiglot.text.translated.replacing import replace_texts
 
 
 def parse(description):

@@ -44,7 +44,7 @@ from apiglot.text.blocks import (
     map_texts,
 )
 from apiglot.text.lines import normalize_text
-from apiglot.text.punctuation import join_parts
+from apiglot.text.translated.punctuation import join_parts
 
 Address = Callable[[str], str]
 """Maps a URL relative to the locale, such as `reference/core/pod-v1/#PodSpec`, to an absolute one."""

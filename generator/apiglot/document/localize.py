@@ -54,10 +54,10 @@ from apiglot.text.blocks import Block, Paragraph, iter_texts, iter_translatable,
 from apiglot.text.commonmark.inline import LinkResolver, keep_target, read_inline
 from apiglot.text.contexts import add_contexts
 from apiglot.text.description import parse_description
-from apiglot.text.emphasis import settle_unspaced_bold
 from apiglot.text.inline import plain_text, rewrite_urls
-from apiglot.text.link_titles import LinkTitle, present_links
-from apiglot.text.translation import read_translation
+from apiglot.text.translated.emphasis import settle_unspaced_bold
+from apiglot.text.translated.link_titles import LinkTitle, present_links
+from apiglot.text.translated.reading import read_translation
 
 _T = TypeVar("_T")
 

@@ -19,7 +19,7 @@ from apiglot.model.api import Link as WebLink
 from apiglot.model.types import GroupVersionKind
 from apiglot.record import Record
 from apiglot.text.blocks import Block, CodeBlock, EnumTable, EnumValue, Item, Paragraph
-from apiglot.text.punctuation import Punctuation
+from apiglot.text.translated.punctuation import Punctuation
 
 Text = Paragraph | Item | EnumValue
 """A unit of translation. In a Document it carries its message key, language and state."""

@@ -21,7 +21,7 @@ from apiglot.model.api import Api, Resource
 from apiglot.model.types import GroupVersionKind
 from apiglot.output import format_list
 from apiglot.record import Record
-from apiglot.text.punctuation import ENGLISH_PUNCTUATION, Punctuation
+from apiglot.text.translated.punctuation import ENGLISH_PUNCTUATION, Punctuation
 
 _INDEX = re.compile(r"\[[^\]]*\]")
 """`containers[0].image`, `containers[*].image`, `containers[].image`."""

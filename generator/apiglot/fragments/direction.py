@@ -9,14 +9,14 @@ from mkdocs.config.defaults import MkDocsConfig
 from mkdocs.structure.files import File, Files
 
 from apiglot.bundled import bundled_path
-from apiglot.text import direction
+from apiglot.text.translated import direction
 
 DIRECTION_SCRIPT = "assets/direction.js"
 _EXPRESSION = re.compile(r'(?<=new RegExp\()"([A-Z_]+)"')
 
 
 def read_direction_script() -> str:
-    """Return the script with the expressions of text/direction.py, so that the build and the browser agree."""
+    """Return the script with the expressions of text/translated/direction.py, so that the build and the browser agree."""
     script = bundled_path("templates", "theme", DIRECTION_SCRIPT).read_text(encoding="utf-8")
     return _EXPRESSION.sub(lambda name: json.dumps(getattr(direction, name[1]).pattern), script)
 

@@ -33,8 +33,8 @@ from apiglot.indexes.tree_data import TreeTypes
 from apiglot.indexes.tree_html import format_released_rows
 from apiglot.project import Project
 from apiglot.record import Record
-from apiglot.text.direction import is_right_to_left
-from apiglot.text.isolation import isolate_values
+from apiglot.text.translated.direction import is_right_to_left
+from apiglot.text.translated.isolation import isolate_values
 from apiglot.workspace.documents import build_document
 from apiglot.writers.pages.forwarding import render_forwarding_page
 from apiglot.writers.pages.mkdocs import MkDocsWriter

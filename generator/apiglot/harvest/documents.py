@@ -32,9 +32,9 @@ from apiglot.sources.prose.places import Place, ProseDocument, find_heading_scop
 from apiglot.sources.reading.documents import Document
 from apiglot.sources.reading.gate import Gate
 from apiglot.text.commonmark import CommonMark, copy_syntax
-from apiglot.text.escaping import unescape_markup
-from apiglot.text.heading_links import HeadingLinks
-from apiglot.text.inserting import Syntax
+from apiglot.text.translated.escaping import unescape_markup
+from apiglot.text.translated.heading_links import HeadingLinks
+from apiglot.text.translated.inserting import Syntax
 
 _SUFFIXES = (".json", ".yaml", ".yml")
 _VERSION_KEY = re.compile(rb"""^["']?(?:openapi|swagger)["']?\s*:|"(?:openapi|swagger)"\s*:\s*["\d]""", re.MULTILINE)

@@ -28,7 +28,7 @@ from apiglot.kubernetes.stages.tables import format_release, load_tables
 from apiglot.model.storage.yaml_writer import format_scalar
 from apiglot.model.types import Json
 from apiglot.text.inline import plain_text
-from apiglot.text.punctuation import join_parts
+from apiglot.text.translated.punctuation import join_parts
 
 Locate = Callable[[str, str], str]
 """Returns the URL of a page's anchor, given the `src_uri` and the anchor; "" if the site does not have it."""

@@ -12,9 +12,9 @@ from apiglot.document.texts import is_translation
 from apiglot.i18n.languages.locale_matching import language_tag
 from apiglot.indexes.original_data import Correction, IssueForm, Original, PageOriginals, Runs, Styled
 from apiglot.text.commonmark.inline import read_inline
-from apiglot.text.emphasis import settle_unspaced_bold
 from apiglot.text.inline import Span, parse_spans, plain_text, rewrite_urls
-from apiglot.text.summary import split_summary
+from apiglot.text.translated.emphasis import settle_unspaced_bold
+from apiglot.text.translated.summary import split_summary
 
 
 @dataclass(frozen=True, kw_only=True)

@@ -10,7 +10,7 @@ from msgspec.structs import replace
 
 from apiglot.indexes.tree_data import TreeBadge, TreeField, TreeLink, TreeSchema, TreeTypes
 from apiglot.record import Record
-from apiglot.text.direction import RIGHT_TO_LEFT_LETTER
+from apiglot.text.translated.direction import RIGHT_TO_LEFT_LETTER
 
 ReleasedRow = tuple[str, str, str, str]
 """A row of fields.json: anchor; name, type and badges as HTML; first sentence; its language if it is not the page's."""

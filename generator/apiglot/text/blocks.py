@@ -9,7 +9,7 @@ from typing import Any, Literal
 from msgspec.structs import replace
 
 from apiglot.record import Record
-from apiglot.text.summary import split_summary
+from apiglot.text.translated.summary import split_summary
 
 TextState = Literal["", "translated", "draft", "fallback"]
 TextOrigin = Literal["project", "shared", "built-in", ""]

@@ -11,7 +11,7 @@ from apiglot.record import Record
 from apiglot.text.blocks import Block, with_contexts
 from apiglot.text.commonmark import CommonMark
 from apiglot.text.contexts import drop_contexts, read_contexts
-from apiglot.text.go_comments import parse_go_comment
+from apiglot.text.go.comments import parse_go_comment
 from apiglot.text.lines import normalize_text, split_internal_lines
 
 _STRUCTURE = re.compile(r"\A(?:[\W_]|\d+[.)])|[<\n\r\v\f\x85\u2028\u2029](?!\Z)")

@@ -35,7 +35,7 @@ from apiglot.text.blocks import (
 )
 from apiglot.text.inline import Span, parse_spans, plain_text
 from apiglot.text.lines import normalize_text
-from apiglot.text.punctuation import ENGLISH_PUNCTUATION, Punctuation
+from apiglot.text.translated.punctuation import ENGLISH_PUNCTUATION, Punctuation
 
 _RUNS = re.compile(r"`+")
 _FENCES = re.compile(r"^ *(`{3,})", re.MULTILINE)

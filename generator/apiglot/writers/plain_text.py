@@ -7,7 +7,7 @@ from typing import NamedTuple
 
 from apiglot.text.blocks import Block, CodeBlock, Divider, EnumTable, Fold, Paragraph, Quote, Table, unwrap
 from apiglot.text.inline import Span, iter_leaf_spans, plain_text
-from apiglot.text.punctuation import ENGLISH_PUNCTUATION, Punctuation
+from apiglot.text.translated.punctuation import ENGLISH_PUNCTUATION, Punctuation
 from apiglot.writers import markdown
 
 EMPTY_STRING = '""'

@@ -11,7 +11,7 @@ from collections.abc import Callable, Mapping
 from functools import lru_cache
 
 from apiglot.i18n.translations import Translations
-from apiglot.text.direction import mark_direction
+from apiglot.text.translated.direction import mark_direction
 from apiglot.writers import markdown
 
 _PLACEHOLDER = re.compile(r"%\((\w+)\)[sd]")

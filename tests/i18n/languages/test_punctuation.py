@@ -3,8 +3,8 @@
 import pytest
 from apiglot.i18n.languages.punctuation import find_punctuation
 from apiglot.text.inline import split_sentence, split_sentence_for_msgid, split_sentences
-from apiglot.text.punctuation import join_parts
-from apiglot.text.summary import split_summary
+from apiglot.text.translated.punctuation import join_parts
+from apiglot.text.translated.summary import split_summary
 
 from tests.i18n.projects import make_project, run
 

@@ -36,8 +36,8 @@ from apiglot.changes.reports.translation_counts import COLUMNS, count_translatio
 from apiglot.changes.reports.verdict import format_verdict
 from apiglot.changes.reports.words import compare_words
 from apiglot.output import format_count, reveal_hidden_characters
-from apiglot.text.direction import RIGHT_TO_LEFT_LETTER, is_right_to_left
-from apiglot.text.isolation import isolate_code, isolate_values
+from apiglot.text.translated.direction import RIGHT_TO_LEFT_LETTER, is_right_to_left
+from apiglot.text.translated.isolation import isolate_code, isolate_values
 
 
 def render_html(report: Report, where: Locator = locate_nothing) -> str:

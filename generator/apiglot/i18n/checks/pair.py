@@ -20,7 +20,7 @@ from apiglot.model.api import Api
 from apiglot.record import Record
 from apiglot.text.inline import MASK, iter_nested_spans
 from apiglot.text.literals import LiteralText, find_literals, mask_literals
-from apiglot.text.translation import read_english, read_translation
+from apiglot.text.translated.reading import read_english, read_translation
 
 _SPAN_HINT = re.compile(r"[`<\]]|://")
 _LOCAL_DIGIT = re.compile(r"(?![0-9])\d|[\u066b\u066c\uff05]|(?<=\d)\uff0e(?=\d)|(?<=[\uff10-\uff19])\uff0c(?=\d)")

@@ -7,8 +7,8 @@ from collections.abc import Iterator
 
 from apiglot.i18n.checks.finding import Context, Hit, hit
 from apiglot.i18n.checks.pair import Pair
-from apiglot.text.emphasis import has_ambiguous_marks
 from apiglot.text.inline import show_prose
+from apiglot.text.translated.emphasis import has_ambiguous_marks
 
 _HINT = re.compile(r"[*_`\]<]")
 _MARKS = (

@@ -28,7 +28,7 @@ from apiglot.text.blocks import iter_translatable
 from apiglot.text.contexts import add_contexts, read_contexts
 from apiglot.text.description import parse_description
 from apiglot.text.inline import rewrite_urls
-from apiglot.text.link_titles import LinkTitle, iter_link_titles
+from apiglot.text.translated.link_titles import LinkTitle, iter_link_titles
 
 OPTIONAL = "Optional: it only repeats a name."
 """The hint of a message that `is_optional`. A POT file records that fact in no other way."""

@@ -8,7 +8,7 @@ from msgspec.structs import replace
 
 from apiglot.config import language_of
 from apiglot.i18n.languages.locale_matching import find_script, uses_latin_script
-from apiglot.text.punctuation import ENGLISH_PUNCTUATION, Punctuation
+from apiglot.text.translated.punctuation import ENGLISH_PUNCTUATION, Punctuation
 
 _FULL_WIDTH = Punctuation(colon="：", semicolon="；", stop="。", opening="（", closing="）")  # noqa: RUF001
 _BY_SCRIPT = {

@@ -15,7 +15,7 @@ from apiglot.i18n.po.formats import read_format
 from apiglot.model.api import Api
 from apiglot.text.blocks import iter_texts
 from apiglot.text.description import parse_description
-from apiglot.text.parser import split_quote
+from apiglot.text.go.parser import split_quote
 
 _JOINED_SINCE = 3
 """The first format that has one message for a paragraph of a quote."""

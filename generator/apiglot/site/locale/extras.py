@@ -31,7 +31,7 @@ from apiglot.site.locale.navigation import iter_pages
 from apiglot.site.locale.printable import Article, PrintView, build_print_views, find_group, find_tag
 from apiglot.site.locale.private_api import create_theme_context
 from apiglot.site.records import SCHEMAS
-from apiglot.text.isolation import isolate_values
+from apiglot.text.translated.isolation import isolate_values
 from apiglot.writers import markdown
 from apiglot.writers.pages.plain_markdown import to_plain_markdown
 from apiglot.writers.pages.snippets import Snippet

@@ -58,7 +58,7 @@ from apiglot.site.locale.reuse import PageReuse
 from apiglot.site.locale.search import SiteSearch
 from apiglot.site.locale.settings import add_page_requirements, configure_theme
 from apiglot.site.old_packages import adapt_snippet_ranges
-from apiglot.text.isolation import isolate_values
+from apiglot.text.translated.isolation import isolate_values
 from apiglot.writers.bytecode import get_bytecode_cache
 from apiglot.writers.pages.mkdocs import is_partial
 from apiglot.writers.templates import create_environment

@@ -18,7 +18,7 @@ from apiglot.site.coverage import find_hidden_locales
 from apiglot.site.languages import DEFAULT_TITLE
 from apiglot.site.old_packages import require_safe_theme
 from apiglot.site.themes import require_supported_theme
-from apiglot.text.direction import is_right_to_left
+from apiglot.text.translated.direction import is_right_to_left
 
 _EXTENSIONS: dict[str, dict[str, Any]] = {
     "admonition": {},

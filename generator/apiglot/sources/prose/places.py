@@ -13,7 +13,7 @@ from typing import Any, NamedTuple
 from urllib.parse import unquote
 
 from apiglot.sources.prose.files import FileSet, Located, Pointer, SourceFile, is_openapi
-from apiglot.text.inserting import Syntax
+from apiglot.text.translated.inserting import Syntax
 
 METHODS = ("get", "put", "post", "delete", "options", "head", "patch", "trace", "query")
 REF = "$ref"

@@ -15,7 +15,6 @@ from urllib.parse import quote
 import pyromark
 
 from apiglot.text.commonmark.tags import BLOCK_ELEMENTS, Tag, list_closed_elements, parse_tag, read_code
-from apiglot.text.emphasis import protect_quoted_marks
 from apiglot.text.html_tags import strip_harmless_tags
 from apiglot.text.inline import IMAGE_URL, PAGE_SCHEME, iter_nested_spans, page_target
 from apiglot.text.lines import normalize_text
@@ -30,6 +29,7 @@ from apiglot.text.stand_ins import (
     make_opening,
     restore_signs,
 )
+from apiglot.text.translated.emphasis import protect_quoted_marks
 from apiglot.text.urls import BARE_URL, ENCLOSED_URL, strip_url_punctuation
 
 QUOTE = re.compile(r"\A(?:> ?)++(?![\d=]|\Z)")

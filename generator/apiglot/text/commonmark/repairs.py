@@ -9,7 +9,6 @@ import re
 from collections.abc import Container, Iterable, Iterator, Sequence
 from typing import NamedTuple
 
-from apiglot.text.code import is_prose
 from apiglot.text.commonmark.events import iter_events
 from apiglot.text.commonmark.slips import (
     Edit,
@@ -18,6 +17,7 @@ from apiglot.text.commonmark.slips import (
     protect_labels,
     protect_surplus_bars,
 )
+from apiglot.text.go.code import is_prose
 from apiglot.text.lines import MARKER, mark_fenced_lines, normalize_text
 from apiglot.text.stand_ins import make_literal
 

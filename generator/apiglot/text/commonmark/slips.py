@@ -10,8 +10,8 @@ from collections import Counter
 from collections.abc import Iterator
 from itertools import accumulate
 
-from apiglot.text.code import find_fenced_code
 from apiglot.text.commonmark.events import iter_events
+from apiglot.text.go.code import find_fenced_code
 from apiglot.text.inline import mask_code_and_urls
 from apiglot.text.lines import FENCE
 from apiglot.text.stand_ins import make_literal

@@ -12,7 +12,6 @@ from typing import Any
 from msgspec.structs import replace
 
 from apiglot.text.blocks import Block, CodeBlock, Divider, ListBlock, Paragraph, iter_translatable
-from apiglot.text.code import join_code_lines
 from apiglot.text.commonmark.boxes import Box, Kind, Position, Positions, convert_box
 from apiglot.text.commonmark.events import iter_events
 from apiglot.text.commonmark.repairs import Repaired, looks_like_prose, repair, restore_protected
@@ -25,10 +24,11 @@ from apiglot.text.commonmark.tags import (
     parse_tag,
     read_code,
 )
-from apiglot.text.go_comments import parse_lines
+from apiglot.text.go.code import join_code_lines
+from apiglot.text.go.comments import parse_lines
+from apiglot.text.go.parser import join_lines
 from apiglot.text.lines import MARKER, mark_fenced_lines, split_joined_lists
-from apiglot.text.parser import join_lines
-from apiglot.text.positions import search_positions
+from apiglot.text.translated.positions import search_positions
 
 _MAX_DEPTH = 12
 """Deeper containers are flattened."""

@@ -16,7 +16,7 @@ from itertools import takewhile
 
 from apiglot.document.relative_paths import relate_path
 from apiglot.document.structure.sitemap import folder_uri
-from apiglot.text.punctuation import ENGLISH_PUNCTUATION, Punctuation
+from apiglot.text.translated.punctuation import ENGLISH_PUNCTUATION, Punctuation
 from apiglot.writers.markdown import APART, remove_original_slots, unescape_snippet_line
 from apiglot.writers.pages.snippets import Snippet, expand_snippets
 

@@ -71,10 +71,10 @@ from apiglot.text.blocks import (
     split_first_sentence,
     unwrap,
 )
-from apiglot.text.direction import RIGHT_TO_LEFT_LETTER, is_right_to_left, mark_direction
 from apiglot.text.inline import plain_text
-from apiglot.text.punctuation import join_parts
 from apiglot.text.stand_ins import make_literal
+from apiglot.text.translated.direction import RIGHT_TO_LEFT_LETTER, is_right_to_left, mark_direction
+from apiglot.text.translated.punctuation import join_parts
 from apiglot.writers import markdown
 from apiglot.writers.pages.marks import TemplateMarks
 from apiglot.writers.pages.released_layouts import ReleasedLayouts

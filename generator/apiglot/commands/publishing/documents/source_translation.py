@@ -23,11 +23,11 @@ from apiglot.sources.prose.places import (
 )
 from apiglot.sources.prose.rewriting import apply_edits
 from apiglot.text.commonmark import CommonMark, copy_syntax
-from apiglot.text.escaping import escape_markup
-from apiglot.text.heading_links import HeadingLinks, list_headings
-from apiglot.text.inserting import Syntax, insert_translations
 from apiglot.text.lines import normalize_text
-from apiglot.text.rendered_markup import SourceMarkup
+from apiglot.text.translated.escaping import escape_markup
+from apiglot.text.translated.heading_links import HeadingLinks, list_headings
+from apiglot.text.translated.inserting import Syntax, insert_translations
+from apiglot.text.translated.rendered_markup import SourceMarkup
 from apiglot.workspace.source_prose import Prose, SourceProse
 from apiglot.workspace.state import ProjectState
 

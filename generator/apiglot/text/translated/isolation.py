@@ -11,7 +11,7 @@ from collections.abc import Callable, Iterable, Iterator
 from html import unescape
 from typing import NamedTuple
 
-from apiglot.text.direction import find_values, is_right_to_left
+from apiglot.text.translated.direction import find_values, is_right_to_left
 
 _TOKEN = re.compile(
     r"(?P<raw><!--.*?-->|<![^>]*>|<(?P<raw_name>script|style|textarea|title)\b.*?</(?P=raw_name)>)"

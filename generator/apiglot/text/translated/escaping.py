@@ -12,7 +12,7 @@ from typing import Any
 
 import pyromark
 
-from apiglot.text.rendered_markup import OPTIONS, SourceMarkup
+from apiglot.text.translated.rendered_markup import OPTIONS, SourceMarkup
 
 _CODE = r"(?P<fence>`++)(?P<code>.+?)(?<!`)(?P=fence)(?!`)"
 _ESCAPE = r"(?P<escape>\\[!-/:-@\[-`{-~])"

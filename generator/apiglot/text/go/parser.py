@@ -6,7 +6,7 @@ import re
 from collections.abc import Sequence
 
 from apiglot.text.blocks import Block, CodeBlock, EnumTable, EnumValue, Item, ListBlock, Paragraph, Table
-from apiglot.text.code import (
+from apiglot.text.go.code import (
     Code,
     dedent_lines,
     find_diagram,

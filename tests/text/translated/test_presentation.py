@@ -2,9 +2,9 @@
 
 import pytest
 from apiglot.text.inline import parse_spans, plain_text
-from apiglot.text.link_titles import LinkTitle, iter_link_titles, present_links
-from apiglot.text.summary import split_summary
-from apiglot.text.translation import read_translation
+from apiglot.text.translated.link_titles import LinkTitle, iter_link_titles, present_links
+from apiglot.text.translated.reading import read_translation
+from apiglot.text.translated.summary import split_summary
 from apiglot.writers.plain_text import as_typed
 
 URL = "https://example.com/docs/boiling-and-cooling#target-temperature"

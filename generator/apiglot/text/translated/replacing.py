@@ -13,7 +13,7 @@ from apiglot.text.commonmark import CommonMark
 from apiglot.text.description import parse_description
 from apiglot.text.inline import mask_code_and_urls, split_sentences
 from apiglot.text.lines import convert_markup, normalize_text
-from apiglot.text.positions import search_positions
+from apiglot.text.translated.positions import search_positions
 
 _PREFIX = re.compile(r"#{1,6} +|(?:> ?)+")
 _MARKUP_LINE = re.compile(r"\s*(?::{3,}.*|</?[A-Za-z][^<>]*>|\{[%{].*[%}]\})\s*")

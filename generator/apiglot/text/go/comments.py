@@ -5,8 +5,8 @@ from __future__ import annotations
 import re
 
 from apiglot.text.blocks import Block, EnumTable, Paragraph
+from apiglot.text.go.parser import Parser, join_lines
 from apiglot.text.lines import Markup, convert_markup, split_joined_lists
-from apiglot.text.parser import Parser, join_lines
 
 _COMPLEX = ("\n", "- ", "* ", "• ", "1. ", "1) ", "0. ", "0) ", "```", "~~~")
 """A description without any of these is a single paragraph."""

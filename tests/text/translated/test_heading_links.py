@@ -1,7 +1,7 @@
 """Links follow their headings into another language, in the style of their renderer."""
 
 import pytest
-from apiglot.text.heading_links import HeadingLinks
+from apiglot.text.translated.heading_links import HeadingLinks
 
 HEADINGS = [("# Rate limits", "# Ліміти запитів"), ("## Bursts", "## Größe (Spitzen)"), ("# OAuth", "# OAuth")]
 

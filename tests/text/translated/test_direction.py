@@ -4,8 +4,8 @@ from html import escape
 from random import Random
 
 import pytest
-from apiglot.text.direction import mark_direction
-from apiglot.text.isolation import isolate_code, isolate_values
+from apiglot.text.translated.direction import mark_direction
+from apiglot.text.translated.isolation import isolate_code, isolate_values
 from lxml.etree import fromstring
 
 VALUES = (

@@ -6,9 +6,9 @@ import re
 from functools import lru_cache, partial
 from typing import Literal, NamedTuple
 
-from apiglot.text.escaping import escape_markup, has_certain_code
-from apiglot.text.rendered_markup import SourceMarkup
-from apiglot.text.replacing import list_spellings, replace_texts
+from apiglot.text.translated.escaping import escape_markup, has_certain_code
+from apiglot.text.translated.rendered_markup import SourceMarkup
+from apiglot.text.translated.replacing import list_spellings, replace_texts
 
 Syntax = Literal["plain", "commonmark", "either"]
 """How renderers read a value. With `either`, some would show an escape, and others would obey markup."""

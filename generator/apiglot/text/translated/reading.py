@@ -6,9 +6,9 @@ import re
 from functools import lru_cache
 
 from apiglot.text.commonmark.inline import LinkResolver, keep_target, list_images, read_inline
-from apiglot.text.emphasis import settle_marks, settle_unspaced_bold
 from apiglot.text.inline import ESCAPED, list_urls, mask_code_and_urls, resolves_escapes, show_prose
 from apiglot.text.stand_ins import make_literal
+from apiglot.text.translated.emphasis import settle_marks, settle_unspaced_bold
 from apiglot.text.urls import end_known_urls
 
 _HINT = re.compile(r"[*_\\]|://|^[#>]")

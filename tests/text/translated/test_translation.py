@@ -2,8 +2,8 @@
 
 import pytest
 from apiglot.text.inline import iter_nested_spans, list_urls, plain_text
-from apiglot.text.summary import split_summary
-from apiglot.text.translation import read_translation
+from apiglot.text.translated.reading import read_translation
+from apiglot.text.translated.summary import split_summary
 
 BOTH_SYNTAXES = pytest.mark.parametrize("is_markdown", [False, True])
 WILDCARD = 'The value "*" admits everyone. Note that "*" does _not_ admit dogs.'

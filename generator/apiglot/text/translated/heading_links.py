@@ -13,9 +13,9 @@ from urllib.parse import quote, unquote
 
 from apiglot.text.blocks import iter_texts
 from apiglot.text.description import parse_description
-from apiglot.text.heading_slugs import create_markdown_slug, create_redoc_slug
 from apiglot.text.inline import plain_text
 from apiglot.text.literals import find_page_code
+from apiglot.text.translated.heading_slugs import create_markdown_slug, create_redoc_slug
 
 _HEADING = re.compile(r"(#{1,6}) +(\S.*?)(?: +#+)?")
 _LINK = re.compile(r"""(?<=\]\()#(?:[^\s()]|\([^\s()]*\))+|(?<=href=["'])#[^\s"']+|(?<=\]: )#\S+""")

@@ -8,8 +8,8 @@ import lxml.html
 import pytest
 from apiglot.text.blocks import iter_texts
 from apiglot.text.description import parse_description
-from apiglot.text.escaping import unescape_markup
-from apiglot.text.inserting import insert_translations
+from apiglot.text.translated.escaping import unescape_markup
+from apiglot.text.translated.inserting import insert_translations
 from markdown_it import MarkdownIt
 
 from tests.security.payloads import HONEST, TEXTS

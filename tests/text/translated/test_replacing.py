@@ -5,7 +5,7 @@ from __future__ import annotations
 import pytest
 from apiglot.text.blocks import iter_texts
 from apiglot.text.description import parse_description
-from apiglot.text.replacing import replace_texts
+from apiglot.text.translated.replacing import replace_texts
 
 
 def list_texts(description: str) -> list[str]:

@@ -1,0 +1,1 @@
+"""Translated text: how it is read, and how it is put into a description."""
