@@ -150,7 +150,7 @@ class Project(ProjectState):
         """
         from apiglot.commands.checking.source_status import record_current_sources
         from apiglot.commands.intake import Intake
-        from apiglot.commands.publishing.cache.imported_model import store_imported_model
+        from apiglot.commands.publishing.cache.models import store_imported_model
         from apiglot.commands.translating.backlog import collect_backlogs
 
         self._writing_thread = threading.get_ident()
@@ -194,7 +194,7 @@ class Project(ProjectState):
         Raises:
             ModelError: A model file is invalid.
         """
-        from apiglot.commands.publishing.cache.imported_model import load_imported_model
+        from apiglot.commands.publishing.cache.models import load_imported_model
 
         return load_imported_model(self.root, self.model_files) or super().imported
 
@@ -273,7 +273,7 @@ class Project(ProjectState):
         from apiglot.commands.checking.source_status import record_current_sources
         from apiglot.commands.importing.edit_guard import EditPolicy
         from apiglot.commands.importing.planning import ImportRequest, plan_import
-        from apiglot.commands.publishing.cache.imported_model import store_imported_model
+        from apiglot.commands.publishing.cache.models import store_imported_model
         from apiglot.sources import parse_selector
 
         edits = edits or "stop"

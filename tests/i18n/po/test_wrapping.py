@@ -1,7 +1,7 @@
 """New strings follow the wrapping of their file, and wrapping never changes a string."""
 
 from apiglot.i18n.po.files import Entry, format_entry, read_po
-from apiglot.i18n.po.wrapping import Wrapping
+from apiglot.i18n.po.updating import Wrapping
 from hypothesis import given, settings
 from hypothesis import strategies as st
 

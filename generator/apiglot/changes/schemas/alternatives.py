@@ -1,13 +1,14 @@
-"""Align the numbers of inline alternatives.
+"""Pair the inline alternatives of two models, whose names can change although the API does not.
 
-The importer names an untitled `oneOf` or `anyOf` branch by position, as in `Payment.option2`. Without alignment,
-inserting or moving a branch would compare unrelated schemas with each other.
+The importer names a `oneOf` or `anyOf` branch after its title, or by position, as in `Payment.option2`. Without
+pairing, a new title would count as a change, and inserting or moving a branch would compare unrelated schemas.
 """
 
 from __future__ import annotations
 
 import re
 from collections import defaultdict
+from collections.abc import Iterator
 from itertools import chain, count
 from typing import Any
 
@@ -15,9 +16,8 @@ from msgspec import Struct
 from msgspec.structs import asdict
 
 from apiglot.changes.rest.media_types import find_inline_renames
-from apiglot.changes.schemas.retitled import find_retitled
 from apiglot.model.api import Api, Definition
-from apiglot.model.types import Array, Map, OneOf, Ref
+from apiglot.model.types import Array, Map, OneOf, Ref, Type
 
 _NUMBERED = re.compile(r"(.+)\.option\d+")
 
@@ -79,3 +79,53 @@ def _rename(value: Any, renames: dict[str, str]) -> Any:
             attributes = {key: _rename(each, renames) for key, each in asdict(value).items()}
             return type(value)(**attributes | ({"name": convert(value.name)} if isinstance(value, Definition) else {}))
     return value
+
+
+def find_retitled(base: Api, revision: Api) -> dict[str, str]:
+    """Map the old name of each alternative to its new one, if it has the same position and the same fields."""
+    old, new = ({definition.name: definition for definition in api.definitions()} for api in (base, revision))
+    if old.keys() <= new.keys() or new.keys() <= old.keys():
+        return {}
+
+    successors = _index_options(revision)
+    renames = {}
+    for position, name in _index_options(base).items():
+        successor = successors.get(position, "")
+        if name not in old or name in new or successor not in new or successor in old:
+            continue
+        is_inline = bool(old[name].heading and new[successor].heading)
+        if is_inline and _outline(old[name]) == _outline(new[successor]):
+            renames[name] = successor
+    return renames
+
+
+def _outline(definition: Definition) -> object:
+    return definition.enum, [(field.name, field.enum) for field in definition.fields]
+
+
+def _index_options(api: Api) -> dict[tuple[str, int], str]:
+    """Return the name of each alternative by its owner and its position."""
+    types: list[Type | None] = [parameter.type for parameter in api.parameters]
+    for definition in api.definitions():
+        types += [definition.type, *(field.type for field in definition.documented_fields)]
+    for operation in api.operations():
+        for payload in (operation.body, *operation.responses):
+            if payload:
+                types += [payload.type, *(media.type for media in payload.content)]
+
+    options = {}
+    for type_ in types:
+        for index, name in _iter_options(type_):
+            options[name.rpartition(".")[0], index] = name
+    return options
+
+
+def _iter_options(type_: Type | None, index: int | None = None) -> Iterator[tuple[int, str]]:
+    match type_:
+        case OneOf(options):
+            for position, option in enumerate(options):
+                yield from _iter_options(option, position)
+        case Array(inner) | Map(inner):
+            yield from _iter_options(inner, index)
+        case Ref(name) if index is not None:
+            yield index, name

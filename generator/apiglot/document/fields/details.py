@@ -1,7 +1,8 @@
-"""Combine the description, schema and badges of a type, field or parameter."""
+"""Combine the description, schema, documented values, examples and badges of a type, field or parameter."""
 
 from __future__ import annotations
 
+import json
 from collections.abc import Iterator
 from functools import lru_cache
 
@@ -17,20 +18,22 @@ from apiglot.document.fields.badges import (
     label_badges,
 )
 from apiglot.document.fields.constraints import (
+    format_value,
     list_constraints,
     list_rules,
     split_values,
 )
-from apiglot.document.fields.examples import described_examples, plain_examples
-from apiglot.document.fields.values import describe_discriminator, tabulate_values
 from apiglot.document.nodes import Badge, Details, Phrase
 from apiglot.kubernetes.badges.deciding import Badge as ResolvedBadge
-from apiglot.model.api import Definition, Facts, Field, Parameter
+from apiglot.model.api import Definition, DocumentedValue, Example, Facts, Field, Parameter
 from apiglot.model.types import Map
+from apiglot.text.blocks import Block, CodeBlock, EnumTable, EnumValue, Paragraph
 from apiglot.text.description import parse_description
-
+from apiglot.text.lines import normalize_text
 
 # CRDs repeat the same fields in each version and in each embedded type.
+
+
 @lru_cache(maxsize=16_384)
 def build_details(of: Field | Definition | Parameter, resolved: tuple[ResolvedBadge, ...]) -> Details:
     """Return the details of a model element, given the badges that hold for it."""
@@ -83,3 +86,63 @@ def _items(of: Facts) -> Iterator[Facts]:
     while of.items is not None:
         of = of.items
         yield of
+
+
+def tabulate_values(of: Facts) -> EnumTable | None:
+    """Return every valid value with its meaning, or None if no value has one."""
+    if not of.values:
+        return None
+    documented = {each.value: each for each in of.values}
+    rows = (
+        _build_row(documented.get(value) or DocumentedValue(value=value))
+        for value in dict.fromkeys((*of.enum, *documented))
+    )
+    return EnumTable(values=tuple(rows), open=not of.enum)
+
+
+def _build_row(of: DocumentedValue) -> EnumValue:
+    blocks = (*parse_description(of.title).blocks, *parse_description(of.description).blocks)
+    if blocks and isinstance(blocks[0], Paragraph):
+        return EnumValue(
+            value=format_value(of.value), text=blocks[0].text, context=blocks[0].context, blocks=blocks[1:]
+        )
+    return EnumValue(value=format_value(of.value), blocks=blocks)
+
+
+def describe_discriminator(of: Facts) -> Iterator[Phrase]:
+    """Yield the field that selects the type, then the type that each value selects."""
+    if of.discriminator:
+        yield phrases.DISCRIMINATOR.filled(field=of.discriminator.field)
+        for value, name in of.discriminator.mapping:
+            yield phrases.DISCRIMINATOR_VALUE.filled(value=value, type=name.rpartition(".")[2])
+
+
+def example_blocks(example: Example) -> Iterator[Block]:
+    """Yield the description of an example, then its value or URL as code."""
+    yield from parse_description(example.description).blocks
+    if example.value is not UNSET:
+        value = example.value.value
+        if isinstance(value, str) and value.strip():
+            yield CodeBlock(text=normalize_text(value).strip("\n"))
+        else:
+            yield CodeBlock(text=normalize_text(json.dumps(value, indent=2, ensure_ascii=False)), language="json")
+    if example.serialized:
+        yield CodeBlock(text=normalize_text(example.serialized).strip("\n"))
+    if example.url:
+        yield CodeBlock(text=example.url)
+
+
+def described_examples(of: Facts) -> tuple[Block, ...]:
+    """Return the examples that need more than a line. They follow the description."""
+    return tuple(block for each in of.examples if _needs_blocks(each) for block in example_blocks(each))
+
+
+def plain_examples(of: Facts) -> tuple[Phrase, ...]:
+    """Return the other examples as one constraint."""
+    plain = (each.value for each in of.examples if not _needs_blocks(each))
+    values = tuple(format_value(value) for value in plain if value is not UNSET)
+    return (phrases.EXAMPLE.filled(value=values),) if values else ()
+
+
+def _needs_blocks(example: Example) -> bool:
+    return bool(example.description or example.serialized or example.url)

@@ -10,7 +10,7 @@ from msgspec.structs import replace
 
 from apiglot.document import phrases
 from apiglot.document.anchors import claim_anchor
-from apiglot.document.fields.examples import example_blocks
+from apiglot.document.fields.details import example_blocks
 from apiglot.document.nodes import Details, Entry, Link, Sample, TypeText
 from apiglot.document.rest.bodies.choices import BodySample, Choices
 from apiglot.document.rest.bodies.labels import list_labels

@@ -11,8 +11,7 @@ from pathlib import Path as FilePath
 from apiglot.config import ENGLISH
 from apiglot.errors import CatalogError
 from apiglot.files.plan import is_leftover
-from apiglot.i18n.catalogs.copies import find_copies
-from apiglot.i18n.catalogs.own_catalogs import CatalogFile, FindKeys, select_own_files
+from apiglot.i18n.catalogs.own_catalogs import CatalogFile, FindKeys, find_copies, select_own_files
 from apiglot.i18n.extraction.messages import FLAG, Message
 from apiglot.i18n.extraction.texts import ARCHIVE
 from apiglot.i18n.glossary.terms import Glossary, parse_glossary

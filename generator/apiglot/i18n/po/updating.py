@@ -1,7 +1,12 @@
-"""Update a PO file with the smallest change, so that Git can merge it with the edits of other tools."""
+"""Update a PO file with the smallest change, so that Git can merge it with the edits of other tools.
+
+The file keeps the line wrapping that gettext, Poedit or Weblate gave it.
+"""
 
 from __future__ import annotations
 
+import re
+import unicodedata
 from collections.abc import Callable, Container
 
 from msgspec.structs import replace
@@ -9,12 +14,16 @@ from msgspec.structs import replace
 from apiglot.errors import CatalogError
 from apiglot.i18n.catalogs.folder import PLACEHOLDER_FLAG
 from apiglot.i18n.po.entries import AWAITS_REVIEW, Catalog, Entry, MessageKey
-from apiglot.i18n.po.files import format_entry, format_po, format_string, header_entry, read_po
+from apiglot.i18n.po.files import format_entry, format_po, format_string, header_entry, quote, read_po
 from apiglot.i18n.po.formats import read_format
 from apiglot.i18n.po.headers import header_problems
 from apiglot.i18n.po.stored_entries import interpret_entry, prepare_entries
 from apiglot.i18n.po.syntax import parse_entries
-from apiglot.i18n.po.wrapping import Wrapping
+
+_WIDTH = 79
+"""The default of the gettext tools and of Poedit."""
+_STRING = re.compile(r'^(msgctxt|msgid|msgid_plural|msgstr(?:\[\d+\])?) (".*"(?:\n".*")*)$', re.MULTILINE)
+_PIECE = re.compile(r"[^ \n]*(?:\n| +\n?)|[^ \n]+")
 
 
 def update_po(
@@ -104,3 +113,53 @@ def _split_entries(text: str) -> dict[tuple[object, ...], str]:
         if paragraph.rstrip().endswith('"'):
             texts[_content(entry)] = paragraph.strip("\n") + "\n"
     return texts
+
+
+class Wrapping:
+    """How one file wraps its strings."""
+
+    def __init__(self, text: str) -> None:
+        """Learn from the text of a PO file."""
+        self._lines: dict[tuple[str, str], list[str]] = {}
+        wrapped = unwrapped = 0
+        for match in _STRING.finditer(text):
+            value, lines = _parse_string(match[2]), match[0].split("\n")
+            if not value:
+                continue
+            if lines != format_string(match[1], value):
+                self._lines[match[1], value] = lines
+                wrapped += len(lines) > 1
+            elif lines != _wrap(match[1], value):
+                self._lines[match[1], value] = lines
+                unwrapped += 1
+        self._is_wrapped = wrapped > unwrapped
+
+    def format_string(self, keyword: str, text: str) -> list[str]:
+        """Return the lines that a string has in the file. A new string is wrapped if most of the others are."""
+        if lines := self._lines.get((keyword, text)):
+            return lines
+        return _wrap(keyword, text) if self._is_wrapped else format_string(keyword, text)
+
+
+def _parse_string(quoted: str) -> str:
+    try:
+        return parse_entries(f'msgid {quoted}\nmsgstr ""\n', "")[0].msgid
+    except CatalogError:
+        return ""
+
+
+def _wrap(keyword: str, text: str) -> list[str]:
+    """Break a string after spaces. gettext also breaks in some other places, such as after a hyphen."""
+    line = f"{keyword} {quote(text)}"
+    if _width(line) <= _WIDTH and "\n" not in text[:-1]:
+        return [line]
+    lines = [""]
+    for piece in _PIECE.findall(text):
+        if lines[-1].endswith("\n") or (lines[-1] and _width(quote(lines[-1] + piece)) > _WIDTH):
+            lines.append("")
+        lines[-1] += piece
+    return [f'{keyword} ""', *map(quote, lines)]
+
+
+def _width(text: str) -> int:
+    return len(text) + (0 if text.isascii() else sum(unicodedata.east_asian_width(each) in "WF" for each in text))

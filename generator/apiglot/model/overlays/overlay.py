@@ -28,8 +28,7 @@ from apiglot.model.api import (
 )
 from apiglot.model.order import sort_for_reading
 from apiglot.model.overlays import adoption
-from apiglot.model.overlays.media_patches import align_media_types
-from apiglot.model.overlays.patches import apply_patch
+from apiglot.model.overlays.patches import align_media_types, apply_patch
 from apiglot.model.paths import Stems
 from apiglot.model.storage.files import DiscoveryFile, ParametersFile, sort_fields
 from apiglot.model.storage.yaml_reader import escape_pointer, parse_yaml

@@ -2,15 +2,20 @@
 
 A patch has the shape of the model file, except that `definitions`, `fields`, `operations` and the list in
 parameters.yaml are mappings by name. Those merge entry by entry. Any other key is replaced whole, and null removes it.
+
+`consumes` and `produces` list the media types of a whole operation. Since model format 3, each REST payload also has
+its own `content`, which pages prefer. A patch can name either, and `align_media_types` updates the other.
 """
 
 from __future__ import annotations
 
-from collections.abc import Mapping
+from collections.abc import Mapping, Sequence
 from typing import Any, TypeVar
 
 import msgspec
+from msgspec.structs import replace
 
+from apiglot.model.api import Body, MediaType, Operation, Response
 from apiglot.model.storage.yaml_reader import escape_pointer
 from apiglot.model.storage.yaml_records import ConversionError, convert_data
 from apiglot.model.suggestions import suggest_name
@@ -29,6 +34,7 @@ IDENTITY = {
 """For each list of named entries, the keys whose values make up the name of an entry."""
 CHILDREN = {"": ("definitions", "operations", "parameters", "sources"), "definitions": ("fields",)}
 """The lists of named entries at the top of a file, and inside an entry of another list."""
+_Payload = TypeVar("_Payload", Body, Response)
 
 
 def to_data(record: Record) -> dict[str, Any]:
@@ -108,3 +114,51 @@ def _name_steps(pointer: str, data: Any) -> str:
         data = data[section][int(steps[index])]
         steps[index] = escape_pointer(entry_name(section, data))
     return "/".join(steps)
+
+
+def align_media_types(operation: Operation, patch: Mapping[str, Any]) -> Operation:
+    """Return a patched operation whose payloads and lists of media types agree, unless its patch sets both."""
+    body, responses = operation.body, operation.responses
+    if body and body.content:
+        if "consumes" in patch and "body" not in patch:
+            operation = replace(operation, body=_set_formats(body, operation.consumes))
+        elif "body" in patch and "consumes" not in patch:
+            operation = replace(operation, consumes=_list_formats([body]))
+    if stated := _list_formats(responses):
+        if "produces" in patch and "responses" not in patch:
+            operation = replace(operation, responses=_spread_formats(responses, operation.produces))
+        elif "responses" in patch and "produces" not in patch and _all_state_formats(responses):
+            operation = replace(operation, produces=stated)
+    return operation
+
+
+def _list_formats(payloads: Sequence[Body | Response]) -> tuple[str, ...]:
+    return tuple(sorted({media.name for payload in payloads for media in payload.content}))
+
+
+def _all_state_formats(responses: Sequence[Response]) -> bool:
+    """A response that has a type but no `content` relies on `produces`."""
+    return all(response.content or not response.type for response in responses)
+
+
+def _spread_formats(responses: Sequence[Response], produces: Sequence[str]) -> tuple[Response, ...]:
+    """Give each response with a body the new formats, and those of its own that are still produced."""
+    previous = _list_formats(responses)
+    changed = []
+    for response in responses:
+        own = _list_formats([response])
+        names = [name for name in produces if name in own or name not in previous]
+        changed.append(_set_formats(response, names or produces) if own else response)
+    return tuple(changed)
+
+
+def _set_formats(payload: _Payload, names: Sequence[str]) -> _Payload:
+    """Return a payload with exactly these formats. A new one takes over the examples of those that are gone."""
+    known = {media.name: media for media in payload.content}
+    content = tuple(known.get(name) or MediaType(name=name) for name in sorted(set(names)))
+    successor = next((name for name in names if name not in known), "")
+    examples = []
+    for example in payload.examples:
+        is_orphaned = example.media_type in known and example.media_type not in names
+        examples.append(replace(example, media_type=successor) if is_orphaned and successor else example)
+    return replace(payload, content=content, examples=tuple(examples))

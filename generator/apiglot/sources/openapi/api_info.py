@@ -2,7 +2,8 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator
+from collections import defaultdict
+from collections.abc import Iterator, Mapping
 from itertools import chain, count
 from typing import Any
 
@@ -19,7 +20,6 @@ from apiglot.model.api import (
     Tag,
     TagGroup,
 )
-from apiglot.sources.openapi.tag_parents import group_by_root
 from apiglot.sources.options import ReadContext
 from apiglot.sources.reading.documents import ParsedDocument
 from apiglot.sources.reading.position import Position
@@ -233,3 +233,24 @@ def _strings(values: Any) -> tuple[str, ...]:
 
 def _list_values(data: Any, *keys: str) -> tuple[str, ...]:
     return tuple(dict.fromkeys(_string(data, key) for key in keys if data.get(key))) if isinstance(data, dict) else ()
+
+
+def group_by_root(parents: Mapping[str, str]) -> dict[str, list[str]]:
+    """Return each outermost tag that has nested ones, with itself and then all of those, depth first.
+
+    Args:
+        parents: The parent of each tag, or "", in the author's order. A tag in or below a cycle is in no group.
+    """
+    children: defaultdict[str, list[str]] = defaultdict(list)
+    for name, parent in parents.items():
+        if parent:
+            children[parent].append(name)
+
+    groups: dict[str, list[str]] = {}
+    for root, parent in parents.items():
+        waiting = [root] if not parent and root in children else []
+        while waiting:
+            name = waiting.pop()
+            groups.setdefault(root, []).append(name)
+            waiting += reversed(children.get(name, ()))
+    return groups

@@ -48,8 +48,7 @@ from apiglot.text.blocks import (
 from apiglot.text.inline import Span, iter_leaf_spans, parse_spans, plain_text
 from apiglot.text.lines import normalize_text
 from apiglot.text.translated.punctuation import join_parts
-from apiglot.writers.exports.context import ExportContext
-from apiglot.writers.exports.titles import shorten_section_titles
+from apiglot.writers.exports.context import ExportContext, shorten_section_titles
 from apiglot.writers.exports.wrapping import WRAPPING, has_long_word, wrap_long_words
 from apiglot.writers.markdown import safe_uri, write_image
 from apiglot.writers.pages.template_context import PageMarkdown

@@ -13,7 +13,7 @@ from msgspec.structs import replace
 from apiglot.document.nodes import DefinitionPage, Link, Outline, Page, ResourcePage, SplitPage
 from apiglot.document.structure.sitemap import ROOT, find_parent
 from apiglot.writers.exports.commonmark import ExportLocation
-from apiglot.writers.exports.titles import shorten_paths
+from apiglot.writers.exports.context import shorten_paths
 
 INDEX_FILE = "_index.md"
 _WEIGHT_STEP = 10

@@ -5,7 +5,7 @@ from pathlib import Path
 
 import pytest
 from apiglot import Project
-from apiglot.commands.publishing.cache.imported_model import load_imported_model, store_imported_model
+from apiglot.commands.publishing.cache.models import load_imported_model, store_imported_model
 from apiglot.model.api import Api
 from apiglot.workspace.state import ProjectState
 

@@ -7,7 +7,7 @@ import pickle
 
 import pytest
 from apiglot import Project
-from apiglot.commands.publishing.cache.parsed_model import dump_parsed_model, restore_parsed_model
+from apiglot.commands.publishing.cache.models import dump_parsed_model, restore_parsed_model
 from apiglot.commands.publishing.generating import render_pages
 from apiglot.workspace.state import ProjectState
 

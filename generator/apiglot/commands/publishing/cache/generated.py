@@ -23,8 +23,8 @@ from apiglot.commands.publishing.building import (
     list_redirects,
     list_untranslated,
 )
+from apiglot.commands.publishing.cache.models import dump_parsed_model, restore_parsed_model
 from apiglot.commands.publishing.cache.page_keys import PageKeys
-from apiglot.commands.publishing.cache.parsed_model import dump_parsed_model, restore_parsed_model
 from apiglot.commands.publishing.coverage import plan_progress_files, render_progress
 from apiglot.commands.publishing.generating import create_writer, plan_docs
 from apiglot.commands.publishing.schema_files import Schemas, render_described_schemas, render_strict_schemas
