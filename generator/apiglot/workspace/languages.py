@@ -46,14 +46,14 @@ from apiglot.kubernetes.validation.metadata import is_custom_resource
 from apiglot.model.api import Api
 from apiglot.model.paths import Stems
 from apiglot.workspace.decoding import decode_utf8
-from apiglot.workspace.source_change import refuse_reordered_locales
+from apiglot.workspace.model_state import ModelState
+from apiglot.workspace.source_change import find_former_source_locale, refuse_reordered_locales
 
 if TYPE_CHECKING:
     from pathlib import Path
 
     from apiglot.i18n.checks.finding import Context
     from apiglot.workspace.source_prose import SourceProse
-    from apiglot.workspace.state import ProjectState
 
 _MODULES = ("generator/apiglot/document/phrases.py", "generator/apiglot/fragments/theme_strings.py")
 _TEMPLATES = (".j2", ".jinja", ".html")
@@ -64,7 +64,7 @@ _ADDED_LABEL = ("", "Valid values:")
 class Languages:
     """The catalogs and messages of a project. Each is read on first use, and once."""
 
-    def __init__(self, project: ProjectState, *, with_source_texts: bool = False) -> None:
+    def __init__(self, project: ModelState, *, with_source_texts: bool = False) -> None:
         """`with_source_texts` adds the messages of a `source` output, even if the settings have no such output."""
         self._project = project
         config = project.config
@@ -95,6 +95,11 @@ class Languages:
             raise ConfigError(f"{locale!r} is {role} and has no catalogs; {advice}")
         advice = f"add it to `locales`, or {choice}" if choice else "add it to `locales`"
         raise ConfigError(f"{locale!r} is not a translated locale; {advice}", where=FILE_NAME)
+
+    def require_same_source_language(self) -> None:
+        """Raise a ConfigError if `locales` was only reordered, and the API is still in its recorded language."""
+        if former := find_former_source_locale(self.catalogs.pots, self.layout):
+            refuse_reordered_locales(self._project.root, self.layout, former, self.source, self.api_messages)
 
     @cached_property
     def source(self) -> SourceLanguage:
@@ -195,7 +200,7 @@ class Languages:
         """
         if locale == PSEUDO_LOCALE:
             return PseudoTranslations(source=self.source)
-        refuse_reordered_locales(self._project.root, self)
+        self.require_same_source_language()
         own = self.catalogs.readable().of(locale)
         ui_strings = tuple(map(add_released_wordings, shipped_catalogs(self.targets).of(locale)))
         shared, built_in = self.shared(locale), self.built_in(locale)

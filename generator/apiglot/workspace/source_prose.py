@@ -9,7 +9,7 @@ from __future__ import annotations
 from collections import Counter
 from collections.abc import Iterable, Iterator, Mapping
 from functools import cached_property
-from typing import TYPE_CHECKING, NamedTuple
+from typing import NamedTuple
 
 from apiglot.i18n.extraction.contexts import find_context
 from apiglot.i18n.extraction.generated_titles import repeats_field_name, repeats_operation_id, repeats_type_name
@@ -27,10 +27,8 @@ from apiglot.text.commonmark import CommonMark
 from apiglot.text.contexts import add_contexts
 from apiglot.text.description import parse_description
 from apiglot.workspace.model_places import ModelPlaces, index_texts
+from apiglot.workspace.model_state import ModelState
 from apiglot.workspace.place_links import PlaceLinks, Position
-
-if TYPE_CHECKING:
-    from apiglot.workspace.state import ProjectState
 
 _PART = "document."
 """The start of the part in the path of a message that only a source has."""
@@ -63,7 +61,7 @@ class SourceProse:
         documents: Each of them, in the order of their files.
     """
 
-    def __init__(self, project: ProjectState, files: Iterable[Document]) -> None:
+    def __init__(self, project: ModelState, files: Iterable[Document]) -> None:
         self._project = project
         file_set = FileSet(files, project.config.limits)
         self.documents = [ProseDocument(root, file_set, project.config.texts.prose_keys) for root in file_set.roots]

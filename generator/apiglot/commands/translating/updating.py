@@ -49,7 +49,6 @@ from apiglot.i18n.review.drafts import Skipped, accept_drafts
 from apiglot.i18n.review.lost_flags import check_lost_flags
 from apiglot.record import Record
 from apiglot.workspace.languages import Languages
-from apiglot.workspace.source_change import refuse_reordered_locales
 from apiglot.workspace.state import ProjectState
 
 Arriving = Mapping[str, Container[MessageKey]]
@@ -258,7 +257,7 @@ def merge_project(
 ) -> Merged:
     """Merge a project's messages into its catalogs, in memory. The options are those of `list_catalog_messages`."""
     languages = project.languages
-    refuse_reordered_locales(project.root, languages)
+    languages.require_same_source_language()
     stored = languages.catalogs.readable()
     catalogs = mark_mixed_entries(project.root, stored)
     messages = list_catalog_messages(languages, catalogs, arriving, unused_labels)

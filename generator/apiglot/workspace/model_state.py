@@ -1,0 +1,205 @@
+"""The inputs of a project that are the same in every language: settings, model and outline."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping
+from functools import cached_property
+from pathlib import Path
+from typing import TYPE_CHECKING
+
+from msgspec.structs import replace
+
+from apiglot.bundled import bundled_path, is_sample_project
+from apiglot.config import ConfigFile, load_config
+from apiglot.errors import ConfigError
+from apiglot.files.plan import read_tree
+from apiglot.i18n.extraction.contexts import Contexts, parse_harvested_contexts
+from apiglot.kubernetes.stages.release import add_recognized_release
+from apiglot.model.api import Api
+from apiglot.model.overlays.adoption import IN_MODEL, Adoption, apply_adoption, parse_adoption
+from apiglot.model.overlays.overlay import HARVESTED_CONTEXTS, Overlay, apply_overlays, follow_renames, load_overlays
+from apiglot.model.storage.files import load_model
+from apiglot.model.views.boilerplate import strip_internal_texts
+from apiglot.model.views.hiding import Visible
+from apiglot.model.views.idioms import resolve_idioms
+from apiglot.model.views.syntax import list_rest_sources, mark_commonmark
+from apiglot.model.views.withholding import Withheld, withhold_internal
+from apiglot.workspace.abridging import abridge_model
+from apiglot.workspace.decoding import decode_yaml_files
+
+if TYPE_CHECKING:
+    from apiglot.document.nodes import Outline
+    from apiglot.document.structure.forwarding import ForwardingPage
+    from apiglot.kubernetes.examples.samples import Sample
+    from apiglot.sources import Document
+
+
+class ModelState:
+    """The settings and the model of a project on disk. Each part is read on first use."""
+
+    reads_sources_directly = False
+    """The model is imported anew whenever the project is opened, so it cannot be behind its sources."""
+
+    def __init__(self, root: Path, config: ConfigFile | None = None) -> None:
+        """Take the project's folder, and its settings if they are not in that folder yet."""
+        self.root = root
+        self.config = config or load_config(root)
+
+    def _forget_model(self) -> None:
+        """Drop everything that was read or computed, so that the next access sees the current files."""
+        for name in tuple(vars(self)):
+            if isinstance(getattr(type(self), name, None), cached_property):
+                delattr(self, name)
+
+    @cached_property
+    def model_files(self) -> Mapping[str, bytes]:
+        """The files of the model folder, by path relative to it; overlays and schemas included."""
+        return read_tree(self.root / self.config.paths.model, suffixes=(".yaml", ".yml", ".json"))
+
+    @cached_property
+    def model_texts(self) -> Mapping[str, str]:
+        """The YAML files among them as text."""
+        return decode_yaml_files(self.model_files, self.config.paths.model)
+
+    def read_source_files(self) -> tuple[Document, ...]:
+        """Read the files that the model was imported from. Only a `Project` can; a side of a diff has none.
+
+        Raises:
+            ConfigError: The files of a source are unknown or missing.
+        """
+        raise ConfigError("its sources are not available", where=str(self.root))
+
+    @cached_property
+    def overlays(self) -> tuple[Overlay, ...]:
+        """The overlays, each pointing at the current name of its page."""
+        return follow_renames(self.imported, load_overlays(self.model_texts, folder=self.config.paths.model))
+
+    @cached_property
+    def imported(self) -> Api:
+        """The model without its overlays.
+
+        Raises:
+            ModelError: A model file is invalid.
+        """
+        return load_model(self.model_texts, folder=self.config.paths.model)
+
+    @cached_property
+    def api(self) -> Api:
+        """The model with its overlays applied.
+
+        Raises:
+            ModelError: A file is invalid, or an overlay entry matches nothing.
+        """
+        return apply_overlays(self.imported, self.overlays)
+
+    @property
+    def adoption_file(self) -> Path:
+        """The file that `apiglot adopt` writes. It need not exist."""
+        return self.root / self.adoption_name
+
+    @property
+    def adoption_name(self) -> str:
+        """The name of that file in messages."""
+        return f"{self.config.paths.model}/{IN_MODEL}"
+
+    def read_adoption_text(self) -> str:
+        """Return the text of that file, or "" if there is none."""
+        return self.model_texts.get(IN_MODEL, "")
+
+    @cached_property
+    def adoption(self) -> Adoption:
+        """What the project took from the pages of another generator.
+
+        Raises:
+            ModelError: The file is invalid.
+        """
+        return parse_adoption(self.read_adoption_text(), self.adoption_name)
+
+    @cached_property
+    def contexts(self) -> Contexts:
+        """The message contexts: those of the settings, and those that `harvest` found.
+
+        Raises:
+            ModelError: The file of the latter is invalid.
+        """
+        text, name = self.model_texts.get(HARVESTED_CONTEXTS, ""), f"{self.config.paths.model}/{HARVESTED_CONTEXTS}"
+        return Contexts(self.config.splits, parse_harvested_contexts(text, name))
+
+    @cached_property
+    def whole(self) -> Api:
+        """The model for validation and schemas: `visible` before anything is hidden, linked or merged."""
+        config = self.config
+        if config.layout == "full" and config.operations and not (config.hide or config.links):
+            return self.visible.api
+        return resolve_idioms(self.complete(self.api))
+
+    @cached_property
+    def visible(self) -> Visible:
+        """The part of the model that pages show."""
+        return self.visible_of(self.api)
+
+    def readable(self, api: Api) -> Api:
+        """Apply the `texts.drop_internal` setting to a model."""
+        return strip_internal_texts(api) if self.config.texts.drop_internal else api
+
+    def complete(self, api: Api) -> Api:
+        """Apply the adopted pages and the `texts` and `show_internal` settings to a model."""
+        # Models of earlier releases do not name their Kubernetes release, and hidden fields would disguise it.
+        api = self.readable(apply_adoption(add_recognized_release(api), self.adoption))
+        return api if self.config.show_internal else withhold_internal(api).api
+
+    @cached_property
+    def internal(self) -> Withheld:
+        """The parts of the model that no output has, because they are marked `x-internal`."""
+        return Withheld(api=self.api) if self.config.show_internal else withhold_internal(self.api)
+
+    def visible_of(self, api: Api) -> Visible:
+        """Return the part of a model that pages would show with this project's settings."""
+        visible = abridge_model(self.complete(api), self.config, self.edited_types)
+        return replace(visible, api=mark_commonmark(visible.api, list_rest_sources(api)))
+
+    @cached_property
+    def edited_types(self) -> frozenset[str]:
+        """The full names of the types that overlays change."""
+        if not self.overlays:
+            return frozenset()
+        imported = {definition.name: definition for definition in self.imported.definitions()}
+        return frozenset(each.name for each in self.api.definitions() if each != imported.get(each.name))
+
+    @cached_property
+    def samples(self) -> tuple[Sample, ...]:
+        """The manifests of the `examples` setting."""
+        from apiglot.workspace.samples import read_samples  # noqa: PLC0415 - as in `outline`
+
+        return read_samples(self.root, self.config.examples, self.config.source_root).samples
+
+    @cached_property
+    def outline(self) -> Outline:
+        """The outline of the whole reference."""
+        # Loading these takes a tenth of the time of a large import, which does not need them.
+        from apiglot.document.structure.outline import build_outline  # noqa: PLC0415
+        from apiglot.kubernetes.examples.samples import add_samples  # noqa: PLC0415
+
+        shown = self.visible
+        api = add_samples(shown.api, self.samples)
+        return build_outline(api, self.config, whole=self.whole, subsets=shown.subsets, contexts=self.contexts)
+
+    @cached_property
+    def forwarding_pages(self) -> tuple[ForwardingPage, ...]:
+        """The pages that take the place of adopted ones."""
+        from apiglot.document.structure.forwarding import build_forwarding_pages  # noqa: PLC0415
+
+        return build_forwarding_pages(self.adoption, self.visible, self.outline, self.config)
+
+    @property
+    def is_sample(self) -> bool:
+        """Whether this is Apiglot's own sample project, the source of the built-in templates and catalogs."""
+        return is_sample_project(self.root)
+
+    ships = is_sample
+    """The name in 0.1.0."""
+
+    @property
+    def template_folders(self) -> tuple[Path, ...]:
+        """The template search path: the project's folder, then the built-in one."""
+        return (self.root / self.config.paths.templates, bundled_path("templates"))
