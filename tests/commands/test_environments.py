@@ -15,7 +15,7 @@ from types import SimpleNamespace
 
 import pytest
 from apiglot.commands.starting.scaffold import NewProject, project_files
-from apiglot.files import plan as file_plan
+from apiglot.files import plan
 from apiglot.files.locking import lock_project
 
 from tests.commands.conftest import Apiglot, copied, git
@@ -77,10 +77,10 @@ def test_a_source_that_the_locale_cannot_spell_names_the_cause(project):
 
 
 def test_a_path_on_another_windows_drive_is_shown_whole(monkeypatch):
-    monkeypatch.setattr(file_plan, "os", SimpleNamespace(path=ntpath))
+    monkeypatch.setattr(plan, "os", SimpleNamespace(path=ntpath))
 
-    assert file_plan.relative_path("D:/crds", "C:/project").endswith("D:/crds")
-    assert "crds" == file_plan.relative_path("C:/project/crds", "C:/project")
+    assert plan.relative_path("D:/crds", "C:/project").endswith("D:/crds")
+    assert "crds" == plan.relative_path("C:/project/crds", "C:/project")
 
 
 def test_a_checkout_with_windows_line_ends_is_what_was_committed(repository: Path, tmp_path: Path, apiglot: Apiglot):

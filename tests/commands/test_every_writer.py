@@ -277,9 +277,9 @@ def test_only_the_modules_that_parse_a_file_claim_to_have_taken_it_in(root):
     package = root / "generator/apiglot"
     claiming = {module.name for module in package.rglob("*.py") if "taken_in=" in module.read_text(encoding="utf-8")}
 
-    assert claiming - {"files/plan.py", "outputs.py"} == {
+    assert claiming - {"plan.py", "outputs.py"} == {
         *("updating.py", "draft_store.py", "archiving.py"),  # Apiglot's catalogs
         *("model_writing.py", "in_memory.py", "adopting.py", "harvesting.py"),  # YAML that keeps its comments
         "separating.py",  # the same
-        *("generating.py", "hand_edited.py", "document_edits.py"),  # harvested pages, whose other text is archived
+        *("generating.py", "hand_edited.py", "edits.py"),  # harvested pages, whose other text is archived
     }

@@ -16,7 +16,7 @@ _EXPRESSION = re.compile(r'(?<=new RegExp\()"([A-Z_]+)"')
 
 
 def read_direction_script() -> str:
-    """Return the script with the expressions of text/translated/direction.py, so that the build and the browser agree."""
+    """Return the script with the expressions of text/translated/direction.py, so that build and browser agree."""
     script = bundled_path("templates", "theme", DIRECTION_SCRIPT).read_text(encoding="utf-8")
     return _EXPRESSION.sub(lambda name: json.dumps(getattr(direction, name[1]).pattern), script)
 

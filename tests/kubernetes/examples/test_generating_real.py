@@ -8,7 +8,7 @@ from typing import Any
 
 import pytest
 import yaml
-from apiglot.kubernetes.cel import evaluation as cel
+from apiglot.kubernetes.cel import evaluation
 from apiglot.kubernetes.examples.generating import generate_example
 from apiglot.model.api import Resource
 from jsonschema import Draft4Validator
@@ -42,7 +42,7 @@ def apply_defaults(schema: dict[str, Any], value: Any) -> Any:
 def broken_rules(schema: dict[str, Any], value: Any, path: str = "") -> Iterator[str]:
     """The CEL rules that a value breaks, and the fields that its schema does not have."""
     for each in schema.get("x-kubernetes-validations", ()):
-        if "oldSelf" not in each["rule"] and cel.evaluate(each["rule"], {"self": value}) is not True:
+        if "oldSelf" not in each["rule"] and evaluation.evaluate(each["rule"], {"self": value}) is not True:
             yield f"{path}: {each['rule']}"
     if isinstance(value, list):
         for index, item in enumerate(value):

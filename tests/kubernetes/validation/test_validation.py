@@ -92,6 +92,7 @@ def test_recursive_defaults_and_types_end():
 
 
 def test_heavy_libraries_load_only_on_demand():
-    script = "import sys, apiglot.kubernetes.examples.choosing; assert not {'jsonschema', 'cel_expr_python'} & {*sys.modules}"
+    script = "import sys, apiglot.kubernetes.examples.choosing\n"
+    script += "assert not {'jsonschema', 'cel_expr_python'} & {*sys.modules}"
 
     assert 0 == subprocess.run([sys.executable, "-c", script], check=False).returncode
