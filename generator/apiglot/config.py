@@ -1,6 +1,8 @@
 """The settings in apiglot.yml.
 
 The attribute docstrings become the settings page of the manual and the JSON Schema for editors.
+
+A new setting also needs an example in tools/example_settings.yml.
 """
 
 from __future__ import annotations

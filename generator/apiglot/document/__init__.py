@@ -1,5 +1,18 @@
 """The Document: the only place that decides what a page states and looks up translations of API text.
 
-`outline.build_outline` turns the model into a tree of `nodes`, once for all languages. `localize.localize` translates
-that tree into the Document of one locale. Writers and indexes read the Document and add no facts of their own.
+`structure.outline.build_outline` turns the model into a tree of nodes, once for all languages. `localize.localize`
+translates that tree into the Document of one locale. Writers and indexes read the Document and add no facts.
+
+    nodes.py       the records of pages, sections, fields and operations
+    phrases.py     the UI strings; type_words.py spells types with them
+    structure/     which pages exist, and what is on each
+    fields/        the content of a type's section and of its fields
+    rest/          the pages of a REST API
+    website/       the page layout of kubernetes.io
+    localize.py    translates, with commonmark.py for REST descriptions; alerts.py and mentions.py run afterwards
+    contexts.py    attaches message contexts to the texts of the model
+    briefs.py      types and fields for terminals and editors; query.py looks one up
+    usage.py       the pages that use a text, for the page diff
+
+A new attribute of a node must reach every output: tests/writers/test_every_fact.py fails until it does.
 """

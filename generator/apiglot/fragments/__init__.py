@@ -1,1 +1,9 @@
-"""HTML that Apiglot's own site and host sites share. Nothing here needs Material."""
+"""HTML that Apiglot's own site and host sites share. Nothing here needs Material.
+
+conversion/ turns generated Markdown into HTML. The other modules then add to that HTML, because they must work with
+whatever the templates produced: notices.py inserts notices, long_pages.py divides a page into batches, and tree.py and
+originals.py add the field tree and the switch that shows original texts.
+
+The scripts in templates/theme/assets/tree/ are plain scripts that the build joins, because browsers do not load ES
+modules from disk. List a new one in tree.py.
+"""

@@ -2,6 +2,9 @@
 
 The Markdown marks each translation with `data-original`: the id of its message, then `-first` or `-rest` if it shows
 only a part. assets/originals.js puts the English at these marks.
+
+The build replaces each id with a position in the page's originals.json, which the browser loads on demand. In a host
+site the marks keep their ids, and the Markdown extension embeds the data; the MkDocs plugin then moves it to a file.
 """
 
 from __future__ import annotations

@@ -1,6 +1,11 @@
-"""Import existing translations from pages into PO catalogs.
+"""Take existing translations from pages and documents into PO catalogs.
 
-layouts.py reads the descriptions on a page. matching.py compares their original English with the API and splits them
-into messages, using alignment.py. outcomes.py checks the results, storing.py adds them to the catalogs, and report.py
-summarizes them.
+pages/         reads the descriptions on translated pages
+documents.py   reads translated OpenAPI documents and CRDs
+matching.py    compares their source text with the API, and splits them into messages with alignment.py
+anchoring.py   pairs the blocks of long descriptions
+dividing.py    gives places their own message if their translations differ, with the record of readings.py
+outcomes.py    checks the results; storing.py adds them to the catalogs, and report.py summarizes them
+leftovers.py   the text that no catalog took, for the archive; document_leftovers.py does the same for documents
+generators/    reads the pages of other generators, for `apiglot adopt`
 """

@@ -1,12 +1,17 @@
 """The model: frozen records that describe an API, and their YAML files.
 
-api, types, record          the records and their value objects
-files, paths, order         the model folder, the names of its files, and the order of types on a page
-overlay, patches            a project's changes on top of the imported model
-merging                     combines an import with the current model
-baseline, edits             detect manual edits; overlay_editor moves them to overlays
-hiding, boilerplate         remove content that pages do not show
-yaml_reader, yaml_records   parse YAML, with the help of encoding, limits and suggestions
-yaml_writer, comments       write YAML and keep its comments
-jsonschema                  JSON Schemas of these files, for editors
+    api.py          the records; types.py has their value objects
+    resolution.py   resolves references for pages, validation and the diff, so that a schema means the same inline
+    paths.py        the names of pages and their files; order.py orders the types on a page
+    merging.py      combines an import with the current model
+    jsonschema.py   the JSON Schemas of model files, for editors
+    storage/        reads and writes the model folder
+    overlays/       a project's own changes on top of the imported model
+    views/          the parts of the model that pages show
+
+Types are identified by their full names, because short names collide. Stored identity depends on no machine and no
+release: not on the name of a checkout, a versioned file name or an API version.
+
+A new key goes into api.py, and needs a value in tests/compat/overlay_keys.py. If pages do not always show the key, add
+it to overlays/effects.py too.
 """

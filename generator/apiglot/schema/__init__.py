@@ -1,5 +1,10 @@
 """JSON Schema semantics that samples, examples and the diff share.
 
-`conversion` turns the model back into JSON Schema, and `validation` checks REST values against the result. `scalars`
-proposes strings and numbers for every generator of samples; `formats` and `patterns` check strings.
+conversion.py turns the model back into JSON Schema, and validation.py checks REST values against the result. scalars.py
+proposes strings and numbers for every generator of samples; formats.py and patterns.py check strings. cel_support.py
+tells a command that a verdict lacked the CEL library.
+
+The validator is jsonschema, because its keywords can be replaced. That allows an "undecided" verdict, a budget of
+steps, discriminators, and references that are never URLs. jsonschema-rs imports faster, but compiles each schema and is
+a large binary.
 """

@@ -1,12 +1,15 @@
-"""Convert OpenAPI documents, CRDs and Crossplane XRDs to the model. Only `references` reads files.
+"""Convert OpenAPI documents, CRDs and Crossplane XRDs to the model. `import_documents` is the entry point.
 
-importing, options, report      the entry point, its settings and its omissions; selection applies `--only`
-documents, references           parse files, detect formats and resolve `$ref`; position locates errors
-openapi, payloads, api_info     operations; their parameters, bodies and responses; servers and security
-crd, crd_operations, xrd, olm   custom resources and their samples
-schema                          JSON Schema, with keywords, dialects, combinations, required_sets, inheritance
-                                and zero_values
-assembly                        builds pages, with ownership, paths, packages and parameter_keys
+    reading/     parses files and resolves `$ref`
+    schemas/     JSON Schema to types and fields
+    openapi/     the operations and metadata of an OpenAPI document
+    crds/        custom resources
+    prose/       the places where a document has prose, for harvesting and translated sources
+    assembly.py  builds the pages, with ownership.py, paths.py, packages.py and parameter_keys.py
+    api_types.py decides whether an API is REST or Kubernetes; all other code reads `Operation.is_rest`
+
+options.py has the settings of an import, and selection.py applies `--only`. Nothing is dropped silently: report.py
+lists everything that an import skips.
 """
 
 from apiglot.model.storage.limits import Limits

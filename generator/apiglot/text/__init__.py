@@ -1,20 +1,17 @@
 """The description parsers: from a description to blocks that can be translated and rendered.
 
-    description.py   `parse_description`, the entry point, which chooses the parser
-    commonmark/      the parser for REST descriptions
-    go_comments.py   the parser for Kubernetes and CRDs, made of the next two modules
-    lines.py         normalization, HTML tags, and lists that a generator joined into one line
-    parser.py        lines to blocks; code.py recognizes code
-    blocks.py        the block records and their traversal
-    inline.py        code spans, links, emphasis and sentence boundaries
-    urls.py          the end of a bare URL
-    replacing.py     puts translations into the description as written, at the positions of its texts
-    translation.py   `read_translation`, which pages and checks share; emphasis.py and stand_ins.py serve it
-    link_titles.py   the links of a translation, shown as in its English; summary.py does likewise
-    literals.py      where code spans, URLs and fenced blocks are, for the other packages
-    inference.py     the status that the prose states, such as a deprecation
-    defaults.py      the default that the prose states
+    description.py  `parse_description`, the entry point, which chooses the parser
+    commonmark/     the parser for REST descriptions
+    go/             the parser for the Go comments of Kubernetes and CRDs; lines.py prepares their lines
+    blocks.py       the block records and their traversal
+    inline.py       code spans, links, emphasis and sentence boundaries; urls.py finds the end of a bare URL
+    literals.py     where code spans, URLs and fenced blocks are, for the other packages
+    translated/     reads a translation, and puts it into a description
+    inference.py    the status that the prose states, such as a deprecation; defaults.py finds a stated default
 
 The text of each block is a msgid, so the split into blocks is part of the catalog format: changing it needs a
 migration in `apiglot.i18n.migrations.msgids`. Inference only reads blocks and can change freely.
+
+A new kind of block needs blocks.py, commonmark/structure.py and each writer. To find code or URLs in a text, call
+literals.py: tests/text/test_private_readers.py refuses a new regular expression for them in other packages.
 """

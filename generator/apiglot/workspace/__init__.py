@@ -1,1 +1,10 @@
-"""A project's files and state: settings, model, catalogs, samples and sources, each read on first use."""
+"""A project's files and state: settings, model, catalogs, samples and sources, each read on first use.
+
+model_state.py    the settings, the model and its outline; abridging.py reduces the model to what pages show
+languages.py      the catalogs and the messages of that model
+state.py          `ProjectState`, which combines the two, and which commands take
+documents.py      the Document of one locale
+source_files.py   the files of the sources; source_prose.py and model_places.py find their prose
+place_links.py    gives a source's places the message contexts of the model
+model_writing.py  plans the files of the model folder
+"""

@@ -1,4 +1,7 @@
-"""Keep compiled Jinja templates between environments and between runs, as Python keeps compiled modules."""
+"""Keep compiled Jinja templates between environments and between runs, as Python keeps compiled modules.
+
+They are stored outside the project, because they are code, and a pull request can add any file to the project.
+"""
 
 from __future__ import annotations
 

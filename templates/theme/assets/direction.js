@@ -1,6 +1,6 @@
 // Isolates values such as `-1` in the right-to-left text that scripts add: rows of a tree, previews, menus and search results.
 //
-// The build does the same for the HTML of a page, and replaces each name below with its expression from text/direction.py.
+// The build does the same for the HTML of a page, and replaces each name below with its expression from text/translated/direction.py.
 "use strict";
 if (!window.apiglotDirection) {
   const RIGHT_TO_LEFT_LETTER = new RegExp("RIGHT_TO_LEFT_LETTER");

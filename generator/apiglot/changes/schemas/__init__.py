@@ -1,1 +1,5 @@
-"""Compare types and fields. structure.py is the entry point, and nodes.py resolves their references."""
+"""Compare types and fields. structure.py is the entry point, and nodes.py resolves their references.
+
+constraints.py compares the keywords of one value, with pairing.py for CEL rules and raw_rules.py for keywords that the
+model keeps verbatim. alternatives.py and discriminators.py handle `oneOf` and `anyOf`.
+"""

@@ -1,7 +1,10 @@
 """The rule of ownership: Apiglot replaces or removes a file only with proof that it wrote it.
 
-A name, a folder or a missing header is no proof. `proof.py` lists what is, and `files/writing.py` asks for it before it
+A name, a folder or a missing header is no proof. proof.py lists the proofs, and files/writing.py asks for one before it
 applies any plan, so a command cannot forget the rule. A command may be stricter, or explain a refusal better.
+
+For a new kind of file, add its signature to signatures.py. If the format has no room for one, plan the file with
+`plan_output`, which lists it in the record of its folder.
 """
 
 from apiglot.files.ownership.outputs import plan_output

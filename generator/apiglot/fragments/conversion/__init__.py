@@ -9,4 +9,6 @@ tests/fragments/test_conversion.py compares the two routes.
     attributes.py   attribute lists such as `{#id .class}`
     page.py         snippets, links and the table of contents; the MkDocs page class
     standalone.py   a page outside an MkDocs build
+
+Python-Markdown would otherwise dominate the time of a build.
 """

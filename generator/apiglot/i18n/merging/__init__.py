@@ -1,1 +1,19 @@
-"""Bring catalogs up to date with the current messages, without losing anything that a person wrote."""
+"""Bring catalogs up to date with the current messages, without losing anything that a person wrote.
+
+merge.py is the entry point, and decides which translation a changed message starts with. It uses these modules:
+
+    predecessors.py     the message that a new one replaced; late_files.py does that for a file that arrived late
+    cosmetic.py         changes of the source text that need no new translation
+    sentence_drafts.py  drafts from sentences that other messages have translated
+    proposals.py        translations from another project or from harvested pages
+    provenance.py       who wrote a fuzzy entry, and for which source text; supplied.py marks the text that Apiglot gave
+    archive.py          the translations of messages that are no longer used
+    unused_labels.py    sets aside the labels that the site does not show
+
+Predecessors are matched by field path, because similar text can have the opposite meaning. Only a late file, which has
+no paths, falls back on similarity, and its entries become outdated. The mark `apiglot-awaits-review` is stored in the
+archive because translation platforms drop comments.
+
+ui.pot records which labels are unused, so that `translate` need not run templates while it holds an API key. A new
+output that shows labels must be rendered in commands/publishing/labels.py, which finds them.
+"""

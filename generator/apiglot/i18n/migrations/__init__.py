@@ -1,1 +1,7 @@
-"""Carry the catalogs of earlier releases over to today's msgids and UI strings."""
+"""Carry the catalogs of earlier releases over to today's msgids and UI strings. msgids.py is the entry point.
+
+Record a reworded UI string in a file in reworded/, as CONTRIBUTING.md describes.
+
+The POT files record that a project started with 0.1.0, so that a PO file of that format is migrated even if it arrives
+late. Projects that were upgraded through 0.2.0 or 0.3.0 lack this record.
+"""

@@ -1,1 +1,8 @@
-"""The example manifest of a kind. choosing.py is the entry point."""
+"""The example manifest of a kind. choosing.py is the entry point.
+
+It takes one of the author's manifests (samples.py), a built-in one (built_in.yaml) or a generated one (generating.py).
+skeleton.py lists the fields of a kind without values, and manifest_yaml.py reads and writes manifests.
+
+requirements.py says what else the API server needs in an object. The scripts in templates/theme/assets/example/ use
+that to build the YAML of a selected field.
+"""

@@ -1,1 +1,4 @@
-"""The stage, feature gate and first release of Kubernetes' own fields, from tables and not from descriptions."""
+"""The stage, feature gate and first release of Kubernetes' own fields, from tables and not from descriptions.
+
+README.md describes the tables, and CONTRIBUTING.md says how to add a release to them.
+"""

@@ -1,1 +1,13 @@
-"""Functions from a model to the model that pages show. They run after overlays, and their results are never stored."""
+"""Functions from a model to the model that pages show. They run after overlays, and their results are never stored.
+
+    hiding.py        the `hide` and `operations` settings
+    withholding.py   parts that are marked `x-internal`; hidden_values.py removes them from examples too
+    repeats.py       shapes that a kind repeats
+    idioms.py        the idioms of REST schemas; named_values.py inlines named scalars
+    boilerplate.py   text that readers do not need
+    syntax.py        marks the descriptions that are CommonMark
+    retargeting.py   points fields at other types, for the modules above
+
+"Not shown" is not "not in the API". Pages and messages use `project.visible`; validation, examples and schemas use
+`project.whole`. Only `project.api` and the diff have the parts that are marked `x-internal`.
+"""

@@ -1,5 +1,8 @@
 """The prose of source documents, as they are written. Harvesting and the `source` export share this package.
 
 files.py reads a document with the files that it references. places.py lists where it has prose, pairing.py matches
-the places of two documents, and rewriting.py replaces values in the text of a file.
+the places of two documents, and rewriting.py replaces values in the text of a file. withholding.py removes internal
+parts, and bundling.py joins the files for a download, with the keys that public_keys.py allows.
+
+Add a new place to places.py, and to workspace/model_places.py if overlays can correct its text.
 """

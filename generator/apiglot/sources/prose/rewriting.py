@@ -1,6 +1,8 @@
 """Change values in the text of a JSON or YAML file. Comments, key order, quotes and numbers stay as they are.
 
 Libraries that load and dump a file respell its numbers and rewrap its lines, so each value is replaced in place.
+
+The YAML is then parsed again to verify it. It is dumped only if an alias needs expanding.
 """
 
 from __future__ import annotations

@@ -1,1 +1,12 @@
-"""Write a Document as Markdown for MkDocs. mkdocs.py is the entry point, and the layout is in templates/."""
+"""Write a Document as Markdown for MkDocs. mkdocs.py is the entry point, and the layout is in templates/.
+
+    template_context.py  the `md` object that templates call; released_layouts.py keeps its former methods
+    marks.py             marks the language and state of each text
+    plain_markdown.py    the plain copy of a page; snippets.py expands its partials
+    forwarding.py        the pages that forward old links
+
+Fields are definition lists: unlike tables, those hold paragraphs and code, and fit a phone. Shared parameters are
+partials, so that each description is stored and translated once.
+
+New Markdown syntax in a template also needs fragments/conversion/blocks.py, or its pages take the slow parser.
+"""

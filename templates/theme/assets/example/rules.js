@@ -1,4 +1,4 @@
-// Chooses the fields and values that make one object valid. kubernetes/requirements.py defines the clauses and groups.
+// Chooses the fields and values that make one object valid. kubernetes/examples/requirements.py defines the clauses and groups.
 //
 // The build puts the files of this folder at the start of assets/example.js. They do not use the DOM.
 "use strict";

@@ -14,4 +14,6 @@ committed_edits.py  confirms those edits in the history
 problems.py         lost URLs and other findings, with the policy applied
 skipped.py          changed files whose effect is not compared
 compare.py          the entry point
+
+A new kind of project input needs a place in snapshots.py and a step in editions.py.
 """
