@@ -1,7 +1,8 @@
 """Find the messages that an earlier release extracted from the same description under another msgid.
 
-9a36c76 cut out sentences that became badges. 0e8087c kept them, but also kept boilerplate ("Standard object's
-metadata."), and read some notes, lists, HTML tags and reference links as part of one paragraph.
+Two releases have the version 0.1.0. The second (9a36c76) cut out sentences that became badges. The first (0e8087c) kept
+them, but also kept boilerplate ("Standard object's metadata."), and read some notes, lists, HTML tags and reference
+links as part of one paragraph.
 """
 
 from __future__ import annotations
@@ -76,7 +77,7 @@ def _find_cuts(described: Described, keys: Sequence[MessageKey], splits: Splits)
         sentences = split_as_released(key[1]) if key[1] in paragraphs else []
         removed = tuple(sentence for sentence in sentences if sentence in cut)
         text = " ".join(sentence for sentence in sentences if sentence not in cut) if removed else key[1]
-        # A paragraph that was cut entirely had no block number, and the `split` setting addresses blocks by number.
+        # A paragraph that was cut entirely had no block number, and `message_contexts` addresses blocks by number.
         old = (find_context(splits, described.path.at(len(siblings) + 1)), text)
         if text:
             siblings.append(old)

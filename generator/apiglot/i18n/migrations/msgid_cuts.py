@@ -1,4 +1,4 @@
-"""The sentences that release 9a36c76 cut out of its msgids.
+"""The sentences that the second 0.1.0 release (9a36c76) cut out of its msgids.
 
 This is a frozen copy of that release's rules, mistakes included: it must reproduce the msgids that users have in their
 catalogs. Improvements belong in `apiglot.text.inference`.

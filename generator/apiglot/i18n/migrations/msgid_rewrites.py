@@ -35,7 +35,7 @@ _STOCK: Mapping[MessageKey, Mapping[str, str]] = {
     ("", "alpha"): {"uk": "Стадія: альфа", "ko": "알파 단계이다"},
     ("", "beta"): {"uk": "Стадія: бета", "ko": "베타 단계이다"},
 }
-"""The UI strings that 9a36c76 showed in place of cut sentences, and their built-in translations as sentences."""
+"""The UI strings that replaced cut sentences in the second 0.1.0 release, with built-in translations as sentences."""
 
 
 def stock_wording(locale: str, entries: Mapping[MessageKey, Entry]) -> dict[str, str]:

@@ -3,12 +3,12 @@
 Catalogs are migrated in memory when they are read, so `build` publishes the same before and after `update`. Migration
 only adds translations: the old entries stay, and `update` moves them to the archive.
 
-    msgid_changes.py   which of today's messages had another msgid
+    msgid_changes.py     the current messages that had another msgid in 0.1.0
     msgid_commonmark.py  REST descriptions, which had another parser before format 6
-    msgid_cuts.py      the sentences that 9a36c76 cut out
-    msgid_quotes.py    block quotes, which had a message for each line before format 3
-    msgid_rewrites.py  an old translation, adapted to the new msgid
-    ui_strings.py      reworded UI strings
+    msgid_cuts.py        the sentences that the second 0.1.0 release cut out
+    msgid_quotes.py      block quotes, which had a message for each line before format 3
+    msgid_rewrites.py    an old translation, adapted to the new msgid
+    ui_strings.py        reworded UI strings
 """
 
 from __future__ import annotations
@@ -53,12 +53,12 @@ ENGLISH_NOTE = "Added in English during an upgrade, please translate: "
 
 
 def migrate_catalogs(catalogs: Catalogs, load_api: Callable[[], Api], splits: Splits) -> Catalogs:
-    """Return the catalogs with a translation under today's msgid for each one that has an earlier msgid.
+    """Return the catalogs with each translation of an earlier msgid also stored under the current msgid.
 
     Args:
         catalogs: A project's catalogs, as read from disk.
         load_api: Returns the API as the pages show it. It is called only if a locale needs migration.
-        splits: The `split` setting.
+        splits: The `message_contexts` setting.
     """
 
     @cache
@@ -124,7 +124,7 @@ class _LocaleMigration:
         self._live: dict[MessageKey, Entry] = {}
         self._domains: dict[MessageKey, str] = {}
         self._retired: dict[MessageKey, Entry] = {}
-        """Translations that an update with 9a36c76 archived or made fuzzy, by the msgid that they translate."""
+        """Translations that the second 0.1.0 release archived or made fuzzy, by the msgid that they translate."""
         for catalog in files:
             for key, entry in catalog.by_key.items():
                 if catalog.domain == ARCHIVE:

@@ -55,9 +55,10 @@ def load_rewordings() -> tuple[Rewording, ...]:
 def migrate_ui_strings(catalog: Catalog, rewordings: Sequence[Rewording] | None = None) -> Catalog:
     """Return a `ui` catalog that also has each old translation under its new msgid.
 
-    The old entries stay, because a project's template overrides may still use them. A catalog that already lists the
-    new msgid needs nothing: there, the old one is a string of its own, like "immutable" beside "immutable in {kind}".
-    Nor does one after the `last_format`, which lacks the new msgid only if its site does not use it.
+    The old entries stay, because a project's template overrides may still use them. A rewording is skipped if the
+    catalog already lists the new msgid: the old one is then a separate string, like "immutable" beside "immutable in
+    {kind}". It is also skipped if the catalog's format is later than its `last_format`: such a catalog lacks the new
+    msgid only if the site does not use it.
     """
     number = read_format(catalog) or 0
     rewordings = load_rewordings() if rewordings is None else rewordings

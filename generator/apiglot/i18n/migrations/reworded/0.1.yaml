@@ -1,3 +1,3 @@
-# UI strings that were reworded between 0e8087c and 9a36c76. ../ui_strings.py describes the format.
+# UI strings that were reworded between the two 0.1.0 releases. ../ui_strings.py describes the format.
 - old: "Translated: {share} % of this page. The rest is shown in English, with a mark."
   new: "Translated: {share}% of this page. The rest is shown in English, with a mark."
