@@ -1,13 +1,14 @@
-"""Compare two models and judge the effect of each difference on clients. Nothing here does I/O.
+"""Compare two models and judge the effect of each difference on clients. Nothing here reads a project or git.
 
 `diff.find_changes` is the entry point. It walks both models, and each difference gets a rule from rules.yaml.
 
     resources.py      groups, versions and kinds; conversion.py compares the versions of one CRD
     schemas/          types, fields and constraints
     rest/             operations
+    rules.py          loads the rules; change.py, pages.py and notices.py have the records of the results
     verdicts/         corrects a rule's verdict for its context, and applies the project's settings
     counterexamples/  looks for proof of a breaking change
-    unreleased.py     finds the changes that no release has
+    unreleased.py     finds the changes to fields, versions and operations that are not yet released
     reports/          says whether the run passes, and formats the result
 
 Each comparison is a table with a row for each attribute (tables.py). A difference that no rule knows is reported as

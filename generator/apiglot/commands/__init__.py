@@ -2,10 +2,13 @@
 
     starting/     `init` and `templates`
     importing/    `import` and `adopt`
+    intake.py     `import --update`
     translating/  `update`, `harvest`, `translate` and `stats`
     checking/     `check`
     comparing/    `diff` and `history`
     publishing/   `generate`, `build`, `serve`, `explain` and `schemas`
+
+The logic of `stubs` is in guest/stubs.py, because that command works on a host site.
 
 A command plans before it writes. Bad input raises an `ApiglotError` with a location and a fix; a traceback is a bug.
 

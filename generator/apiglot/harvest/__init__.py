@@ -4,8 +4,9 @@ pages/         reads the descriptions on translated pages
 documents.py   reads translated OpenAPI documents and CRDs
 matching.py    compares their source text with the API, and splits them into messages with alignment.py
 anchoring.py   pairs the blocks of long descriptions
-dividing.py    gives places their own message if their translations differ, with the record of readings.py
+dividing.py    gives places their own message if their translations differ, as readings.py records
 outcomes.py    checks the results; storing.py adds them to the catalogs, and report.py summarizes them
 leftovers.py   the text that no catalog took, for the archive; document_leftovers.py does the same for documents
+record.py      lists the harvested pages, which an export may replace
 generators/    reads the pages of other generators, for `apiglot adopt`
 """

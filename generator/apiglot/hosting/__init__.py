@@ -1,4 +1,4 @@
-"""What a host site can ask for. `guest/` renders it, and the diff compares it.
+"""The settings and directives of a host site. `guest/` renders the excerpts that they select; the diff compares them.
 
 settings.py   the settings of the plugin and the extension
 directive.py  the syntax of `::: apiglot`

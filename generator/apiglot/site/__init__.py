@@ -2,7 +2,8 @@
 
 assembly/ runs in the main process and joins the locales. locale/ builds one of them, there or in a worker. Workers take
 over if several locales have much to render, or if the site has hooks or other plugins. The modules beside the two
-packages are used by both; themes.py tells Material from its fork MaterialX.
+packages are shared: records.py has the request and the results, cache.py the build cache, coverage.py the coverage
+page, and csp.py the Content-Security-Policy. themes.py tells Material from its fork MaterialX.
 
 This is the second stage of an incremental build; commands/publishing/cache/ has the first. Cache keys are digests of
 plain data, and an entry is valid only in the folder that it was written to. The state folder can always be deleted.

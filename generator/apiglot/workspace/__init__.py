@@ -6,5 +6,7 @@ state.py          `ProjectState`, which combines the two, and which commands tak
 documents.py      the Document of one locale
 source_files.py   the files of the sources; source_prose.py and model_places.py find their prose
 place_links.py    gives a source's places the message contexts of the model
+public_prose.py   the prose of the sources without hidden parts, for downloads
+samples.py        the sample manifests of the `examples` setting
 model_writing.py  plans the files of the model folder
 """

@@ -1,5 +1,7 @@
-"""The project-wide checks of `apiglot check`, one module per subject. runner.py calls them all.
+"""The project-wide checks of `apiglot check`, one module per subject. runner.py is the entry point.
 
 `check` plans the same files as the other commands, and compares them with those on disk. Define a new check in
 i18n/checks/registry.yaml, and plant its fault in tests/commands/checking/test_every_check.py.
+
+source_status.py is not part of `check`. The commands that publish use it to warn that the model is behind its sources.
 """

@@ -1,6 +1,11 @@
 """The commands that fill the model: `import` (planning.py) and `adopt` (adopting.py).
 
-An import reads the sources, merges them into the model and protects manual edits (edit_guard.py). succession.py
-recognizes a source under a new name, and other_apis.py tells two REST APIs apart. old_pages.py matches the pages of
-another generator to the model.
+An import reads the sources, merges them into the model and protects manual edits.
+
+    tracking.py    the sources that can be read again; origins.py records where each came from
+    cluster.py     reads a live cluster; in_memory.py imports without a project directory
+    succession.py  recognizes a source under a new name; other_apis.py tells two REST APIs apart
+    edit_guard.py  protects manual edits, with edit_history.py for models of format 1
+    summary.py     describes the result; language_hint.py notices a source that is not in English
+    old_pages.py   matches the pages of another generator to the model, for `adopt`
 """

@@ -4,6 +4,6 @@ updating.py      `update`; reviewing.py does `--review` and `--accept`, with sel
 harvesting.py    `harvest`; twins.py and edited_documents.py take translated OpenAPI documents and CRDs
 separating.py    plans the message contexts that a harvest adds
 drafting.py      `translate`, with the draft_*.py modules
-prioritizing.py  the order of work that `stats` and `translate` share
+prioritizing.py  `stats`: coverage and the order of work; backlog.py counts the work that an import leaves
 merge_driver.py  the git driver of the translation workflow. Released workflows name this module: do not move it
 """

@@ -2,14 +2,15 @@
 
     overview.py     the introduction; connections.py has the servers and credentials
     tags.py         a page for each tag; large_tags.py and overflow.py divide one, by the estimate in page_sizes.py
+    inline_types.py the page for the small inline types of a tag
     operations.py   one operation, with payloads.py, body_fields.py, sample_entries.py and code_samples.py
     bodies/         the samples of bodies; curl.py writes the command that sends one
-    callbacks.py    links callbacks to their operations
+    callbacks.py    links callbacks to their operations; links.py resolves the links in descriptions
 
 templates/parts/exchange.md.j2 lays an operation out. A page contains every choice of media type and sample, and a
 script hides the others, so that print, the Markdown copy and pages without JavaScript need no second layout.
 
 A split tag keeps its file, and search lists its operations under it: users link to that file, and a tag's size should
-not affect the ranking. A callback is a webhook that has its operation in its name, so that the model, the catalogs and
+not affect the ranking. A callback is stored as a webhook named after its operation, so that the model, the catalogs and
 the diff need no second kind of incoming request.
 """

@@ -1,7 +1,7 @@
 """The pages of the reference and their order. outline.py is the entry point.
 
 sitemap.py     the path of each page and the anchor of each type
-splitting.py   divides a very large kind into subpages; twins.py repeats a spec that several kinds share
+splitting.py   divides a very large kind into subpages; twins.py copies a shared spec to the page of each kind
 header.py      the top of a kind's page; manifests.py adds its example
 operations.py  the sections of operations; operation_titles.py names and orders them
 home.py        the content of the home page

@@ -1,1 +1,9 @@
-"""The site in all locales: workers, staging, root files and the live preview. MkDocs is not imported here."""
+"""The site in all locales. build.py is the entry point for a build, and serve.py for the live preview.
+
+    staging.py   builds in another folder and swaps it in; site_files.py tells the site's files from others
+    root.py      the files above the locales, with redirects.py and sitemaps.py
+    preview.py   the web server of the live preview
+
+kept_locales.py carries over the locales that a build skips, and precompressed.py finds outdated compressed copies.
+Running MkDocs is left to site/locale/.
+"""

@@ -1,5 +1,5 @@
-"""Parse source files and follow their references. Only references.py reads files, and it never fetches a URL.
+"""Parse source files and follow their references. Files are read through gate.py, and a URL is never fetched.
 
-documents.py detects the format of each document, and position.py locates errors. Every source file must pass gate.py,
-which checks that it is inside the source's folder.
+gate.py checks that a file is inside the source's folder. documents.py detects the format of each document,
+references.py and loose_references.py resolve `$ref`, and position.py locates errors.
 """

@@ -1,6 +1,6 @@
 """The parser for the descriptions of REST APIs, which are CommonMark with tables and HTML.
 
-    repairs.py    the few rewrites that come before the library's parser; slips.py finds those that keep words
+    repairs.py    the few rewrites that come before the library's parser; slips.py finds markup that loses words
     events.py     the events of that parser
     structure.py  events and HTML tags to blocks; boxes.py holds the open containers
     tags.py       finds HTML tags, and tells them from placeholders

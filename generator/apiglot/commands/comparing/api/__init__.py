@@ -1,5 +1,9 @@
 """The API comparison: its report, its gate, and the history of releases. compare.py is the entry point.
 
-last_release.py reads the release that decides which changes are unreleased. announcements.py asks it what was already
-deprecated, and deprecation_dates.py finds the first release that said so.
+gate.py           the notices of a comparison; untried.py reports the verdicts that lacked the CEL library
+last_release.py   marks the changes to unreleased parts; release_apis.py reads a release
+announcements.py  marks the changes that a release announced; deprecation_dates.py finds the first such release
+locations.py      the file and line of a change in the model; source_lines.py finds them in source documents
+translations.py   counts the affected translations
+releases.py       records a release in the model; history.py collects the releases for `apiglot history`
 """
