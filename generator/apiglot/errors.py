@@ -81,7 +81,7 @@ class QueryError(ApiglotError):
 
 
 class UnknownKindError(QueryError):
-    """No kind or type has a name, or a similar one."""
+    """The requested name matches no kind or type, not even approximately."""
 
     def __init__(self, advice: str = "Run `apiglot explain` to list the kinds.", *, where: str = "") -> None:
         super().__init__(f"Unknown kind. {advice}", where=where)

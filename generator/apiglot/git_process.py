@@ -14,7 +14,7 @@ _REPOSITORY_VARIABLES = re.compile(
 
 
 def copy_environment() -> dict[str, str]:
-    """Return the environment for a program that may run git."""
+    """Return the environment for a program that may run git, without the variables that select a repository."""
     return {name: value for name, value in os.environ.items() if not _REPOSITORY_VARIABLES.fullmatch(name)}
 
 
@@ -53,7 +53,7 @@ def identify_file(file: Path) -> str:
 
 
 def list_versions(file: Path) -> dict[str, list[str]]:
-    """Return the object ID of each committed version of a file with the commits that brought it, the newest first."""
+    """Map the object ID of each committed version of a file to the commits that wrote it, newest first."""
     options = ("--format=%H", "--no-follow", "--no-show-signature")
     commits = read_git_output(file.parent, "log", *options, "--", file.name).decode().split()
     if not commits:

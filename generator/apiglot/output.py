@@ -144,7 +144,7 @@ MAX_ANNOTATIONS = 10
 
 
 def format_annotation(level: AnnotationLevel, text: str, *, file: str = "", line: int = 0, title: str = "") -> str:
-    """`::error title=T,file=F,line=N::text`, escaped by GitHub's rules, without a line end."""
+    """Return an escaped GitHub annotation, `::error title=T,file=F,line=N::text`, without a line end."""
     properties = {"title": title, "file": file, "line": str(line) if line and file else ""}
     stated = ",".join(f"{name}={_escape_property(value)}" for name, value in properties.items() if value)
     return f"::{level}{' ' if stated else ''}{stated}::{_escape_data(text)}"

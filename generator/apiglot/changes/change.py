@@ -133,12 +133,12 @@ def fingerprint_changes(changes: Iterable[Change]) -> str:
 
 
 def join_fingerprints(fingerprints: Iterable[str]) -> str:
-    """Return the fingerprint of a set of changes, given theirs."""
+    """Combine the fingerprints of several changes into one. Their order does not matter."""
     return hashlib.sha256(" ".join(["group", *sorted(set(fingerprints))]).encode()).hexdigest()[:12]
 
 
 def is_at_or_below(path: str, ancestor: str) -> bool:
-    """Return whether a change's path or label is another one, or leads through it."""
+    """Return whether a change's path or label equals `ancestor`, or is nested in it."""
     return path == ancestor or (bool(ancestor) and path.startswith(tuple(ancestor + step for step in ".[ ")))
 
 

@@ -107,7 +107,10 @@ class Index:
 
     @cached_property
     def further_servers(self) -> Mapping[str, list[Server]]:
-        """By request, the servers of the documents that repeat an operation. The operation has those of the first."""
+        """The additional servers of each operation that several documents define, by request.
+
+        The operation itself has only the servers of the first document.
+        """
         servers = defaultdict(list)
         for source in self.sources.values():
             declared = {server.url: server for server in source.servers}

@@ -1,4 +1,4 @@
-"""What a reader must know before trusting a report's verdict."""
+"""Notices: the limits of a comparison and the changes to the gate, which reports show with the verdict."""
 
 from __future__ import annotations
 
@@ -51,7 +51,7 @@ def report_unchecked_api(what: str, explanation: str, detail: str = "") -> Notic
 
 
 def report_empty_base(name: str, cause: str) -> Notice:
-    """Return the notice for a base without an API. `cause` is our own text."""
+    """Return the notice for a base without an API. Reports do not escape `cause`, so it must be Apiglot's own text."""
     explanation = f"{cause} and is treated as empty, so everything counts as new"
     return Notice(reason="base-empty", what=name, explanation=explanation)
 

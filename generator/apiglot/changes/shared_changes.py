@@ -1,4 +1,4 @@
-"""A report has one change for all operations that changed alike. For a verdict, each operation counts by itself."""
+"""Merge and split the changes that several operations share. A report shows one change, but judges each operation."""
 
 from __future__ import annotations
 
@@ -14,7 +14,13 @@ WHOLE_OPERATION = "operation"
 
 
 def assign_operations(change: Change, part: str, owners: Mapping[str, Owner]) -> Change:
-    """Return a change as it is reported for some operations. `part` is its path inside each: `query limit`."""
+    """Return a change with the path, kind and page that it has for the given operations.
+
+    Args:
+        change: The change.
+        part: Its path inside each operation, such as `query limit`.
+        owners: The kind and the page of each operation, by request.
+    """
     requests = tuple(sorted(owners))
     is_shared = len(requests) > 1
     path = (part or WHOLE_OPERATION) if is_shared else f"{requests[0]} {part}".strip()
@@ -33,7 +39,7 @@ def assign_operations(change: Change, part: str, owners: Mapping[str, Owner]) ->
 
 
 def split_by_operation(change: Change) -> list[Change]:
-    """Return the change that each of several operations would have alone, or else just the change."""
+    """Split a shared change into one change per operation. Any other change is returned alone."""
     owners = zip(change.operations, change.owners, strict=False)
     return [assign_operations(change, get_part(change), {request: owner}) for request, owner in owners] or [change]
 
@@ -52,7 +58,10 @@ def select_operations(change: Change, requests: Collection[str]) -> Change:
 
 
 def join_split_changes(changes: Iterable[Change]) -> dict[Change, Change]:
-    """Map the changes that differ only in a deprecation, a tag or `contents` to the one that Apiglot 0.5 reported."""
+    """Map each change that Apiglot 0.5 merged with others to that merged change. Other changes are left out.
+
+    That release merged the changes to operations that differ only in a deprecation, a tag or `contents`.
+    """
     groups: defaultdict[tuple[str, ...], list[Change]] = defaultdict(list)
     for change in changes:
         if change.operations and change.rule not in ("operation-added", "operation-removed"):

@@ -18,12 +18,12 @@ _LITERAL_SEGMENT = re.compile(r"/[^/{}]+(?=/|\Z)")
 
 
 class Spelling(NamedTuple):
-    """How documents write something that is new. A document without any of the names does not have it."""
+    """The names that reveal a new field, version, kind or operation in a document. A document with none lacks it."""
 
     names: frozenset[str]
-    """An empty name stands for one that is not known, so any document may have it."""
+    """An empty string stands for an unknown name, which any document may contain."""
     kind: str = ""
-    """The kind that it is a part of. A CRD of another kind does not have it."""
+    """The kind that contains the addition. CRDs of other kinds need not be searched."""
     is_top_level: bool = False
     """Whether it is a whole group, kind or operation, which a release may have in any file."""
 
@@ -56,9 +56,9 @@ class ReleaseComparison:
         return total > 0 and 2 * lost <= total
 
     def find_unreleased(self, changes: Iterable[Change]) -> dict[Change, Spelling]:
-        """Return the changes that cannot affect the users of the release, each with the new thing that it is in.
+        """Return the changes that cannot affect the users of the release, each with the addition that contains it.
 
-        Such a change is to something that was added after the release, and leaves nothing there that breaks the
+        Such a change is inside a part that was added after the release, and that part must still be compatible with the
         release. A new field that becomes required is therefore not among them.
         """
         unreleased = {}

@@ -101,7 +101,7 @@ class TypeBrief(Record, frozen=True, kw_only=True):
 
 
 def build_briefs(document: Document, address: Address | None = None) -> dict[str, TypeBrief]:
-    """Return the brief of every type in a Document, by its full name."""
+    """Return the brief of every type in a Document, by its full name. `address` makes their URLs absolute."""
     return _BriefBuilder(document, address or str).build()
 
 

@@ -39,7 +39,7 @@ def find_commonmark_texts(api: Api) -> frozenset[str]:
 
 
 def find_illustrated_texts(api: Api, texts: Iterable[str]) -> frozenset[str]:
-    """Return those of some texts whose images are shown. In Kubernetes' and CRDs' descriptions, an image is a link."""
+    """Return the `texts` whose images are shown. In the descriptions of Kubernetes and CRDs, an image is a link."""
     found = frozenset(filter(list_images, texts))
     if not found:
         return found
@@ -107,7 +107,7 @@ def _unmark_quotes(block: Block) -> Block:
 
 
 def find_unseen_texts(api: Api, texts: Iterable[str]) -> frozenset[str]:
-    """Return those of some untranslated texts that are only markup, such as `> [!NOTE]` or `---`."""
+    """Return the `texts` that are CommonMark and consist only of markup, such as `> [!NOTE]` or `---`."""
     unseen = frozenset(text for text in texts if is_marker(text) or _is_only_markup(text))
     return unseen and unseen & find_commonmark_texts(api)
 

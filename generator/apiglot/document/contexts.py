@@ -1,4 +1,4 @@
-"""Attach the message contexts to the texts of a model, from where they reach the blocks of every page."""
+"""Attach message contexts to the texts of a model, so that the blocks on every page carry their msgctxt."""
 
 from __future__ import annotations
 
@@ -36,7 +36,10 @@ def attach_contexts(api: Api, contexts: Contexts) -> Api:
 
 
 def attach_parameter_contexts(parameter: Parameter, operation: Operation, contexts: Contexts) -> Parameter:
-    """Return a parameter as one REST operation has it. The model stores equal parameters once."""
+    """Return a parameter with the message contexts that it has in one REST operation.
+
+    The model stores equal parameters once, but `harvest` can find a different translation for each use.
+    """
 
     def iter_texts(node: Parameter) -> Iterator[tuple[str, tuple[str, ...]]]:
         for each, use in iter_parameter_use(node, operation):
@@ -48,7 +51,10 @@ def attach_parameter_contexts(parameter: Parameter, operation: Operation, contex
 
 
 def list_tag_titles(api: Api, contexts: Contexts, *, of_groups: bool) -> tuple[str, ...]:
-    """Return the titles of tags, or of their groups, that have a context. Pages keep those titles as plain strings."""
+    """Return the tag titles that have a message context, each carrying it. `of_groups` selects those of tag groups.
+
+    `attach_contexts` leaves these titles out, because pages keep them as plain strings.
+    """
     found = []
     for each in iter_descriptions(Api(sources=api.sources, discovery=api.discovery)) if contexts else ():
         if is_tag_title(each.path) and each.path.part.startswith("tag-group.") == of_groups:

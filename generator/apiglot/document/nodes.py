@@ -440,7 +440,7 @@ class CredentialChoice(Record, frozen=True, kw_only=True):
 
 
 class Connection(Record, frozen=True, kw_only=True):
-    """The parts of an operation's commands that a reader can choose. The commands have the first of each."""
+    """The servers and credentials that a reader can choose for an operation's commands, the defaults first."""
 
     program: str
     """The words before the URL."""

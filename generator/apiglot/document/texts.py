@@ -47,7 +47,7 @@ def is_translation(text: Text) -> bool:
 
 
 def original_id(text: Text) -> str:
-    """Return the id of a translation's message, with the part of it that the text shows; "" for English."""
+    """Return the id of a translation's message, with the part of it that the text shows; "" if it is untranslated."""
     if not is_translation(text):
         return ""
     message = message_id(text.msgid, text.context)

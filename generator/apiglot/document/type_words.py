@@ -33,7 +33,7 @@ def spell_in_go_style(type_text: TypeText) -> tuple[Link, ...]:
 
 
 def abbreviate(type_text: TypeText) -> TypeText:
-    """Return a type for a place that shows the path of its field, and so does not need the names of inline types."""
+    """Return the short form of a type, without the names of inline types, for use beside the path of its field."""
     brief = type_text.brief
     return replace(type_text, parts=join_words(brief), words=brief, brief=()) if brief else type_text
 
@@ -47,7 +47,7 @@ def count_alternatives(type_text: TypeText) -> TypeText:
 
 
 def spell_count(count: int, shapes: Sequence[Shape], link: Link) -> tuple[Link | TypeWord, ...]:
-    """Return the words for a number of alternatives inside some lists and maps: `(one of 58) array`."""
+    """Return the words for `count` alternatives nested in the lists and maps of `shapes`: `(one of 58) array`."""
     words: tuple[Link | TypeWord, ...] = (TypeWord(phrase=ONE_OF_MANY.filled(count=str(count)), link=link),)
     for shape in reversed(shapes):
         around = TypeWord(phrase=ARRAY if shape == "list" else MAP, link=link)

@@ -64,13 +64,13 @@ def encode_originals(originals: PageOriginals, translate: Translator) -> bytes:
 
 
 def digest_order(originals: PageOriginals) -> str:
-    """Return a digest of the messages in their order. A page's numbers are valid only for data with this digest."""
+    """Return a digest of the order of the messages. The results of `number_marks` need data with the same digest."""
     ids = " ".join(original.id for original in originals.texts)
     return blake2b(ids.encode(), digest_size=4).hexdigest()
 
 
 def number_marks(html: str, originals: PageOriginals | None) -> str:
-    """Replace the id in each mark with the position of its original, which compresses to a third of the size."""
+    """Replace each message id in a page's marks with its position in `originals`, which compresses to a third."""
     if originals is None:
         return _MARK.sub(_EMPTY_MARK, html)
     positions = {original.id: position for position, original in enumerate(originals.texts)}
@@ -114,7 +114,11 @@ def insert_switch(html: str, switch: str, *, may_use_header: bool) -> str:
 
 
 def link_sections(html: str, english_url: str, env: jinja2.Environment, locale: str = ENGLISH) -> str:
-    """Link each section of a page's article to its original. Without scripts, the switch cannot know the place."""
+    """Add a link to the original page's section after each heading, for readers without JavaScript.
+
+    Raises:
+        RenderError: An override of the template lacks the macro `link`.
+    """
     macros: Any = env.get_template(_SECTION_TEMPLATE).make_module({"language": language_tag(locale)})
     if not hasattr(macros, "link"):
         raise RenderError("must define the macro link(url), as the built-in file does", where=_SECTION_TEMPLATE)

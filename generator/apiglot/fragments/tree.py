@@ -85,7 +85,7 @@ def render_field_tree(
 
 
 def move_tree_types_to_files(html: str, publish: Callable[[bytes], str]) -> str:
-    """Replace the types that a large tree carries with their URL, which `publish` returns."""
+    """Move the types of large trees out of a page. `publish` stores their JSON and returns its URL."""
 
     def move_types(attribute: re.Match[str]) -> str:
         schema = msgspec.json.decode(unescape(attribute[0])) if len(attribute[0]) > _MAX_EMBEDDED_SCHEMA else {}
@@ -139,7 +139,10 @@ def _take_scripts(files: Files, names: Iterable[str]) -> str:
 
 
 def insert_field_tree(html: str, tree: FieldTree, page: Page, env: jinja2.Environment, config: MkDocsConfig) -> str:
-    """Return a page with the tree after the element that has its anchor. The anchor check reports a missing one."""
+    """Return a page with the tree after the element that has its anchor, and with shortcuts below the title.
+
+    Without that anchor the page is unchanged, and the build's check of anchors reports it.
+    """
     article = max(html.find("<article"), 0)
     attribute = html.find(f' id="{escape(tree.anchor)}"', article)
     if attribute < 0:

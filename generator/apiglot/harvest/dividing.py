@@ -35,12 +35,12 @@ class Division(NamedTuple):
 
 
 def reduce_text(text: str) -> str:
-    """Return a translation without the white space, in which copies of one text may differ."""
+    """Remove all white space from a translation, so that differently wrapped copies compare equal."""
     return "".join(text.split())
 
 
 def read_occurrences(occurrences: Iterable[Occurrence], found: Mapping[Spot, str]) -> dict[Spot, str]:
-    """Return the translation of each occurrence that was read, itself or as the text of the model that it became."""
+    """Return the translation that `found` has for each occurrence, at its own spot or at one of its `links`."""
     readings: dict[Spot, str] = {}
     for spot, _, links in occurrences:
         for each in (spot, *(links or ())):
@@ -56,7 +56,7 @@ def divide_message(
     stored: str,
     taken: set[MessageKey],
 ) -> Division | None:
-    """Return the contexts that keep each translation at its places, or None if the message can stay as it is.
+    """Return the message contexts that give each place its own translation, or None if the message needs none.
 
     Args:
         key: The message.

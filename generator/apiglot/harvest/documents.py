@@ -107,7 +107,7 @@ def choose_counterpart(document: ProseDocument, others: Sequence[ProseDocument])
 
 
 def require_original(twin: ProseDocument, originals: Sequence[ProseDocument]) -> ProseDocument | None:
-    """Return the English that a document was translated from, or None if no English was given.
+    """Return the document among `originals` that `twin` was translated from, or None if `originals` is empty.
 
     Raises:
         ConfigError: The English documents describe another API.
@@ -120,7 +120,7 @@ def require_original(twin: ProseDocument, originals: Sequence[ProseDocument]) ->
 
 
 class DocumentHarvester(Harvester):
-    """Also takes OpenAPI documents. Their places get paths of their own, since the model lacks some of them."""
+    """A harvester that also reads OpenAPI documents. Their places get their own paths, as the model lacks some."""
 
     def __init__(
         self, api: Api, messages: Sequence[Message], context: Context, kinds: Mapping[tuple[str, ...], English]

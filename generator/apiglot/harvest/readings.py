@@ -21,7 +21,7 @@ _LINE = re.compile(r"^(\S+) ([0-9a-f]{16})\s*$", re.MULTILINE)
 
 
 class Reading(NamedTuple):
-    """What a page had at one place."""
+    """A place, with a digest of the translation that a harvested page had there."""
 
     place: str
     digest: str

@@ -18,7 +18,7 @@ def rank_candidates(pages: Iterable[PageReport]) -> dict[MessageKey, list[Candid
 
 
 def rank_candidates_of(candidates: Sequence[Candidate]) -> dict[MessageKey, list[Candidate]]:
-    """Return the same for some candidates."""
+    """Return the distinct translations of each message among `candidates`, in the order of `rank_candidates`."""
     counts: Counter[tuple[MessageKey, str]] = Counter()
     for each in candidates:
         counts[each.key, each.msgstr] += each.count

@@ -93,6 +93,6 @@ def match_locales(language: str, codes: Sequence[str]) -> list[str]:
 
 
 def complete_settings(settings: GuestSettings) -> dict[str, Any]:
-    """Return the settings of apiglot.yml for `sources`. By default, they have every built-in language."""
+    """Return the apiglot.yml settings of a host that names `sources`. `locales` defaults to all built-in languages."""
     built_in = sorted(path.parent.name for path in bundled_path("locales").glob("*/LC_MESSAGES"))
     return {"locales": list(dict.fromkeys([ENGLISH, *built_in, *list_label_files()])), **settings.settings}

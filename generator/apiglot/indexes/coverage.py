@@ -43,7 +43,7 @@ def _locate_built_in(own_texts: list[Text], all_texts: list[Text]) -> Literal[""
 
 
 def measure_page(page: Page, document: Document, find_link: LinkFinder) -> PageCoverage | None:
-    """Return the coverage of a page, or None if it has nothing to translate."""
+    """Return the coverage of a page, or None if it has nothing to translate. `find_link` supplies its links."""
     translations = document.locale.translations
     if translations.locale == PSEUDO_LOCALE or not translations.has_messages:
         return None

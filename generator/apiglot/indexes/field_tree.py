@@ -46,7 +46,7 @@ class TreeBuilder:
     """Builds tree data from the nodes of one page."""
 
     def __init__(self, page: Page, locale: Locale, locate: Locate | None = None) -> None:
-        """Take the page, and `locate` unless the data is for that page of Apiglot's own site."""
+        """Take a page and its locale. `locate` resolves links; by default they are relative to the page on our site."""
         self._page = page
         self._locale = locale
         self._locate = locate or partial(_locate_on_site, page.src_uri)

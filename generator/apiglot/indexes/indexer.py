@@ -25,7 +25,7 @@ class Indexer:
     """Indexes the pages of one locale."""
 
     def __init__(self, document: Document, find_link: LinkFinder, corrections: Corrections | None = None) -> None:
-        """Take the Document, and the sources of the links that translate a text and that correct one."""
+        """Take the Document. `find_link` supplies the "Translate" links, and `corrections` the correction links."""
         self._document = document
         self._find_link = find_link
         self._originals = OriginalCollector(document, corrections)

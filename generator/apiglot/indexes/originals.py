@@ -30,7 +30,7 @@ class OriginalCollector:
     """Collects the originals of one locale."""
 
     def __init__(self, document: Document, corrections: Corrections | None) -> None:
-        """Take the Document, and None for `corrections` if the project names no place for them."""
+        """Take the Document. `corrections` is None if the project has no URL for correcting translations."""
         self._document = document
         self._source = document.locale.translations.source
         self._corrections = corrections

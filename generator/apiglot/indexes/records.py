@@ -173,7 +173,7 @@ class Home(Record, frozen=True, kw_only=True):
 
 
 class MessageLink(Record, frozen=True, kw_only=True):
-    """What a page offers for a text that needs a translator."""
+    """The "Translate" link of a text that needs a translator, and its suggested translation."""
 
     url: str = ""
     suggestion: str = ""

@@ -1,4 +1,4 @@
-"""Find the options of a tree's menu that match no field, which the browser could only tell by loading them all."""
+"""Find the filters of a field tree that match no field. The browser would have to load all fields to know them."""
 
 from __future__ import annotations
 

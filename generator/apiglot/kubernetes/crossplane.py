@@ -47,7 +47,7 @@ def find_parameter_types(definitions: Iterable[Definition]) -> dict[str, dict[st
 def choose_sample_parameters(parameters: Definition) -> list[str]:
     """Return the parameters to show in the example of a resource that requires none.
 
-    Those are its name and the parameters that a reference can fill in, which no rule can require, or else the first.
+    They are `name` and each parameter that has a `<parameter>Ref` beside it, or else the first plain parameter.
     """
     names = {field.name for field in parameters.fields}
     plain = [field.name for field in parameters.fields if _is_plain(field)]

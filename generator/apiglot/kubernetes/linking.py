@@ -44,7 +44,7 @@ def link_copies(
     Args:
         api: The model.
         linkable: The full names of the Kubernetes types that may become links.
-        is_pinned: Returns whether the project has something of its own to say about a type.
+        is_pinned: Returns whether a type must keep its own section, as when an overlay changes it.
 
     Returns:
         The model, and for each removed type the Kubernetes type that the outermost link leads to.
@@ -74,7 +74,7 @@ def link_copies(
 
 
 def link_named_types(api: Api, linkable: Container[str]) -> tuple[Api, dict[str, str]]:
-    """Remove the Kubernetes types that an OpenAPI document of other kinds defines, and those that only they use.
+    """Remove the `linkable` Kubernetes types from an API of custom kinds, and the types that only those use.
 
     Returns:
         The model, and each removed type under its own name. Kubernetes' own API and REST APIs stay as they are.

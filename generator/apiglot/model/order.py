@@ -59,7 +59,7 @@ def sort_for_reading(definitions: Iterable[Definition]) -> tuple[Definition, ...
 
 
 def claim_reachable(starts: Collection[str], own: Mapping[str, Definition], taken: set[str]) -> tuple[str, ...]:
-    """Return the types reachable from `starts` that are not in `taken`, breadth first, and add them to `taken`."""
+    """Return the types in `own` that `starts` lead to, breadth first. Skip those in `taken`, and add the rest to it."""
     found = [*starts]
     for name in found:
         following = [inner for inner in used_types(own[name]) if inner in own and inner not in taken]

@@ -142,7 +142,7 @@ def operation_stem(operation: Operation) -> str:
 
 
 def iter_tag_stems(operation: Operation) -> Iterator[tuple[str, str]]:
-    """Yield the stem and the tag of each page that shows an operation without a kind or links to it, its own first."""
+    """Yield the page stem and the tag for each tag of an operation without a kind. The first page describes it."""
     yield operation_stem(operation), operation.tag
     for tag in operation.tags[1:]:
         yield f"operations/{_slugify_tag(tag)}", tag

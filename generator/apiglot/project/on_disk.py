@@ -660,7 +660,7 @@ class Project(ProjectState):
     def compare_without_project(
         request: DiffRequest, *, log: Callable[[str], None] | None = None, warn: Callable[[str], None] | None = None
     ) -> Comparison:
-        """Return the same as `compare` for documents, other projects, or sources at git revisions."""
+        """Compare documents, other projects, or sources at git revisions. Return the report with both sides."""
         from apiglot.commands.comparing.comparison import run_comparison
 
         return run_comparison(None, request, log, warn)

@@ -50,7 +50,7 @@ def explain_library_fault() -> str:
 
 
 def request_library() -> bool:
-    """Return whether the library can be used. If not, tell `watch_demand`. Call it before each evaluation."""
+    """Return whether the CEL library is usable, and tell `watch_demand` if not. Call it before each evaluation."""
     if not find_library_fault():
         return True
     if demand := _DEMAND.get():

@@ -184,7 +184,7 @@ class Converter:
         return self._subschemas[key]
 
     def is_absent(self, field: Field) -> bool:
-        """Return whether a field belongs to the other side."""
+        """Return whether this side omits a field: a read-only one in a request, or a write-only one in a response."""
         layers = ResolvedType(field.type, field, self.definitions).layers if isinstance(field.type, Ref) else [field]
         if self.side == "request":
             return any(layer.read_only for layer in layers)

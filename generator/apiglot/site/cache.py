@@ -56,7 +56,7 @@ def walk(folder: str | Path) -> Iterator[str]:
 
 
 class InputFiles:
-    """The content of some files at the start of a step.
+    """The digests of a build step's input files, and whether any of them changed while the step ran.
 
     Attributes:
         digests: By path; empty for a file that does not exist.
@@ -94,7 +94,7 @@ class InputFiles:
 
 
 def read_entry(project: Path, name: str, kind: type[_T]) -> _T | None:
-    """Return an entry, or None unless this installation wrote exactly these bytes to this very place."""
+    """Return a cache entry, or None if it is missing, damaged, or from another installation or folder."""
     try:
         stored = memoryview(read_file(locate_state(project, f"{CACHE_DIR}/{name}")) or b"")
         checksum, content = stored[:_CHECKSUM_BYTES], stored[_CHECKSUM_BYTES:]
@@ -106,7 +106,7 @@ def read_entry(project: Path, name: str, kind: type[_T]) -> _T | None:
 
 
 def write_entry(project: Path, name: str, entry: object) -> None:
-    """Store an entry. A failure only means that its work is redone, and a partial write fails the checksum."""
+    """Store a cache entry. Errors are ignored: the work is then redone, and a partial write fails the checksum."""
     with contextlib.suppress(OSError, OutputError, UnicodeError):
         content = msgspec.msgpack.encode(entry)
         create_cache_folder(project)

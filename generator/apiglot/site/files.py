@@ -30,7 +30,7 @@ def copy_file(source: str | Path, target: str | Path) -> None:
 
 
 def link_file(source: str, target: str) -> None:
-    """Take over a file of the site that the new one replaces, through a hard link if possible.
+    """Reuse a file of the published site in the new one, through a hard link if possible.
 
     A file that already has another link is copied, so that the new site shares nothing with a snapshot of the old one.
     """

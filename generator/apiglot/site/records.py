@@ -47,7 +47,7 @@ class Download(Record, frozen=True, kw_only=True):
     content: bytes = b""
 
     def omit_content(self) -> Download:
-        """Return the part that pages need."""
+        """Return a copy without the content, which pages do not need for their links."""
         return replace(self, content=b"")
 
 
@@ -64,7 +64,7 @@ class Downloads(Record, frozen=True, kw_only=True):
         return f"readers cannot download {source}: {reason}. `download: false` turns this off"
 
     def yield_to(self, docs: Path) -> Downloads:
-        """Return the downloads without those whose path a file of the user's has, given the locale's docs folder."""
+        """Replace each download with a notice if the locale's `docs` folder has a user's file at its path."""
         taken = [each for each in self.files if (docs / each.path).exists()]
         reason = "the docs folder of a locale has a file of that name, which is published instead; rename it"
         return Downloads(

@@ -55,11 +55,16 @@ class ImportResult(Record, frozen=True, kw_only=True):
 def import_documents(
     documents: Iterable[Document], *, only: Iterable[Selector] = (), options: ImportOptions | None = None
 ) -> ImportResult:
-    """Return the model that the documents describe. Their order does not matter.
+    """Return the model that the documents describe, with the warnings and omissions of the import.
+
+    Args:
+        documents: The source files, in any order. Files that they reference are read from disk.
+        only: Keep only the selected kinds, and the common definitions that they use. Default: everything.
+        options: The limits and the strictness of the import. Default: `ImportOptions()`.
 
     Raises:
-        SourceError: A document is malformed, exceeds a limit or contradicts another one, or a reference is
-            unresolved in a strict import.
+        SourceError: There is nothing to import, a document is malformed, exceeds a limit or contradicts another one, or
+            a reference is unresolved in a strict import.
     """
     options = options or ImportOptions()
     notes = Notes()

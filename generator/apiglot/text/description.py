@@ -37,7 +37,10 @@ def strip_internal_notes(description: str) -> str:
 
 @lru_cache(maxsize=32_768, typed=True)
 def parse_description(description: str) -> Description:
-    """Return the blocks of a description, by its syntax. The text of each block is a msgid."""
+    """Return the blocks of a description. The text of each block is a msgid.
+
+    A `CommonMark` string is parsed as CommonMark, and any other string as a Go comment.
+    """
     if contexts := read_contexts(description):
         parsed = parse_description(drop_contexts(description))
         return replace(parsed, blocks=with_contexts(parsed.blocks, contexts))

@@ -199,7 +199,7 @@ def resolves_escapes(text: str) -> bool:
 
 
 def mask_code_and_urls(text: str) -> str:
-    """Return a text of the same length, in which `MASK` replaces the parts whose signs are never marks."""
+    """Return a text of the same length, with `MASK` for each character of its code spans and URLs."""
 
     def mask(match: re.Match[str]) -> str:
         hidden = strip_url_punctuation(match[0]) if match["address"] else match[0]

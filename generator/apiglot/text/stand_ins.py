@@ -29,7 +29,7 @@ _AS_TYPED_IN_PLACE = _AS_TYPED | {ord(URL_END): ord(URL_END)}
 
 
 def make_literal(text: str) -> str:
-    """Return a text whose signs are shown, whatever surrounds them."""
+    """Replace the markup characters of a text with stand-ins, so that they are shown literally in any context."""
     return text.translate(_AS_LITERAL)
 
 

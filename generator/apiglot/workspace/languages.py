@@ -173,7 +173,7 @@ class Languages:
             return []
 
     def settle_english_copies(self, catalog: Catalog) -> Catalog:
-        """Return one of the project's PO files with the rules for copies of the English that need the project."""
+        """Apply `settle_copies` to one of the project's PO files, with the project's settings and built-in texts."""
         locale = catalog.locale
         return settle_copies(
             catalog,
@@ -368,7 +368,7 @@ class Languages:
         return self.list_messages({})
 
     def list_messages(self, arriving: Mapping[str, Container[MessageKey]]) -> tuple[Message, ...]:
-        """Return the `messages` as they will be once some locales, the keys of `arriving`, have texts for more."""
+        """Return the `messages` as they will be after an update. `arriving` has each locale's newly filled keys."""
         if self._project.is_sample:
             # The sample's ui.pot is offered to every project, so its own titles stay out of it.
             return combine_messages(self._api_texts, self._extract_ui())

@@ -58,7 +58,7 @@ class ModelState:
 
     @cached_property
     def model_texts(self) -> Mapping[str, str]:
-        """The YAML files among them as text."""
+        """The YAML files of the model folder as text."""
         return decode_yaml_files(self.model_files, self.config.paths.model)
 
     def read_source_files(self) -> tuple[Document, ...]:

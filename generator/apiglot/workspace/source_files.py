@@ -24,6 +24,8 @@ STDIN = "-"
 def read_documents(pattern: str, config: ConfigFile, root: Path, source: str = "") -> Iterator[Document]:
     """Read the files that match a path, folder or glob.
 
+    `root` is the project's folder. `source` names the files' source, unless the `sources` setting has a name for them.
+
     A folder is one source, so deleting a file from it removes that file's kinds from the model.
 
     Raises:

@@ -105,7 +105,7 @@ class SourceProse:
         return self._links[document].get((prose.place.file, prose.place.pointer), [])
 
     def locate_in_kind(self, prose: Prose, document: ProseDocument) -> tuple[str, ...]:
-        """Return the root type and the steps to the schema that a CRD's description is in, or else nothing."""
+        """Return the root type and the steps to the schema that has a CRD's description. Other prose gives `()`."""
         is_schema = (prose.place.owner.kind, prose.place.key) == ("schema", "description")
         return self._model_places.locate_in_kind(prose.place.owner.trail, document) if is_schema else ()
 
@@ -272,7 +272,7 @@ def iter_recorded_messages(pots: Iterable[Catalog]) -> Iterator[Message]:
 
 
 def name_document(document: ProseDocument) -> str:
-    """Tell a document from the others of its source. A file can have several CRDs."""
+    """Return a name that is distinct within a document's source: a CRD's `metadata.name`, or else the file's stem."""
     metadata = document.root.value.get("metadata")
     name = metadata.get("name") if isinstance(metadata, dict) else None
     return str(name or document.root.file.path.stem)

@@ -141,7 +141,7 @@ def _write_embedded(text: Text, context: _Context) -> str:
 
 @lru_cache(maxsize=8192)
 def cell(text: str) -> str:
-    """Return a text for a cell of a table, which ends at a bar and takes an attribute list at its end."""
+    """Return a text for a table cell, escaped so that it neither ends the cell nor forms an attribute list."""
     return _write_line(text, _IN_CELL)
 
 
@@ -203,7 +203,7 @@ def fence(code: str, language: str = "") -> str:
 
 
 def blocks(of: Iterable[Block], prose: Prose = _PROSE) -> str:
-    """Return the blocks of a description; enum values as a list `value`: meaning, the label above is the caller's."""
+    """Return the Markdown of a description's blocks. Enum values become a list, whose label the caller writes."""
     return "\n".join(_write_blocks(tuple(of), prose))
 
 

@@ -50,7 +50,10 @@ def spell_span(span: Span) -> str:
 def layout_blocks(
     blocks: Iterable[Block], first: str = "", others: str = "", punctuation: Punctuation = ENGLISH_PUNCTUATION
 ) -> Iterator[Row]:
-    """Yield the rows of a description, with an empty row between blocks."""
+    """Yield the rows of a description, with an empty row between blocks.
+
+    `first` is the prefix of the first line, and `others` that of all following lines.
+    """
     for number, block in enumerate(blocks):
         if number:
             yield Row("", "", "", literal=True)

@@ -1,4 +1,4 @@
-"""The way out of a failed run, and out of a gate that blocks little, in the words of the place where the gate runs.
+"""Advice on fixing a failed run or a lax gate, worded for the command, the action or the generated workflow.
 
 Like the explanation of a notice, advice is Apiglot's own text with `code` in backticks.
 """

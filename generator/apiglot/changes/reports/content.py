@@ -37,7 +37,7 @@ MessageState = Literal["fuzzy", "new", "gone", "kept"]
 
 
 class Cost(Record, frozen=True, kw_only=True):
-    """An amount of text."""
+    """A number of messages, and of the words in them."""
 
     messages: int
     words: int
@@ -88,21 +88,21 @@ class NotCompared(Record, frozen=True, kw_only=True):
 
 
 class ReleaseCheck(Record, frozen=True, kw_only=True):
-    """The release that decided which changes are to something unreleased."""
+    """The last release, against which changes were judged to be released or unreleased."""
 
     name: str
     age_days: int | None = None
     """None if the release is a path."""
     other_tags: tuple[str, ...] = ()
-    """The tags that have something which this release lacks, so that a change to it keeps its level."""
+    """The tags that have a changed part which this release lacks. A change to that part keeps its level."""
     suspected_tags: tuple[str, ...] = ()
-    """The same for tags in which a document outside the sources may have it."""
+    """The tags in which a document outside the sources may have such a part."""
     exceeded_days: int = 0
     """If a change keeps its level because its subject has been unreleased for too long, that limit."""
 
 
 class MarkedSides(Record, frozen=True, kw_only=True):
-    """Two compared models of which at least one has internal parts. A recorded release must not name those."""
+    """Two compared models of which at least one has `x-internal` parts, which a recorded release must not name."""
 
     base: Api
     revision: Api
@@ -155,7 +155,7 @@ class Report(Record, frozen=True, kw_only=True):
 
     @property
     def needless(self) -> tuple[Ack, ...]:
-        """The unused entries that the revision adds."""
+        """The acknowledgements that are new in the revision, and match no change."""
         return tuple(ack for ack in self.unused if ack not in self.spent)
 
     @property

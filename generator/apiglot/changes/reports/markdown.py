@@ -133,7 +133,10 @@ class _Part:
 
 
 def render_markdown(report: Report, where: Locator = locate_nothing, *, limit: int = COMMENT_LIMIT) -> str:
-    """Return the comment. If it would exceed `limit` characters, the least important items are left out and counted."""
+    """Return the report as a pull request comment. `where` finds the file and line of a change.
+
+    If the comment would exceed `limit` characters, the least important items are left out and counted.
+    """
     head = list(_render_head(report))
     tables = [*_render_table(report), *render_pages_table(report.pages), *_render_translation_table(report)]
     urgent, others = split_breaking(report.changes)

@@ -20,7 +20,8 @@ _Holder = TypeVar("_Holder", Field, Definition)
 def define_empty_objects(own: dict[str, Definition], other: Mapping[str, Definition]) -> dict[str, str]:
     """Add an empty definition to `own` for each inline object that has fields only in `other`.
 
-    Returns the name of each added definition, with that of the definition that contains it.
+    Returns:
+        The name of each added definition, mapped to the name of the definition that contains it.
     """
     owners: dict[str, str] = {}
 

@@ -35,7 +35,7 @@ class Ack(Record, frozen=True, kw_only=True):
         return self.fingerprint or self.subtree or f"{self.rule} {self.path}"
 
     def covers(self, change: Change) -> bool:
-        """Return whether this entry, newly added, accepts all of a change. One for a subtree depends on others too."""
+        """Return whether this entry, if new, accepts a whole change. A subtree entry also depends on other changes."""
         return self.subject in _list_subjects(change) | _list_broad_subjects(change)
 
 
@@ -96,7 +96,7 @@ def apply_acknowledgements(changes: Iterable[Change], acks: tuple[Ack, ...], spe
     Args:
         changes: A change to several operations is divided if only some of them are acknowledged.
         acks: The entries of the revision.
-        spent: Those of the base. A broad entry among them was written for an earlier change, and accepts nothing.
+        spent: The entries of the base. A broad one was written for an earlier change, and accepts nothing.
     """
     changes = tuple(changes)
     if not acks:

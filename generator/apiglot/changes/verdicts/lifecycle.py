@@ -20,7 +20,10 @@ from apiglot.model.views.idioms import resolve_idioms
 
 
 def mark_due_removals(changes: Sequence[Change], base: Api, now: datetime) -> list[Change]:
-    """Return the changes. A removal is due if its subject was deprecated, and has no sunset date or has reached it."""
+    """Return the changes, with `is_due` set on removals of deprecated parts whose sunset date, if any, is reached.
+
+    Nothing is marked if the base was imported by a release that skipped sunset dates.
+    """
     if may_lack_sunset_dates(base):
         return list(changes)
     return [replace(change, is_due=True) if _is_due(change, now) else change for change in changes]
@@ -37,7 +40,7 @@ def _is_due(change: Change, now: datetime) -> bool:
 
 
 def date_deprecations(changes: Sequence[Change], releases: Sequence[Release]) -> list[Change]:
-    """Return the changes. A removal names the recorded release that deprecated its subject, if there is one."""
+    """Return the changes, with `deprecated_since` set to the recorded release that deprecated each removed part."""
     since: dict[tuple[str, ...], str] = {}
     for release in reversed(releases):
         for recorded in release.changes:
@@ -60,7 +63,7 @@ def _identify_subject(change: Change | ReleaseChange) -> tuple[str, ...]:
 def mark_unstable_changes(
     changes: Sequence[Change], base: Api, revision: Api, tags: Collection[str], released: Sequence[Api] = ()
 ) -> list[Change]:
-    """Return the changes. Those that affect only operations with one of the tags are marked as unstable.
+    """Return the changes, with `unstable` set on those that affect only operations with one of the tags.
 
     An operation that one of the `released` models has without such a tag is stable.
     """

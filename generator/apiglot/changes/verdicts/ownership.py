@@ -1,7 +1,8 @@
-"""Tell Kubernetes' own changes to the types that a CRD embeds from the changes of the CRD's author.
+"""Attribute the changes in a CRD's embedded types to Kubernetes or to the CRD's author.
 
 A generator copies types such as PodSpec into a CRD, so a dependency bump changes them. An author can patch the copy
-too. A change therefore counts as Kubernetes' only if the tables show that an update brought it.
+too. A change is therefore attributed to Kubernetes only if the built-in tables show that the changed field matches
+upstream Kubernetes.
 """
 
 from __future__ import annotations
@@ -27,15 +28,16 @@ _MARKERS = {
 """What a generator takes from Kubernetes' Go types, by rule. New limits, enums and CEL rules come from patches, and
 so did a marker that is replaced."""
 _IN_ANY_COPY = frozenset({"default-added", "map-type-changed"})
-"""Those that count also in a type that the author may have written or trimmed."""
+"""The rules of `_MARKERS` that also apply in a type that the author may have written or trimmed."""
 _ROUTINE = frozenset({"field-added", *TEXT_RULES})
 """The compatible changes that every update brings."""
 
 
 def mark_embedded_changes(changes: Sequence[Change], base: Api, revision: Api) -> list[Change]:
-    """Return the changes. Those that Kubernetes made name the embedded type, and share a fingerprint for each type.
+    """Return the changes, with `embedded` set to the Kubernetes type on those that come from upstream Kubernetes.
 
-    Those that a newer generator may have made keep their level, and share one fingerprint too.
+    The changes to one embedded type share a fingerprint in `group`. Changes that may come from a newer CRD generator
+    share one too, but get no `embedded`, and so keep their level.
     """
     if not any(change.gvk and change.type for change in changes):
         return list(changes)
@@ -62,7 +64,7 @@ class _Update:
         self._releases = list_crossed_releases(base, revision)
 
     def find_owner(self, change: Change) -> str:
-        """Return the embedded type that a change belongs to, or "" if the CRD's author answers for it."""
+        """Return the embedded Kubernetes type that caused a change, or "" if the CRD's author is responsible."""
         if change.cause:
             return ""
         if copy := self._find_copy(change):
@@ -83,7 +85,7 @@ class _Update:
         return bool(self._list_markers(change))
 
     def _find_copy(self, change: Change) -> Copy | None:
-        """Return the revision's copy that a change is in, unless it is at something that the author added."""
+        """Return the revision's embedded type that contains a change, or None if the author added the changed part."""
         old, new = self._base.copies.get(change.type), self._revision.copies.get(change.type)
         if old is None or new is None:
             return None

@@ -53,7 +53,7 @@ def check_rest_examples(project: ProjectState) -> Iterator[Finding]:
 
 
 def list_warnings(project: ProjectState, findings: Sequence[Finding]) -> list[str]:
-    """Return a line for each wrong example among some findings, unless the settings dismiss it."""
+    """Return a line for each finding about an invalid example, unless `checks.ignore` suppresses it."""
     remaining = set(apply_ignores(findings, project.config.checks.ignore, {}, ()))
     return [format_warning(finding) for finding in findings if finding.check == CHECK and finding in remaining]
 

@@ -68,7 +68,7 @@ def find_source_status(project: ProjectState) -> SourceStatus:
 
 
 def record_current_sources(project: ProjectState) -> None:
-    """Note that all sources have just been imported, so that the next build need not import them to find that out."""
+    """Record in the cache that the model is up to date, so that the next build need not import the sources to check."""
     if not project.reads_sources_directly:
         # A copy, because the project would keep the files that it reads, and its owner may go on to edit them.
         write_entry(project.root, _ENTRY, SourceStatus(key=_compute_key(ProjectState(project.root, project.config))))

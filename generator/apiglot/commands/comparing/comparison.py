@@ -45,7 +45,7 @@ from apiglot.workspace.state import ProjectState
 
 
 class Comparison(NamedTuple):
-    """A report, and what it came from."""
+    """A report, with the two sides and the project that it was made from."""
 
     report: Report
     before: Side
@@ -59,9 +59,13 @@ def run_comparison(
     log: Callable[[str], None] | None,
     warn: Callable[[str], None] | None = None,
 ) -> Comparison:
-    """Compare two sides. `log` gets notes on how they were read.
+    """Load the two sides of a request, and compare their APIs, translations and pages.
 
-    `warn` gets the warnings among those notes, such as that the model is behind its sources. It defaults to `log`.
+    Args:
+        project: The project in the working tree, or None outside one.
+        request: The options of `apiglot diff`.
+        log: Called with each note on how a side was read.
+        warn: Called with each warning, such as that the model is behind its sources. Default: `log`.
 
     Raises:
         ApiglotError: An option is invalid, a side is empty or does not exist, or the revision cannot be read.
@@ -104,7 +108,7 @@ def run_comparison(
 def _compare_apis(
     base: Side, revision: Side, project: ProjectState | None, request: DiffRequest, acks: tuple[Ack, ...]
 ) -> Report:
-    """Return the report on the API, in which it matters who made a change and whether users have its subject."""
+    """Return the report on the API, with the embedded, announced and unreleased changes marked."""
     policy = find_policy(revision, project)
     policy = replace(policy, stability=request.stability or policy.stability)
     with watch_demand() as demand:

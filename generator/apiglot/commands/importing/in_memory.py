@@ -27,7 +27,7 @@ def read_given_sources(empty: ProjectState, sources: tuple[str, ...]) -> tuple[D
 
 
 def import_in_memory(empty: ProjectState, documents: tuple[Document, ...]) -> tuple[Api, tuple[StatusLine, ...]]:
-    """Return the model and the notices of a first import, which has no files to plan and no edits to protect."""
+    """Import documents into the project `empty`, which has no model yet. Return the model and the status lines."""
     config = empty.config
     options = ImportOptions(limits=config.limits, strict=config.strict, drop_internal=config.texts.drop_internal)
     result, names = import_documents(documents, options=options), frozenset(each.source for each in documents)

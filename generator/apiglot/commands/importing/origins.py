@@ -1,4 +1,4 @@
-"""Remember where each source came from, so that an import takes neither a namesake nor a broken file for a deletion."""
+"""Record each source's origin, so that an import does not mistake a same-named or broken file for a deletion."""
 
 from __future__ import annotations
 

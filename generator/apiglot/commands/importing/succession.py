@@ -48,7 +48,7 @@ class Succession:
         self._old = [name for name in stored if name and name not in names and self._is_selected(name, only)]
 
     def _is_selected(self, source: str, only: Sequence[Selector]) -> bool:
-        """An import with `--only` can replace a source only if it leaves none of its kinds at the older release."""
+        """Return whether the import covers all kinds of a source. Otherwise `--only` would mix two releases."""
         pages = [page for page in self._project.imported.resources if page.source == source]
         return not only or (bool(pages) and all(any(selector.selects(page) for selector in only) for page in pages))
 
@@ -58,7 +58,14 @@ class Succession:
         return _keep_unambiguous(pairs)
 
     def confirm(self, imported: Api, guess: dict[str, str]) -> dict[str, str]:
-        """Map each new name to the stored name that it continues, given the result of an import with the guess."""
+        """Confirm the guessed source renames against a trial import. Return new names mapped to stored ones.
+
+        The contents decide, so the result can also have renames that the guess missed.
+
+        Args:
+            imported: The model from importing the documents under the guessed names.
+            guess: The result of `guess`.
+        """
         if not (self._new and self._old):
             return {}
         before = {old: _describe_content(self._project.imported, old) for old in self._old}
@@ -119,7 +126,7 @@ class Succession:
 
 
 def _is_other_release(old: Source | None, new: Source | None) -> bool:
-    """The public and the internal edition of an API have the same title too, but also the same version."""
+    """Return whether two sources share a title but not a version. Public and internal editions share both."""
     return bool(old and new and old.title and old.title == new.title and old.version != new.version)
 
 

@@ -46,7 +46,7 @@ def list_vanished_sources(project: ProjectState) -> set[str]:
 
 
 def can_import(project: ProjectState) -> bool:
-    """Return whether an import without arguments has something to read, and misses nothing that apiglot.yml lists."""
+    """Return whether `apiglot import` needs no arguments: a source exists, and none in apiglot.yml is missing."""
     missing = list_missing_sources(project).keys()
     return bool(list_tracked_sources(project).keys() - missing) and missing.isdisjoint(project.config.sources)
 

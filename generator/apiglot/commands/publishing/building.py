@@ -28,7 +28,7 @@ from apiglot.workspace.state import ProjectState
 
 
 def describe_site(project: ProjectState, site_dir: Path | None = None) -> Site:
-    """Return the argument for `build_site` and `serve_site`.
+    """Return the `Site` that `build_site` and `serve_site` take, with its redirects, schemas and indexes.
 
     Args:
         project: The project.
@@ -79,7 +79,7 @@ def list_redirects(project: ProjectState) -> tuple[tuple[str, str], ...]:
 
 
 def list_untranslated(project: ProjectState, locale: str) -> tuple[str, ...]:
-    """Return the URLs of the pages whose own descriptions a locale shows only in English."""
+    """Return the URLs of the pages that have descriptions of their own, none of them translated into a locale."""
     document = build_document(project, locale)
     return tuple(folder_uri(page.src_uri) for page in document.pages if is_untranslated(page, document))
 

@@ -25,10 +25,11 @@ def find_issue_form(repo_url: str) -> IssueForm | None:
 
 
 def create_corrections(project: ProjectState, translations: Translations) -> Corrections | None:
-    """Return the places for correcting a locale's translations, or None if the settings name none.
+    """Return the finder of a locale's correction links, or None if the settings have no URL for editing.
 
-    A built-in or shared translation has an empty entry, or none. A translation tool can edit an empty entry, but a
-    repository would show the reader nothing to correct, so there an issue quotes the text instead.
+    A link normally leads to the PO entry. A built-in or shared translation has an empty entry, or none. A translation
+    tool can edit an empty entry, but a repository would show nothing to correct, so there the link opens an issue that
+    quotes the text.
     """
     pattern = translation_url_pattern(project.config)
     if not pattern:

@@ -56,7 +56,7 @@ def render_pages(project: ProjectState, locale: str) -> dict[str, str]:
 def plan_exports(
     project: ProjectState, locales: tuple[str, ...], outputs: tuple[Output, ...], *, replace_harvested: bool = False
 ) -> Iterator[tuple[str, Plan]]:
-    """Yield the folder and the file changes of each export, in each of its locales, then those of old links.
+    """Yield the folder and the plan of each export in each of its locales, then those of the forwarding pages.
 
     With `replace_harvested`, the hand-edited pages that `harvest` has read give way to the export. If they have text
     that no catalog has, the locales folder comes first, with the changes that archive it.

@@ -46,7 +46,7 @@ def find_labels(project: ProjectState) -> tuple[MessageKey, ...]:
 
 
 def find_shown_messages(project: ProjectState) -> list[Message]:
-    """Return the project's messages without the markup and the UI strings that its site does not show."""
+    """Return the project's messages, except those that are only markup and the UI strings that its site never shows."""
     labels = frozenset(find_labels(project))
     has_theme = not project.config.exports_only_sources
     messages = list_worded_messages(project)

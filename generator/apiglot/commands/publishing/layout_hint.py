@@ -1,4 +1,4 @@
-"""Tell a project that has not chosen a layout when the compact one would at least halve its pages."""
+"""Recommend the compact layout to a project that has not chosen one, if it would at least halve the pages' size."""
 
 from __future__ import annotations
 
@@ -23,7 +23,7 @@ def has_chosen_layout(project: ProjectState) -> bool:
 
 
 def recommend_layout(project: ProjectState) -> Iterator[str]:
-    """Yield the hint, if the compact layout would at least halve the pages."""
+    """Yield a recommendation of the compact layout, if it would at least halve the estimated size of the pages."""
     if project.config.layout == "compact" or not project.visible.api.resources:
         return
     compact = abridge_model(project.whole, replace(project.config, layout="compact"), project.edited_types)

@@ -69,7 +69,7 @@ def schema_files(project: ProjectState, locale: str) -> Iterator[tuple[str, byte
 
 
 def render_described_schemas(project: ProjectState, locale: str, previous: Schemas | None = None) -> Schemas:
-    """Return the schemas that have descriptions. Those of `previous`, made from the same model, are reused."""
+    """Return a locale's schemas with descriptions. Unchanged ones are taken from `previous`, made from this model."""
     api, briefs = collect_briefs(project, locale)
     writer, paths = JsonSchemaWriter(api, briefs), _list_paths(api, ".json")
     digests = {name: digest(msgspec.msgpack.encode(brief)) for name, brief in briefs.items()}

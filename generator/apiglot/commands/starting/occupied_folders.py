@@ -63,7 +63,7 @@ def format_command(folder: Path, sources: Sequence[str], new: NewProject) -> str
 
 
 def refuse_foreign_files(folder: Path, sources: Sequence[str], new: NewProject, api: Api | None = None) -> None:
-    """Raise an OutputError if another program has files where a new project, with its API, needs its own."""
+    """Raise an OutputError if the files of a new project would collide with those of another program."""
     for path in _iter_collisions(folder, new, api):
         command = format_command(suggest_folder(folder), sources, new)
         message = f"is not Apiglot's, but is where the project needs its own files; use a new folder: `{command}`"
@@ -82,7 +82,7 @@ def _iter_collisions(folder: Path, new: NewProject, api: Api | None) -> Iterator
 
 
 def find_neighbors(folder: Path, api: Api | None) -> Neighbors | None:
-    """Describe the folder of a new project, or return None if it does not exist yet."""
+    """Describe the existing subfolders that a new project would share, or return None if `folder` does not exist."""
     if not folder.is_dir():
         return None
     folders = frozenset(name for name in ("model", "locales", "docs", "site") if (folder / name).is_dir())

@@ -19,7 +19,7 @@ _ADVICE = (
 
 
 def format_draft_summary(project: ProjectState, reports: Sequence[TranslationReport]) -> str:
-    """Return the doubtful drafts, those that replace a person's text, a row for each language, and the failures.
+    """Return the Markdown of a pull request: doubtful drafts, replaced translations, counts by language, and failures.
 
     The drafts are read from the catalogs, because a pull request also has those of earlier runs.
     """

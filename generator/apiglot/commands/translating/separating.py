@@ -1,4 +1,4 @@
-"""Keep each harvested translation at its places: plan the message contexts that a harvest adds."""
+"""Plan the message contexts that a harvest adds where one source text has different translations."""
 
 from __future__ import annotations
 

@@ -174,7 +174,7 @@ class TypeSections:
         return details
 
     def _find_required_parameter(self, field: Field, owner: Definition) -> RequiredParameter | None:
-        """Return what a Crossplane provider's rule says about a field, unless the schema or an overlay decides."""
+        """Return the Crossplane CEL requirement of a field, or None. The schema and overlays take precedence."""
         if field.required or (field.badges and field.badges.required is not None):
             return None
         return self._parameter_types.get(owner.name, {}).get(field.name)

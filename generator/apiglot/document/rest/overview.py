@@ -21,7 +21,7 @@ _KEY_LOCATIONS = {"header": phrases.KEY_IN_HEADER, "query": phrases.KEY_IN_QUERY
 
 
 def locate_overviews(api: Api) -> dict[str, str]:
-    """Return the `src_uri` of the overview of each source that has something to show there."""
+    """Return the `src_uri` of each source's overview page, by source name. A source with nothing to show has none."""
     taken = {stem for operation in api.discovery for stem, _ in iter_tag_stems(operation)}
     pages = {}
     for source in api.sources:

@@ -15,7 +15,8 @@ from apiglot.model.paths import iter_tag_stems
 def list_tagged_operations(api: Api) -> dict[str, list[Operation]]:
     """Return the operations that each page lists, by `src_uri`.
 
-    Its own come first. Those that it only links to follow, as copies that have the page's tag.
+    The operations that the page describes come first. Those that it only links to follow, as copies with the page's
+    tag.
     """
     pages = {src_uri: list(operations) for src_uri, operations in group_operations_by_page(api).items()}
     for operation in api.discovery:
@@ -53,7 +54,7 @@ def link_operation(section: OperationSection, src_uri: str) -> LinkedOperation:
 
 
 class Tags:
-    """Looks up the tag of each operation. Without a record of it, as before model format 3, names decide the order."""
+    """The titles, groups and order of tags. A model before format 3 does not record them, so names decide the order."""
 
     def __init__(self, api: Api) -> None:
         self._titles = {(source.name, tag.name): tag.title for source in api.sources for tag in source.tags}

@@ -239,7 +239,7 @@ class SiteMap:
         return False
 
     def name_alternative(self, name: str) -> str:
-        """Return what tells a type from the other alternatives of a field: `card` for `Payment (card)`."""
+        """Return the short label of an alternative: `card` for `Payment (card)`. Any other type keeps its name."""
         text = self.link(name).text
         is_labelled = name in self._inline and text.endswith(")")
         return text[:-1].rpartition(" (")[2] if is_labelled else text
@@ -254,7 +254,7 @@ class SiteMap:
         return tuple(reversed(titles))
 
     def find_titles(self, links: Iterable[Link]) -> tuple[str, ...]:
-        """Return the titles of alternatives that some links to types or to their fields have in brackets."""
+        """Return the titles of alternatives that appear in brackets in the texts of `links`, each once."""
         bracketed = (text for link in links for text in _BRACKETED.findall(link.text))
         return tuple(dict.fromkeys(text for text in bracketed if text in self._titles))
 

@@ -38,7 +38,7 @@ _Place = tuple[str, str]
 
 
 def copy_shared_specs(outline: Outline, api: Api) -> Outline:
-    """Return an outline in which each kind's page has its spec and status, with the types that only those lead to.
+    """Return an outline in which each kind's page has its spec and status, and the types that only these two use.
 
     In the compact layout, the pages that had nothing but these types are gone.
     """

@@ -52,7 +52,11 @@ def read_checksums(folder: Path, path: str) -> list[str] | None:
 
 
 def parse_checksums(content: bytes, where: str) -> list[str] | None:
-    """Return the checksums in the content of such a file, as `read_checksums` does."""
+    """Parse the content of a checksum file, or return None if it has no header. See `read_checksums`.
+
+    Raises:
+        OutputError: The file has a newer format.
+    """
     text = content.decode("utf-8-sig", errors="replace")
     header = _FORMAT.search(text)
     if header is None:
@@ -77,13 +81,13 @@ def is_unedited(content: bytes, checksums: Sequence[str]) -> bool:
 
 
 def count_differences(content: bytes, checksums: Sequence[str]) -> int:
-    """Count the lines that only a document has, or only the version with some checksums."""
+    """Count the lines that were added to or removed from a document since `checksums` were recorded."""
     current, written = Counter(list_checksums(content)), Counter(checksums)
     return (current - written).total() + (written - current).total()
 
 
 def find_new_lines(content: bytes, checksums: Sequence[str]) -> set[int]:
-    """Return the numbers, from 0, of the lines of a document that Apiglot did not write, or wrote elsewhere in it."""
+    """Return the numbers, from 0, of the lines that were added, changed or moved since `checksums` were recorded."""
     current = list_checksums(content)
     new_lines = set(range(len(current)))
     for _, start, size in SequenceMatcher(None, checksums, current).get_matching_blocks():

@@ -24,7 +24,7 @@ from apiglot.git_process import list_changed_files, list_committed_files
 
 
 def name_copy(path: str, content: bytes) -> str:
-    """Return the path at which to keep an edited file. Site generators skip hidden files, and `git status` does not."""
+    """Return the path for the backup of an edited file. It is hidden, so site generators skip it, but git lists it."""
     folder, name = posixpath.split(path)
     return posixpath.join(folder, f".edited-{name}.{_compute_checksum(content):08x}")
 
@@ -46,12 +46,15 @@ class WrittenOutputs:
     """The checksums of the files that Apiglot has written to one folder."""
 
     def __init__(self, project: Path, top: Path) -> None:
-        """`top` is resolved. If `project` is none, as for a host site, only git is asked."""
+        """Take the project's folder and the resolved output folder `top`.
+
+        Checksums are stored only if `project` has an apiglot.yml. For a host site, git alone detects edits.
+        """
         self._project = project
         self._top = top
 
     def find_edited(self, plan: Plan) -> dict[str, bytes]:
-        """Return the outputs that a plan replaces or removes, and whose content is in no commit and not Apiglot's."""
+        """Return the content of each output that a plan replaces or removes, and that has uncommitted manual edits."""
         suspects = {path: content for path, content in _read_outputs(plan).items() if not self._wrote(path, content)}
         if not suspects:
             return {}

@@ -62,7 +62,7 @@ def _normalize(english: str) -> str:
 
 
 def find_match(english: str, find: Finder) -> Match | None:
-    """Return the stored translation of a text, with the names that it copies spelled as in that text.
+    """Return the stored translation of a text, or None. Names in it get the letter case that they have in `english`.
 
     The same spelling is preferred to another, and a whole passage to the start of a longer one.
     """

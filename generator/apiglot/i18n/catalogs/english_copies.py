@@ -58,13 +58,13 @@ def settle_copies(
     find_built_in: Callable[[MessageKey], str],
     find_language: Callable[[str], str] = lambda _: ENGLISH,
 ) -> Catalog:
-    """Finish the work of `clear_english_copies` with what only a project knows.
+    """Restore intended copies of the source text, and clear the unintended ones that `clear_english_copies` missed.
 
     Args:
         catalog: One of the project's PO files.
         ignores: The entries of `checks.ignore`, which can mark copies as intended.
         find_paths: Returns the paths of a message, for those entries.
-        find_built_in: Returns a message's built-in translation. If it differs from the English, that is no name.
+        find_built_in: Returns a message's built-in translation. If it differs, the msgid is translatable.
         find_language: Returns the source locale of a msgid.
     """
     patterns = [ignore.path for ignore in ignores if ignore.id in _CHECK_NAMES and ignore.reason.strip()]

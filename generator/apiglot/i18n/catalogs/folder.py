@@ -75,6 +75,8 @@ class Catalogs(Record, frozen=True, kw_only=True):
 def read_catalogs(project: FilePath, layout: Layout, domain: str = "*", find_keys: FindKeys = lambda _: ()) -> Catalogs:
     """Read the glossaries, and Apiglot's catalogs of one or all domains, for the locales of a layout.
 
+    A file that cannot be parsed goes into `errors` of the result; `Catalogs.readable` raises the error.
+
     `find_keys` helps to recognize a PO file that is not signed and has no POT file.
     """
     pots = _list_files(project / layout.folder, f"{domain}.pot")

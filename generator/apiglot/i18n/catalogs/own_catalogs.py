@@ -51,7 +51,10 @@ class CatalogFile:
 
 
 def select_own_files(files: Sequence[CatalogFile], find_keys: FindKeys) -> list[CatalogFile]:
-    """Return Apiglot's files, in their order."""
+    """Return the files that are Apiglot's catalogs and not an application's, in their given order.
+
+    `find_keys` returns the current messages of a domain, by which an unsigned PO file can be recognized.
+    """
     signed = [file for file in files if file.is_signed]
     if len(signed) == len(files):
         return signed

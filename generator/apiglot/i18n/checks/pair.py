@@ -33,7 +33,7 @@ _NONE: frozenset[str] = frozenset()
 
 
 class MaskedText:
-    """One text, English or translated."""
+    """A source text or a translation, with its prose, code, URLs and tags separated for the checks."""
 
     __slots__ = ("codes", "lower", "prose", "raw", "shown", "tags", "urls")
 
@@ -94,7 +94,7 @@ def split_english_words(msgid: str) -> EnglishWords:
 
 @lru_cache(maxsize=65536)
 def mask_english(msgid: str, *, is_markdown: bool = False) -> MaskedText:
-    """Mask a msgid. The result is shared by all locales."""
+    """Return a msgid with its code and URLs masked. The result is shared by all locales."""
     return MaskedText(msgid, read_english(msgid, is_markdown=is_markdown))
 
 

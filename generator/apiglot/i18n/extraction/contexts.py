@@ -109,7 +109,7 @@ class Contexts:
         return tuple(find_context(self.splits, path.at(number)) or each for number, each in enumerate(harvested, 1))
 
     def reassign(self, changes: Mapping[Spot, tuple[str, str]]) -> Contexts:
-        """Return a copy in which some spots have another msgctxt, given with their msgid. An empty one is removed."""
+        """Return a copy with new contexts. `changes` has each spot's msgctxt and msgid; an empty msgctxt clears it."""
         keys = {spot: (entry.context, entry.text) for spot, entry in self._by_spot.items()} | dict(changes)
         paths: dict[tuple[str, str], list[str]] = {}
         for spot, (context, text) in sorted(keys.items()):

@@ -1,8 +1,9 @@
 """Extract messages from the API, the templates and the Python modules.
 
 Identical texts share one message, unless a place has its own msgctxt (contexts.py). Texts that differ only in a
-name share a message with a placeholder (PATTERNS; `a {kind}` also matches `an {kind}`). grammar.py fills placeholders,
-because gettext's formatting would read any % in a description as a directive.
+name share a message with a placeholder (PATTERNS; `a {kind}` also matches `an {kind}`).
+i18n/languages/grammar.py fills placeholders, because gettext's formatting would read any % in a description as a
+directive.
 """
 
 from __future__ import annotations
@@ -437,10 +438,10 @@ def extract_link_titles(descriptions: Iterable[Message], url_map: Mapping[str, s
 def combine_messages(
     api: Iterable[Message], words: Iterable[Message], package: Iterable[Message] = ()
 ) -> tuple[Message, ...]:
-    """Return a project's own UI strings, then the built-in ones, then the texts of its API.
+    """Return the project's UI strings (`words`), then the built-in ones (`package`), then the texts of the `api`.
 
-    Built-in strings concern only the locales that have no built-in translation. An API text that is also a UI string,
-    such as `Accepted`, is translated once, as the UI string, which then also concerns the locales of that text.
+    A built-in string is listed only for the locales that have no built-in translation. An API text that is also a UI
+    string, such as `Accepted`, is translated once, as the UI string, which is then listed for that text's locales too.
     """
     texts = {message.key: message for message in api}
     own, shipped = ([_join_label(label, texts.get(label.key)) for label in labels] for labels in (words, package))

@@ -62,7 +62,7 @@ _CHARACTERS_PER_WORD = 2
 
 
 def is_prose(english: str, locale: str) -> bool:
-    """Return whether a text certainly reads differently in a language. In doubt, it is a name or a command."""
+    """Return whether an English text certainly needs a translation in a locale. A possible name or command does not."""
     text = english.strip()
     words = list_plain_words(text)
     is_sentence = text.endswith(_SENTENCE_ENDS) and not text.endswith(" .")
@@ -131,7 +131,7 @@ def _drop_literals(text: str) -> str:
 
 
 def is_prose_of(text: str, written_in: str, locale: str) -> bool:
-    """Return whether a text that is not English certainly reads differently in a locale."""
+    """Return whether a text in the non-English language `written_in` certainly needs a translation in a locale."""
     if language_of(written_in) == language_of(locale):
         return False
     bare = _drop_literals(text)

@@ -125,7 +125,15 @@ def merge_catalogs(
     layout: Layout,
     find_earlier_text: EarlierText = lambda *_: "",
 ) -> Merged:
-    """Return new POT and PO files for the messages, with the translations of the existing ones."""
+    """Return new POT and PO files for the messages, with the translations of the existing ones. Nothing is written.
+
+    Args:
+        pots: The existing POT files, whose paths show which message a new one replaced.
+        catalogs: The existing PO files of all locales.
+        messages: The current messages.
+        layout: The locales, and the paths and headers of their files.
+        find_earlier_text: Finds the built-in translation of a replaced message; see `EarlierText`.
+    """
     pots, catalogs, messages = tuple(pots), tuple(catalogs), tuple(messages)
     old = [entry for pot in pots for entry in pot.entries]
     known, current = {entry.key for entry in old}, {message.key for message in messages}

@@ -39,7 +39,7 @@ def record_text(entry: Entry, english: str, author: Author) -> Entry:
 
 
 def read_provenance(entry: Entry) -> Provenance | None:
-    """Return what an entry records about its text, or None if it has no record or was edited since."""
+    """Return an entry's recorded author and source text, or None if it has no record or was edited since."""
     for english_checksum, text_checksum, wording in _RECORD.findall(entry.notes):
         if wording in _AUTHORS and text_checksum == checksum_text(*entry.forms):
             quoted = (text for text in (entry.previous, entry.msgid) if checksum_text(text) == english_checksum)
@@ -59,9 +59,9 @@ def is_unedited_machine_draft(entry: Entry) -> bool:
 
 
 def end_doubts_if_edited(entry: Entry) -> Entry:
-    """Return an entry without the doubts about a text that it no longer has.
+    """Remove the notes that mark a draft as doubtful, if its text was edited after they were written.
 
-    Those precede the record. A doubt below it is a reviewer's own.
+    Apiglot's notes are above the provenance record. A doubt below it is a reviewer's own, and stays.
     """
     record = _RECORD.search(entry.notes) if entry.has_note(DOUBTFUL) else None
     if record is None or read_provenance(entry) is not None:
@@ -85,7 +85,7 @@ def mark_outdated(entry: Entry) -> Entry:
 
 
 def carry_record(entry: Entry, carried: Entry) -> Entry:
-    """Return `carried`, which is `entry` after a cosmetic change of its msgid or its text, with the same origin."""
+    """Copy the provenance of `entry` to `carried`, the same entry after a cosmetic change of its msgid or text."""
     provenance = read_provenance(entry)
     if provenance is None or not provenance.english:
         return carried

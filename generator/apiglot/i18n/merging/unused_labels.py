@@ -1,4 +1,4 @@
-"""Keep the labels that a site does not show out of its translators' way.
+"""Set aside the labels that a site does not show, so that nobody is asked to translate them.
 
 `ui.pot` lists them last, with a mark in the extracted comment. That records them for the commands that render no pages.
 A `ui.po` lists one only if it has a reviewed translation, which `explain` and other projects can use. The merge moves a
@@ -38,7 +38,7 @@ def set_aside_labels(
 
 
 def read_unused_labels(catalogs: Iterable[Catalog]) -> set[MessageKey]:
-    """Return the labels that have the mark."""
+    """Return the labels that the catalogs mark as unused."""
     marked: set[MessageKey] = set()
     for catalog in catalogs:
         if catalog.domain == UI:

@@ -40,14 +40,14 @@ def require_known_format(catalog: Catalog) -> None:
 
 
 def expects_first_format(pots: Iterable[Catalog]) -> bool:
-    """Return whether a PO file that records no format has format 1 in the project of these POT files.
+    """Return whether an unnumbered PO file counts as format 1 in the project that has these POT files.
 
-    In any other project, a msgid that the POT files lack is English that has changed since.
+    If not, a msgid that the POT files lack is a source text that has changed since, and needs no migration.
     """
     numbered = [pot for pot in pots if read_format(pot)]
     return not numbered or any(_FIRST_FORMAT_HEADER in pot.header for pot in numbered)
 
 
 def describe_upgrade(pots: Sequence[Catalog]) -> Header:
-    """Return the header fields that the successors of some POT files need for `expects_first_format`."""
+    """Return the header fields by which new POT files record that the project with these `pots` began in format 1."""
     return (_FIRST_FORMAT_HEADER,) if pots and expects_first_format(pots) else ()

@@ -13,11 +13,11 @@ from apiglot.i18n.po.entries import Catalog, Entry, MessageKey
 
 
 def merge_versions(base: Catalog, ours: Catalog, theirs: Catalog) -> Catalog:
-    """Return their catalog with our changes. Nobody's text is lost.
+    """Merge our and their changes to `base`, entry by entry and in their order. No person's text is lost.
 
     If both sides changed an entry, a reviewed text wins over an unreviewed one, then a person's work over a model's,
-    then ours. The winner quotes a person's text. An entry that one side removed stays if a person on the other has
-    worked on it, for `update` to archive.
+    then ours. A losing text that a person wrote is quoted in the winner's comment. An entry that one side removed stays
+    if a person on the other has worked on it, for `update` to archive.
     """
     ours, theirs = _clear_rival_copies(ours, theirs), _clear_rival_copies(theirs, ours)
     additions = _find_additions(base, ours, theirs)

@@ -78,7 +78,7 @@ def group_into_steps(  # noqa: PLR0913 - `link_titles` is the one exception to t
     *,
     link_titles: Container[MessageKey] = (),
 ) -> tuple[Step, ...]:
-    """Sort messages into steps. `labels` are the UI strings on the project's pages, in reading order.
+    """Group messages into steps, the most visible first. `labels` are the pages' UI strings, in reading order.
 
     The `link_titles` among them are no more visible than the descriptions that have the links.
     """

@@ -42,9 +42,9 @@ def find_embedded_types(definitions: Mapping[str, Definition]) -> dict[str, str]
 
 
 def find_original(definition: Definition, definitions: Mapping[str, Definition]) -> KnownType | None:
-    """Return the Kubernetes type whose documentation can stand for a definition, or None if that is in doubt.
+    """Return the Kubernetes type whose documentation can replace a definition, or None if that is in doubt.
 
-    This needs Kubernetes' descriptions, or none at all: an author who rewrote them has something else to say.
+    The definition must have Kubernetes' descriptions, or none at all, because a link would lose the author's own text.
     The descriptions also tell types with the same fields apart, such as PodAffinity and PodAntiAffinity.
     """
     names = frozenset(field.name for field in definition.fields)

@@ -19,7 +19,7 @@ from apiglot.text.inference import infer_status
 
 
 class Placement(NamedTuple):
-    """What a type or field of a model is in Kubernetes, and in which release."""
+    """The upstream Kubernetes type or field that a part of a model corresponds to, and its release."""
 
     subject: Subject
     release: int | None = None
@@ -64,14 +64,14 @@ class StageLookup:
         return bool(lifetime and lifetime.first)
 
     def came_with_page(self, type_name: str) -> bool:
-        """Return whether a type is as old as the kind or type that heads its page, and is not that one."""
+        """Return whether a nested type is at least as old as the kind or type that heads its page."""
         head = self._pages[type_name].definitions[0].name if type_name in self._pages else type_name
         return head != type_name and find_own_first_release(Subject(head)) >= find_own_first_release(Subject(type_name))
 
     def is_behind_gate(self, type_name: str, field: str, description: str) -> bool:
         """Return whether a field needs the feature gate that its description names.
 
-        It does not if that gate is stable, or if it is one of Kubernetes in a CRD: a server stores every field of a
+        It does not if that gate is stable, or if a CRD names a gate of Kubernetes: a server stores every field of a
         custom resource, whatever its gates are.
         """
         gates = infer_status(description).feature_gate

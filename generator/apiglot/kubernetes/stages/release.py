@@ -60,7 +60,7 @@ def recognize_release(definitions: Iterable[Definition]) -> int | None:
 
 
 def fits_release(definitions: Iterable[Definition], release: int) -> bool:
-    """Return whether Kubernetes' types among these have exactly the fields of a release."""
+    """Return whether each built-in type among the definitions has exactly the fields that it has in a release."""
     return all(
         _has_shape(definition.name, {field.name for field in definition.fields}, release)
         for definition in definitions

@@ -27,7 +27,7 @@ class Lifetime(NamedTuple):
     """When manifests could first have it. This is before `first` if its type replaced another one."""
 
     def includes(self, release: int) -> bool:
-        """Return whether a release has it under this name."""
+        """Return whether a release has the type or field under this name."""
         return self.first <= release <= self.last
 
 

@@ -38,7 +38,7 @@ class UnusedKey(NamedTuple):
 
 
 def find_unused_keys(overlay: Overlay, imported: Content) -> Iterator[UnusedKey]:
-    """Yield the keys without effect of an overlay that applies to a model file without an error."""
+    """Yield the keys of a valid overlay that have no effect. `imported` is the content of its model file."""
     patched = patch_content(overlay, imported)
     yield from _check_patch(overlay.file.patch, imported, patched, section="", pointer="/patch")
     yield from _check_sections(overlay, patched)

@@ -77,7 +77,10 @@ def strip_request_details(api: Api) -> Api:
 
 
 def strip_standard_operations(api: Api, is_selected: Callable[[Resource], bool]) -> Api:
-    """Do the same for the selected kinds, except to operations such as a proxy, whose parameters are their own."""
+    """Reduce the operations of the selected kinds to their name, method and path, and drop unused parameters.
+
+    Operations with parameters of their own, such as a proxy, stay complete.
+    """
 
     def strip(operation: Operation) -> Operation:
         return operation if operation.action in {"", "connect"} else _strip_details(operation)

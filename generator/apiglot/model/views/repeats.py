@@ -41,7 +41,7 @@ class MergedKind(Record, frozen=True, kw_only=True):
 
 
 def merge_repeats(resource: Resource, is_pinned: Callable[[Definition], bool]) -> MergedKind:
-    """Keep one of the inline types of a kind that have the same fields, descriptions and constraints.
+    """Merge the inline types of a kind that have the same fields, descriptions and constraints.
 
     Args:
         resource: The kind. Other kinds are left alone, so that each page is complete.
@@ -71,10 +71,10 @@ def merge_repeats(resource: Resource, is_pinned: Callable[[Definition], bool]) -
 
 
 def title_shared_shape(definition: Definition) -> str:
-    """Return a title that fits every field of a merged type, or "" for a type with one path or a name.
+    """Return a title for an inline type that several fields share, or "" if it has only one path, or has a label.
 
-    It is the common end of their paths, or each of their names. If those are many, it lists the type's own fields:
-    `{name, namespace, policy}`.
+    The title is the common end of the fields' paths, or else a list of their names. If the names are many, it lists the
+    type's own fields: `{name, namespace, policy}`.
     """
     if definition.label or not (definition.heading and definition.former_headings):
         return ""

@@ -48,7 +48,7 @@ _RAW_REFERENCE = re.compile(r'"\$ref": "[^"]*/([^"/]+)"')
 
 
 class Withheld(Record, frozen=True, kw_only=True):
-    """A model without some parts, and the names of those."""
+    """A model without its internal or hidden parts, and the names of the removed parts."""
 
     api: Api
     operations: tuple[str, ...] = ()
@@ -80,7 +80,13 @@ def withhold_requests(api: Api, is_hidden: Callable[[str], bool]) -> Withheld:
 
 
 def find_filtered_values(api: Api, names: Iterable[str], *, obeys_marks: bool) -> dict[Json, Json | UnsetType]:
-    """Return `Withheld.values` for the internal parts together with some types and fields, given by full names."""
+    """Map each example or default that contains hidden fields to its remainder, or to UNSET if nothing remains.
+
+    Args:
+        api: The model.
+        names: The full names of the hidden types and fields.
+        obeys_marks: Whether the parts that are marked `x-internal` are hidden too.
+    """
     return _Withholder(api, lambda _: False, obeys_marks=obeys_marks, other_names=names).withhold().values
 
 

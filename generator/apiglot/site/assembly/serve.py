@@ -1,7 +1,7 @@
 """The live preview: watch the project, rebuild what changed, and reload the browser.
 
-Each locale has a process that keeps its MkDocs build in memory (live.py). After a save, the page that is open in the
-browser is generated and built first, and the others follow.
+Each locale has a process that keeps its MkDocs build in memory (site/locale/live.py). After a save, the page that is
+open in the browser is generated and built first, and the others follow.
 """
 
 from __future__ import annotations

@@ -21,7 +21,11 @@ def read_former_urls(page: Page) -> tuple[str, ...]:
 
 
 def resolve_former_urls(src_uri: str, meta: Mapping[str, object]) -> tuple[str, ...]:
-    """Do the same as `read_former_urls` for a page's path and front matter."""
+    """Return the URLs of the files in a page's `redirect_from`, given its path and its front matter.
+
+    Raises:
+        PluginError: An entry is not a Markdown file of the page's locale.
+    """
     names = meta.get("redirect_from") or []
     urls = []
     for name in names if isinstance(names, list) else [names]:

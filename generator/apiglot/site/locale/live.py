@@ -165,6 +165,9 @@ def _navigation_state(page: Page) -> object:
 
 @functools.cache
 def get_live_locale(project: Path, locale: str, url: str) -> LiveLocale:
-    """Return the locale that this process keeps in memory. Hooks and plugins expect the project's directory."""
+    """Return the locale that this process keeps in memory.
+
+    Creating it changes the working directory to the project, as hooks and plugins expect.
+    """
     os.chdir(project)
     return LiveLocale(project, locale, url)

@@ -45,7 +45,7 @@ class Bundler:
         withheld: InternalParts | None,
         rewrite_prose: Callable[[str], str],
     ) -> None:
-        """Take a document, its translated values, the parts to leave out, and a last change to each text."""
+        """Take a document, its translated values and the parts to leave out. `rewrite_prose` changes each text."""
         self._document = document
         self._root = root = Located(document.root.value, document.root.file, document.root.pointer)
         self._values = {file: apply_edits(file.values, each) for file, each in edits.items() if each}

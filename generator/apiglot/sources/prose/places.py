@@ -142,7 +142,7 @@ class Node(NamedTuple):
 
 
 class Place(NamedTuple):
-    """A place for prose."""
+    """A key of a source document that holds prose, or could hold a description."""
 
     owner: Node
     key: str
@@ -159,7 +159,7 @@ class Place(NamedTuple):
 
 
 def format_trail(trail: Trail) -> str:
-    """Return a trail as users read it."""
+    """Return a trail as a label for messages: `GET /pets parameters.query limit`."""
     steps = [step for step in trail if step != REF]
     request, rest = split_request(steps)
     return f"{request} {'.'.join(rest)}".rstrip() if request and steps[0] == "paths" else ".".join(steps)
@@ -337,7 +337,10 @@ def list_operation_tags(node: Node) -> list[str]:
 
 
 def find_heading_scope(place: Place) -> str | None:
-    """Return the tag whose description a place is, or "" for that of the API. Only their headings have addresses."""
+    """Return the tag's name if a place is a tag's description, "" if it is the API's, and otherwise None.
+
+    Only the headings in those descriptions have URL fragments.
+    """
     if place.key != "description" or place.owner.kind not in ("info", "tag"):
         return None
     return str(place.owner.value.get("name", "")) if place.owner.kind == "tag" else ""

@@ -291,7 +291,7 @@ class InternalParts:
 
 
 def apply_changes(value: Any, changes: Mapping[Pointer, Any], pointer: Pointer = ()) -> Any:
-    """Return a copy of the value at a pointer with some of `InternalParts.changes`."""
+    """Return a copy of `value` with one file's `InternalParts.changes` applied. `pointer` is its place in that file."""
     if pointer in changes:
         return changes[pointer]
     if isinstance(value, dict):

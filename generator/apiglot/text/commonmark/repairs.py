@@ -1,4 +1,4 @@
-"""Rewrite what authors mean differently from the specification, and remember where each character came from.
+"""Rewrite markup that CommonMark would read against its author's intent, and keep each character's source position.
 
 Two more repairs need the parsed text: `structure.py` splits folded lists, and `tags.py` keeps placeholders.
 """

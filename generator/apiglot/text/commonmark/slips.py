@@ -1,4 +1,4 @@
-"""Find the slips in an author's markup for which the specification drops words, or takes prose for code.
+"""Find the markup mistakes for which CommonMark would drop an author's words, or read prose as code.
 
 Each function yields the edits that keep the words. `repairs.py` applies them.
 """

@@ -59,7 +59,7 @@ class Code(Record, frozen=True, kw_only=True):
 
 
 def find_fenced_code(lines: Sequence[str], index: int) -> Code | None:
-    """Find a fenced block. Code may share a line with either fence."""
+    """Return the fenced block that starts at line `index`, or None. Code may share a line with either fence."""
     match = FENCE.match(lines[index])
     if match is None:
         return None

@@ -1,4 +1,4 @@
-"""Parse a Go comment, as Kubernetes and CRDs have them: prose with only the markup that cannot be anything else."""
+"""Parse the Go comments of Kubernetes and CRDs: prose in which only unambiguous markup counts as markup."""
 
 from __future__ import annotations
 

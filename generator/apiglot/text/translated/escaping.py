@@ -175,7 +175,7 @@ def has_certain_code(description: str) -> bool:
 
 
 def unescape_markup(text: str, source: str) -> str:
-    """Return the translation that a text of a translated document stands for. `source` is the original description."""
+    """Undo `escape_markup` for a text of a translated document. `source` is the original description."""
 
     def resolve(token: re.Match[str]) -> str:
         if token["element"] and "<code>" not in source:

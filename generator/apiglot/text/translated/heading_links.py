@@ -38,7 +38,12 @@ class HeadingLinks:
         self._targets: dict[_Key, _Target] = {}
 
     def add(self, blocks: Iterable[tuple[str, str]], tags: tuple[str, str] = ("", "")) -> None:
-        """Take the headings among the paired blocks of a description: the API's, or that of a tag with these names."""
+        """Record the headings of a description.
+
+        Args:
+            blocks: Each block of the description, with its counterpart in the other version.
+            tags: The name of the described tag in both versions. Empty for the description of the API.
+        """
         parent: tuple[str, str] | None = None
         for pair in blocks:
             old, new = map(_HEADING.fullmatch, pair)
@@ -53,7 +58,7 @@ class HeadingLinks:
                     self._targets.setdefault(key, _Target(tags[1], tuple(title for _, title in chain)))
 
     def translate(self, description: str) -> str:
-        """Return a description whose links have the addresses of the counterparts, each in its renderer's style."""
+        """Return a description whose links to headings lead to their counterparts, in each link's style of slug."""
 
         def rewrite(url: str) -> str:
             fragment, key = _parse_link(url)
@@ -69,7 +74,7 @@ class HeadingLinks:
         return _rewrite_links(description, rewrite) if self._targets else description
 
     def restore(self, translation: str, original: str) -> str:
-        """Return a translation whose links to its own headings are those of its original to their counterparts."""
+        """Undo `translate`: replace the links to translated headings with the matching links of `original`."""
         known = {_parse_link(url)[1]: url for url in _LINK.findall(original)}
 
         def rewrite(url: str) -> str:

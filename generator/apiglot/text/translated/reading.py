@@ -1,4 +1,4 @@
-"""Read a translation as its reader gets it. Pages, indexes, exports and the checks all start from this reading."""
+"""Resolve the inline markup of a translation, once for pages, indexes, exports and the checks."""
 
 from __future__ import annotations
 

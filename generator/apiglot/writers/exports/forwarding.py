@@ -23,7 +23,7 @@ _OLD_PAGE = "old-page"
 
 
 def move_locations(locations: Locations, folder: str) -> Locations:
-    """Return the locations of an export, relative to the docs folder in which the export is `folder`."""
+    """Prefix the files of an export with `folder`, so that they are relative to the docs folder."""
     return {
         src_uri: replace(location, file=posixpath.normpath(posixpath.join(folder, location.file)))
         for src_uri, location in locations.items()

@@ -2,7 +2,8 @@
 
 The text stays as written, except for MkDocs syntax: snippets are expanded, collapsible sections opened, definition
 lists turned into lists, attribute lists removed, and links pointed to the site's URLs. Generated pages and users' pages
-take the same route, so a copy follows every template override. markdown.py escapes API text that resembles this syntax.
+take the same route, so a copy follows every template override. writers/markdown.py escapes API text that resembles
+this syntax.
 """
 
 from __future__ import annotations

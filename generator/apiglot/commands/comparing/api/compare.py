@@ -78,7 +78,9 @@ def find_side_changes(base: Side, revision: Side, project: ProjectState | None) 
 def build_report(
     changes: list[Change], sides: tuple[Side, Side], policy: Diff, acks: tuple[Ack, ...], spent: tuple[Ack, ...] = ()
 ) -> Report:
-    """Apply a policy and acknowledgements to the changes between two sides. `spent` are the base's entries.
+    """Apply a policy and acknowledgements to the changes between two sides.
+
+    `acks` are the revision's acknowledgements, and `spent` are the base's; see `apply_acknowledgements`.
 
     Raises:
         ConfigError: The policy names an unknown rule.

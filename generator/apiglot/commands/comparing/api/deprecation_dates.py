@@ -31,9 +31,9 @@ class _TooManyImportsError(Exception):
 def date_deprecations_by_tags(
     changes: Sequence[Change], sides: tuple[Side, Side], project: ProjectState | None, request: DiffRequest
 ) -> list[Change]:
-    """Return the changes. A removal of something deprecated names the first tag with the deprecation, if it is known.
+    """Return the changes, with any missing `deprecated_since` set to the first tag that has the deprecation.
 
-    Tags are not read if each would have to be rendered, or if the user has named the release.
+    Tags are not read with `--render` or `--released`, or in a clone that may lack some of the history.
     """
     tree = get_commit_tree(sides[0])
     undated = [change for change in changes if change.deprecated and not change.deprecated_since]

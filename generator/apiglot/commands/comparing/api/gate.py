@@ -42,7 +42,7 @@ def report_missing_pages(base: Side, revision: Side, policy: Diff) -> list[Notic
 
 
 def report_broad_entries(report: Report) -> Iterator[Notice]:
-    """Yield a notice for each change that is accepted by an entry that fits other changes too."""
+    """Yield a notice for each change whose acknowledgement is broad enough to match other changes too."""
     for accepted in report.acknowledged:
         if accepted.broad_entry:
             explanation = (
@@ -53,7 +53,7 @@ def report_broad_entries(report: Report) -> Iterator[Notice]:
 
 
 def report_other_edits(report: Report, fail_on: FailOn) -> Iterator[Notice]:
-    """Yield a notice for each entry for a subtree whose fingerprint is not that of the failing changes in it."""
+    """Yield a notice for each subtree acknowledgement whose fingerprint does not match the failing changes there."""
     failing = list_failing_levels(fail_on)
     for ack in report.unused:
         if ack.subtree and any(change.level in failing for change in list_subtree(ack.subtree, report.changes)):

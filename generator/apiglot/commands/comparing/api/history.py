@@ -42,6 +42,8 @@ class History(Record, frozen=True, kw_only=True):
 def collect_history(project: ProjectState, tags: Sequence[str], match: str) -> History:
     """Compare each tag, or each document, with the one before it. Recorded releases with other names are kept.
 
+    Without `tags`, the version tags that match the glob `match` are used.
+
     Raises:
         ConfigError: A tag does not exist, fewer than two contain the API, or the documents are out of order.
         ModelError: The model at a tag is invalid.

@@ -1,4 +1,4 @@
-"""Prove that no release has the subject of a change. When in doubt it is released, so that the gate stays strict."""
+"""Find the changes to parts of the API that no release has. In doubt, a part counts as released."""
 
 from __future__ import annotations
 
@@ -62,7 +62,7 @@ class Judged(NamedTuple):
 def judge_by_release(
     changes: Sequence[Change], sides: tuple[Side, Side], project: ProjectState | None, request: DiffRequest
 ) -> Judged:
-    """Mark the changes to what no release has. Releases are read only if a change may break clients.
+    """Mark the changes to unreleased parts of the API. Releases are read only if a change may break clients.
 
     Raises:
         ApiglotError: The release that the user named does not exist, or has no readable API.

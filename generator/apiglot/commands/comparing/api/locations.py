@@ -21,9 +21,9 @@ from apiglot.workspace.state import ProjectState, path_in_repository
 def create_locator(project: ProjectState | None, revision: Side, base: Side, *, from_top: bool = False) -> Locator:
     """Return a function that locates a change in the revision's files, or else in the base's.
 
-    A line of the base means something else in a file that the revision has too, so such a place has the line 0.
-    The files are those of the model in a project, and otherwise the sources. With `from_top`, their paths start at
-    the top of the repository, as annotations need.
+    The files are those of the model in a project, and otherwise the sources. If only the base has the place, and the
+    revision still has its file, the line is 0: the old number would point at other content. With `from_top`, paths
+    start at the top of the repository, as annotations need.
     """
     if revision.documents:
         return _create_source_locator(revision, base, from_top=from_top)

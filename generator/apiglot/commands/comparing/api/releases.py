@@ -22,10 +22,13 @@ _ADDED = frozenset({"field-added", "definition-added"})
 
 
 def record_report(api: Api, report: Report, name: str, base: str, *, show_internal: bool) -> Api:
-    """Record the changes that readers may know about, as `record_release` does.
+    """Return the model with a report's changes as the release `name`, without those to `x-internal` parts.
 
-    Pages cannot filter out an internal part once it has left the API, so it is never recorded. Its name can be in the
-    type or the example of a public part, so the sides are compared again without it.
+    Pages cannot filter out an internal part once it has left the API, so it is recorded only with `show_internal`. Its
+    name can be in the type or the example of a public part, so the sides are compared again without it.
+
+    Raises:
+        ConfigError: The previous release already contains these changes.
     """
     sides = report.marked_sides
     if sides is None or show_internal:

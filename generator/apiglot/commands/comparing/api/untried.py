@@ -14,9 +14,10 @@ from apiglot.schema.cel_support import explain_library_fault
 
 
 def report_untried_changes(report: Report, policy: Diff, fail_on: FailOn) -> Iterator[Notice]:
-    """Yield a failing notice for each change that passes, but would fail if a value proved it breaking.
+    """Yield notices for the changes that got no search for a counterexample, because the CEL library is missing.
 
-    If there is none, a notice that fails nothing says that values were not tried. Acknowledged changes need neither.
+    Each change that passes, but would fail with a counterexample, gets a notice that fails the run. If there is no such
+    change, one notice says that no values were tried, and fails nothing. Acknowledged changes are skipped.
     """
     failing = {"error", *list_failing_levels(fail_on)}
     untried = [change for change in report.changes if _is_judged_by_values(change)]

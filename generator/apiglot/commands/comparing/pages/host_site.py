@@ -112,7 +112,7 @@ class HostSite:
 
     @cached_property
     def _docs(self) -> Mapping[str, bytes]:
-        """The pages in `docs_dir`. A report must not quote a file outside the repository."""
+        """All published pages in `docs_dir`, except files outside the repository, which a report must not quote."""
         tree, folder = self._host.tree, self._folder
         if not tree.contains(folder.resolve()):
             return {}
@@ -123,7 +123,7 @@ class HostSite:
 
     @cached_property
     def _pages(self) -> Mapping[str, bytes]:
-        """The hand-written ones among them."""
+        """The pages in `docs_dir`, without stubs and forwarding pages."""
         return {path: data for path, data in self._docs.items() if not (is_stub(data) or is_forwarding_page(data))}
 
     def _list_pages(self, language: str) -> dict[str, bytes]:

@@ -50,7 +50,7 @@ def judge_problems(diff: PageDiff, policy: Diff, acks: tuple[Ack, ...]) -> PageD
 
 
 def drop_used(unused: tuple[Ack, ...], diff: PageDiff) -> tuple[Ack, ...]:
-    """Return the acknowledgements that match no problem either."""
+    """Return the `unused` acknowledgements without those that match a problem of the page diff."""
     subjects = {subject for problem in diff.problems for subject in problem.subjects}
     return tuple(ack for ack in unused if ack.subject not in subjects)
 

@@ -43,7 +43,9 @@ def load_sides(project: ProjectState | None, base: str, revision: str | None) ->
 
 
 def load_request(project: ProjectState | None, request: DiffRequest) -> tuple[ProjectState | None, Side, Side]:
-    """Return the project, which the site in the working directory may name, and both sides.
+    """Return the project, the base and the revision of a request.
+
+    Without a `project`, the result has the one that the host site in the working directory names, or else None.
 
     Raises:
         ConfigError: A side does not exist, or there is nothing to compare.

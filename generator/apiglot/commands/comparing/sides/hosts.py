@@ -23,7 +23,7 @@ HOST_FILES = ("zensical.toml", "mkdocs.yml", "mkdocs.yaml")
 
 
 class Host(Record, frozen=True, kw_only=True):
-    """The configuration of such a site, on one side."""
+    """The configuration of a site that embeds the reference, on one side of a comparison."""
 
     tree: Tree
     file: Path

@@ -165,7 +165,7 @@ class GeneratedFiles:
             locales: The locales.
             read_files: Returns the files of a source.
             key: A digest of those files. Without one, nothing is taken from the cache.
-            difference: Why they may say something else than the model. There are then no downloads.
+            difference: The reason why the sources may differ from the model, or "". With one, there are no downloads.
         """
         project = self._project
         if not project.config.download:

@@ -1,4 +1,4 @@
-"""The built-in translations that 0.5.0 wrote into a team's documents. They are no edits, and nobody reviewed them."""
+"""Recognize the built-in translations that 0.5.0 wrote into documents, which count as neither edited nor reviewed."""
 
 from __future__ import annotations
 
@@ -13,7 +13,7 @@ from apiglot.workspace.languages import Languages
 
 
 def list_former_built_in(languages: Languages, locale: str) -> list[Entry]:
-    """Return an entry for each text of the sources that equals a label, a title or a description of Apiglot's."""
+    """Return an entry for each source text that has a built-in translation, as 0.5.0 would have written it."""
     try:
         sources = languages.source_prose
     except (ConfigError, SourceError):

@@ -18,7 +18,7 @@ from apiglot.workspace.state import ProjectState
 def plan_archiving(
     project: ProjectState, locale: str, exports: Iterable[Plan], documents: Sequence[Replacement]
 ) -> Plan:
-    """Plan adding to a locale's archive the text that only the replaced pages of some exports, or `documents`, have.
+    """Plan archiving the text that would be lost when `exports` replace hand-edited pages, or `documents` are replaced.
 
     The plan's paths are relative to the locales folder.
 

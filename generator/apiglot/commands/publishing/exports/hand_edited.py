@@ -15,7 +15,7 @@ _INDEX = "_index.md"
 
 
 def find_hand_edited(folder: Path, paths: Collection[str]) -> dict[str, bytes]:
-    """Return the content of those of the files that exist and that Apiglot did not write."""
+    """Return the content of the existing files among `paths` that Apiglot did not write, by path."""
     return _drop_generated(read_files(folder, paths))
 
 

@@ -1,4 +1,4 @@
-"""Keep the references in a request from naming nothing.
+"""Choose the fields that identify the target of a reference in a sample request.
 
 Many documents use one schema for a resource and for a reference to it, so the ID that a client must send is read-only.
 """

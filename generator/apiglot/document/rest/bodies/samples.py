@@ -56,7 +56,7 @@ class BodySamples:
         return sample if sample and sample.origin != "none" else None
 
     def find_accepted_type(self, operation: Operation) -> str:
-        """Return the media type of the success that the page opens with, or "" if a client has no choice."""
+        """Return the media type of the default success response, or "" if a client has no choice of media types."""
         successes = [self.list_choices(operation, each) for each in operation.responses if is_success(each, operation)]
         names = [each.default.media_type for each in successes if each.default]
         names += (sample.media_type for each in successes for sample in each.samples)

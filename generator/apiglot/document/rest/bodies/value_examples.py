@@ -23,7 +23,7 @@ from apiglot.schema.verdicts import Violation
 
 
 class ValueExamples:
-    """Finds the wrong examples of one API. Such an example serves both sides, so it is wrong only if it is for both."""
+    """Finds the invalid examples of one API: those that fit neither a request nor a response."""
 
     def __init__(self, definitions: Mapping[str, Definition]) -> None:
         self._finder = ShapeFinder(definitions)

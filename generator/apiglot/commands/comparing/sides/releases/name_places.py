@@ -1,4 +1,4 @@
-"""Find where an API document has a name. A new field is often called `timeout`, as fields of other types long were."""
+"""Find the places of a name in an API document, to tell a new `timeout` field from older fields of that name."""
 
 from __future__ import annotations
 

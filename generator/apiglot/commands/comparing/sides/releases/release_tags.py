@@ -1,4 +1,4 @@
-"""Choose the last release among the tags, and say what keeps it from showing what users have."""
+"""Choose the last release among the tags, and explain why it may not be the version that users have."""
 
 from __future__ import annotations
 

@@ -23,7 +23,7 @@ _MODEL_INDEXES = ("api.yaml", "api.yml")
 
 
 class Suspect(NamedTuple):
-    """A tag that may have something."""
+    """A tag whose documents may contain the field, version, kind or operation that is searched for."""
 
     tag: str
     is_elsewhere: bool = False
@@ -80,7 +80,7 @@ class TagSearch:
         self._read(self._files.values())
 
     def list_suspects(self, spelling: Spelling, lacking: str) -> list[Suspect]:
-        """Return the tags that may have something, given a tag whose sources lack it.
+        """Return the tags that may contain an addition. `lacking` is a tag whose sources are known to lack it.
 
         Of the tags that have the name in the same places, one stands for all.
         """

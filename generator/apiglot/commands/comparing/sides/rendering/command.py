@@ -93,7 +93,12 @@ def open_commit(folder: Path, name: str, command: str) -> CommitTree:
 
 
 def open_revision(folder: Path, name: str | None, command: str) -> Tree:
-    """Return the tree of a commit, or without a name the working tree. A command runs in either."""
+    """Return the tree of the commit `name`, or else the working tree. A `command` is run in that tree.
+
+    Raises:
+        ConfigError: The name is not a revision, or the command names the working tree and would run for a commit.
+        RenderFailedError: The command failed.
+    """
     if name:
         return open_commit(folder, name, command)
     if command:
