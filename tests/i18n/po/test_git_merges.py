@@ -278,7 +278,7 @@ def test_a_translation_stays_with_its_english_when_git_follows_a_renamed_file(tm
 
 
 @pytest.mark.parametrize(("locale", "successor"), [("de", OTHER["dust"]), ("uk", BUILT_IN)], ids=["moved", "built in"])
-def test_a_message_that_is_no_new_work_has_no_stand_in_and_takes_no_translation(tmp_path, locale, successor):
+def test_a_message_that_is_no_new_work_has_no_english_copy_and_takes_no_translation(tmp_path, locale, successor):
     project = make_project(tmp_path, f"en,{locale}", FIRST | {"door": MAY} | LAST | {"zzz": OTHER["dust"]})
     git(project, "init", "-qb", "main")
     commit(project)
@@ -289,11 +289,13 @@ def test_a_message_that_is_no_new_work_has_no_stand_in_and_takes_no_translation(
     git(project, "checkout", "-q", "main")
 
     run(project, "import", write_crd(project, FIRST | {"door": successor} | LAST), "--update")
+    # Poedit saves through gettext, which drops the fuzzy flag of an empty entry. No update follows.
     subprocess.run(["msgcat", "--no-wrap", "--output-file", file, file], check=True)
-    run(project, "update")
-    assert not polib.pofile(str(file)).find(successor).msgstr
+    assert polib.pofile(str(file)).find(successor).msgstr != successor
     assert STAND_IN not in file.read_text("utf-8")
     commit(project)
+    assert git(project, "merge", "--squash", "translator") != 0
+    git(project, "reset", "--hard")
     assert git(project, "merge", "--squash", "--strategy-option=theirs", "translator") == 0
 
     run(project, "update")

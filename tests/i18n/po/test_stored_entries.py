@@ -124,10 +124,10 @@ def store_unchanged(entry, before):
 
 
 @pytest.mark.parametrize("entry", [LOCKED, LOCKED.with_notes(DELETED_DRAFT)])
-def test_an_unchanged_message_in_the_place_of_another_stays_empty(entry):
+def test_an_unchanged_message_in_the_place_of_another_gets_no_copy_of_its_english(entry):
     guard = store_unchanged(entry, store(OPEN))
 
-    assert (guard.has_text, guard.fuzzy, guard.has_note(STAND_IN)) == (False, True, False)
+    assert (guard.msgstr, guard.fuzzy, guard.has_note(STAND_IN)) == ("...", True, False)
     assert interpret_entry(guard) == entry
     assert store_unchanged(entry, replace(guard, flags=())) == guard
 
@@ -137,7 +137,15 @@ def test_an_unchanged_message_in_the_place_of_another_stays_empty(entry):
 def test_a_message_with_an_inherited_translation_is_never_called_untranslated(hint, before):
     guard = store(replace(LOCKED, comment=hint), before=before)
 
-    assert (guard.has_text, guard.fuzzy, guard.notes) == (False, True, MERGE_GUARD)
+    assert (guard.msgstr, guard.fuzzy, guard.notes) == ("...", True, MERGE_GUARD)
+
+
+@pytest.mark.parametrize("change", [{"flags": ()}, {"notes": ""}, {"msgstr": ""}])
+def test_the_dots_of_a_guard_are_no_translation_after_an_editor_changed_the_entry(change):
+    guard = store_unchanged(LOCKED, store(OPEN))
+
+    assert interpret_entry(replace(guard, **change)).state == "untranslated"
+    assert store_unchanged(LOCKED, replace(guard, **change)) == guard
 
 
 @pytest.mark.parametrize(("flags", "state"), [(("fuzzy",), "outdated"), ((), "translated")])

@@ -12,7 +12,7 @@ from itertools import groupby
 from typing import NamedTuple
 
 from apiglot.i18n.extraction.texts import UI
-from apiglot.i18n.po.entries import HINTS, STAND_IN, Catalog, Entry, MessageKey
+from apiglot.i18n.po.entries import HINTS, MERGE_GUARD, STAND_IN, Catalog, Entry, MessageKey
 
 ADDED = "added-later"
 """The reference of an entry that was added to an existing file."""
@@ -67,7 +67,8 @@ def trace_displacement(old: Catalog, new: Catalog) -> Displacement:
 
 
 def _leaves_gap(removed: Entry) -> bool:
-    return not removed.has_text or removed.has_note(STAND_IN) or BESIDE_REMOVED in removed.references
+    is_untranslated = not removed.has_text or removed.has_note(STAND_IN) or removed.has_note(MERGE_GUARD)
+    return is_untranslated or BESIDE_REMOVED in removed.references
 
 
 def _find_added_at_gaps(keys: list[MessageKey], marks: dict[MessageKey, set[str]]) -> set[MessageKey]:

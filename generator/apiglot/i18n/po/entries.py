@@ -38,8 +38,8 @@ INCOMPLETE = f"{DOUBTFUL}some sentences are still in English."
 """It starts like a doubt, so that earlier releases do not publish the entry either."""
 WRITTEN_FOR = "Written for English "
 STAND_IN = "Not translated yet: replace the English, and remove the fuzzy flag."
-MERGE_GUARD = "If you fill this in, remove the fuzzy flag."
-"""The note of an empty entry that is fuzzy only so that a text which a merge puts there is not published."""
+MERGE_GUARD = "To fill this in, replace the dots and remove the fuzzy flag."
+"""Replaces `STAND_IN` for a message that is no new work. Its entry has dots instead of the English."""
 MAYBE_OUTDATED = "Outdated? This may be a translation of a different English text."
 STATUS_NOTES = (
     PROPOSED_FROM,

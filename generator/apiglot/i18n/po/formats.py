@@ -8,7 +8,7 @@
 6. The descriptions of REST APIs are read as CommonMark, which joins and splits some of their messages.
    Two extracted comments mark a title that only repeats a name, and a label that is also a text of the API.
    An empty entry with the note `DELETED_DRAFT` gets no new draft. A draft with the note `REVISED` keeps the previous
-   msgid for its reviewer, and is not outdated. An empty fuzzy entry with the note `MERGE_GUARD` is untranslated.
+   msgid for its reviewer, and is not outdated. The text `...` with the note `MERGE_GUARD` is no translation.
    `ui.pot` marks the labels that the site does not use, and a `ui.po` lists only those of them that it translates.
    A msgctxt that starts with `as in` comes from `harvest`, and an extracted comment marks the entries of its text.
 """

@@ -9,8 +9,7 @@ content prevent that, and both survive any editor:
 - An untranslated entry that took the place of another has a fuzzy copy of its English as a stand-in. A translation of
   the earlier entry then conflicts with it. An empty msgstr would not, and gettext drops the fuzzy flag of one.
 
-A message that only moved, or that has a built-in or shared translation, is no new work. It stays empty and gets the
-fuzzy flag alone, so that a text which Git adds to it is outdated. A note lets an update restore the flag after gettext.
+A message that only moved, or that has a built-in or shared translation, is no new work. Its stand-in is three dots.
 """
 
 from __future__ import annotations
@@ -41,6 +40,7 @@ from apiglot.i18n.po.entries import (
 from apiglot.i18n.po.headers import primary_language, read_source_locale
 
 _CHECKSUM = "msgid-"
+_DOTS = "..."
 _NEUTRAL_NOTES = {
     OUTDATED: "Outdated: this was translated from a different source text.",
     MAYBE_OUTDATED: "Outdated? This may be a translation of a different source text.",
@@ -64,8 +64,10 @@ def interpret_entry(stored: Entry) -> Entry:
     entry = _reword_notes(replace(stored, references=files), _ENGLISH_NOTES)
     if _is_stand_in(entry):
         return entry.without_text()
-    if entry.has_note(MERGE_GUARD) and not entry.has_text:
-        return replace(entry, flags=tuple(flag for flag in entry.flags if flag != "fuzzy")).without_notes(MERGE_GUARD)
+    if _has_dots(entry):
+        # The other status lines stay, since they can record a deleted draft.
+        flags = tuple(flag for flag in entry.flags if flag != "fuzzy")
+        return replace(_fill_forms(entry, ""), flags=flags).without_notes(MERGE_GUARD)
 
     is_misplaced = any(checksum != _format_checksum(entry) for checksum in checksums)
     # A text that took the place of a guard but left its flag may be a branch's translation of the earlier English.
@@ -123,9 +125,13 @@ def _fill_untranslated(entry: Entry, old: Entry | None, *, is_displacing: bool, 
     had_stand_in = old is not None and (old.has_note(STAND_IN) or _is_stand_in(old))
     if (had_stand_in or (is_displacing and is_new)) and not _is_inherited(entry):
         return entry.with_english().as_fuzzy().with_notes(STAND_IN)
-    if is_displacing or had_stand_in or (old is not None and old.has_note(MERGE_GUARD)):
-        return entry.as_fuzzy().with_notes(MERGE_GUARD)
+    if is_displacing or had_stand_in or (old is not None and (old.has_note(MERGE_GUARD) or _has_dots(old))):
+        return _fill_forms(entry, _DOTS).as_fuzzy().with_notes(MERGE_GUARD)
     return entry
+
+
+def _fill_forms(entry: Entry, text: str) -> Entry:
+    return replace(entry, msgstr=text, plurals=(text,) * len(entry.plurals))
 
 
 def _is_inherited(entry: Entry) -> bool:
@@ -137,6 +143,12 @@ def _is_inherited(entry: Entry) -> bool:
 def _is_stand_in(entry: Entry) -> bool:
     # Some tools drop comments.
     return entry.fuzzy and (entry.has_note(STAND_IN) or not entry.notes) and entry.has_english
+
+
+def _has_dots(entry: Entry) -> bool:
+    """Return whether an entry's text is the dots of a stand-in, even if a tool dropped its flag or its comment."""
+    is_marked = entry.has_note(MERGE_GUARD) or (entry.fuzzy and not entry.notes)
+    return is_marked and all(form == _DOTS for form in entry.forms)
 
 
 def _format_checksum(entry: Entry) -> str:
