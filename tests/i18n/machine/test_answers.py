@@ -6,6 +6,7 @@ import pytest
 from apiglot.i18n.checks.finding import Context
 from apiglot.i18n.checks.length import LengthLimits
 from apiglot.i18n.machine.answers import AnswerChecker, RejectedError, parse_answer
+from apiglot.i18n.machine.echoes import repeats_request
 from apiglot.i18n.machine.memory import TranslationMemory
 from apiglot.i18n.po.entries import Entry
 
@@ -75,6 +76,10 @@ def test_english_and_an_echo_of_the_request_are_rejected(locale, english, reply)
         REQUEST["glossary"][0]["note"],
         STYLE,
         f"{GERMAN[BERTH]} (API reference)",
+        f"API reference: {GERMAN[BERTH]}",
+        f"{GERMAN[BERTH].removesuffix('.')} Book crossings between the islands",
+        "フェリーの停泊位置。Crossing.berth (string)",
+        "渡轮的泊位\uff08API reference\uff09",
     ],
 )
 def test_any_part_of_the_request_is_rejected(reply):
@@ -89,10 +94,16 @@ def test_any_part_of_the_request_is_rejected(reply):
         ("The deck for the cars", "Autodeck"),
         ("The host ferry.example.com.", "Der Host ferry.example.com."),
         ("Ton", "Tonne"),
+        ("CarDeck", "Car Deck"),
+        ("The level that vehicles park on.", "Das Car Deck der Fähre."),
     ],
 )
 def test_an_answer_may_share_names_and_advised_wordings_with_the_request(english, reply):
     assert check("de", english, reply).entry.msgstr == reply
+
+
+def test_a_translation_into_the_language_of_the_title_may_use_its_words():
+    assert not repeats_request("See the API reference for details.", "詳細はAPIリファレンスを参照。", CHAT)
 
 
 def test_the_title_of_the_api_is_not_stored_as_a_draft(ferry, server):
