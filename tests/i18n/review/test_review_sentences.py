@@ -5,6 +5,7 @@ import shutil
 
 import pytest
 from apiglot import Project
+from apiglot.commands.translating.sentence_search import Passage, find_passages
 from apiglot.i18n.review.built_in_review import make_copy
 
 from tests.i18n.projects import edit_entry, make_project, read_entries, render_page, run
@@ -61,8 +62,12 @@ def test_a_built_in_sentence_is_corrected_at_the_printed_line(project):
         ("It isn’t measured at night", "1 reviewed translation", [OWN]),
         (NEW, "1 untranslated message", [NEW]),
         (f"own\nУночі його не вимірюють.\n{'зайве ' * 60}\n{KEY}", "1 draft", [KEY, OWN]),
+        ("Bright: Сяйво glow цієї лампи.", "1 reviewed translation", [OWN]),
+        (f"Dim: {NEW}\nBright: Сяйво glow цієї лампи.", "1 untranslated message", [NEW, OWN]),
+        ("own\tstring\tСяйво glow цієї лампи.", "1 reviewed translation", [OWN]),
+        ("own (Уночі його не вимірюють)", "1 reviewed translation", [OWN]),
     ],
-    ids=["translation", "source", "untranslated", "several paragraphs"],
+    ids=["translation", "source", "untranslated", "paragraphs", "enum value", "enum values", "row", "parentheses"],
 )
 def test_a_sentence_is_found_in_any_state(project, copied, heading, msgids):
     output = run(project, "update", "--locale", "uk", "--review", copied)
@@ -70,6 +75,20 @@ def test_a_sentence_is_found_in_any_state(project, copied, heading, msgids):
     assert f"uk: {heading}" in output
     assert read_listed_lines(project, output) == list(map(entry_line, msgids))
     assert read_entries(project, "uk")[OWN].translated
+
+
+def test_a_sentence_without_spaces_is_no_path(project):
+    edit_entry(project, "ko", NEW, msgstr="켜기/끄기이다.")
+
+    assert "ko: 1 reviewed translation" in run(project, "update", "--review", "켜기/끄기이다.")
+
+
+def test_of_the_labels_with_placeholders_only_the_closest_is_found():
+    passages = [
+        Passage("ko", (text,)) for text in ("{release}에서 추가됨", "{label} 추가됨", "{label} 추가됨: {revision}")
+    ]
+
+    assert find_passages("1.26에서 추가됨", passages, "--review") == passages[:1]
 
 
 def test_a_built_in_label_gets_an_entry_that_stays_until_it_is_corrected(project):

@@ -107,7 +107,7 @@ class Selectors:
         if is_one_word and (close := get_close_matches(value, self._list_names(), n=1)):
             raise ConfigError(f"{quoted} matches no {names}. Did you mean {close[0]!r}?", where=option)
 
-        is_pattern = is_one_word and re.search(r"[*/]", value)
+        is_pattern = is_one_word and value.isascii() and re.search(r"[*/]", value)
         found = [] if is_pattern else find_passages(value, self._passages, option)
         if not found:
             advice = f"Copy a few words from the page, or use '{TERM_PREFIX}WORD' for a term or '*' for everything."

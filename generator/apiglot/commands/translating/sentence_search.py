@@ -19,6 +19,7 @@ from apiglot.workspace.state import ProjectState
 _MAX_MATCHES = 20
 """In one language. With more, the text does not tell which place the user means."""
 _MIN_SENTENCE_LENGTH = 12
+_END_OF_PREFIX = re.compile(r": | ?\N{FULLWIDTH COLON}|\t| \(")
 _PARAGRAPH = re.compile(r"(?:^.*\S.*(?:\n|\Z))+", re.MULTILINE)
 
 
@@ -47,12 +48,21 @@ def find_passages(copied: str, passages: list[Passage], option: str) -> list[Pas
     if found:
         return found
 
-    sentences = [sentence for line in copied.splitlines() for sentence in split_sentences(line)]
-    for sentence in sentences if len(sentences) > 1 else ():
-        matches = _find_best(sentence, passages) if len(sentence) >= _MIN_SENTENCE_LENGTH else []
-        if _count_per_locale(matches) <= _MAX_MATCHES:
-            found += matches
+    for line in copied.splitlines():
+        for sentence in split_sentences(line):
+            found += _find_sentence(sentence, passages)
     return list(dict.fromkeys(found))
+
+
+def _find_sentence(sentence: str, passages: list[Passage]) -> list[Passage]:
+    """Return the passages of one sentence of a copy, which can start with an enum value or a field's name and type."""
+    endings = [sentence[match.end() :] for match in _END_OF_PREFIX.finditer(sentence)]
+    for text in (sentence, *endings):
+        if len(text) >= _MIN_SENTENCE_LENGTH or (text != sentence and not text.isascii()):
+            matches = _find_best(text, passages)
+            if matches and _count_per_locale(matches) <= _MAX_MATCHES:
+                return matches
+    return []
 
 
 def _find_best(copied: str, passages: list[Passage]) -> list[Passage]:
@@ -69,7 +79,14 @@ def _find_best(copied: str, passages: list[Passage]) -> list[Passage]:
     if _count_per_locale(with_sentence) > _MAX_MATCHES:
         # A label such as "Required" is also a sentence of many descriptions.
         return select(Fit.WHOLE) or with_sentence
-    return with_sentence or select(Fit.PART)
+    return with_sentence or _drop_loose_fits(select(Fit.PART), search)
+
+
+def _drop_loose_fits(passages: list[Passage], search: TextSearch) -> list[Passage]:
+    """Of the passages that match through placeholders, keep those that leave the fewest letters to them."""
+    counts = [max(map(search.count_letters_around_gaps, passage.texts)) for passage in passages]
+    best = max(counts, default=0)
+    return [passage for passage, count in zip(passages, counts, strict=True) if count in {0, best}]
 
 
 def _count_per_locale(passages: Iterable[Passage]) -> int:

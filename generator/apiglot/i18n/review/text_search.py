@@ -58,10 +58,13 @@ class TextSearch:
             if self._letters in _join_runs([_fold(sentence) for sentence in split_sentences(shown)]):
                 return Fit.SENTENCES
             return Fit.PART if _is_distinctive(self._letters) else Fit.NONE
-        has_gaps = "{" in text or "%(" in text or "://" in text
-        return Fit.PART if has_gaps and self._fills_gaps(text) else Fit.NONE
+        return Fit.PART if self.count_letters_around_gaps(text) else Fit.NONE
 
-    def _fills_gaps(self, text: str) -> bool:
+    def count_letters_around_gaps(self, text: str) -> int:
+        """Return how many letters a text matches outside its placeholders and URLs; 0 if the search does not fit it."""
+        if not ("{" in text or "%(" in text or "://" in text):
+            return 0
+        count = 0
         spans = iter_leaf_spans(_VARIABLE.sub(MASK, text))
         masked = "".join(_URL_MASK if span.is_bare_url else span.text for span in spans)
         for run in _join_runs(split_sentences(masked), " "):
@@ -70,8 +73,8 @@ class TextSearch:
                 continue
             gap = _TITLE if _URL_MASK in run else _NAME
             if re.fullmatch(f" ?{gap} ?".join(" ?".join(part) for part in parts), self._words):
-                return True
-        return False
+                count = max(count, len("".join(parts)))
+        return count
 
 
 def _show(text: str) -> str:
