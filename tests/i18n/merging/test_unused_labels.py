@@ -71,6 +71,10 @@ def test_the_catalogs_the_statistics_and_a_model_get_the_same_messages(project):
     assert entries == len(select_tasks(Project.load(project))["pl"])
 
 
+def test_a_crd_does_not_use_the_labels_of_templates_that_it_only_imports(project):
+    assert not {"Body", "Media type", "Server", "Responses from your server"} & read_labels(project).keys()
+
+
 def test_a_translation_of_an_unused_label_comes_last_until_the_site_shows_it(project):
     fill_label(project, msgstr=POLISH)
     run(project, "update")
