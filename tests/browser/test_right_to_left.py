@@ -32,6 +32,7 @@ TRANSLATIONS = {
         SUMMARY: "כביסה עם --no-rinse",
         EXAMPLE: "מגבלה של -1",
         "{type} array": "מערך של {type}",
+        "Minimum: {value}": "מינימום: {value}",
     },
     "fa": {LIMIT: f"محدودیت یکی از {'، '.join(VALUES)} است.", "{type} array": "آرایه‌ای از {type}"},
 }
@@ -85,6 +86,7 @@ def laundry(tmp_path_factory):
     project = tmp_path_factory.mktemp("laundry")
     fields = {
         "limit": {"type": "integer", "description": LIMIT},
+        "rinses": {"type": "integer", "enum": [7, 8], "minimum": 3},
         "labels": {"type": "array", "items": {"type": "string"}},
         "step": {"type": "object", "description": STEP, "properties": {"wait": {"type": "integer"}}},
     }
@@ -126,6 +128,16 @@ def test_a_page_needs_no_script(tabs, laundry_address, locale, url):
         assert list_misplaced(text) == []
         assert text.text_content().strip() == TRANSLATIONS[locale][LIMIT]
         assert is_right_of(term, TRANSLATIONS[locale]["{type} array"][:3], "string")
+
+
+def test_a_value_stays_with_its_label_if_only_some_labels_are_translated(tab):
+    facts = tab.open(f"he/{WIDGET}").locator("dt[id$='spec-rinses'] + dd")
+    facts.scroll_into_view_if_needed()
+
+    assert is_right_of(facts, "7", "Valid")
+    assert is_right_of(facts, "8", "Valid")
+    assert is_right_of(facts, "Valid", "מינימום")
+    assert is_right_of(facts, "מינימום", "3")
 
 
 @pytest.mark.parametrize("url", [f"he/{WIDGET}", f"fa/{WIDGET}", "he/reference/operations/washes/"])

@@ -4,10 +4,11 @@ from __future__ import annotations
 
 import re
 import unicodedata
-from collections.abc import Iterator
+from collections.abc import Iterator, Sequence
 from functools import cache
 
 _RIGHT_TO_LEFT_MARK = "\u200f"
+_START_ISOLATE, _END_ISOLATE = "\N{FIRST STRONG ISOLATE}", "\N{POP DIRECTIONAL ISOLATE}"
 _RIGHT_TO_LEFT = frozenset({"R", "AL"})
 
 _LETTER = r"A-Za-z\u00b5\u00c0-\u024f"
@@ -74,7 +75,23 @@ def mark_direction(text: str) -> str:
     """
     if text.isascii():
         return text
-    directions = [each for each in map(unicodedata.bidirectional, text) if each == "L" or each in _RIGHT_TO_LEFT]
+    directions = _list_directions(text)
     if _RIGHT_TO_LEFT.isdisjoint(directions) or directions[0] != "L":
         return text
     return _RIGHT_TO_LEFT_MARK + text
+
+
+def join_by_direction(phrases: Sequence[str], separator: str) -> str:
+    """Join UI strings for a right-to-left page. If only some are translated, each keeps its own direction.
+
+    Otherwise a browser would put the last value of one string beside the words of the next.
+    """
+    starts = {direction == "L" for phrase in phrases for direction in _list_directions(phrase)[:1]}
+    if len(starts) <= 1:
+        return separator.join(phrases)
+    return _RIGHT_TO_LEFT_MARK + separator.join(_START_ISOLATE + phrase + _END_ISOLATE for phrase in phrases)
+
+
+def _list_directions(text: str) -> list[str]:
+    """Return the bidirectional class of each character that has a direction of its own."""
+    return [each for each in map(unicodedata.bidirectional, text) if each == "L" or each in _RIGHT_TO_LEFT]

@@ -73,7 +73,7 @@ from apiglot.text.blocks import (
 )
 from apiglot.text.inline import plain_text
 from apiglot.text.stand_ins import make_literal
-from apiglot.text.translated.direction import RIGHT_TO_LEFT_LETTER, is_right_to_left, mark_direction
+from apiglot.text.translated.direction import RIGHT_TO_LEFT_LETTER, is_right_to_left, join_by_direction, mark_direction
 from apiglot.text.translated.punctuation import join_parts
 from apiglot.writers import markdown
 from apiglot.writers.pages.marks import TemplateMarks
@@ -340,7 +340,10 @@ class PageMarkdown(ReleasedLayouts):
 
     def constraints(self, constraints: Iterable[Phrase]) -> str:
         """Format constraints on one line."""
-        return SEPARATOR.join(map(self.phrase, constraints))
+        phrases = list(map(self.phrase, constraints))
+        if is_right_to_left(self._locale.translations.locale):
+            return join_by_direction(phrases, SEPARATOR)
+        return SEPARATOR.join(phrases)
 
     def sentences(self, sentences: Iterable[Phrase]) -> str:
         """Format UI strings as one paragraph."""
