@@ -48,6 +48,7 @@ LAYOUT = [
     "is_default",
     "is_wrong",
     "is_used",
+    "is_tree_only",
     "statuses",
     "ParameterGroup.number",
     "Sample.body",

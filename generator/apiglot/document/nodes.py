@@ -808,6 +808,8 @@ class LegendRow(Record, frozen=True, kw_only=True):
     meaning: Phrase
     is_used: bool = True
     """Whether the API has the badge. The legend keeps only the anchor of an unused one."""
+    is_tree_only: bool = False
+    """Whether only field trees show the badge. Exports have none."""
 
 
 class TagGroupRow(Record, frozen=True, kw_only=True):

@@ -48,6 +48,13 @@ def test_the_legend_lists_the_badges_in_use(of: Api, expected: list[str]):
     assert expected == list_explained(of)
 
 
+def test_the_default_of_a_parameter_is_no_badge():
+    kind = lamp(field("a", read_only=True), operations=(operation("list", "GET", "/lamps", "dim"),))
+    dim = parameter("dim", description="Dims the lamps.", default=Json("on"))
+
+    assert ["read-only"] == list_explained(api(kind, parameters=(dim,)))
+
+
 def test_the_legend_of_an_api_without_badges_is_not_empty():
     assert ["required"] == list_explained(api(lamp(field("a"))))
 
@@ -60,6 +67,28 @@ def test_no_output_explains_an_unused_badge(form: str):
 
     assert "The server sets the value." in text
     assert "immutable" not in text
+
+
+@pytest.mark.parametrize(
+    ("form", "expected"), [("site", ["default", "immutable", "read-only"]), ("markdown", ["read-only"])]
+)
+def test_only_a_site_explains_the_badges_of_field_trees(form: str, expected: list[str]):
+    kind = resource(
+        "Lamp",
+        definition("g.v1.Lamp", field("left", "g.v1.Arm"), field("right", "g.v1.Arm")),
+        definition("g.v1.Arm", field("a", default=Json("on"), read_only=True)),
+        path_badges=(("left.a", BadgeOverrides(immutable=True)),),
+    )
+
+    text = to_html(render(document_of(build_outline(api(kind))), form)[INDEX], form).text_content()
+
+    assert expected == [badge for badge in ("default", "immutable", "read-only") if badge in text]
+
+
+def test_the_markdown_copy_has_no_anchors_of_unused_badges():
+    document = document_of(build_outline(api(lamp(field("a", read_only=True)))))
+
+    assert "<span" not in render(document, "copy")[INDEX]
 
 
 def test_every_badge_keeps_its_anchor():

@@ -6,7 +6,18 @@ from collections.abc import Iterable, Iterator
 
 from apiglot.document import phrases
 from apiglot.document.fields.badges import BADGE_TYPES, add_short_default
-from apiglot.document.nodes import Badge, Details, Entry, LegendRow, Page, Partial
+from apiglot.document.nodes import (
+    Badge,
+    BodyFields,
+    Details,
+    Entry,
+    LegendRow,
+    Page,
+    Partial,
+    PathFacts,
+    ResourcePage,
+    Section,
+)
 from apiglot.document.traversal import BLOCK_TYPES, attributes_with_text
 
 
@@ -17,8 +28,15 @@ def build_legend(nodes: Iterable[Page | Partial], *, is_kubernetes: bool) -> tup
         nodes: The pages and partials of the reference.
         is_kubernetes: Whether the API has built-in kinds. The alpha version of a CRD is served like any other.
     """
+    on_pages: set[str] = set()
+    in_trees: set[str] = set()
+    for node in _walk(tuple(nodes)):
+        on_pages.update(_iter_page_badges(node))
+        in_trees.update(_iter_tree_badges(node))
     # The home page and the field trees link to the legend, so it is never empty.
-    used = set(_iter_badge_names(tuple(nodes))) or {"required"}
+    used = (on_pages | in_trees) or {"required"}
+    tree_only = in_trees - on_pages
+
     rows = []
     for name, badge_type in BADGE_TYPES.items():
         label = badge_type.label
@@ -26,26 +44,40 @@ def build_legend(nodes: Iterable[Page | Partial], *, is_kubernetes: bool) -> tup
             label = label.filled(**{badge_type.placeholder: "…"})
         meaning = phrases.CUSTOM_ALPHA_MEANING if name == "alpha" and not is_kubernetes else badge_type.meaning
         badge = Badge(id=name, label=label, warning=badge_type.is_warning)
-        rows.append(LegendRow(badge=badge, meaning=meaning, is_used=name in used))
+        rows.append(LegendRow(badge=badge, meaning=meaning, is_used=name in used, is_tree_only=name in tree_only))
     return tuple(rows)
 
 
-def _iter_badge_names(node: object) -> Iterator[str]:
+def _walk(node: object) -> Iterator[object]:
+    """Yield a node and the nodes below it, without the blocks of descriptions."""
     if isinstance(node, tuple):
         for child in node:
-            yield from _iter_badge_names(child)
-    elif isinstance(node, Details):
-        yield from _list_own_badges(node)
+            yield from _walk(child)
     elif node and not isinstance(node, BLOCK_TYPES):
-        if isinstance(node, Entry) and node.required:
-            yield "required"
-        for holder in (node, *getattr(node, "path_facts", ())):
-            yield from _list_own_badges(holder)
-        for attribute in attributes_with_text(node):
-            yield from _iter_badge_names(getattr(node, attribute))
+        yield node
+        if not isinstance(node, Details):
+            for attribute in attributes_with_text(node):
+                yield from _walk(getattr(node, attribute))
 
 
-def _list_own_badges(node: object) -> list[str]:
-    """Return the names of a node's badges, including the short default that the field tree shows as one."""
-    badges = add_short_default(getattr(node, "badges", ()), getattr(node, "default_json", ""))
-    return [badge.id for badge in badges]
+def _iter_page_badges(node: object) -> Iterator[str]:
+    """Yield the names of the badges that a node shows in every output."""
+    if isinstance(node, Entry) and node.required:
+        yield "required"
+    for badge in getattr(node, "badges", ()):
+        yield badge.id
+
+
+def _iter_tree_badges(node: object) -> Iterator[str]:
+    """Yield the names of the badges in a node's field tree, which adds short defaults and the badges of each path."""
+    rows: Iterable[Details | PathFacts] = ()
+    if isinstance(node, Section):
+        rows = (entry.details for entry in node.fields)
+    elif isinstance(node, BodyFields):
+        rows = (entry.details for entry in node.entries)
+    elif isinstance(node, ResourcePage):
+        rows = node.path_facts
+
+    for row in rows:
+        for badge in add_short_default(row.badges, row.default_json):
+            yield badge.id

@@ -38,7 +38,7 @@ _FOLD = re.compile(r'(?:\?\?\?\+?|!!!) [\w -]*?(?:"(.*)")?$')
 _FRONT_MATTER = re.compile(r"\A---\n.*?\n---\n", re.DOTALL)
 _DEFINITION = ":   "
 _INDENT = "    "
-_SYNTAX_STARTS = frozenset("`~:?!{-#|")
+_SYNTAX_STARTS = frozenset("`~:?!{<-#|")
 
 
 def strip_front_matter(page: str) -> str:
