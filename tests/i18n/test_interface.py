@@ -41,7 +41,9 @@ def test_a_comment_for_translators_goes_with_its_word():
 @pytest.mark.release
 @pytest.mark.parametrize("locale", LOCALES)
 def test_every_ui_string_is_translated(locale):
-    assert () == list_missing_labels(locale), f"translate these in locales/{locale}/LC_MESSAGES/ui.po"
+    if missing := list_missing_labels(locale):
+        # An assertion would show only the first one.
+        pytest.fail("\n  ".join((f"Translate these in locales/{locale}/LC_MESSAGES/ui.po:", *missing)), pytrace=False)
 
 
 def test_every_short_ui_string_has_a_comment(root):
