@@ -71,6 +71,9 @@ PAGES = [
         entries=(SearchEntry(kind="operation", name="Book one cabin", anchor="post-cabins", text="POST /cabins"),),
     ),
     SearchPage(
+        name="Reference", url="reference/", entries=(SearchEntry(kind="heading", name="alpha", anchor="Badges-alpha"),)
+    ),
+    SearchPage(
         name="Thrust",
         url=GUIDE,
         entries=tuple(SearchEntry(kind="heading", name=name, anchor=name) for name in ("alpha", "knots")),

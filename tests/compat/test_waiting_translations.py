@@ -7,6 +7,7 @@ import sys
 
 import polib
 import pytest
+from apiglot.document.fields.legend import build_legend
 
 from tests.compat.freeze import ALTERNATIVE, FIRST_TRANSLATIONS, HERE, MACHINE_DRAFT, list_anchors
 from tests.compat.test_releases import follow_redirect, run
@@ -65,7 +66,10 @@ def assert_urls_are_kept(frozen, name, site):
 @pytest.mark.parametrize(("name", "pages"), [("rest", "docs/de"), ("waiting", "exports/uk")])
 def test_reviewed_text_stays_reviewed_and_published(frozen, upgraded, name, pages):
     before = list_reviewed(frozen / name)
-    shown = [text for _, text in before if text.endswith(".") and text in read_text(frozen / name / pages, "*.md")]
+    former_pages = read_text(frozen / name / pages, "*.md")
+    # The legend now explains only the badges that the API uses.
+    legend = {row.meaning.msgid for row in build_legend((), is_kubernetes=False)}
+    shown = [text for msgid, text in before if text.endswith(".") and text in former_pages and msgid not in legend]
     current_pages = read_text(upgraded / name / pages, "*.md")
 
     assert shown
