@@ -61,7 +61,13 @@ def test_a_site_with_its_own_search_keeps_the_themes_files(tmp_path, settings):
     assert any("/workers/" in name for name in kept)
 
 
-def test_plugins_see_which_pages_are_generated(tmp_path):
-    build(tmp_path, {"hook.py": HOOK}, hooks=["hook.py"])
+@pytest.mark.parametrize(("commit_pages", "origin"), [("false", "apiglot"), ("true", None)])
+def test_only_a_page_that_is_in_git_has_a_history_and_an_edit_button(tmp_path, commit_pages, origin):
+    files = {"hook.py": HOOK, "apiglot.yml": f"locales: [en]\ncommit_pages: {commit_pages}\n"}
+    theme = {"name": "material", "features": ["content.action.edit"]}
 
-    assert {"index.md": None, "reference/kiln.md": "apiglot"} == json.loads((tmp_path / "origins.json").read_text())
+    site = build(tmp_path, files, hooks=["hook.py"], theme=theme, edit_uri="https://git.example/edit/")
+
+    assert {"index.md": None, "reference/kiln.md": origin} == json.loads((tmp_path / "origins.json").read_text())
+    assert b"https://git.example/edit/index.md" in site["index.html"]
+    assert (origin is None) == (b"https://git.example/edit/reference/kiln.md" in site["reference/kiln/index.html"])

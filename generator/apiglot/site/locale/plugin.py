@@ -20,6 +20,7 @@ from mkdocs.structure.pages import Page
 from mkdocs.utils.templates import TemplateContext
 from msgspec.structs import replace
 
+from apiglot.config import FILE_NAME, load_config
 from apiglot.files.ownership.signatures import is_generated_page
 from apiglot.fragments.conversion.page import PageConverter, install_fast_pages
 from apiglot.fragments.direction import install_direction_script
@@ -103,10 +104,15 @@ class LocalePlugin(BasePlugin[NoSettings]):
         return config
 
     @event_priority(_BEFORE_OTHER_PLUGINS)
-    def _declare_generated_pages(self, files: Files, /, *, config: MkDocsConfig) -> None:
-        """Drop the partials, and tell other plugins which pages are generated, so that none asks git about them."""
+    def _mark_uncommitted_pages(self, files: Files, /, *, config: MkDocsConfig) -> None:
+        """Drop the partials, and mark the generated pages that are not in git, so that no plugin asks git about them.
+
+        A marked page has no edit button and no date of its own, so committed pages stay unmarked.
+        """
         for file in [file for file in files if is_partial(file.src_uri)]:
             files.remove(file)
+        if not (self.project / FILE_NAME).is_file() or load_config(self.project).commit_pages:
+            return
         for file in files.documentation_pages():
             # The coverage page is rendered during the build, unless it is on disk.
             if file.src_uri in self.indexes or (
@@ -128,7 +134,7 @@ class LocalePlugin(BasePlugin[NoSettings]):
             self.reuse.skip_conversions(files, self.indexes, self.converter)
         return files
 
-    on_files = CombinedEvent(_declare_generated_pages, _complete_files)
+    on_files = CombinedEvent(_mark_uncommitted_pages, _complete_files)
 
     def on_nav(self, nav: Navigation, /, *, config: MkDocsConfig, files: Files) -> Navigation:
         """Keep the navigation until the titles of its pages are known."""
