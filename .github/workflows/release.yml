@@ -11,6 +11,8 @@ jobs:
     timeout-minutes: 30
     permissions:
       contents: read
+    outputs:
+      manual: manual-${{ github.run_attempt }}
     steps:
       - uses: actions/checkout@de0fac2e4500dabe0009e67214ff5f5447ce83dd # v6.0.2
         with:
@@ -36,7 +38,11 @@ jobs:
           if-no-files-found: error
       - uses: actions/upload-pages-artifact@fc324d3547104276b827a68afc52ff2a11cc49c9 # v5.0.0
         with:
+          # deploy-pages refuses a name that two attempts have used.
+          name: manual-${{ github.run_attempt }}
           path: site
+          # As long as a job can be rerun. The default is one day.
+          retention-days: 30
       - name: Run the README's commands with the wheel
         run: |
           python -m venv "$RUNNER_TEMP/wheel"
@@ -58,7 +64,7 @@ jobs:
       - uses: pypa/gh-action-pypi-publish@dc37677b2e1c63e2034f94d8a5b11f265b73ba33 # v1.14.2
   # The manual says to install the package by name, so it waits until the package exists.
   manual:
-    needs: package
+    needs: [build, package]
     runs-on: ubuntu-24.04
     timeout-minutes: 15
     environment:
@@ -70,3 +76,5 @@ jobs:
     steps:
       - id: deployment
         uses: actions/deploy-pages@cd2ce8fcbc39b97be8ca5fce6e763baed58fa128 # v5.0.0
+        with:
+          artifact_name: ${{ needs.build.outputs.manual }}

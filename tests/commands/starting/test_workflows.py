@@ -60,9 +60,22 @@ def test_a_workflow_has_no_permission_that_a_job_does_not_ask_for(path: Path):
 def test_a_job_that_can_publish_a_release_runs_no_code_of_the_repository():
     jobs = workflow("release.yml")["jobs"]
 
-    assert ("build", "package") == (jobs["package"]["needs"], jobs["manual"]["needs"])
+    assert ("build", ["build", "package"]) == (jobs["package"]["needs"], jobs["manual"]["needs"])
     for each in jobs["package"]["steps"] + jobs["manual"]["steps"]:
         assert "checkout" not in each["uses"]
+
+
+def test_the_manual_can_be_published_by_a_rerun_of_the_release():
+    """deploy-pages fails if the artifact has expired, or if two attempts have uploaded one of that name."""
+    jobs = workflow("release.yml")["jobs"]
+    (upload,) = (each for each in jobs["build"]["steps"] if "upload-pages-artifact" in each.get("uses", ""))
+    (deploy,) = jobs["manual"]["steps"]
+    days_to_rerun = 30
+
+    assert upload["with"]["retention-days"] >= days_to_rerun
+    assert "github.run_attempt" in upload["with"]["name"]
+    assert upload["with"]["name"] == jobs["build"]["outputs"]["manual"]
+    assert "${{ needs.build.outputs.manual }}" == deploy["with"]["artifact_name"]
 
 
 @pytest.mark.parametrize("path", [*WORKFLOWS, ROOT / "action.yml"], ids=lambda path: path.name)
