@@ -28,6 +28,7 @@ manifests:
 FARM = '''\
 from fastapi import FastAPI
 
+print("Loading the settings")
 app = FastAPI(title="Farm")
 
 
@@ -100,6 +101,11 @@ def test_the_reference_of_a_fastapi_application_is_generated_and_verified(reader
     check_that_a_change_fails_until_it_is_imported(
         reader, reader.folder / "farm/main.py", "every barn", "each red barn"
     )
+
+    (reader.folder / "farm/main.py").write_text("import missing")
+    with pytest.raises(AssertionError, match="ModuleNotFoundError"):
+        reader.run("make manifests")
+    assert "each red barn" in (reader.folder / "openapi.json").read_text("utf-8")
 
 
 def test_apiglot_is_fetched_again_after_the_repository_has_moved(reader):
