@@ -6,8 +6,10 @@ import shutil
 import pytest
 
 from tests.guest.hosts import CRDS, ENGLISH, UKRAINIAN, find_broken_links, read_page, run, translate, write_files
+from tests.small_sources import use_full_layout
 
 LAMP = "reference/lights/lamp-v1"
+OWN_PAGE = "# Notes\n\n!!! note\n    Hot.\n\n??? tip\n    Wait.\n\nLumen\n:   A unit.\n"
 
 
 @pytest.mark.slow
@@ -16,13 +18,17 @@ def test_the_recipe_builds_each_language_and_follows_the_catalogs(root, tmp_path
     ukrainian, commands = re.findall(r"^```\w[^\n]*\n(.*?)^```", guide, re.DOTALL | re.MULTILINE)[:2]
     english = re.sub(r'^((?:docs_dir|site_dir|theme\.language) = .*)uk"', r'\1en"', ukrainian, flags=re.MULTILINE)
     run(tmp_path, "apiglot", "init", ".", CRDS, "--locales", "en,uk")
+    use_full_layout(tmp_path)
     run(tmp_path, "apiglot", "generate")
+    write_files(tmp_path, {"docs/en/notes.md": OWN_PAGE})
     translate(tmp_path, UKRAINIAN)
 
     settings = (tmp_path / "apiglot.yml").read_text(encoding="utf-8") + "site: false\n"
     write_files(tmp_path, {"apiglot.yml": settings, "zensical.en.toml": english, "zensical.uk.toml": ukrainian})
-    for folder in tmp_path.glob("docs/*/reference"):
-        shutil.rmtree(folder)
+    assert (tmp_path / "docs/en/_partials").is_dir()
+    for pattern in re.findall(r"`(docs/\*/\w+)/`", guide):
+        for folder in tmp_path.glob(pattern):
+            shutil.rmtree(folder)
     run(tmp_path, "sh", "-ec", commands)
 
     site = tmp_path / "site"
@@ -36,6 +42,9 @@ def test_the_recipe_builds_each_language_and_follows_the_catalogs(root, tmp_path
         assert (site / language / "assets/apiglot/apiglot.css").is_file()
     assert ["0; url=en/"] == read_page(site, "").xpath("//meta/@content")
     assert [] == find_broken_links(site)
+    assert [] == list(site.glob("*/_partials"))
+    assert "{ .summary }" not in read_page(site, "en").text_content()
+    assert read_page(site, "en/notes").xpath("//article[div[@class='admonition note'] and details and dl]")
 
     translate(tmp_path, "Контрольна сума.")
     run(tmp_path, "sh", "-ec", commands)
