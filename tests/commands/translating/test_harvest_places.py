@@ -143,6 +143,20 @@ def test_a_changed_text_is_not_published_with_the_translation_of_one_of_its_plac
     assert_shown(changed)
 
 
+def test_the_translation_of_a_changed_place_does_not_return_at_the_places_that_stayed_english(divided):
+    unchanged = {"b": FIRED, "c": FIRED, "d": NAME}
+    for text in ("The name of the new kiln.", "Something else entirely."):
+        save("en.json", describe({"a": text} | dict.fromkeys("bcd", NAME), ids=True))
+
+        divided("import --update", "check", "update", "generate")
+
+        assert_shown({"a": text} | unchanged)
+
+    save("en.json", describe(dict.fromkeys("abcd", NAME), ids=True))
+    divided("import --update", "check")
+    assert_shown({"a": DELETED} | unchanged)
+
+
 def test_harvesting_again_keeps_a_translators_decisions(divided):
     catalog = polib.pofile("locales/de/LC_MESSAGES/common.po", wrapwidth=0)
     for entry in (entry for entry in catalog if entry.msgid == NAME):

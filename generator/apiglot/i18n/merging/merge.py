@@ -36,6 +36,7 @@ from apiglot.i18n.merging.late_files import find_late_predecessors
 from apiglot.i18n.merging.predecessors import Predecessor, find_predecessors
 from apiglot.i18n.merging.provenance import (
     carry_record,
+    forget_english,
     is_unedited_machine_draft,
     mark_outdated,
     record_text,
@@ -331,6 +332,8 @@ class _LocaleMerge:
     def _inherit(self, message: Message, origin: MessageKey, entry: Entry, outcome: str) -> None:
         self._inherited.add(origin)
         self._outcomes[outcome].append(TextChange(origin[1], message.msgid))
+        if origin[0] != message.msgctxt:
+            entry = forget_english(entry)
         self._place(message, entry)
 
     def _place(self, message: Message, entry: Entry) -> None:

@@ -95,6 +95,15 @@ def carry_record(entry: Entry, carried: Entry) -> Entry:
     return carried
 
 
+def forget_english(entry: Entry) -> Entry:
+    """Return an outdated entry whose record names only its author, for a message with another msgctxt.
+
+    The record has no msgctxt, so the text would be restored for other places than it was written for.
+    """
+    provenance = read_provenance(entry) if entry.state == "outdated" else None
+    return entry if provenance is None else record_text(entry, "", provenance.author)
+
+
 def restore_original(entry: Entry) -> Entry:
     """Return an outdated entry as it was before its English changed, if its record proves that; else unchanged."""
     provenance = read_provenance(entry) if entry.state == "outdated" else None
