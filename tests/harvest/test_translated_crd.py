@@ -63,7 +63,7 @@ def place(text: PageText) -> str:
 EXPECTED = {
     "org.example.v1.Widget": "Виджет.",
     "org.example.v1.Widget.spec/parts": "Из чего он состоит.",
-    "org.example.v1.Widget.spec/parts/items": "Одна часть.",
+    "org.example.v1.Widget.spec.parts": "Одна часть.",
     "org.example.v1.Widget.spec.parts/size": "Какого она размера.",
 }
 

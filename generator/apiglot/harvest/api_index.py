@@ -84,6 +84,17 @@ class ApiIndex:
             rest = rest[len(field.name) + 1 :]
         return found
 
+    def locate_items(self, field: Path, type_: Type) -> Path:
+        """Return the path of the description of a field's items. Objects are described by their type."""
+        has_own = any(
+            each.name == field.field and each.items and each.items.description
+            for each in self._types[field.owner].fields
+        )
+        item_type = self.resolve(type_)
+        if item_type and not has_own:
+            return Path(owner=item_type.name)
+        return Path(owner=field.owner, field=field.field, part="items")
+
     def resolve(self, type_: Type) -> Definition | None:
         """Return the definition that a type refers to, directly or as a list or map."""
         return next((self._types[name] for name in iter_references(type_) if name in self._types), None)

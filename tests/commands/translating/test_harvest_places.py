@@ -248,6 +248,27 @@ def test_the_places_of_a_crd_keep_their_translations(run, layout):
     assert read_crd("de.yaml") == dict.fromkeys("abc", NAME)
 
 
+@pytest.mark.parametrize("layout", ["full", "compact"])
+def test_the_items_and_the_columns_of_a_crd_are_harvested(run, layout):
+    def compose(first, second):
+        items = [{"type": "object", "properties": {"on": {"type": "boolean"}}} for _ in range(2)]
+        items[0]["description"], items[1]["description"] = first, second
+        fields = {"a": {"type": "array", "items": items[0]}, "b": {"type": "object", "additionalProperties": items[1]}}
+        crd = crd_data({"type": "object", "properties": {"spec": {"type": "object", "properties": fields}}})
+        crd["spec"]["versions"][0]["additionalPrinterColumns"] = [
+            {"name": name, "type": "string", "jsonPath": ".spec.a", "description": text}
+            for name, text in (("One", second), ("Two", first))
+        ]
+        return crd
+
+    twin, settings = compose(DELETED, FIRED), SETTINGS.replace(".json", ".yaml") + f"layout: {layout}\n"
+    write(Path(), {"apiglot.yml": settings, "en.yaml": yaml.dump(compose(NAME, NAME)), "de.yaml": yaml.dump(twin)})
+
+    run("import", harvest("de").replace(".json", ".yaml"), "generate --replace-harvested")
+
+    assert yaml.safe_load(Path("de.yaml").read_bytes()) == twin
+
+
 def test_a_text_that_had_only_translated_places_waits_for_review_in_a_new_version(run):
     english = describe_crd(dict.fromkeys("ab", NAME))
     twin = yaml.dump(describe_crd({"a": DELETED, "b": FIRED}))

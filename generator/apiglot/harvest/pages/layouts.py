@@ -71,6 +71,14 @@ def _read_crd(translated: dict[str, Any], file: str, definition: Any, index: Api
             path = Path(owner=root.name) if root else None
             yield PageText(label=f"{plural} {name}", path=path, text=text, trail=trail)
         yield from _read_properties(schema, root, "", index, trail)
+        yield from _read_columns(_mapping(version).get("additionalPrinterColumns"), root)
+
+
+def _read_columns(columns: Any, root: Definition | None) -> Iterator[PageText]:
+    for column in map(_mapping, columns if isinstance(columns, list) else ()):
+        if text := _description(column):
+            path = Path(owner=root.name, part=f"column.{column.get('name')}") if root else None
+            yield PageText(label=f"column {column.get('name')}", path=path, text=text)
 
 
 def _read_properties(
@@ -87,7 +95,7 @@ def _read_properties(
         key = "items" if _mapping(field.get("items")) else "additionalProperties"
         inner = _mapping(field.get(key))
         if text := _description(inner):
-            part = Path(owner=path.owner, field=path.field, part="items") if path else None
+            part = index.locate_items(*found) if found else None
             yield PageText(label=f"{dotted}, each item", path=part, text=text, trail=(*own, key))
         yield from _read_properties(field, root, dotted, index, own)
         yield from _read_properties(inner, root, dotted, index, (*own, key))
