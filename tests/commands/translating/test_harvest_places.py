@@ -2,8 +2,11 @@
 
 import json
 import shlex
+from contextlib import chdir
+from itertools import repeat
 from pathlib import Path
 from random import Random
+from string import ascii_uppercase
 
 import polib
 import pytest
@@ -386,6 +389,55 @@ def test_every_place_has_its_own_translation_or_its_source_text(run, seed):
     site = read_site()
     for owner in (owner for owner in shown if owner[0] not in "dD"):
         assert sorted(site[owner]) == sorted(shown[owner]), owner
+
+
+def compose_copies(texts):
+    """Return a document whose texts the pages repeat elsewhere, or show under other names."""
+    kiln, mode, level = ({"$ref": f"#/components/schemas/{name}"} for name in ("Kiln", "Mode", "Level"))
+
+    def list_choices():
+        return {"oneOf": [{"const": value, "description": next(texts)} for value in ("low", "high")]}
+
+    fields = {"mode": mode, "modes": {"type": "array", "items": mode}, "level": level, "speed": list_choices()}
+    fields["name"], fields["own"] = {"type": "string", "description": next(texts)}, mode | {"description": next(texts)}
+    schemas = {
+        "Mode": {"type": "string", "description": next(texts), "enum": ["a"], "x-enumDescriptions": {"a": next(texts)}},
+        "Level": list_choices(),
+        "Kiln": {"type": "object", "properties": fields},
+        "Oven": {"allOf": [kiln, {"properties": {"door": {"type": "string", "description": next(texts)}}}]},
+        "Stove": {"allOf": [{"$ref": "#/components/schemas/Oven"}, {"properties": {"on": {"type": "boolean"}}}]},
+    }
+    examples = {name: {"summary": next(texts), "value": name} for name in ("one", "two")}
+    operation = {
+        "parameters": [{"name": "mode", "in": "query", "schema": mode}],
+        "requestBody": {"content": {"text/plain": {"schema": {"type": "string"}, "examples": examples}}},
+        "responses": {
+            "400": {"$ref": "#/components/responses/Bad"},
+            "410": {"$ref": "#/components/responses/Bad", "description": next(texts)},
+        },
+    }
+    components = {"schemas": schemas, "responses": {"Bad": {"description": next(texts)}}}
+    return describe({}) | {"openapi": "3.1.0", "paths": {"/a": {"post": operation}}, "components": components}
+
+
+def test_a_text_that_the_pages_repeat_has_the_translation_of_its_origin(run):
+    """A second project has different texts at all places, and so needs no contexts to get them right."""
+
+    def count(pattern):
+        return (pattern.format(letter) for letter in ascii_uppercase)
+
+    def list_texts():
+        document = build_document(Project.load(), "de")
+        return [text.text for text in document.iter_texts(document.pages)]
+
+    twin = compose_copies(count("Der Name des Ofens {}."))
+    adopt(run, compose_copies(repeat(NAME)), de=twin)
+    exported, shown = load("de.json"), list_texts()
+    Path("second").mkdir()
+    with chdir("second"):
+        adopt(run, compose_copies(count("The name of the kiln {}.")), de=twin)
+        assert shown == list_texts()
+    assert exported == twin
 
 
 def test_the_title_of_a_tag_is_a_place_of_its_own(run):

@@ -45,6 +45,8 @@ class Described(NamedTuple):
     """What it describes, for the translator: `storage/v1 CSIDriverSpec.attachRequired (boolean)`."""
     is_name: bool = False
     """Whether it is a title that only repeats a name."""
+    identity: tuple[str, ...] = ()
+    """If its path has a number, the names that stay when that changes: a server's URL, or an example's name."""
 
 
 def iter_descriptions(api: Api) -> Iterator[Described]:
@@ -121,9 +123,11 @@ def _iter_api_texts(api: Api) -> Iterator[Described]:
     for operation in api.discovery:
         yield from _iter_operation_texts(operation, places.discovery)
     for source in api.sources:
+        urls = {f"server.{number}": (server.url,) for number, server in enumerate(source.servers, 1)}
         for part, text in (*_iter_source_texts(source), *_iter_tag_titles(source, api.discovery)):
             label = f"{source.title or source.name}, {part or 'overview'}"
-            yield Described(text, Path(owner=f"sources/{source.name}", part=part), places.sources, label)
+            path, url = Path(owner=f"sources/{source.name}", part=part), urls.get(".".join(part.split(".")[:2]), ())
+            yield Described(text, path, places.sources, label, identity=url)
 
 
 def _iter_tag_titles(source: Source, operations: tuple[Operation, ...]) -> Iterator[tuple[str, str]]:
@@ -151,7 +155,8 @@ def _iter_example_texts(
     examples: tuple[Example, ...], where: Path, place: TextPlace, label: str
 ) -> Iterator[Described]:
     for number, example in enumerate(examples, 1):
-        yield Described(example.description, _append_part(where, f"example.{number}"), place, f"{label}, example")
+        path, identity = _append_part(where, f"example.{number}"), (example.media_type, example.name)
+        yield Described(example.description, path, place, f"{label}, example", identity=identity)
 
 
 def _iter_payload_texts(payload: Body | Response, where: Path, place: TextPlace, label: str) -> Iterator[Described]:
@@ -241,7 +246,7 @@ def _iter_operation_texts(operation: Operation, place: TextPlace) -> Iterator[De
     yield Described(trim_operation_description(operation), Path(owner=owner), place, label)
     for number, sample in enumerate(operation.code_samples if operation.is_rest else (), 1):
         where = Path(owner=owner, part=f"code-sample.{number}")
-        yield Described(sample.label, where, place, f"{label}, tab of a code sample")
+        yield Described(sample.label, where, place, f"{label}, tab of a code sample", identity=(sample.language,))
     if operation.body is not None:
         yield from _iter_payload_texts(operation.body, Path(owner=owner, part="body"), place, f"{label}, body")
     for response in operation.responses:
