@@ -17,7 +17,7 @@ from apiglot.i18n.checks.formatting import apply_safe_fixes
 from apiglot.i18n.checks.length import LengthLimits
 from apiglot.i18n.checks.locale import check_translation
 from apiglot.i18n.checks.pair import MaskedText, Pair
-from apiglot.i18n.extraction.contexts import Spot, list_spots
+from apiglot.i18n.extraction.contexts import Spot, format_place, list_spots
 from apiglot.i18n.extraction.messages import Message, list_msgids, match_pattern
 from apiglot.i18n.extraction.texts import Path, find_untrimmed_descriptions, iter_descriptions
 from apiglot.i18n.po.entries import Entry, MessageKey
@@ -98,7 +98,7 @@ class Harvester:
 
         missing_paths = list(self._find_missing(texts))
         self._mark_as_seen([*texts, *(PageText(label="", path=path, text="") for path in missing_paths)])
-        missing = tuple(map(_format_path, missing_paths))
+        missing = tuple(map(format_place, missing_paths))
         self._pages.append(PageReport(page=page, texts=tuple(outcomes), missing=missing, problem=problem))
 
     def _is_untranslated_name(self, description: PageText) -> bool:
@@ -174,7 +174,7 @@ class Harvester:
         if not english:
             return Outcome(label=description.label, state="orphan", why="the API has no description for it")
 
-        outcome = Outcome(label=description.label, path=_format_path(path), state="english")
+        outcome = Outcome(label=description.label, path=format_place(path), state="english")
         if not self._needs_translation(path):
             is_native = path.at(1) in self._messages
             why = _NATIVE if is_native else "Apiglot's pages omit this boilerplate"
@@ -283,11 +283,6 @@ def _add_doubts(outcome: Outcome, doubts: Mapping[_Translation, str]) -> Outcome
     reasons = [candidate.problem for candidate in candidates] + [outcome.why]
     why = "; ".join(reason for reason in dict.fromkeys(reasons) if reason)
     return replace(outcome, found=tuple(candidates), why=why, state="doubtful" if why else "taken")
-
-
-def _format_path(path: Path) -> str:
-    """Format the path of a description as in a PO reference, but without the block number."""
-    return str(path.at(1)).rpartition(":")[0]
 
 
 def _is_english(text: str, english: str) -> bool:

@@ -465,6 +465,55 @@ def test_equal_servers_keep_their_translations_on_the_overview(run):
     assert {DELETED, FIRED} <= {text.text for text in document.iter_texts(document.pages)}
 
 
+def compose_movable(choose, names, operation_id="fire", type_name="Kiln"):
+    """Return a document with a server, an example and an alternative for each name. The model numbers those."""
+
+    def describe_object(name, text):
+        return {"type": "object", "properties": {"name": {"type": "string", "description": text}, name: {}}}
+
+    examples = {name: {"summary": choose(f"Beispiel {name}"), "value": {"name": name}} for name in names}
+    body = {"schema": describe_object("size", choose("Inhalt")), "examples": examples}
+    response = {"schema": {"$ref": f"#/components/schemas/{type_name}"}}
+    operation = {
+        "operationId": operation_id,
+        "description": choose("Aufruf"),
+        "requestBody": {"content": {"application/json": body}},
+        "responses": {"200": {"description": choose("Erfolg"), "content": {"application/json": response}}},
+    }
+    alternatives = {"oneOf": [describe_object(name, choose(f"Typ {name}")) for name in names]}
+    return describe({}) | {
+        "servers": [{"url": f"https://{name}.example", "description": choose(f"Server {name}")} for name in names],
+        "paths": {"/a": {"post": operation}},
+        "components": {"schemas": {type_name: {"type": "object", "properties": {"shape": alternatives}}}},
+    }
+
+
+@pytest.mark.parametrize("changes", [(["new", "b", "a"],), (["b"], "heat", "Oven")])
+def test_a_translation_follows_its_place_to_another_position_or_name(run, changes):
+    def translate(place):
+        return NAME if place.endswith("new") else f"Der Name des Ofens ({place})."
+
+    adopt(run, compose_movable(lambda _: NAME, "ab"), de=compose_movable(translate, "ab"))
+    save("en.json", compose_movable(lambda _: NAME, *changes))
+
+    run("import --update", "check")
+
+    assert load("de.json") == compose_movable(translate, *changes)
+    assert "0 changed" in run("import").output
+
+
+@pytest.mark.usefixtures("divided")
+def test_a_merge_conflict_in_the_file_of_contexts_says_what_to_do(apiglot):
+    path = Path("model/overlay/harvested.yaml")
+    write(Path(), {str(path): f"<<<<<<< HEAD\n{path.read_text(encoding='utf-8')}=======\n>>>>>>> other\n"})
+
+    result = apiglot("update")
+
+    assert result.exit_code == 3
+    assert "merge conflict" in result.stderr
+    assert "harvest" in result.stderr.partition("merge conflict")[2]
+
+
 def test_one_extra_paragraph_does_not_cost_a_long_introduction(run):
     english = [f"Step {number} heats the kiln a little more." for number in range(70)]
     german = [f"Schritt {number} heizt den Ofen etwas weiter auf." for number in range(70)]

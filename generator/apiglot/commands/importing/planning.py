@@ -9,6 +9,7 @@ from msgspec.structs import replace
 from apiglot.commands.importing import origins, tracking
 from apiglot.commands.importing.cluster import read_cluster
 from apiglot.commands.importing.edit_guard import EditGuard, EditPolicy, create_edit_finder
+from apiglot.commands.importing.moved_texts import follow_moved_texts
 from apiglot.commands.importing.other_apis import refuse_to_replace_other_apis
 from apiglot.commands.importing.succession import Succession
 from apiglot.commands.importing.summary import describe_import, describe_unlisted_sources, find_takeovers
@@ -113,7 +114,7 @@ def plan_import(project: ProjectState, request: ImportRequest) -> Import:
     paths = [document.path for document in documents if document.path]
     guard.protect(request.edits, paths if len(paths) == len(documents) else ())
 
-    plan = plan_model(project, merged.api, guard.files)
+    plan = plan_model(project, merged.api, guard.files | follow_moved_texts(project, merged.api))
     # Like an ownership record, this file is no change of the model, so `import --check` passes without it.
     tracked = _choose_tracked_paths(project, request, documents, result)
     content = origins.format_origins(known, documents, result, merged.api, tracked)

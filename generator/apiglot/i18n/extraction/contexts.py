@@ -7,15 +7,16 @@ skipped once it matches nothing.
 
 from __future__ import annotations
 
+import re
 from collections import Counter
-from collections.abc import Iterable, Mapping, Sequence
+from collections.abc import Callable, Iterable, Mapping, Sequence
 from types import MappingProxyType
 from typing import NamedTuple
 
 import msgspec
 
 from apiglot.errors import ModelError
-from apiglot.i18n.extraction.texts import Path
+from apiglot.i18n.extraction.texts import Path, parse_reference
 from apiglot.i18n.merging.cosmetic import normalize_wording
 from apiglot.model.storage.comments import copy_comments
 from apiglot.model.storage.files import read_format
@@ -31,6 +32,8 @@ _HEADER = (
     "# The places that `apiglot harvest` found translated differently from others with the same text.\n"
     "# To let a place share the translation of the others again, remove its path and run `apiglot update`.\n"
 )
+_REPETITION = re.compile(r"#\d+\Z")
+_CONFLICT = re.compile(r"^<{7} ", re.MULTILINE)
 
 Splits = Mapping[str, str]
 """The `message_contexts` setting: the msgctxt of a block, or of a whole description, by its path."""
@@ -51,9 +54,14 @@ class Spot(NamedTuple):
     """The msgid, without what a cosmetic change alters."""
 
 
+def format_place(path: Path) -> str:
+    """Return the path of a description as in a POT reference, but without the block number."""
+    return str(path.at(1)).rpartition(":")[0]
+
+
 def list_spots(path: Path, msgids: Sequence[str]) -> list[Spot]:
     """Return the spot of each block of the description at a path."""
-    place = str(path.at(1)).rpartition(":")[0]
+    place = format_place(path)
     counts: Counter[str] = Counter()
     spots = []
     for wording in map(normalize_wording, msgids):
@@ -121,6 +129,21 @@ class Contexts:
         )
         return Contexts(self.splits, entries)
 
+    def move(self, follow: Callable[[Path], Path | None]) -> Contexts:
+        """Return the contexts at new paths, or `self` if none changes. `follow` gives None for a text that is gone."""
+        left: dict[Spot, tuple[str, str]] = {}
+        arrived: dict[Spot, tuple[str, str]] = {}
+        for spot, entry in self._by_spot.items():
+            place = _REPETITION.sub("", spot.place)
+            path = parse_reference(f"{place}:1").at(0)
+            if (successor := follow(path)) == path:
+                continue
+            left[spot] = ("", entry.text)
+            if successor:
+                moved = format_place(successor) + spot.place.removeprefix(place)
+                arrived[Spot(moved, spot.wording)] = (entry.context, entry.text)
+        return self.reassign(left | arrived) if left else self
+
 
 def parse_harvested_contexts(text: str, where: str) -> tuple[HarvestedContext, ...]:
     """Parse the file of harvested contexts, which can be empty.
@@ -128,6 +151,10 @@ def parse_harvested_contexts(text: str, where: str) -> tuple[HarvestedContext, .
     Raises:
         ModelError: It is invalid, or has a newer format.
     """
+    if _CONFLICT.search(text):
+        # Both sides can have one msgctxt for different places, so a mix of them would misplace translations.
+        advice = "take this file and the catalogs from one branch, and repeat the harvest or import of the other"
+        raise ModelError(f"has a merge conflict; {advice}", where=where)
     if parse_yaml(text, where=where) is None:
         return ()
     if (read_format(text, where) or 0) > FORMAT:

@@ -1,0 +1,145 @@
+"""Keep the harvested message contexts at their texts when an import gives those other paths.
+
+A path has the `operationId`, the name of a type, or the position of a server, an example or an alternative. If it
+stayed as it is, a translation would be lost, or be shown for whatever now has that path.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Hashable, Iterator, Mapping
+
+from msgspec.structs import replace
+
+from apiglot.i18n.extraction.contexts import format_harvested_contexts
+from apiglot.i18n.extraction.texts import Path, iter_descriptions, iter_parameter_uses
+from apiglot.model.api import Api, Definition, Operation
+from apiglot.model.overlays.overlay import HARVESTED_CONTEXTS
+from apiglot.model.types import Array, Map, OneOf, Ref, Scalar, Type
+from apiglot.workspace.state import ProjectState
+
+
+def follow_moved_texts(project: ProjectState, imported: Api) -> dict[str, str]:
+    """Return the file of harvested contexts for a new model, by its path in the model folder, if it must change."""
+    if not project.contexts.harvested:
+        return {}
+    old, new = project.complete(project.imported), project.complete(imported)
+    owners = _OwnerPairing(old, new).successors
+    taken = set(owners.values())
+    numbered = {path: key for key, path in _index_numbered_texts(old).items()}
+    renumbered = _index_numbered_texts(new)
+
+    def follow(path: Path) -> Path | None:
+        if path.owner in taken and path.owner not in owners:
+            return None
+        owner = owners.get(path.owner, path.owner)
+        if path not in numbered:
+            return replace(path, owner=owner)
+        bare, identity = numbered[path]
+        return renumbered.get((replace(bare, owner=owner), identity))
+
+    contexts = project.contexts.move(follow)
+    if contexts is project.contexts:
+        return {}
+    return {HARVESTED_CONTEXTS: format_harvested_contexts(contexts, project.model_texts[HARVESTED_CONTEXTS])}
+
+
+def _index_numbered_texts(api: Api) -> dict[tuple[Path, tuple[str, ...]], Path]:
+    """Return each path that has a position, by the rest of it and the names that identify the text instead."""
+    texts = [(each, each.path) for each in iter_descriptions(api)]
+    paths: dict[tuple[Path, tuple[str, ...]], Path] = {}
+    for described, path in (*texts, *iter_parameter_uses(api)):
+        if any(described.identity):
+            # The first of several namesakes stands for the name; the others keep their positions.
+            paths.setdefault((_drop_number(path), described.identity), path)
+    return paths
+
+
+def _drop_number(path: Path) -> Path:
+    steps = path.part.split(".")
+    last = max(index for index, step in enumerate(steps) if step.isdecimal())
+    return replace(path, part=".".join(steps[:last] + steps[last + 1 :]))
+
+
+class _OwnerPairing:
+    """Pairs the operations and types of two models by the way to them.
+
+    Attributes:
+        successors: The new `Path.owner` of each old one that has a certain counterpart.
+    """
+
+    def __init__(self, old: Api, new: Api) -> None:
+        self._old = {each.name: each for each in old.definitions()}
+        self._new = {each.name: each for each in new.definitions()}
+        self.successors: dict[str, str] = {}
+
+        # An inline type, which has a heading, is named after its position.
+        waiting: list[tuple[Type | None, Type | None]] = [
+            (Ref(name), Ref(name)) for name, each in self._old.items() if not each.heading
+        ]
+        for before, after in _pair_operations(old, new):
+            self.successors[f"operations/{before.id}"] = f"operations/{after.id}"
+            waiting += _pair_payloads(before, after)
+        for pair in waiting:
+            waiting += self._pair_parts(*pair)
+
+    def _pair_parts(self, old: Type | None, new: Type | None) -> Iterator[tuple[Type, Type]]:
+        """Record two types as counterparts, and yield the pairs of types in them."""
+        match old, new:
+            case (Array(before), Array(after)) | (Map(before), Map(after)):
+                yield before, after
+            case OneOf(options), OneOf(others):
+                yield from self._pair_options(options, others)
+            case Ref(name), Ref(other) if self._is_successor(name, other):
+                self.successors[name] = other
+                yield self._old[name].type, self._new[other].type
+                types = {field.name: field.type for field in self._new[other].fields}
+                yield from ((field.type, types[field.name]) for field in self._old[name].fields if field.name in types)
+
+    def _is_successor(self, name: str, other: str) -> bool:
+        if name not in self._old or other not in self._new or name in self.successors:
+            return False
+        if name == other:
+            return True
+        is_inline = bool(self._old[name].heading and self._new[other].heading)
+        is_renamed = name not in self._new and other not in self._old
+        return (is_inline or is_renamed) and other not in self.successors.values()
+
+    def _pair_options(self, old: tuple[Type, ...], new: tuple[Type, ...]) -> Iterator[tuple[Type, Type]]:
+        """Pair the alternatives that have the same shape, and then the only one that was edited."""
+        unmatched = [(_describe_shape(option, self._new), option) for option in new]
+        edited = []
+        for option in old:
+            shape = _describe_shape(option, self._old)
+            if twin := next((each for each in unmatched if each[0] == shape), None):
+                unmatched.remove(twin)
+                yield option, twin[1]
+            else:
+                edited.append(option)
+        if len(edited) == len(unmatched) == 1:
+            yield edited[0], unmatched[0][1]
+
+
+def _describe_shape(option: Type, definitions: Mapping[str, Definition]) -> Hashable:
+    """Return what tells an alternative from the others, wherever it is in the list."""
+    definition = definitions.get(option.name) if isinstance(option, Ref) else None
+    if definition is None or not definition.heading:
+        return str(option)
+    fields = ((each.name, each.enum, isinstance(each.type, Scalar) and str(each.type)) for each in definition.fields)
+    return str(definition.title), definition.enum, frozenset(fields)
+
+
+def _pair_operations(old: Api, new: Api) -> Iterator[tuple[Operation, Operation]]:
+    """Pair the operations that have the same `operationId`, or else the same method and path."""
+    known = {each.id for each in old.operations()}
+    by_id = {each.id: each for each in new.operations()}
+    renamed = {(each.source, each.request): each for each in new.operations() if each.id not in known}
+    for operation in old.operations():
+        if successor := by_id.get(operation.id) or renamed.get((operation.source, operation.request)):
+            yield operation, successor
+
+
+def _pair_payloads(old: Operation, new: Operation) -> Iterator[tuple[Type | None, Type | None]]:
+    if old.body and new.body:
+        yield old.body.type, new.body.type
+    types = {response.code: response.type for response in new.responses}
+    yield from ((response.type, types.get(response.code)) for response in old.responses)
