@@ -79,3 +79,41 @@ def test_paragraphs_that_look_alike_are_doubtful_instead_of_guessed():
     english = [Block(PARAGRAPH, "The kiln gets a little hotter.")] * 70
 
     assert not any(list_taken(english, [EXTRA] * 71))
+
+
+GUIDE = {
+    "Every request needs a token.": "Jede Anfrage braucht ein Token.",
+    "Keep it secret. Anyone who has it can act as you.": "Halten Sie es geheim. Wer es hat, kann für Sie handeln.",
+    "Lists are returned in pages.": "Listen werden seitenweise geliefert.",
+    "Dates are given in the time zone of the shop.": "Datumsangaben gelten in der Zeitzone des Ladens.",
+    "Errors have a code. It never changes, so test for that.": (
+        "Fehler haben einen Code. Er ändert sich nie, prüfen Sie ihn."
+    ),
+    "If you need more, write to our support team and describe your use case.": (
+        "Wenn Sie mehr brauchen, schreiben Sie unserem Support und beschreiben Sie Ihren Anwendungsfall."
+    ),
+    "Deleted items cannot be restored.": "Gelöschte Einträge lassen sich nicht wiederherstellen.",
+    "Thank you for reading.": "Danke fürs Lesen.",
+}
+
+
+@pytest.mark.parametrize("side", ["source", "translation"])
+@pytest.mark.parametrize("position", range(len(GUIDE)))
+def test_a_paragraph_that_one_side_lacks_gives_no_other_a_wrong_text(side, position):
+    english, translated = ([Block(PARAGRAPH, text) for text in texts] for texts in (GUIDE, GUIDE.values()))
+    del (english if side == "source" else translated)[position]
+
+    taken = list_taken(english, translated)
+
+    assert [text for text, block in zip(taken, english, strict=True) if text not in ("", GUIDE[block.text])] == []
+    assert any(taken)
+
+
+@pytest.mark.parametrize("position", range(len(GUIDE) - 1))
+def test_paragraphs_that_the_translation_merged_are_divided_again(position):
+    texts = list(GUIDE.values())
+    texts[position : position + 2] = [" ".join(texts[position : position + 2])]
+
+    taken = list_taken([Block(PARAGRAPH, text) for text in GUIDE], [Block(PARAGRAPH, text) for text in texts])
+
+    assert taken == list(GUIDE.values())

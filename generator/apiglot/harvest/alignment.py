@@ -231,15 +231,23 @@ def _align_prose(english: Sequence[Block], translated: Sequence[Block]) -> list[
     if len(english) == len(translated) == 1:
         return [Aligned(translated[0].text)]
     aligned = _align_fragments(english, translated)
-    is_off_by_one = abs(len(english) - len(translated)) == 1 and min(len(english), len(translated)) >= _MIN_PAIRS
-    if aligned and not (is_off_by_one and sum(bool(each.doubt or not each.text) for each in aligned) > 1):
+    if aligned and not _has_stray_block(aligned, translated):
         return aligned
-
-    pairs = pair_blocks(*_measure_blocks(english, translated))
+    if aligned and min(len(english), len(translated)) < _MIN_PAIRS:
+        return _doubt_shifted(aligned, translated)
     # Aligning by sentences must use every fragment, so one extra block can unsettle all its neighbours.
-    if aligned and sum(pair.is_certain for pair in pairs) < min(len(english), len(translated)):
-        return aligned
-    return list(_align_between_pairs(english, translated, pairs))
+    return list(_align_between_pairs(english, translated, pair_blocks(*_measure_blocks(english, translated))))
+
+
+def _has_stray_block(aligned: Sequence[Aligned], translated: Sequence[Block]) -> bool:
+    """Return whether one side has one more block, and no clear split or join explains it."""
+    return abs(len(aligned) - len(translated)) == 1 and any(each.doubt or not each.text for each in aligned)
+
+
+def _doubt_shifted(aligned: Sequence[Aligned], translated: Sequence[Block]) -> list[Aligned]:
+    """Doubt the whole blocks around a stray one. If it is elsewhere than it seems, they translate their neighbours."""
+    whole = {block.text for block in translated} if _has_stray_block(aligned, translated) else ()
+    return [each._replace(doubt=each.doubt or _UNCLEAR) if each.text in whole else each for each in aligned]
 
 
 def _align_fragments(english: Sequence[Block], translated: Sequence[Block]) -> list[Aligned] | None:
@@ -261,9 +269,10 @@ def _align_between_pairs(
         run = translated[translated_start:translated_end]
         if len(english) == len(translated) and (start, end) == (translated_start, translated_end):
             yield from (Aligned(block.text, _TOO_LONG, is_too_long=True) for block in run)
+        elif aligned := _align_fragments(english[start:end], run):
+            yield from _doubt_shifted(aligned, run)
         else:
-            guesses = (Aligned(likely.get(index, ""), _UNCLEAR) for index in range(start, end))
-            yield from _align_fragments(english[start:end], run) or guesses
+            yield from (Aligned(likely.get(index, ""), _UNCLEAR) for index in range(start, end))
         if end < len(english):
             yield Aligned(translated[translated_end].text)
         start, translated_start = end + 1, translated_end + 1
@@ -460,11 +469,19 @@ class _Aligner:
         if may_be_merged and _has_empty_neighbor(spans, index):
             return "the page lacks a neighboring paragraph or list item, which may be merged into this text"
 
+        return self._doubt_regrouping(index, spans)
+
+    def _doubt_regrouping(self, index: int, spans: list[_Span]) -> str:
+        """Return why the sentences or the length of a span do not fit its block, or an empty string."""
+        (start, end), block = spans[index], self._english[index]
         is_joined = bool(self._find_block_starts(start + 1, end))
         if is_joined and self._has_extra_paragraph(start, end, block):
             return "the page seems to have a paragraph that the original lacks"
 
         is_split = self._is_inside_block(start) or self._is_inside_block(end)
+        if is_split and self._has_missing_paragraph(index, spans):
+            return "the page seems to lack a paragraph, so this may be part of a neighboring one"
+
         limit = _MAX_REGROUPED_DEVIATION if is_split or is_joined else _MAX_DEVIATION
         if abs(self._measure_deviation(start, end, block)) > limit:
             return "the page has different paragraphs, and the length of this one does not match the original"
@@ -473,6 +490,20 @@ class _Aligner:
     def _is_inside_block(self, position: int) -> bool:
         """Return whether a cut before a fragment divides one of the page's blocks."""
         return position < len(self._fragments) and not self._fragments[position].starts_block
+
+    def _has_missing_paragraph(self, index: int, spans: list[_Span]) -> bool:
+        """Return whether a paragraph that was divided has the sentences and length of only one of its English ones."""
+        first, last = spans[index]
+        start = self._find_block_starts(0, first + 1)[-1]
+        end = next(iter(self._find_block_starts(last, len(self._fragments))), len(self._fragments))
+        sentences = self._count_sentences(start, end)
+        for block, (block_start, block_end) in zip(self._english, spans, strict=True):
+            if not start <= block_start < block_end <= end:
+                continue
+            lacks_sentences = self._count_sentences(block_start, block_end) < sentences <= count_sentences(block.text)
+            if lacks_sentences and self._measure_deviation(start, end, block) < _MAX_REGROUPED_DEVIATION:
+                return True
+        return False
 
     def _has_extra_paragraph(self, start: int, end: int, block: Block) -> bool:
         """Return whether joined paragraphs would have enough sentences and length without the first or last."""
