@@ -198,7 +198,7 @@ class DocumentHarvester(Harvester):
                 self.seen.update(english[position].list_spots())
         texts += [PageText(label=place.label, path=None, text=place.text) for place in orphans]
 
-        self._is_reading_document, self._edits, self._headings = True, edits, _pair_headings(pairing.places)
+        self._is_reading_document, self._edits, self._headings = True, edits, _pair_headings(pairing)
         self.add_page(twin.root.file.document.name, texts)
         self._is_reading_document, self._written = False, {}
         self._pages[-1] = replace(self._pages[-1], missing=tuple(missing), drift=tuple(drift), is_document=True)
@@ -304,10 +304,10 @@ def _list_written(edits: Edits, place: Place, english: English) -> list[Block]:
     return list(map(Block, _list_kinds(english.text), edits.list_published(english)))
 
 
-def _pair_headings(places: Iterable[tuple[Place, Place]]) -> HeadingLinks:
-    """Return the headings of a translated document, with those of its original as their counterparts."""
-    headings = HeadingLinks()
-    for source, translation in places:
+def _pair_headings(pairing: Pairing) -> HeadingLinks:
+    """Return the headings and tags of a translated document, with those of its original as their counterparts."""
+    headings = HeadingLinks(pairing.tag_names)
+    for source, translation in pairing.places:
         if (tag := find_heading_scope(source)) is not None:
             blocks, translated = (split_blocks(CommonMark(place.text)) for place in (source, translation))
             if any(block.text.startswith("#") for block in blocks):

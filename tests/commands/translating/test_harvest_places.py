@@ -560,3 +560,39 @@ def test_an_operation_with_another_method_matches_by_its_id(run):
 
     assert read_export() == {"a": FIRED}
     assert 'GET /a: "POST /other" instead of "GET /a"' in report.stdout
+
+
+def test_an_operation_id_outweighs_a_path_that_another_operation_now_has(run):
+    twin = describe({"a": DELETED, "b": FIRED}, ids=True)
+    twin["paths"] = {"/b": twin["paths"]["/a"], "/c": twin["paths"]["/b"]}
+
+    adopt(run, describe({"a": "The name of the empty kiln.", "b": "The name of the hot kiln."}, ids=True), de=twin)
+
+    assert read_export() == {"a": DELETED, "b": FIRED}
+
+
+def test_a_path_parameter_with_another_name_matches_by_its_position(run):
+    def compose(names, texts):
+        document = describe({"/".join(f"{{{name}}}" for name in names): ""})
+        (item,) = document["paths"].values()
+        parameters = zip(names, texts, strict=True)
+        item["parameters"] = [{"name": name, "in": "path", "description": text} for name, text in parameters]
+        return document
+
+    twin = compose(("halle", "ofen"), (DELETED, FIRED))
+    twin["paths"]["/{halle}/{ofen}"]["parameters"].reverse()
+
+    report = adopt(run, compose(("hall", "kiln"), (NAME, NAME)), de=twin)
+
+    assert load("de.json") == compose(("hall", "kiln"), (DELETED, FIRED))
+    assert '"ofen" instead of "kiln"' in report.stdout
+
+
+@pytest.mark.parametrize("rest", ["", "/operation/a"])
+def test_a_link_to_a_translated_tag_gets_the_name_that_the_tag_keeps(run, rest):
+    twin = describe({"a": f"Lesen Sie zuerst [die Übersicht](#tag/Heisse-Ofen{rest})."}, ids=True)
+    twin["paths"]["/a"]["get"]["tags"] = ["Heiße Öfen"]
+
+    adopt(run, describe({"a": f"Read [the overview](#tag/kilns{rest}) first."}, ids=True), de=twin)
+
+    assert read_export() == {"a": f"Lesen Sie zuerst [die Übersicht](#tag/kilns{rest})."}

@@ -55,6 +55,7 @@ class Pairing:
     Attributes:
         places: The corresponding places. One that is referenced several times can have several counterparts.
         differences: Everything else that differs. A translated tag name is not among them.
+        tag_names: The name in the first document of each tag in the second.
     """
 
     def __init__(self, first: ProseDocument, second: ProseDocument) -> None:
@@ -62,8 +63,8 @@ class Pairing:
         self.differences: list[Difference] = []
         self._first, self._second = first, second
         self._operations: list[tuple[Node, Node]] = []
-        self._tag_names: dict[str, str] = {}
-        """The name in the first document of each tag in the second."""
+        self.tag_names: dict[str, str] = {}
+        self._shared_ids = _list_unique_ids(first) & _list_unique_ids(second)
         self._strays: tuple[list[Node], list[Node]] = [], []
         """The operations of each document that the other lacks at that path and method."""
         self._operations_are_settled = False
@@ -87,9 +88,17 @@ class Pairing:
             identity = (one.file, one.pointer, other.file, other.pointer)
             if postponed is not None and one.kind in (LIST + "tag", LIST + "tag group"):
                 postponed.append(pair)
+            elif self._are_other_operations(one, other):
+                self._note_unmatched(one, self._first)
+                self._note_unmatched(other, self._second)
             elif identity not in self._seen:
                 self._seen.add(identity)
                 waiting += self._compare(one, other)
+
+    def _are_other_operations(self, one: Node, other: Node) -> bool:
+        """Return whether two operations have the same request, but an `operationId` of theirs is elsewhere."""
+        ids = {_find_operation_id(one), _find_operation_id(other)} if one.kind == "operation" else set()
+        return len(ids) > 1 and not ids.isdisjoint(self._shared_ids)
 
     def _compare(self, one: Node, other: Node) -> Iterator[tuple[Node, Node]]:
         """Record the places and differences of two nodes, and yield the pairs below them."""
@@ -138,9 +147,9 @@ class Pairing:
             own.pop(key, None)
             other.pop(key, None)
             if isinstance(parent := other.get("parent"), str):
-                other["parent"] = self._tag_names.get(parent, parent)
+                other["parent"] = self.tag_names.get(parent, parent)
         elif node.kind == "tag group" and isinstance(other.get("tags"), list):
-            other["tags"] = [self._tag_names.get(str(name), name) for name in other["tags"]]
+            other["tags"] = [self.tag_names.get(str(name), name) for name in other["tags"]]
         self._note_differences(node.trail, own, other)
 
     def _note_differences(self, trail: Trail, own: Any, other: Any) -> None:
@@ -180,6 +189,9 @@ class Pairing:
                 for one, other in _take_unique_pairs(missing, extra, identify):
                     self._note(one.trail, one.trail[-1], other.trail[-1])
                     yield one, other
+
+        if parent.kind == LIST + "parameter":
+            yield from _take_unique_pairs(missing, extra, _locate_variable)
 
         # One item that differs in an otherwise equal list is the same item with drift, such as a translated enum.
         is_only_item = isinstance(parent.value, list) and len(missing) == len(extra) == 1
@@ -225,7 +237,7 @@ class Pairing:
         if not isinstance(node.pointer[-1], int):
             return name
         value = _as_mapping(document.resolve(node).value)
-        rename = self._tag_names if document is self._second else {}
+        rename = self.tag_names if document is self._second else {}
         if node.kind == "schema":
             return _identify_schema(node, value)
         if node.kind == "code sample":
@@ -252,25 +264,25 @@ class Pairing:
             if len(own) == len(others):
                 shared.update(zip(own, others, strict=True))
 
-        self._tag_names = {name: name for name in other_tags if name in own_tags}
+        self.tag_names = {name: name for name in other_tags if name in own_tags}
         for (own_name, other_name), _ in shared.most_common():
-            if other_name not in self._tag_names and own_name not in self._tag_names.values():
-                self._tag_names[other_name] = own_name
+            if other_name not in self.tag_names and own_name not in self.tag_names.values():
+                self.tag_names[other_name] = own_name
 
         # A parent may have no operations, and is then known by its children.
-        matched = list(self._tag_names.items())
+        matched = list(self.tag_names.items())
         for other_name, own_name in matched:
             own_parent, other_parent = _find_parent(own_tags, own_name), _find_parent(other_tags, other_name)
-            is_new = other_parent not in self._tag_names and own_parent not in self._tag_names.values()
+            is_new = other_parent not in self.tag_names and own_parent not in self.tag_names.values()
             if own_parent and other_parent and is_new:
-                self._tag_names[other_parent] = own_parent
+                self.tag_names[other_parent] = own_parent
                 matched.append((other_parent, own_parent))
 
-        for other_name, own_name in self._tag_names.items():
+        for other_name, own_name in self.tag_names.items():
             self.places.append((own_tags[own_name], other_tags[other_name]))
         for one, other in self._operations:
             own, others = list_operation_tags(one), list_operation_tags(other)
-            if set(own) != {self._tag_names.get(name, name) for name in others}:
+            if set(own) != {self.tag_names.get(name, name) for name in others}:
                 self._note((*one.trail, "tags"), own, others)
 
 
@@ -311,6 +323,18 @@ def _take_unique_pairs(
 
 def _identify_without_slash(path: Node) -> str:
     return _VARIABLE.sub("{}", path.trail[-1]).rstrip("/")
+
+
+def _locate_variable(parameter: Node) -> tuple[int, int] | None:
+    """Return the position of a path parameter among the variables of its path, and their number."""
+    location, _, name = parameter.trail[-1].partition(" ")
+    variables = _VARIABLE.findall(parameter.trail[1]) if parameter.trail[0] == "paths" and location == "path" else []
+    return (variables.index(f"{{{name}}}"), len(variables)) if f"{{{name}}}" in variables else None
+
+
+def _list_unique_ids(document: ProseDocument) -> set[str]:
+    counts = Counter(_find_operation_id(node) for node in document.iter_nodes() if node.kind == "operation")
+    return {operation_id for operation_id, count in counts.items() if operation_id and count == 1}
 
 
 def _list_operation_ids(path: Node) -> frozenset[tuple[str, str]]:

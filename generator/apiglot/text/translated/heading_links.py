@@ -7,7 +7,8 @@ Scalar. Catalogs have the address of the source text, from which pages find thei
 from __future__ import annotations
 
 import re
-from collections.abc import Callable, Iterable
+from collections.abc import Callable, Iterable, Mapping
+from types import MappingProxyType
 from typing import NamedTuple
 from urllib.parse import quote, unquote
 
@@ -20,6 +21,7 @@ from apiglot.text.translated.heading_slugs import create_markdown_slug, create_r
 _HEADING = re.compile(r"(#{1,6}) +(\S.*?)(?: +#+)?")
 _LINK = re.compile(r"""(?<=\]\()#(?:[^\s()]|\([^\s()]*\))+|(?<=href=["'])#[^\s"']+|(?<=\]: )#\S+""")
 _FRAGMENT = re.compile(r"(?P<start>#(?:tag/(?P<tag>[^/]+)/)?(?P<word>section/|description/)?)(?P<titles>.+)")
+_TAG_LINK = re.compile(r"#tag/(?P<tag>[^/]+)(?P<rest>.*)")
 _REDOC_LEVELS = 2
 
 _Key = tuple[str, ...]
@@ -34,8 +36,10 @@ class _Target(NamedTuple):
 class HeadingLinks:
     """The headings of one version of a document, each with its counterpart in another version."""
 
-    def __init__(self) -> None:
+    def __init__(self, tags: Mapping[str, str] = MappingProxyType({})) -> None:
+        """`tags` has the name of each tag's counterpart. A hand-kept copy may translate those; an export does not."""
         self._targets: dict[_Key, _Target] = {}
+        self._tags = {key: other for name, other in tags.items() for key in _list_keys(_Target(name, ()))}
 
     def add(self, blocks: Iterable[tuple[str, str]], tags: tuple[str, str] = ("", "")) -> None:
         """Record the headings of a description.
@@ -79,9 +83,19 @@ class HeadingLinks:
 
         def rewrite(url: str) -> str:
             target = self._targets.get(_parse_link(url)[1])
-            return next((known[key] for key in _list_keys(target) if key in known), url) if target else url
+            if target is None:
+                return next((each for each in known.values() if self._is_same_in_tag(url, each)), url)
+            return next((known[key] for key in _list_keys(target) if key in known), url)
 
         return _rewrite_links(translation, rewrite) if known else translation
+
+    def _is_same_in_tag(self, url: str, original: str) -> bool:
+        """Return whether two links differ only in the name of a tag, as two links to one of its operations do."""
+        own, other = _TAG_LINK.fullmatch(url), _TAG_LINK.fullmatch(original)
+        if not (own and other and own["rest"] == other["rest"]):
+            return False
+        name = self._tags.get(_create_key(unquote(own["tag"]), ()))
+        return name is not None and _create_key(unquote(other["tag"]), ()) in _list_keys(_Target(name, ()))
 
 
 def list_headings(description: str) -> list[str]:
