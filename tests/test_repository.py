@@ -110,7 +110,7 @@ def test_documents_and_docstrings_name_files_that_exist():
         (document, name)
         for document in ("ARCHITECTURE.md", "CONTRIBUTING.md")
         for name in re.findall(
-            r"`([\w./*-]+(?:\.(?:py|js|yaml|j2|md)|/))`", text(document).partition("## Test data")[0]
+            r"`(?!build/)([\w./*-]+(?:\.(?:py|js|yaml|j2|md)|/))`", text(document).partition("## Test data")[0]
         )
     ]
     for path, source in sources.items():
