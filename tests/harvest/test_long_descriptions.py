@@ -117,3 +117,13 @@ def test_paragraphs_that_the_translation_merged_are_divided_again(position):
     taken = list_taken([Block(PARAGRAPH, text) for text in GUIDE], [Block(PARAGRAPH, text) for text in texts])
 
     assert taken == list(GUIDE.values())
+
+
+@pytest.mark.parametrize("missing", range(2, 6))
+def test_a_missing_and_an_extra_paragraph_give_no_other_a_wrong_text(missing):
+    english, translated = write_steps(6)
+    del translated[missing]
+
+    taken = list_taken(english, [EXTRA, *translated])
+
+    assert all(text in ("", block.text) for text, block in zip(taken, write_steps(6)[1], strict=True))

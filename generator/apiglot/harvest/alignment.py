@@ -231,6 +231,8 @@ def _align_prose(english: Sequence[Block], translated: Sequence[Block]) -> list[
     if len(english) == len(translated) == 1:
         return [Aligned(translated[0].text)]
     aligned = _align_fragments(english, translated)
+    if aligned and len(english) == len(translated) >= _MIN_PAIRS:
+        return _doubt_displaced(aligned, translated, pair_blocks(*_measure_blocks(english, translated)))
     if aligned and not _has_stray_block(aligned, translated):
         return aligned
     if aligned and min(len(english), len(translated)) < _MIN_PAIRS:
@@ -248,6 +250,16 @@ def _doubt_shifted(aligned: Sequence[Aligned], translated: Sequence[Block]) -> l
     """Doubt the whole blocks around a stray one. If it is elsewhere than it seems, they translate their neighbours."""
     whole = {block.text for block in translated} if _has_stray_block(aligned, translated) else ()
     return [each._replace(doubt=each.doubt or _UNCLEAR) if each.text in whole else each for each in aligned]
+
+
+def _doubt_displaced(aligned: Sequence[Aligned], translated: Sequence[Block], pairs: Sequence[Pair]) -> list[Aligned]:
+    """Doubt the blocks that only their position pairs. A missing and an extra block shift all those between them."""
+    confirmed = {pair.source for pair in pairs if pair.is_certain and pair.source == pair.translation}
+    checked = []
+    for index, (each, block) in enumerate(zip(aligned, translated, strict=True)):
+        is_guess = each.text == block.text and index not in confirmed
+        checked.append(each._replace(doubt=each.doubt or _UNCLEAR) if is_guess else each)
+    return checked
 
 
 def _align_fragments(english: Sequence[Block], translated: Sequence[Block]) -> list[Aligned] | None:
