@@ -44,7 +44,7 @@ def test_make_prefers_a_python_that_has_the_cel_library(root, tmp_path, installe
 def test_a_test_that_needs_the_library_is_skipped_unless_it_is_required(root, tmp_path, required, status, outcome):
     (tmp_path / "sitecustomize.py").write_text('import sys\nsys.modules["cel_expr_python"] = None\n', encoding="utf-8")
     environment = os.environ | {"PYTHONPATH": str(tmp_path), "APIGLOT_REQUIRE_CEL": required, "CI": "true"}
-    command = [sys.executable, "-m", "pytest", "-p", "no:cacheprovider", NEEDS_CEL]
+    command = [sys.executable, "-m", "pytest", "-p", "no:cacheprovider", "-ra", NEEDS_CEL]
 
     result = subprocess.run(command, cwd=root, env=environment, capture_output=True, text=True, check=False)
 
