@@ -51,6 +51,15 @@ def test_a_project_in_memory_writes_only_its_output(root):
     assert "Lamps" in Path("public/en/reference/light/lamp-v1/index.html").read_text(encoding="utf-8")
 
 
+def test_the_pages_of_a_project_in_memory_need_no_model_files():
+    project = Project.from_sources("crd.yaml")
+
+    project.generate(output=Output(format="markdown", folder="out"))
+
+    assert list(Path("out").rglob("*.md"))
+    assert not (project.root / "model").exists()
+
+
 def test_a_project_in_memory_is_compared_checked_and_cleaned_up():
     project = Project.from_sources("crd.yaml", settings={"hide": ["*.nothing"]})
     scratch = project.root

@@ -19,6 +19,7 @@ from apiglot.errors import ConfigError, ModelError
 from apiglot.files.plan import File, Plan, plan_files, read_files, read_tree
 from apiglot.files.stamps import stamp_files
 from apiglot.files.writing import apply_plan
+from apiglot.i18n.extraction.contexts import Contexts
 from apiglot.model.overlays.adoption import IN_MODEL, STANDALONE
 from apiglot.model.storage.encoding import decode_unicode
 from apiglot.model.views.syntax import list_rest_sources
@@ -55,6 +56,7 @@ class MemoryProject(Project):
         """The model, and one line for each input that the import skipped."""
         self.notices = tuple(line.text for line in self.status_lines)
         self.overlays = ()
+        self.contexts = Contexts(self.config.splits)
         # Standard input and pipes cannot be read again.
         rest_sources = list_rest_sources(self.imported)
         self._rest_documents = tuple(each for each in documents if each.source in rest_sources)
@@ -107,6 +109,7 @@ class MemoryProject(Project):
         except BaseException:
             if unwritten is not None:
                 self.imported, self.overlays, self._is_model_written = unwritten, (), False
+                self.contexts = Contexts(self.config.splits)
             raise
 
     def generate(self, *, output: Output | None = None, **options: Any) -> dict[str, Plan]:
