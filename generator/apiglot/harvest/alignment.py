@@ -253,11 +253,16 @@ def _doubt_shifted(aligned: Sequence[Aligned], translated: Sequence[Block]) -> l
 
 
 def _doubt_displaced(aligned: Sequence[Aligned], translated: Sequence[Block], pairs: Sequence[Pair]) -> list[Aligned]:
-    """Doubt the blocks that only their position pairs. A missing and an extra block shift all those between them."""
+    """Doubt the blocks that only their position pairs. A missing and an extra block shift all those between them.
+
+    A shift involves at least two neighbours. A single unconfirmed block is more likely a free translation.
+    """
     confirmed = {pair.source for pair in pairs if pair.is_certain and pair.source == pair.translation}
+    unconfirmed = set(range(len(aligned))) - confirmed
     checked = []
     for index, (each, block) in enumerate(zip(aligned, translated, strict=True)):
-        is_guess = each.text == block.text and index not in confirmed
+        may_be_shifted = index in unconfirmed and not unconfirmed.isdisjoint((index - 1, index + 1))
+        is_guess = may_be_shifted and each.text == block.text
         checked.append(each._replace(doubt=each.doubt or _UNCLEAR) if is_guess else each)
     return checked
 
