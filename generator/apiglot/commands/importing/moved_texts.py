@@ -37,7 +37,7 @@ def follow_moved_texts(project: ProjectState, imported: Api) -> dict[str, str]:
         bare, identity = numbered[path]
         return renumbered.get((replace(bare, owner=owner), identity))
 
-    contexts = project.contexts.move(follow)
+    contexts = project.contexts.change_paths(follow)
     if contexts is project.contexts:
         return {}
     return {HARVESTED_CONTEXTS: format_harvested_contexts(contexts, project.model_texts[HARVESTED_CONTEXTS])}

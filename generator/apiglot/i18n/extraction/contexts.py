@@ -129,7 +129,7 @@ class Contexts:
         )
         return Contexts(self.splits, entries)
 
-    def move(self, follow: Callable[[Path], Path | None]) -> Contexts:
+    def change_paths(self, follow: Callable[[Path], Path | None]) -> Contexts:
         """Return the contexts at new paths, or `self` if none changes. `follow` gives None for a text that is gone."""
         left: dict[Spot, tuple[str, str]] = {}
         arrived: dict[Spot, tuple[str, str]] = {}
