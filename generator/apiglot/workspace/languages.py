@@ -293,7 +293,7 @@ class Languages:
         if not self._project.api.resources:
             return ""
         message = Message(msgid=earlier[1], domain="")
-        matches = match_built_in(locale, [message], is_kubernetes=bool(self._project.api.resources))
+        matches = match_built_in(locale, [message], is_kubernetes=True)
         # The braces of a pattern would be text in another message.
         return "" if earlier[1] in PATTERNS else matches.get(message.key, "")
 
@@ -384,10 +384,14 @@ class Languages:
         return self._address(explain_harvested_contexts(list(by_key.values())))
 
     @cached_property
+    def _required_keys(self) -> frozenset[MessageKey]:
+        """The keys of the API's texts that need a translation."""
+        return frozenset(text.key for text in self._api_texts if not text.is_optional)
+
+    @cached_property
     def _own_titles(self) -> tuple[Message, ...]:
         """The titles of groups and links that are not also a text of the API."""
-        taken = {text.key for text in self._api_texts if not text.is_optional}
-        return tuple(title for title in self.titles if title.key not in taken)
+        return tuple(title for title in self.titles if title.key not in self._required_keys)
 
     @cached_property
     def optional_messages(self) -> tuple[Message, ...]:
@@ -461,8 +465,7 @@ class Languages:
     def shipped_labels(self, locale: str) -> Catalog:
         """Return the built-in labels that a locale's `ui.po` leaves out. Most locales list them all, and have none."""
         shipped = () if self._project.is_sample else shipped_catalogs(self.targets).of(locale)
-        listed = {text.key for text in self._api_texts if not text.is_optional} if shipped else ()
-        labels = (entry for catalog in shipped for entry in catalog.entries if entry.key not in listed)
+        labels = (entry for catalog in shipped for entry in catalog.entries if entry.key not in self._required_keys)
         return Catalog(domain=UI, entries=tuple(labels))
 
     def _built_in_ui(self, arriving: Mapping[str, Container[MessageKey]]) -> Iterator[Message]:
