@@ -20,6 +20,7 @@ if TYPE_CHECKING:
 
 MATERIAL, MATERIALX = "material", "materialx"
 THEMES = (MATERIAL, MATERIALX)
+SEARCH_PLUGINS = frozenset({"search", "material/search", "materialx/search"})
 OVERWRITTEN_FORK = (
     "mkdocs-material has overwritten the files of the theme materialx; "
     "run `pip uninstall mkdocs-material`, then `pip install --force-reinstall --no-deps mkdocs-materialx`"

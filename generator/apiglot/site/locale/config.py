@@ -14,11 +14,10 @@ from apiglot.i18n.translations import pseudo
 from apiglot.mkdocs_helpers import get_yaml_loader, yaml_load
 from apiglot.site.languages import theme_language
 from apiglot.site.records import CONFIG_FILE, CONFIG_MISSING, MkDocsOptions, config_path
-from apiglot.site.themes import MATERIALX, THEMES, find_installed_theme
+from apiglot.site.themes import MATERIALX, SEARCH_PLUGINS, THEMES, find_installed_theme
 
 Settings = dict[str, Any]
 
-_SEARCH_PLUGINS = frozenset({"search", "material/search", "materialx/search"})
 _MATERIAL_INDEX_OPTIONS = frozenset({"lang", "separator", "pipeline", "fields", "jieba_dict", "jieba_dict_user"})
 
 
@@ -108,7 +107,7 @@ def _adapt_search_plugin(plugins: object) -> object:
         return plugins
     adapted = {}
     for name, options in plugins.items():
-        if name in _SEARCH_PLUGINS and isinstance(options, dict | None):
+        if name in SEARCH_PLUGINS and isinstance(options, dict | None):
             kept = {key: value for key, value in (options or {}).items() if key not in _MATERIAL_INDEX_OPTIONS}
             adapted["search"] = {"provider": "lunr"} | kept
         else:

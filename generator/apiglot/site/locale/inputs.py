@@ -23,9 +23,9 @@ from apiglot.site.cache import InputFiles, digest_values, read_file
 from apiglot.site.coverage import find_hidden_locales, find_template_folders, progress_path
 from apiglot.site.locale.settings import list_snippet_folders
 from apiglot.site.locale.settings_key import IncomparableSettingError, describe_settings
-from apiglot.site.themes import THEMES
+from apiglot.site.themes import SEARCH_PLUGINS, THEMES
 
-_KNOWN_PLUGINS = frozenset({"apiglot", "apiglot.observer", "search", "material/search", "materialx/search"})
+_KNOWN_PLUGINS = frozenset({"apiglot", "apiglot.observer", *SEARCH_PLUGINS})
 _SELF_CONTAINED_EXTENSION = re.compile(
     r"abbr|admonition|attr_list|def_list|fenced_code|footnotes|md_in_html|nl2br|sane_lists|smarty|tables|toc"
     r"|pymdownx\.(?!b64)[\w.]+"
