@@ -232,11 +232,11 @@ def _align_prose(english: Sequence[Block], translated: Sequence[Block]) -> list[
         return [Aligned(translated[0].text)]
     aligned = _align_fragments(english, translated)
     if aligned and len(english) == len(translated) >= _MIN_PAIRS:
-        return _doubt_displaced(aligned, translated, pair_blocks(*_measure_blocks(english, translated)))
+        return _doubt_unconfirmed(aligned, translated, pair_blocks(*_measure_blocks(english, translated)))
     if aligned and not _has_stray_block(aligned, translated):
         return aligned
     if aligned and min(len(english), len(translated)) < _MIN_PAIRS:
-        return _doubt_shifted(aligned, translated)
+        return _doubt_around_stray(aligned, translated)
     # Aligning by sentences must use every fragment, so one extra block can unsettle all its neighbours.
     return list(_align_between_pairs(english, translated, pair_blocks(*_measure_blocks(english, translated))))
 
@@ -246,13 +246,13 @@ def _has_stray_block(aligned: Sequence[Aligned], translated: Sequence[Block]) ->
     return abs(len(aligned) - len(translated)) == 1 and any(each.doubt or not each.text for each in aligned)
 
 
-def _doubt_shifted(aligned: Sequence[Aligned], translated: Sequence[Block]) -> list[Aligned]:
+def _doubt_around_stray(aligned: Sequence[Aligned], translated: Sequence[Block]) -> list[Aligned]:
     """Doubt the whole blocks around a stray one. If it is elsewhere than it seems, they translate their neighbours."""
     whole = {block.text for block in translated} if _has_stray_block(aligned, translated) else ()
     return [each._replace(doubt=each.doubt or _UNCLEAR) if each.text in whole else each for each in aligned]
 
 
-def _doubt_displaced(aligned: Sequence[Aligned], translated: Sequence[Block], pairs: Sequence[Pair]) -> list[Aligned]:
+def _doubt_unconfirmed(aligned: Sequence[Aligned], translated: Sequence[Block], pairs: Sequence[Pair]) -> list[Aligned]:
     """Doubt the blocks that only their position pairs. A missing and an extra block shift all those between them.
 
     A shift involves at least two neighbours. A single unconfirmed block is more likely a free translation.
@@ -287,7 +287,7 @@ def _align_between_pairs(
         if len(english) == len(translated) and (start, end) == (translated_start, translated_end):
             yield from (Aligned(block.text, _TOO_LONG, is_too_long=True) for block in run)
         elif aligned := _align_fragments(english[start:end], run):
-            yield from _doubt_shifted(aligned, run)
+            yield from _doubt_around_stray(aligned, run)
         else:
             yield from (Aligned(likely.get(index, ""), _UNCLEAR) for index in range(start, end))
         if end < len(english):
