@@ -17,8 +17,6 @@ from apiglot.fragments.long_pages import BATCH_SCRIPT, shorten_script
 
 POLICY_FILE = "content-security-policy.txt"
 """The file at the site's root that contains the header's value."""
-# Scripts with attributes are files, or data that no browser runs.
-_SCRIPT = re.compile(rb"<script>(.*?)</script>", re.DOTALL)
 _FILLED = re.compile(rb"\{\{.*?\}\}")
 # The only variable in the theme's scripts: the relative URL of the locale.
 _BASE = re.compile(rb'(?<=new URL\(")[\w./~-]*(?=",location\))')
@@ -37,19 +35,27 @@ _FIXED = (
 
 def hash_scripts(*pages: str) -> tuple[str, ...]:
     """Return the sorted hashes of all inline scripts in trusted pages."""
-    return _hashes(script for page in pages for script in _SCRIPT.findall(page.encode()))
+    return _hashes(script for page in pages for script in _find_inline_scripts(page.encode()))
 
 
 def hash_theme_scripts(site_dir: Path, theme: Iterable[str]) -> tuple[str, ...]:
     """Return the hashes of the inline scripts in a built site that come from the theme's template folders."""
     known = {_BASE.sub(b"", script) for folder in theme for script in _template_scripts(Path(folder))}
-    found = {script for page in _read_html_files(site_dir) for script in _SCRIPT.findall(page)}
+    found = {script for page in _read_html_files(site_dir) for script in _find_inline_scripts(page)}
     return _hashes(script for script in found if _BASE.sub(b"", script) in known)
+
+
+def _find_inline_scripts(html: bytes) -> Iterator[bytes]:
+    """Yield the code of each script without attributes. The others are files, or data that no browser runs."""
+    for before_end_tag in html.split(b"</script>")[:-1]:
+        _, start_tag, code = before_end_tag.partition(b"<script>")
+        if start_tag:
+            yield code
 
 
 def _template_scripts(folder: Path) -> Iterator[bytes]:
     for template in _read_html_files(folder):
-        yield from _SCRIPT.findall(_FILLED.sub(b"", template))
+        yield from _find_inline_scripts(_FILLED.sub(b"", template))
     if (folder / BATCH_SCRIPT).is_file():
         yield shorten_script((folder / BATCH_SCRIPT).read_text(encoding="utf-8")).encode()
 
@@ -66,7 +72,7 @@ def _hashes(scripts: Iterable[bytes]) -> tuple[str, ...]:
 
 def hash_allowed_scripts(site_dir: Path, policy: str) -> tuple[str, ...]:
     """Return the hashes of those inline scripts in a published site that its policy allows."""
-    found = {script for page in _read_html_files(site_dir) for script in _SCRIPT.findall(page)}
+    found = {script for page in _read_html_files(site_dir) for script in _find_inline_scripts(page)}
     return tuple(script_hash for script_hash in _hashes(found) if f"'{script_hash}'" in policy)
 
 
