@@ -30,7 +30,7 @@ def build_legend(nodes: Iterable[Page | Partial], *, is_kubernetes: bool) -> tup
     """
     on_pages: set[str] = set()
     in_trees: set[str] = set()
-    for node in _walk(tuple(nodes)):
+    for node in _walk(nodes):
         on_pages.update(_iter_page_badges(node))
         in_trees.update(_iter_tree_badges(node))
     # The home page and the field trees link to the legend, so it is never empty.
@@ -48,16 +48,17 @@ def build_legend(nodes: Iterable[Page | Partial], *, is_kubernetes: bool) -> tup
     return tuple(rows)
 
 
-def _walk(node: object) -> Iterator[object]:
-    """Yield a node and the nodes below it, without the blocks of descriptions."""
-    if isinstance(node, tuple):
-        for child in node:
-            yield from _walk(child)
-    elif node and not isinstance(node, BLOCK_TYPES):
-        yield node
-        if not isinstance(node, Details):
-            for attribute in attributes_with_text(node):
-                yield from _walk(getattr(node, attribute))
+def _walk(roots: Iterable[object]) -> Iterator[object]:
+    """Yield the nodes and all nodes below them in any order, without the blocks of descriptions."""
+    pending = list(roots)
+    while pending:
+        node = pending.pop()
+        if isinstance(node, tuple):
+            pending += node
+        elif node and not isinstance(node, BLOCK_TYPES):
+            yield node
+            if not isinstance(node, Details):
+                pending += [getattr(node, attribute) for attribute in attributes_with_text(node)]
 
 
 def _iter_page_badges(node: object) -> Iterator[str]:
