@@ -26,13 +26,12 @@ from apiglot.document.nodes import (
 )
 from apiglot.document.texts import draft_sources, first_sentence
 from apiglot.indexes.records import SearchBadge, SearchEntry, SearchInput, SearchPage, Shape
+from apiglot.indexes.search_files import split_summary
 from apiglot.text.blocks import Block, CodeBlock, Divider, EnumTable, Fold, ListBlock, Paragraph, Quote, unwrap
 from apiglot.text.inline import plain_text, split_sentence
 
 _SHAPES: dict[str, Shape] = {"": "", "list": "[]", "map": "{}"}
 _KUBECTL_COMMAND = re.compile(r"kubectl [a-z-]+")
-_MAX_SUMMARY = 80
-"""Characters. A longer first sentence is cut at a word, and repeated in full in the rest."""
 
 
 def build_search_page(page: Page, document: Document) -> SearchPage:
@@ -85,21 +84,6 @@ def _find_summary(blocks: tuple[Block, ...]) -> str:
     if not (blocks and isinstance(blocks[0], Paragraph) and blocks[0].msgid):
         return ""
     return " ".join(plain_text(first_sentence(blocks).text).split())
-
-
-def split_summary(paragraphs: Iterable[str], summary: str = "") -> tuple[str, str]:
-    """Split plain text into the summary that a result shows and the rest, which the browser loads on demand.
-
-    The summary is the first sentence, unless the text starts with the given one.
-    """
-    first, *others = [text for each in paragraphs if (text := " ".join(each.split()))] or [""]
-    sentence, rest = split_sentence(first)
-    if summary and first.startswith(summary):
-        sentence, rest = summary, first.removeprefix(summary).lstrip()
-    if len(sentence) > _MAX_SUMMARY:
-        start = sentence[:_MAX_SUMMARY]
-        sentence, rest = (start.rpartition(" ")[0] or start).rstrip(",;:") + "…", first
-    return sentence, " ".join(filter(None, (rest, *others)))
 
 
 def _index_section(section: Section, page: Page, document: Document) -> SearchEntry:

@@ -12,6 +12,7 @@ from apiglot.i18n.glossary.terms import Glossary
 from apiglot.indexes.records import SearchBadge, SearchEntry, SearchPage
 from apiglot.indexes.search_words import encode_synonyms, encode_translations
 from apiglot.indexes.urls import REFERENCE
+from apiglot.text.inline import split_sentence
 
 INDEX = "search/index.json"
 TEXTS = "search/texts.json"
@@ -24,6 +25,8 @@ SCRIPTS = tuple(f"assets/search/{name}.js" for name in ("words", "index", "query
 _APOSTROPHES = re.compile("\\[['\u2019\u02bc]+\\]|['\u2019\u02bc]")
 _KINDS = {"type": 1, "operation": 2, "heading": 3}
 _SHAPES = ("", "[]", "{}")
+_MAX_SUMMARY = 80
+"""Characters. A longer first sentence is cut at a word, and repeated in full in the rest."""
 
 
 def build_search_files(pages: Iterable[SearchPage], glossary: Glossary) -> dict[str, bytes]:
@@ -39,6 +42,21 @@ def build_search_files(pages: Iterable[SearchPage], glossary: Glossary) -> dict[
         FIRST_QUERY: [INDEX, WORKER, *SCRIPTS],
     }
     return {path: msgspec.json.encode(content) for path, content in files.items()}
+
+
+def split_summary(paragraphs: Iterable[str], summary: str = "") -> tuple[str, str]:
+    """Split plain text into the summary that a result shows and the rest, which the browser loads on demand.
+
+    The summary is the first sentence, unless the text starts with the given one.
+    """
+    first, *others = [text for each in paragraphs if (text := " ".join(each.split()))] or [""]
+    sentence, rest = split_sentence(first)
+    if summary and first.startswith(summary):
+        sentence, rest = summary, first.removeprefix(summary).lstrip()
+    if len(sentence) > _MAX_SUMMARY:
+        start = sentence[:_MAX_SUMMARY]
+        sentence, rest = (start.rpartition(" ")[0] or start).rstrip(",;:") + "…", first
+    return sentence, " ".join(filter(None, (rest, *others)))
 
 
 def _gather_tags(pages: Iterable[SearchPage]) -> list[SearchPage]:

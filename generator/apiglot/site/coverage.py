@@ -15,7 +15,7 @@ from apiglot.i18n.languages.locale_matching import language_tag
 from apiglot.i18n.review.coverage import Coverage, LocaleStats, Part
 from apiglot.record import Record
 from apiglot.writers import markdown
-from apiglot.writers.pages.template_context import PageMarkdown
+from apiglot.writers.pages.common_helpers import format_attributes, format_heading
 from apiglot.writers.template_i18n import unescaped
 from apiglot.writers.templates import render_template
 
@@ -101,10 +101,10 @@ class CoverageRow(Record, frozen=True, kw_only=True):
 class _CoverageMarkdown:
     """The `md` of the coverage page, which has no Document."""
 
-    heading = staticmethod(PageMarkdown.heading)
-    attr = staticmethod(PageMarkdown.attr)
+    heading = staticmethod(format_heading)
+    attr = staticmethod(format_attributes)
     code = staticmethod(markdown.code_span)
-    code_link = staticmethod(PageMarkdown.code_link)
+    code_link = staticmethod(markdown.code_span)
 
     def __init__(self, locale: str) -> None:
         self.locale = locale

@@ -27,7 +27,7 @@ from apiglot.i18n.review.drafts import find_errors
 from apiglot.i18n.review.lost_flags import check_lost_flags
 from apiglot.workspace.state import ProjectState
 from apiglot.writers.markdown import remove_original_slots
-from apiglot.writers.pages.mkdocs import is_partial
+from apiglot.writers.pages.snippets import is_partial
 
 
 def check_catalogs(project: ProjectState) -> Iterator[Finding]:

@@ -30,7 +30,8 @@ from apiglot.workspace.state import ProjectState
 from apiglot.writers.exports.export import export_files
 from apiglot.writers.exports.sphinx import adapt_to_sphinx
 from apiglot.writers.pages.forwarding import render_forwarding_page
-from apiglot.writers.pages.mkdocs import PARTIALS, MkDocsWriter
+from apiglot.writers.pages.mkdocs import MkDocsWriter
+from apiglot.writers.pages.snippets import PARTIALS
 from apiglot.writers.templates import create_environment
 
 _OPERATIONS = "operations"

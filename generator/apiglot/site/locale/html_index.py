@@ -10,7 +10,7 @@ import lxml.html
 from msgspec.structs import replace
 
 from apiglot.indexes.records import SearchEntry, SearchPage
-from apiglot.indexes.search import split_summary
+from apiglot.indexes.search_files import split_summary
 
 _HEADINGS = frozenset({"h1", "h2", "h3", "h4", "h5", "h6"})
 _BLOCKS = _HEADINGS | {"p", "dd", "dt", "li", "summary", "td", "th", "div", "pre", "br", "blockquote", "section"}

@@ -20,7 +20,7 @@ from apiglot.site.locale.home import find_included_overview, home_variables
 from apiglot.site.locale.private_api import read_page, write_page
 from apiglot.site.locale.runner import BuildLog, BuildObserver, capture_build, get_plugin, load_locale_config
 from apiglot.site.records import MkDocsOptions, Rebuilt
-from apiglot.writers.pages.mkdocs import is_partial
+from apiglot.writers.pages.snippets import is_partial
 
 
 class LiveLocale:

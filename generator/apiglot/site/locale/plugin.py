@@ -61,7 +61,7 @@ from apiglot.site.locale.settings import add_page_requirements, configure_theme
 from apiglot.site.old_packages import adapt_snippet_ranges
 from apiglot.text.translated.isolation import isolate_values
 from apiglot.writers.bytecode import get_bytecode_cache
-from apiglot.writers.pages.mkdocs import is_partial
+from apiglot.writers.pages.snippets import is_partial
 from apiglot.writers.templates import create_environment
 
 _HTML_LANG = re.compile(r'<html lang="[^"]*"')

@@ -1,6 +1,7 @@
 """Write a Document as Markdown for MkDocs. mkdocs.py is the entry point, and the layout is in templates/.
 
     template_context.py  the `md` object that templates call; released_layouts.py keeps its former methods
+    common_helpers.py    the part of `md` that the translation status page shares
     marks.py             marks the language and state of each text
     plain_markdown.py    the plain copy of a page; snippets.py expands its partials
     forwarding.py        the pages that forward old links

@@ -7,17 +7,9 @@ from collections.abc import Iterator
 from jinja2 import Environment
 
 from apiglot.document.localize import Document
+from apiglot.writers.pages.snippets import FIRST, PARTIALS
 from apiglot.writers.pages.template_context import PageMarkdown, RenderCache
 from apiglot.writers.templates import render_template
-
-PARTIALS = "_partials"
-FIRST = "first"
-"""The subfolder of the partials that contains only their first sentences."""
-
-
-def is_partial(path: str) -> bool:
-    """Return whether a file of the docs folder is only included by pages. `html_partials/intro.md` is a page."""
-    return PARTIALS in path.split("/")[:-1]
 
 
 class MkDocsWriter:

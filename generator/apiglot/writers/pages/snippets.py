@@ -1,4 +1,4 @@
-"""Expand the lines by which a Markdown page includes a file, in the syntax of pymdownx.snippets."""
+"""Partials: their folder, and the lines by which a page includes one, in the syntax of pymdownx.snippets."""
 
 from __future__ import annotations
 
@@ -6,6 +6,9 @@ import re
 from collections.abc import Callable
 from typing import NamedTuple
 
+PARTIALS = "_partials"
+FIRST = "first"
+"""The subfolder of the partials that contains only their first sentences."""
 _SNIPPET_LINE = re.compile(
     r'^(?P<indent> *)(?P<directive>-+8<-+ "(?P<path>[^":\n]+)(?::(?P<first>\d*))?(?::(?P<last>\d*))?")(?P<end>\n|\Z)',
     re.MULTILINE,
@@ -23,6 +26,11 @@ class Snippet(NamedTuple):
     def select(self, text: str) -> str:
         """Return the requested lines of the file's text."""
         return "\n".join(text.split("\n")[self.lines])
+
+
+def is_partial(path: str) -> bool:
+    """Return whether a file of the docs folder is only included by pages. `html_partials/intro.md` is a page."""
+    return PARTIALS in path.split("/")[:-1]
 
 
 def expand_snippets(source: str, include: Callable[[Snippet], str | None]) -> str:

@@ -76,6 +76,7 @@ from apiglot.text.stand_ins import make_literal
 from apiglot.text.translated.direction import RIGHT_TO_LEFT_LETTER, is_right_to_left, join_by_direction, mark_direction
 from apiglot.text.translated.punctuation import join_parts
 from apiglot.writers import markdown
+from apiglot.writers.pages.common_helpers import format_attributes, format_heading
 from apiglot.writers.pages.marks import TemplateMarks
 from apiglot.writers.pages.released_layouts import ReleasedLayouts
 from apiglot.writers.template_i18n import unescaped
@@ -422,15 +423,8 @@ class PageMarkdown(ReleasedLayouts):
         """Format a name for a table cell."""
         return markdown.cell(text)
 
-    @staticmethod
-    def attr(anchor: str = "", *classes: str, **values: str) -> str:
-        """Format an attribute list. `data_x` names the attribute `data-x`, and empty values are left out."""
-        return markdown.attr(anchor, classes, **{name.replace("_", "-"): value for name, value in values.items()})
-
-    @staticmethod
-    def heading(text: str, level: int, anchor: str = "", under: str = "") -> str:
-        """Format a heading. `under` is the anchor of its parent in the table of contents."""
-        return markdown.heading(unescaped(text), level, anchor, under)
+    attr = staticmethod(format_attributes)
+    heading = staticmethod(format_heading)
 
     def operation_heading(self, operation: OperationSection) -> str:
         """Format the heading of a REST operation, which is directly below the title of its page."""

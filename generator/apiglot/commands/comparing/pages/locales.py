@@ -15,7 +15,7 @@ from apiglot.commands.comparing.pages.reading import PageReader, list_includes, 
 from apiglot.document.nodes import Outline
 from apiglot.document.structure.sitemap import folder_uri
 from apiglot.document.usage import find_affected_pages
-from apiglot.writers.pages.mkdocs import FIRST
+from apiglot.writers.pages.snippets import FIRST
 
 
 class _Edit(NamedTuple):

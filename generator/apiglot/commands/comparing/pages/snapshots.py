@@ -23,7 +23,7 @@ from apiglot.model.overlays.overlay import FOLDER as OVERLAYS
 from apiglot.site.records import CONFIG_FILE, config_path
 from apiglot.workspace.languages import list_targets
 from apiglot.workspace.samples import find_sample_files, read_samples
-from apiglot.writers.pages.mkdocs import is_partial
+from apiglot.writers.pages.snippets import is_partial
 
 OTHER_TEMPLATES = ("theme/", "root/", "formats/")
 """The subfolders of the templates that do not lay out reference pages."""
