@@ -4,7 +4,7 @@
     indexer.py     puts the parts below together for each page
     navigation.py  page order and sidebar titles; home.py has the content of the home page
     field_tree.py  the rows of the field tree; tree_data.py encodes them for the browser
-    search.py      search entries; search_files.py encodes them for the browser
+    search.py      search entries; search_files.py divides their text and encodes them for the browser
     originals.py   the source text of each translation
     coverage.py    a page's translation coverage and its "Translate" links
 

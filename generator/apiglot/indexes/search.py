@@ -26,7 +26,7 @@ from apiglot.document.nodes import (
 )
 from apiglot.document.texts import draft_sources, first_sentence
 from apiglot.indexes.records import SearchBadge, SearchEntry, SearchInput, SearchPage, Shape
-from apiglot.indexes.search_files import split_summary
+from apiglot.indexes.search_files import split_search_text
 from apiglot.text.blocks import Block, CodeBlock, Divider, EnumTable, Fold, ListBlock, Paragraph, Quote, unwrap
 from apiglot.text.inline import plain_text, split_sentence
 
@@ -53,7 +53,7 @@ def build_search_page(page: Page, document: Document) -> SearchPage:
         version, apis = page.version, (page.group_version, page.go_import)
     elif isinstance(page, GroupPage):
         apis, texts = (page.group,), [", ".join(kind.title for kind in page.kinds)]
-    text, rest = split_summary(texts, summary)
+    text, rest = split_search_text(texts, summary)
     return SearchPage(
         name=page.title,
         src_uri=page.src_uri,
@@ -184,7 +184,7 @@ def _describe_operation(operation: OperationSection, document: Document) -> Iter
 
 
 def _index_topic(topic: Topic, document: Document) -> SearchEntry:
-    text, rest = split_summary(
+    text, rest = split_search_text(
         text for each in topic.entries for text in (each.name, *_iter_plain(each.details.blocks))
     )
     return SearchEntry(
@@ -199,13 +199,13 @@ def _iter_parameters(operation: OperationSection) -> Iterator[Entry]:
 def _index_releases(page: ChangesPage, document: Document) -> Iterator[SearchEntry]:
     phrase = document.locale.phrase
     for release in page.releases:
-        text, rest = split_summary([phrases.SEPARATOR.join(map(phrase, release.counts))])
+        text, rest = split_search_text([phrases.SEPARATOR.join(map(phrase, release.counts))])
         yield SearchEntry(kind="heading", name=release.name, anchor=release.anchor, text=text, rest=rest)
         for group in release.groups:
             title = group.title.text if group.title else document.locale.translations.ui("Operations")
             version, _, name = title.rpartition(" ")
             names = (row.link.text for row in group.rows if row.link)
-            text, rest = split_summary([*(phrase(row.sentence) for row in group.rows), *names])
+            text, rest = split_search_text([*(phrase(row.sentence) for row in group.rows), *names])
             yield SearchEntry(
                 kind="heading", name=f"{name} {version}".strip(), anchor=group.anchor, text=text, rest=rest
             )
@@ -220,7 +220,7 @@ def _index_badges(badges: Iterable[Badge], document: Document) -> tuple[SearchBa
 def _describe(details: Details) -> tuple[str, str]:
     """Return the summary and the remaining searchable text of a type, field or parameter."""
     blocks = _searchable_blocks(details)
-    text, rest = split_summary(_iter_plain(blocks), _find_summary(blocks))
+    text, rest = split_search_text(_iter_plain(blocks), _find_summary(blocks))
     values = (
         each
         for phrase in (*details.constraints, *details.item_constraints)

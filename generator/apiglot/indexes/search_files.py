@@ -1,4 +1,4 @@
-"""Encode search entries in the format that templates/theme/assets/search/index.js reads."""
+"""Divide and encode the text of search entries, in the format that templates/theme/assets/search/index.js reads."""
 
 from __future__ import annotations
 
@@ -44,7 +44,7 @@ def build_search_files(pages: Iterable[SearchPage], glossary: Glossary) -> dict[
     return {path: msgspec.json.encode(content) for path, content in files.items()}
 
 
-def split_summary(paragraphs: Iterable[str], summary: str = "") -> tuple[str, str]:
+def split_search_text(paragraphs: Iterable[str], summary: str = "") -> tuple[str, str]:
     """Split plain text into the summary that a result shows and the rest, which the browser loads on demand.
 
     The summary is the first sentence, unless the text starts with the given one.

@@ -46,7 +46,7 @@ def hash_theme_scripts(site_dir: Path, theme: Iterable[str]) -> tuple[str, ...]:
 
 
 def _find_inline_scripts(html: bytes) -> Iterator[bytes]:
-    """Yield the code of each script without attributes. The others are files, or data that no browser runs."""
+    """Yield the code of each `<script>`. Scripts with attributes are files, or data that no browser runs."""
     for before_end_tag in html.split(b"</script>")[:-1]:
         _, start_tag, code = before_end_tag.partition(b"<script>")
         if start_tag:

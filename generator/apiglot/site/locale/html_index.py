@@ -10,7 +10,7 @@ import lxml.html
 from msgspec.structs import replace
 
 from apiglot.indexes.records import SearchEntry, SearchPage
-from apiglot.indexes.search_files import split_summary
+from apiglot.indexes.search_files import split_search_text
 
 _HEADINGS = frozenset({"h1", "h2", "h3", "h4", "h5", "h6"})
 _BLOCKS = _HEADINGS | {"p", "dd", "dt", "li", "summary", "td", "th", "div", "pre", "br", "blockquote", "section"}
@@ -43,7 +43,7 @@ def index_html(html: str, title: str, *, without: tuple[str, ...] = ()) -> Searc
     _collect(root, sections)
     entries: list[SearchEntry] = []
     for section in sections[1:]:
-        text, rest = split_summary(section.paragraphs)
+        text, rest = split_search_text(section.paragraphs)
         entry = SearchEntry(kind="heading", name=section.name, anchor=section.anchor, text=text, rest=rest)
         if section.tag == "dt" and entries:
             entries[-1] = replace(
@@ -51,7 +51,7 @@ def index_html(html: str, title: str, *, without: tuple[str, ...] = ()) -> Searc
             )
         else:
             entries.append(entry)
-    text, rest = split_summary(sections[0].paragraphs)
+    text, rest = split_search_text(sections[0].paragraphs)
     return SearchPage(name=sections[0].name or title, text=text, rest=rest, entries=tuple(entries))
 
 

@@ -3,7 +3,8 @@
     template_context.py  the `md` object that templates call; released_layouts.py keeps its former methods
     common_helpers.py    the part of `md` that the translation status page shares
     marks.py             marks the language and state of each text
-    plain_markdown.py    the plain copy of a page; snippets.py expands its partials
+    plain_markdown.py    the plain copy of a page
+    snippets.py          the folder of the partials, and the lines that include them
     forwarding.py        the pages that forward old links
 
 Fields are definition lists: unlike tables, those hold paragraphs and code, and fit a phone. Shared parameters are

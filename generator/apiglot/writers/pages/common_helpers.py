@@ -1,4 +1,4 @@
-"""The helpers of `md` that need no Document, so the translation status page has them too."""
+"""`md.attr` and `md.heading`, which workers use for the translation status page without loading the localizer."""
 
 from __future__ import annotations
 
