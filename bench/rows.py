@@ -52,6 +52,13 @@ def measure_peer(workspace: Workspace, rounds: int) -> Iterator[Figure]:
     yield compare("25 CRDs through a project, by the README's commands", in_project, 0.5)
 
 
+def measure_peer_instructions(workspace: Workspace, _: int) -> Iterator[Figure]:
+    """Compare the instructions for building the same CRDs with those of the previous release."""
+    crds = _require(workspace.data / "bench/external-secrets")
+    projects = [workspace.new_project(program) for program in (workspace.apiglot, workspace.apiglot_previous)]
+    yield _compare_instructions("25 CRDs to a site", projects, 1.0, crds)
+
+
 def measure_rest(workspace: Workspace, rounds: int) -> Iterator[Figure]:
     """Time the way from Qdrant's OpenAPI document to HTML, for both tools as users install them."""
     document = _require(workspace.data / "rest-large/qdrant.json")
@@ -267,6 +274,7 @@ def _require(path: Path) -> Path:
 
 ROWS: dict[str, Callable[[Workspace, int], Iterator[Figure]]] = {
     "peer": measure_peer,
+    "peer-instructions": measure_peer_instructions,
     "rest": measure_rest,
     "rest-instructions": measure_rest_instructions,
     "github": measure_github,
