@@ -13,6 +13,7 @@ DATA ?= $(or $(APIGLOT_DATA),$(wildcard ../shared/data),build/data)
 ROUNDS ?= 3
 WORKERS ?= auto
 ARGS ?=
+BASE ?= main
 
 NEW_ENOUGH = "$(PYTHON)" -c '$(IS_NEW_ENOUGH)' 2>/dev/null
 LOCK = $(TOOLS)/bin/uv pip compile pyproject.toml --universal --python-version 3.11 --generate-hashes \
@@ -36,7 +37,7 @@ help: ## print this list
 	@echo
 	@awk -F ':.*## ' '/^[a-z-]+:.*## / { printf "  make %-16s %s\n", $$1, $$2 }' Makefile
 
-setup: $(VENV)/.ready ## install the development tools into .venv; site, serve and wheel do not need them
+setup: $(VENV)/.ready ## install the development tools into .venv; site, serve, diff and wheel do not need them
 
 site: $(VENV)/.runtime ## build the site of this repository in every language, into site/
 	@$(BIN)/apiglot build $(ARGS)
@@ -48,8 +49,12 @@ site: $(VENV)/.runtime ## build the site of this repository in every language, i
 serve: $(VENV)/.runtime ## preview the site, reloading when catalogs, the model or templates change
 	@$(BIN)/apiglot serve $(ARGS)
 
+.PHONY: diff
+diff: $(VENV)/.runtime ## show the doc-diff of your work against BASE=main, as its pull request gets it
+	@$(BIN)/apiglot diff "$(BASE)..." --ack .github/acknowledgements.yml --output html=build/diff.html $(ARGS)
+
 # These start many processes, which should share compiled files.
-site serve check docs test test-extended test-all bench: export PYTHONDONTWRITEBYTECODE :=
+site serve diff check docs test test-extended test-all bench: export PYTHONDONTWRITEBYTECODE :=
 
 test: setup ## run the tests that need only Python; select some with ARGS="tests/i18n -k merge"
 	@$(PYTEST) -m "not extended" $(ARGS)
@@ -92,8 +97,8 @@ test-quick: test ## an alias of make test
 fuzz: setup ## run the security property tests with ROUNDS times as many cases as in CI
 	@APIGLOT_FUZZ=$(ROUNDS) $(BIN)/python -m pytest tests/security $(ARGS)
 
-check: setup ## check formatting, lint, types, import layers and generated files
-	@failed=; for each in "ruff format --check ." "ruff check ." mypy "mypy bench tools" lint-imports "apiglot check"; do \
+check: setup ## check formatting, lint, types and import layers
+	@failed=; for each in "ruff format --check ." "ruff check ." mypy "mypy bench tools" lint-imports; do \
 		echo "== $$each"; $(BIN)/$$each || failed="$$failed, $$each"; done; \
 		test -z "$$failed" || { echo "Failed: $${failed#, }" >&2; exit 1; }
 
@@ -105,8 +110,9 @@ build/eslint/.ready:
 	@npm install --prefix $(@D) --no-audit --no-fund --silent eslint@9.39.5 @eslint/js@9.39.5 globals@14.0.0
 	@touch $@
 
-docs: setup ## regenerate the manual's reference pages, and the sample project's catalogs and pages
+docs: setup ## regenerate the manual's reference pages, the built-in catalogs, and the site's catalogs and pages
 	@$(BIN)/python -m tools.reference_pages
+	@$(BIN)/python -m tools.built_in_catalogs
 	@$(BIN)/apiglot update
 	@$(BIN)/apiglot generate
 
@@ -119,7 +125,7 @@ built-in-export: setup ## write the untranslated messages of DOCUMENT=swagger.js
 	@test -n "$(DOCUMENT)" || { echo "Name a Kubernetes OpenAPI document: make $@ DOCUMENT=swagger.json" >&2; exit 2; }
 	@$(BIN)/python -m tools.built_in export "$(DOCUMENT)" build/built-in $(ARGS)
 
-built-in-import: setup ## store the reviewed entries of those files in locales/built-in/
+built-in-import: setup ## store the reviewed entries of those files as built-in translations
 	@$(BIN)/python -m tools.built_in import build/built-in
 
 .PHONY: feature-gates
@@ -127,7 +133,8 @@ feature-gates: setup ## add RELEASE=1.38 to the tables of stages, from KUBERNETE
 	@test -n "$(KUBERNETES)" -a -n "$(RELEASE)" || { echo "Name a checkout and its release: make $@ KUBERNETES=../kubernetes RELEASE=1.38" >&2; exit 2; }
 	@$(BIN)/python -m tools.feature_gates "$(KUBERNETES)" "$(RELEASE)"
 
-golden: setup ## regenerate the golden files; review the diff afterwards
+golden: setup ## regenerate the golden files and the built-in catalogs; review the diff afterwards
+	@$(BIN)/python -m tools.built_in_catalogs
 	@$(BIN)/python -m pytest --golden $(ARGS)
 	@git --no-pager diff --stat -- tests/golden
 

@@ -5,7 +5,7 @@ sources:
 - name: kubernetes
   format: openapi-v2
   title: Kubernetes
-  version: unversioned
+  version: '1.36'
 groups:
 - name: flowcontrol.apiserver.k8s.io
   folder: flowcontrol

@@ -14,6 +14,7 @@ from apiglot.schema.cel_support import explain_library_fault, find_library_fault
 
 from tests.data_folder import DATA, NO_DATA, find_missing_downloads
 from tests.lagging_labels import LOCALES, list_missing_labels
+from tests.sample_project import write_sample_project
 from tests.shared_folders import Once, common_folder, once_in
 
 ROOT = Path(__file__).parent.parent
@@ -102,7 +103,7 @@ def pytest_runtest_makereport(item: pytest.Item) -> Generator[None, pytest.TestR
 
 @pytest.fixture(scope="session")
 def root() -> Path:
-    """The repository's folder."""
+    """The repository's folder. Only tests/test_site.py may read the model, catalogs and pages in it."""
     return ROOT
 
 
@@ -120,6 +121,12 @@ def data() -> Path:
 def once(tmp_path_factory: pytest.TempPathFactory) -> Once:
     """Makes a thing once for all workers: `folder, given = once("hostile", fill)`; tests only read it, or copy it."""
     return once_in(common_folder(tmp_path_factory))
+
+
+@pytest.fixture(scope="session")
+def sample(once: Once) -> Path:
+    """A project of the built-in model in three languages, with its pages. Copy it before you change it."""
+    return once("sample", write_sample_project)[0]
 
 
 @pytest.fixture

@@ -1,12 +1,12 @@
 """Find the labels that Ukrainian or Korean lacks. They may lag until the release check."""
 
 from functools import cache
-from pathlib import Path
 
+from apiglot.bundled import bundled_path
 from apiglot.i18n.po.files import read_po
 
 LOCALES = ("uk", "ko")
-_CATALOGS = Path(__file__).parent.parent / "locales"
+_CATALOGS = bundled_path("locales")
 
 
 @cache

@@ -10,6 +10,7 @@ import zipfile
 from pathlib import Path
 
 import pytest
+from apiglot.bundled import bundled_path
 from apiglot.kubernetes.stages.tables import FEATURE_GATES, FIELD_GATES, FIELDS
 
 pytestmark = pytest.mark.slow
@@ -166,6 +167,7 @@ def version(wheel: Path) -> str:
 
 def shipped(folder: str) -> set[str]:
     """The committed files of a folder, under the names that they have in the wheel."""
-    command = ("git", "ls-files", "--cached", "--others", "--exclude-standard", folder)
-    names = [name for name in output(*command, cwd=ROOT).splitlines() if (ROOT / name).is_file()]
-    return {f"apiglot/bundled/{name}" for name in names}
+    command = ("git", "ls-files", "--cached", "--others", "--exclude-standard")
+    source = bundled_path(folder)
+    names = [name for name in output(*command, cwd=source).splitlines() if (source / name).is_file()]
+    return {f"apiglot/bundled/{folder}/{name}" for name in names}

@@ -1,4 +1,4 @@
-"""Maintain the built-in translations of Kubernetes descriptions in locales/built-in/.
+"""Maintain the built-in translations of Kubernetes descriptions in bundled/locales/built-in/.
 
 `export` writes the messages of a document that have no built-in translation to one PO file per language. `import`
 stores the reviewed entries of those files. The PO files contain Kubernetes' English, so they are never committed.
@@ -120,7 +120,7 @@ def export_messages(document: str, folder: Path, *, everything: bool) -> None:
 @main.command("import")
 @click.argument("folder", type=click.Path(exists=True, file_okay=False, path_type=Path))
 @click.option(
-    "--store", type=click.Path(path_type=Path), default=built_in_folder(""), help="Default: locales/built-in."
+    "--store", type=click.Path(path_type=Path), default=built_in_folder(""), help="Default: bundled/locales/built-in."
 )
 def import_translations(folder: Path, store: Path) -> None:
     """Store the reviewed entries of FOLDER/<language>.po."""

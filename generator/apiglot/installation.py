@@ -10,7 +10,6 @@ from functools import cache
 from hashlib import sha256
 
 from apiglot.bundled import PACKAGE_DIR, bundled_path
-from apiglot.config import FILE_NAME
 from apiglot.files.stamps import stamp_files
 
 
@@ -20,9 +19,8 @@ def identify_installation() -> str:
 
     Packages are identified by their versioned directory names. Apiglot may be a checkout, so its files are stamped.
     """
-    built_in = map(bundled_path, ("templates", "locales", "model", FILE_NAME))
     # Outside a project, `explain` keeps its cache beside the built-in model.
-    own = stamp_files((PACKAGE_DIR, *built_in), skipped_folders=("__pycache__", ".apiglot"))
+    own = stamp_files((PACKAGE_DIR, bundled_path("templates")), skipped_folders=("__pycache__", ".apiglot"))
     return sha256(repr((sys.version, sorted(set(_list_packages())), own)).encode()).hexdigest()
 
 

@@ -42,33 +42,34 @@ def browser() -> Iterator[Browser]:
 
 
 @pytest.fixture(scope="session")
-def built(root: Path, once: Once) -> tuple[Path, BuildReport]:
+def built(sample: Path, once: Once) -> tuple[Path, BuildReport]:
     """A copy of what the site is built from, as nothing is written into the repository, and what its build said."""
-    return once("bundled", partial(_build, root))
+    return once("bundled", partial(_build, sample))
 
 
-def _build(root: Path, copy: Path) -> BuildReport:
+def _build(sample: Path, copy: Path) -> BuildReport:
     """Generates the pages first, as `apiglot build` does it."""
-    for path in (*root.glob("mkdocs*.yml"), root / "apiglot.yml"):
+    for path in (*sample.glob("mkdocs*.yml"), sample / "apiglot.yml"):
         shutil.copy(path, copy)
     for folder in ("docs", "templates", "locales", "model"):
-        shutil.copytree(root / folder, copy / folder)
+        shutil.copytree(sample / folder, copy / folder)
     with (copy / "apiglot.yml").open("a", encoding="utf-8") as settings:
         settings.write("translations: {built_in: false}\n")  # Or a built-in translation would fill the gap.
     _forget(copy / UNTRANSLATED_IN, UNTRANSLATED)
     for locale in LOCALES[1:]:
-        _add_group_titles(root, copy, locale)
+        _add_group_titles(sample, copy, locale)
     bundled = ProjectState(copy)
     apply_plan(plan_pages(bundled, LOCALES), copy / "docs")
     apply_plan(plan_progress(bundled), copy)
     return build_site(describe_site(bundled), strict=False)
 
 
-def _add_group_titles(root: Path, copy: Path, locale: str) -> None:
+def _add_group_titles(sample: Path, copy: Path, locale: str) -> None:
     """Give the copy its own translations of the group titles, which the sample takes from the built-in ones."""
     catalog = polib.pofile(str(copy / f"locales/{locale}/LC_MESSAGES/ui.po"))
-    for (_, title), translation in ProjectState(root).languages.built_in(locale).items():
-        catalog.append(polib.POEntry(msgid=title, msgstr=translation))
+    languages = ProjectState(sample).languages
+    for title in languages.group_titles:
+        catalog.find(title.msgid, msgctxt=title.msgctxt or None).msgstr = languages.built_in(locale)[title.key]
     catalog.save()
 
 

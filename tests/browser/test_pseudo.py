@@ -76,14 +76,14 @@ TEXTS = """() => {
 
 
 @pytest.fixture(scope="module")
-def pseudo_project(root: Path, tmp_path_factory: pytest.TempPathFactory) -> Path:
+def pseudo_project(sample: Path, tmp_path_factory: pytest.TempPathFactory) -> Path:
     """The bundled project with the pseudo-locale, built by the commands."""
     copy = tmp_path_factory.mktemp("pseudo")
-    for path in (*root.glob("mkdocs*.yml"), root / "apiglot.yml"):
+    for path in (*sample.glob("mkdocs*.yml"), sample / "apiglot.yml"):
         shutil.copy(path, copy)
     for folder in ("model", "templates", "locales"):
-        shutil.copytree(root / folder, copy / folder)
-    shutil.copytree(root / "docs" / "en", copy / "docs" / "en")
+        shutil.copytree(sample / folder, copy / folder)
+    shutil.copytree(sample / "docs" / "en", copy / "docs" / "en")
     settings = copy / "apiglot.yml"
     settings.write_text(re.sub(r"locales: .*", "locales: [en, xx]", settings.read_text(encoding="utf-8")))
     for words in (("update",), ("build", "--locale", "xx")):

@@ -23,9 +23,9 @@ def list_keys(model: Path) -> set[str]:
 
 
 @pytest.mark.parametrize("model", RELEASED_MODELS, ids=lambda model: model.parts[-3])
-def test_a_key_that_a_release_does_not_know_needs_a_higher_format(root: Path, model: Path):
+def test_a_key_that_a_release_does_not_know_needs_a_higher_format(sample: Path, model: Path):
     released_format = read_format((model / "api.yaml").read_text(encoding="utf-8"), "api.yaml")
 
-    new_keys = list_keys(root / "model") - list_keys(model)
+    new_keys = list_keys(sample / "model") - list_keys(model)
 
     assert released_format < FORMAT or not new_keys, f"raise FORMAT in model/storage/files.py for {sorted(new_keys)}"

@@ -7,6 +7,7 @@ import shutil
 from pathlib import Path
 
 import pytest
+from apiglot.bundled import bundled_path
 from apiglot.document.localize import message_id
 from apiglot.document.nodes import Entry, OperationSection, ResponseRow, Section
 from apiglot.i18n.extraction.messages import extract_ui_messages
@@ -115,8 +116,8 @@ def test_an_override_can_still_import_every_released_macro(release, name):
 
 
 @pytest.mark.parametrize("locale", ["uk", "ko"])
-def test_the_strings_of_released_templates_keep_their_built_in_translations(root, locale):
-    catalog = read_po((root / f"locales/{locale}/LC_MESSAGES/ui.po").read_bytes(), "ui.po", "ui", locale)
+def test_the_strings_of_released_templates_keep_their_built_in_translations(locale):
+    catalog = read_po(bundled_path(f"locales/{locale}/LC_MESSAGES/ui.po").read_bytes(), "ui.po", "ui", locale)
     catalog = add_released_wordings(catalog)
     messages = extract_ui_messages(
         (name, (RELEASED / release / name).read_text(encoding="utf-8")) for release, name in FILES

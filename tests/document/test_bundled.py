@@ -5,19 +5,20 @@ from __future__ import annotations
 import re
 from functools import cache
 
+from apiglot.bundled import bundled_path
 from apiglot.document.nodes import DefinitionPage, Outline, ResourcePage
 from apiglot.document.phrases import QUERY_PARAMETERS
 from apiglot.i18n.translations import PseudoTranslations
 from apiglot.workspace.state import ProjectState
 
-from tests.document.builders import ROOT, entries, orchard, rendered
+from tests.document.builders import entries, orchard, rendered
 
 _ANCHOR = re.compile(r"\{#([^ }]+)")
 
 
 @cache
 def bundled() -> Outline:
-    return ProjectState(ROOT).outline
+    return ProjectState(bundled_path()).outline
 
 
 def test_the_bundled_kinds_hold_what_the_release_has():

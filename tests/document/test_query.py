@@ -5,6 +5,7 @@ from __future__ import annotations
 from functools import cache
 
 import pytest
+from apiglot.bundled import bundled_path
 from apiglot.changes.reports.text import strip_styles
 from apiglot.document.briefs import build_briefs
 from apiglot.document.localize import Locale, localize
@@ -19,7 +20,7 @@ from apiglot.workspace.state import ProjectState
 from apiglot.writers.terminal.explain import flatten_fields, format_json, format_markdown
 from apiglot.writers.terminal.styling import format_answer
 
-from tests.conftest import ROOT, Golden
+from tests.conftest import Golden
 from tests.document.builders import api, definition, field, resource
 from tests.sources.real import document
 
@@ -50,7 +51,7 @@ REAL = """
 
 @cache
 def bundled(locale: str) -> Reference:
-    project = ProjectState(ROOT)
+    project = ProjectState(bundled_path())
     return reference_of(project.api, project.outline, project.languages.translations(locale))
 
 
@@ -63,7 +64,7 @@ def kubernetes(locale: str) -> Reference:
         "crds/cert-manager_issuers.yaml",
     )
     of = import_documents([document(name) for name in names]).api
-    return reference_of(of, build_outline(of), ProjectState(ROOT).languages.translations(locale))
+    return reference_of(of, build_outline(of), ProjectState(bundled_path()).languages.translations(locale))
 
 
 def reference_of(of: Api, laid_out: Outline, translations: Translations) -> Reference:
@@ -169,7 +170,7 @@ def test_types_that_all_link_to_each_other_are_expanded_once():
 def wrap_description(description: str, width: int) -> list[str]:
     """Return the lines in which the terminal shows the description of a field."""
     of = api(resource("Thing", definition("g.v1.Thing", field("size", description=description))))
-    reference = reference_of(of, build_outline(of), ProjectState(ROOT).languages.translations("en"))
+    reference = reference_of(of, build_outline(of), ProjectState(bundled_path()).languages.translations("en"))
     lines = format_answer(reference, resolve_query(reference, "thing.size"), width=width)
     return "\n".join(map(strip_styles, lines)).split("\n\n")[1].splitlines()
 

@@ -10,18 +10,16 @@ from apiglot.commands.publishing.building import describe_site
 from apiglot.site.assembly.build import build_site
 from apiglot.workspace.state import ProjectState
 
-from tests.conftest import ROOT
 from tests.shared_folders import Once
 
 
 @pytest.fixture(scope="session")
-def built(once: Once) -> Path:
+def built(once: Once, sample: Path) -> Path:
     """Its folder."""
 
     def fill(folder: Path) -> None:
         project = folder / "project"
-        left_out = shutil.ignore_patterns(".*", "build", "dist", "site", "generator", "tests")
-        shutil.copytree(ROOT, project, ignore=left_out)
+        shutil.copytree(sample, project)
         with (project / "mkdocs.yml").open("a", encoding="utf-8") as settings:
             settings.write("site_url: https://example.org/\n")
         build_site(describe_site(ProjectState(project)))

@@ -7,12 +7,12 @@ from collections.abc import Iterator
 from pathlib import Path
 
 import pytest
+from apiglot.bundled import bundled_path
 from apiglot.document.nodes import ResourcePage
 from apiglot.workspace.state import ProjectState
 from check_jsonschema import main as check_jsonschema
 from click.testing import CliRunner
 
-from tests.conftest import ROOT
 from tests.editor.language_server import LanguageServer, program
 
 pytestmark = [pytest.mark.editor, pytest.mark.slow]
@@ -44,7 +44,7 @@ def started(schema: Path, **settings: object) -> LanguageServer:
 
 def test_a_field_is_explained_in_the_language_of_the_schemas(server: tuple[str, LanguageServer], built: Path):
     locale, editor = server
-    translations = ProjectState(ROOT).languages.translations(locale)
+    translations = ProjectState(bundled_path()).languages.translations(locale)
     said, lang = translations.text("The type of the provisioner.")
 
     assert [] == editor.problems("class.yaml", MANIFEST)
@@ -103,7 +103,7 @@ def test_what_may_stand_at_a_place_is_offered(server: tuple[str, LanguageServer]
 
 @pytest.mark.parametrize("variant", ["", "-strict"])
 def test_every_example_passes_check_jsonschema(built: Path, tmp_path: Path, variant: str):
-    pages = (page for page in ProjectState(ROOT).outline.pages if isinstance(page, ResourcePage))
+    pages = (page for page in ProjectState(bundled_path()).outline.pages if isinstance(page, ResourcePage))
     for page in pages:
         assert page.example
         manifest = tmp_path / f"{page.title}.yaml"

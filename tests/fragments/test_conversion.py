@@ -267,10 +267,9 @@ def test_nav_setting_names_a_generated_page_and_broken_links_are_reported(tmp_pa
 
 
 @pytest.mark.slow
-def test_sample_pages_take_the_fast_route():
-    root = Path(__file__).parents[2]
-    with inside(root):
-        assert_routes_agree(configured(root, "ko"), "reference/", without_fallback=True)
+def test_sample_pages_take_the_fast_route(sample):
+    with inside(sample):
+        assert_routes_agree(configured(sample, "ko"), "reference/", without_fallback=True)
 
 
 @pytest.mark.parametrize(

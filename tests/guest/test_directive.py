@@ -191,8 +191,8 @@ def test_a_project_supplies_current_translations_and_template_overrides(tmp_path
 
 
 @pytest.mark.slow
-def test_a_built_in_kind_with_shared_types_and_parameters_is_self_contained(root):
-    page = convert("::: apiglot CSIDriver\n    operations: true", project=str(root))
+def test_a_built_in_kind_with_shared_types_and_parameters_is_self_contained(sample):
+    page = convert("::: apiglot CSIDriver\n    operations: true", project=str(sample))
     assert "managedFields" in page.text_content()
     assert "8<" not in page.text_content()
     assert_self_contained(page)

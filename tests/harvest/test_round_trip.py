@@ -5,9 +5,9 @@ from __future__ import annotations
 import re
 from collections.abc import Callable, Iterator
 from html import escape
-from pathlib import Path
 
 import pytest
+from apiglot.bundled import bundled_path
 from apiglot.harvest.api_index import ApiIndex
 from apiglot.harvest.outcomes import Harvester
 from apiglot.harvest.pages.layouts import read_page
@@ -89,8 +89,8 @@ def pages(api: Api, layout: Callable[..., str]) -> Iterator[tuple[str, str]]:
 
 
 @pytest.fixture(scope="module")
-def bundled(root: Path) -> Api:
-    return ProjectState(root).api
+def bundled() -> Api:
+    return ProjectState(bundled_path()).api
 
 
 @pytest.mark.slow

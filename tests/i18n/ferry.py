@@ -4,9 +4,9 @@ from functools import cache
 
 import yaml
 from apiglot import Project
+from apiglot.bundled import bundled_path
 from apiglot.i18n.po.files import read_po
 
-from tests.conftest import ROOT
 from tests.i18n.chat_server import reverse_words
 from tests.i18n.projects import configure, invoke, read_entries, run, run_in_thread
 from tests.small_sources import use_full_layout
@@ -72,7 +72,7 @@ def teach_german(server, answers=()):
 
 @cache
 def imitate_labels():
-    labels = read_po((ROOT / "locales/ui.pot").read_bytes(), "ui.pot", "ui").entries
+    labels = read_po(bundled_path("locales/ui.pot").read_bytes(), "ui.pot", "ui").entries
     return {label.msgid: reverse_words(label.msgid) for label in labels}
 
 

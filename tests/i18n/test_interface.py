@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import pytest
+from apiglot.bundled import bundled_path
 from apiglot.errors import RenderError
 from apiglot.i18n.extraction.messages import Message, combine_messages, extract_ui_messages
 from apiglot.i18n.po.files import read_po
@@ -46,8 +47,8 @@ def test_every_ui_string_is_translated(locale):
         pytest.fail("\n  ".join((f"Translate these in locales/{locale}/LC_MESSAGES/ui.po:", *missing)), pytrace=False)
 
 
-def test_every_short_ui_string_has_a_comment(root):
-    messages = read_po((root / "locales/ui.pot").read_bytes(), "ui.pot", "ui").entries
+def test_every_short_ui_string_has_a_comment():
+    messages = read_po(bundled_path("locales/ui.pot").read_bytes(), "ui.pot", "ui").entries
 
     assert [] == [each.msgid for each in messages if len(each.msgid.split()) <= 3 and not each.comment]
 

@@ -203,7 +203,7 @@ def test_a_host_site_lists_the_tag_and_not_its_operations(tmp_path):
 def test_no_style_makes_the_frame_of_a_page_depend_on_its_content():
     """With `:has()` on such an element, the browser restyles the whole page for each button that a script adds."""
     frame = re.compile(r"(?<![\w.-])(?:html|body|main|article|\.md-(?:container|main|content)(?:__inner)?):has\(")
-    styles = list((bundled_path() / "templates/theme/assets").glob("*.css"))
+    styles = list(bundled_path("templates/theme/assets").glob("*.css"))
 
     assert styles
     assert [style.name for style in styles if frame.search(style.read_text(encoding="utf-8"))] == []

@@ -8,6 +8,7 @@ from pathlib import Path
 
 import pytest
 import yaml
+from apiglot.bundled import bundled_path
 from apiglot.kubernetes.badges.context import load_known_badges
 from apiglot.kubernetes.badges.deciding import Badge
 from apiglot.model.types import Json, iter_references
@@ -170,8 +171,8 @@ def try_badges(api, start_trials):
     return {path for name, paths in outcomes.items() if name != "unverified" for path in paths}
 
 
-def test_no_badge_of_the_sample_project_is_false(root, start_trials):
-    tried = try_badges(ProjectState(root).api, start_trials)
+def test_no_badge_of_the_sample_project_is_false(start_trials):
+    tried = try_badges(ProjectState(bundled_path()).api, start_trials)
 
     assert {"StorageClass.provisioner", "FlowSchema.spec.matchingPrecedence"} <= tried
 
@@ -184,8 +185,8 @@ def test_no_badge_of_kubernetes_is_false(start_trials):
     assert load_known_badges().kinds.keys() <= FIXTURE["objects"].keys()
 
 
-def test_a_false_badge_is_detected(root, start_trials):
-    resource = next(each for each in ProjectState(root).api.resources if each.kind == "StorageClass")
+def test_a_false_badge_is_detected(start_trials):
+    resource = next(each for each in ProjectState(bundled_path()).api.resources if each.kind == "StorageClass")
     fields = {field.name: field for field in resource.definitions[0].fields}
     (trial,) = start_trials(resource)
 

@@ -1,6 +1,7 @@
 """The server accepts every example as printed. All of them are sent as dry runs."""
 
 import pytest
+from apiglot.bundled import bundled_path
 from apiglot.kubernetes.examples.choosing import built_in_examples, choose_example
 from apiglot.kubernetes.examples.manifest_yaml import parse_manifest
 from apiglot.workspace.state import ProjectState
@@ -78,8 +79,8 @@ def test_our_own_crds_and_their_examples_are_accepted(cluster, root, file):
     assert [] == refusals(cluster, examples_of(build.api(build.text((root / file).read_bytes()))).values())
 
 
-def test_the_sample_project_has_valid_examples_and_reclaim_policies(cluster, root):
-    api = ProjectState(root).api
+def test_the_sample_project_has_valid_examples_and_reclaim_policies(cluster):
+    api = ProjectState(bundled_path()).api
     fields = definitions_of(api)["io.k8s.api.storage.v1.StorageClass"].fields
     policies = next(field.enum for field in fields if field.name == "reclaimPolicy")
     head = "apiVersion: storage.k8s.io/v1\nkind: StorageClass\nmetadata: {name: a}\nprovisioner: example.com/a"

@@ -2,16 +2,15 @@
 
 from __future__ import annotations
 
-from pathlib import Path
-
 import pytest
+from apiglot.bundled import bundled_path
 from apiglot.model.api import Api
 from apiglot.model.storage.files import load_model
 from apiglot.sources import import_documents
 
 from tests.sources.build import spec
 
-MODEL = Path(__file__).parent.parent.parent / "model"
+MODEL = bundled_path("model")
 
 
 @pytest.fixture(scope="module")

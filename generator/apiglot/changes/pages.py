@@ -115,7 +115,7 @@ class TranslationChange(Record, frozen=True, kw_only=True):
     def is_built_in(self) -> bool:
         """Whether only Apiglot's own translations are involved, which nobody in the pull request wrote."""
         origins = {wording.origin for wording in (self.before, self.after) if wording}
-        return origins == {"built-in"} and self.state != "lost" and "translation" not in self.causes
+        return origins == {"built-in"} and self.after is not None and "translation" not in self.causes
 
 
 class EditedPage(Record, frozen=True, kw_only=True):

@@ -20,6 +20,7 @@ from apiglot.i18n.glossary.kind_names import KindNames
 from apiglot.i18n.glossary.terms import Glossary
 from apiglot.i18n.languages.grammar import PLACEHOLDER, fill_placeholders
 from apiglot.i18n.languages.source_language import SourceLanguage
+from apiglot.i18n.merging.provenance import is_model_written
 from apiglot.i18n.merging.supplied import is_unedited_copy, is_unedited_sentence_draft
 from apiglot.i18n.po.files import Catalog, Entry, MessageKey
 from apiglot.i18n.po.plurals import plural_rule
@@ -69,7 +70,6 @@ class Translations:
         drafts: Iterable[MessageKey] = (),
         singulars: Mapping[str, str] | None = None,
         custom_kinds: frozenset[str] = frozenset(),
-        own_origin: TextOrigin = "project",
         shipped: Iterable[Catalog] = (),
         source: SourceLanguage | None = None,
         api_labels: frozenset[MessageKey] = frozenset(),
@@ -87,7 +87,6 @@ class Translations:
             drafts: The messages whose drafts may be published.
             singulars: The kind for each English plural, because `{kind}` stands for a name in a translation.
             custom_kinds: The kinds that are not Kubernetes' own, and so do not get its local names.
-            own_origin: The origin of reviewed entries. Those of the sample project are the built-in translations.
             shipped: Those of the `catalogs` that come with Apiglot, and that no one in the project has reviewed.
             source: The languages that the texts were written in. Default: English.
             api_labels: The texts of the API that equal a UI string. Its built-in translation is not theirs.
@@ -101,7 +100,6 @@ class Translations:
         self._built_in_labels = built_in_labels or Catalog(domain=UI)
         self.shared = shared or SharedTranslations(texts={})
         self._singulars = singulars or {}
-        self._own_origin = own_origin
         self._drafts = frozenset(drafts)
         self._catalogs = tuple(catalogs)
         self._shipped = tuple(shipped)
@@ -166,18 +164,25 @@ class Translations:
         if not is_native:
             for key in dict.fromkeys(((context, text), (context, pattern))):
                 published = self._published(key)
-                if published and not (key in self._api_labels and published[2] == "built-in"):
+                if published and not self._is_inherited_label(key, published[2]):
                     msgstr, state, origin = published
                     shown = self._fill_names(msgstr, values) if values else msgstr
                     return Localized(text=shown, language=self.locale, state=state, key=key, source=text, origin=origin)
         state = "translated" if is_native or text in self._names else "fallback"
         return Localized(text=text, language=self.source.of(text), state=state, key=(context, pattern), source=text)
 
+    def _is_inherited_label(self, key: MessageKey, origin: TextOrigin) -> bool:
+        """Return whether a text of the API has only the built-in translation of an equal label."""
+        _, entry = self._entries.get(key, (None, None))
+        return key in self._api_labels and origin == "built-in" and not (entry and entry.translated)
+
     def _published(self, key: MessageKey) -> tuple[str, TextState, TextOrigin] | None:
         catalog, entry = self._entries.get(key, (None, None))
         if entry is not None and entry.translated:
+            if is_model_written(entry):
+                return entry.msgstr, "translated", "built-in"
             is_shared = any(catalog is labels for labels in self.shared.labels)
-            return entry.msgstr, "translated", "shared" if is_shared else self._own_origin
+            return entry.msgstr, "translated", "shared" if is_shared else "project"
         if entry is not None and key in self._drafts and entry.state == "draft" and not self._gives_way(entry):
             return entry.msgstr, "draft", "project"
         if key in self.shared.texts:

@@ -19,7 +19,6 @@ from apiglot.i18n.catalogs.folder import Catalogs, Layout, read_catalogs
 from apiglot.i18n.catalogs.shared import SharedTranslations, match_shared, read_migrated_catalogs
 from apiglot.i18n.extraction.group_titles import group_title_message
 from apiglot.i18n.extraction.messages import (
-    FLAG,
     PATTERNS,
     Message,
     combine_messages,
@@ -31,16 +30,16 @@ from apiglot.i18n.extraction.messages import (
     map_plural_names,
 )
 from apiglot.i18n.extraction.texts import UI, collect_rest_owners, parse_reference
-from apiglot.i18n.extraction.texts import Path as MessagePath
 from apiglot.i18n.glossary.terms import Glossary
 from apiglot.i18n.languages.source_language import SourceLanguage
 from apiglot.i18n.merging.sentence_drafts import SentenceMemory
-from apiglot.i18n.merging.supplied import has_own_text, is_unedited_copy
+from apiglot.i18n.merging.supplied import has_own_text
 from apiglot.i18n.migrations.msgids import migrate_catalogs
+from apiglot.i18n.migrations.repository_copies import migrate_repository_copy
 from apiglot.i18n.migrations.template_strings import add_released_wordings
 from apiglot.i18n.po.entries import Catalog, MessageKey
+from apiglot.i18n.po.formats import records_model_text
 from apiglot.i18n.translations import PseudoTranslations, Translations
-from apiglot.kubernetes.examples.choosing import COMMENT_CONTEXT, list_built_in_comments
 from apiglot.kubernetes.schema import is_built_in
 from apiglot.kubernetes.validation.metadata import is_custom_resource
 from apiglot.model.api import Api
@@ -50,13 +49,10 @@ from apiglot.workspace.model_state import ModelState
 from apiglot.workspace.source_change import find_former_source_locale, refuse_reordered_locales
 
 if TYPE_CHECKING:
-    from pathlib import Path
-
     from apiglot.i18n.checks.finding import Context
     from apiglot.workspace.source_prose import SourceProse
 
-_MODULES = ("generator/apiglot/document/phrases.py", "generator/apiglot/fragments/theme_strings.py")
-_TEMPLATES = (".j2", ".jinja", ".html")
+TEMPLATE_SUFFIXES = (".j2", ".jinja", ".html")
 _ADDED_LABEL = ("", "Valid values:")
 """A paragraph of the parameters that Apiglot adds to a CRD. It is no team's text, so the equal label translates it."""
 
@@ -157,6 +153,7 @@ class Languages:
         """The content of the locales folder, migrated in memory if an earlier release wrote it."""
         project = self._project
         stored = read_catalogs(project.root, self.layout, find_keys=self._find_keys)
+        stored = migrate_repository_copy(stored, project.root / self.layout.folder)
         try:
             migrated = migrate_catalogs(stored, lambda: project.visible.api, project.config.splits)
             return replace(migrated, catalogs=tuple(map(self.settle_english_copies, migrated.catalogs)))
@@ -217,7 +214,6 @@ class Languages:
             drafts=self._published_drafts(locale),
             singulars=self._singulars,
             custom_kinds=self._custom_kinds,
-            own_origin="built-in" if self._project.is_sample else "project",
             shipped=ui_strings,
             source=self.source,
             api_labels=self._api_labels if has_messages else frozenset(),
@@ -271,18 +267,14 @@ class Languages:
     @cached_property
     def _api_labels(self) -> frozenset[MessageKey]:
         """The texts of the API that equal one of Apiglot's labels."""
-        if self._project.is_sample:
-            return frozenset()
         labels = {key for pot in shipped_catalogs(self.targets).pots for key in pot.by_key}
         return frozenset(text.key for text in self._api_texts if text.key in labels)
 
     def _match_descriptions(self, locale: str) -> dict[MessageKey, str]:
         project = self._project
-        if not project.config.translations.built_in or not has_own_wordings(locale):
+        if not self._uses_built_in(locale):
             return {}
-        # The sample's catalogs are a source of built-in translations, so they have to be complete themselves.
-        is_source = project.is_sample and locale in self.targets
-        texts = () if is_source else _drop_rest_texts(self._api_texts, project.visible.api)
+        texts = _drop_rest_texts(self._api_texts, project.visible.api)
         english = [message for message in (*texts, *self._own_titles) if self.source.has_english(message.msgid)]
         return match_built_in(locale, english, is_kubernetes=bool(project.api.resources))
 
@@ -304,9 +296,8 @@ class Languages:
         return SentenceMemory(own, open_passages(language_of(locale)).find_sentence if has_passages else None)
 
     def _uses_built_in(self, locale: str) -> bool:
-        """Return whether descriptions get built-in translations. The sample's own catalogs are a source of those."""
-        project = self._project
-        return project.config.translations.built_in and has_own_wordings(locale) and not project.is_sample
+        """Return whether descriptions get built-in translations."""
+        return self._project.config.translations.built_in and has_own_wordings(locale)
 
     def supply_built_in(self, matches: Mapping[str, dict[MessageKey, str]]) -> None:
         """Take the results of `built_in`, by locale, from an earlier run with the same model and settings."""
@@ -359,8 +350,7 @@ class Languages:
 
     def glossary(self, locale: str) -> Glossary:
         """Return the project's glossary for a locale, followed by the built-in rows."""
-        own = self.catalogs.glossary(locale)
-        return own if self._project.is_sample else own.over(shipped_catalogs(self.targets).glossary(locale))
+        return self.catalogs.glossary(locale).over(shipped_catalogs(self.targets).glossary(locale))
 
     @cached_property
     def messages(self) -> tuple[Message, ...]:
@@ -369,11 +359,9 @@ class Languages:
 
     def list_messages(self, arriving: Mapping[str, Container[MessageKey]]) -> tuple[Message, ...]:
         """Return the `messages` as they will be after an update. `arriving` has each locale's newly filled keys."""
-        if self._project.is_sample:
-            # The sample's ui.pot is offered to every project, so its own titles stay out of it.
-            return combine_messages(self._api_texts, self._extract_ui())
         texts = tuple(self._narrow((*self._api_texts, *self._address(self._own_titles)), arriving))
-        return combine_messages(texts, *self._address_labels(self._built_in_ui(arriving)))
+        own, built_in = self.address_labels(self._template_labels), self.address_labels(self._built_in_ui(arriving))
+        return combine_messages(texts, own, built_in)
 
     @cached_property
     def _api_texts(self) -> tuple[Message, ...]:
@@ -399,16 +387,16 @@ class Languages:
         titles = {title.key for title in self.titles}
         return tuple(text for text in self._api_texts if text.is_optional and text.key not in titles)
 
-    def _address_labels(self, built_in: Iterable[Message]) -> tuple[Iterable[Message], Iterable[Message]]:
-        """Return the project's own UI strings and the built-in ones, without the locales that they were written in."""
+    def address_labels(self, labels: Iterable[Message]) -> Iterable[Message]:
+        """Return UI strings without the locales that they were written in."""
         if self.source.is_english:
-            return self._extract_ui(), built_in
+            return labels
 
         def address(label: Message) -> Message:
             translators = self._list_translators(self.source.of_label(label.msgid))
             return replace(label, locales=tuple(filter(label.concerns, translators)))
 
-        return map(address, self._extract_ui()), map(address, built_in)
+        return map(address, labels)
 
     @cached_property
     def api_messages(self) -> tuple[Message, ...]:
@@ -464,23 +452,23 @@ class Languages:
 
     def shipped_labels(self, locale: str) -> Catalog:
         """Return the built-in labels that a locale's `ui.po` leaves out. Most locales list them all, and have none."""
-        shipped = () if self._project.is_sample else shipped_catalogs(self.targets).of(locale)
+        shipped = shipped_catalogs(self.targets).of(locale)
         labels = (entry for catalog in shipped for entry in catalog.entries if entry.key not in self._required_keys)
         return Catalog(domain=UI, entries=tuple(labels))
 
     def _built_in_ui(self, arriving: Mapping[str, Container[MessageKey]]) -> Iterator[Message]:
         """Yield Apiglot's own UI strings, each for the locales whose `ui.po` lists it.
 
-        A locale whose built-in catalog is complete lists only the strings that the project overrides.
+        A locale whose built-in catalog is complete lists only the strings of `_find_listed_labels`.
         """
         shipped = shipped_catalogs(self.targets)
-        overridden = {catalog.locale: self._find_overrides(catalog) for catalog in shipped.catalogs}
+        listed = {catalog.locale: self._find_listed_labels(catalog) for catalog in shipped.catalogs}
         entries = (entry for catalog in shipped.pots for entry in catalog.entries)
         for entry in entries:
             locales = tuple(
                 code
                 for code in self.targets
-                if code not in overridden or entry.key in overridden[code] or entry.key in arriving.get(code, ())
+                if code not in listed or entry.key in listed[code] or entry.key in arriving.get(code, ())
             )
             yield Message(
                 msgid=entry.msgid,
@@ -494,26 +482,24 @@ class Languages:
                 locales=locales,
             )
 
-    def _find_overrides(self, built_in: Catalog) -> set[MessageKey]:
-        """Return the labels of a built-in catalog that have another text, or a copy to review, in `ui.po`."""
+    def _find_listed_labels(self, built_in: Catalog) -> set[MessageKey]:
+        """Return the labels with a text in `ui.po`, and the untranslated ones of the project's templates."""
+        translated = {key: label.forms for key, label in built_in.by_key.items() if label.translated}
+        listed = {label.key for label in self._template_labels} - translated.keys()
         own = [catalog for catalog in self.catalogs.of(built_in.locale) if catalog.domain == UI]
-        overrides = set()
         for catalog in own:
+            # In an earlier format, an entry with the built-in text does not mean that someone approved it.
+            keeps_equal = records_model_text(catalog)
             for key, entry in catalog.by_key.items():
-                label = built_in.by_key.get(key)
-                if label and entry.has_text and (entry.forms != label.forms or is_unedited_copy(entry)):
-                    overrides.add(key)
-        return overrides
+                if entry.has_text and (keeps_equal or entry.has_status or entry.forms != translated.get(key)):
+                    listed.add(key)
+        return listed
 
-    def _extract_ui(self) -> tuple[Message, ...]:
+    @cached_property
+    def _template_labels(self) -> tuple[Message, ...]:
         folder = self._project.config.paths.templates
-        own = read_tree(self._project.root / folder, suffixes=_TEMPLATES)
+        own = read_tree(self._project.root / folder, suffixes=TEMPLATE_SUFFIXES)
         templates = [(f"{folder}/{name}", decode_utf8(data, f"{folder}/{name}")) for name, data in own.items()]
-        if self._project.is_sample:
-            root = self._project.root
-            modules = [(name, (root / name).read_text(encoding="utf-8")) for name in _MODULES]
-            labels = extract_ui_messages(templates, modules)
-            return (*labels, *_extract_rule_sentences(root), *_extract_example_comments(root))
         return extract_ui_messages(templates)
 
 
@@ -533,34 +519,3 @@ def list_targets(config: ConfigFile) -> tuple[str, ...]:
 def shipped_catalogs(locales: tuple[str, ...], domain: str = UI) -> Catalogs:
     """Return the built-in glossaries of some locales, and their catalogs of one domain (`*` for all)."""
     return read_catalogs(bundled_path(), Layout(locales=locales), domain)
-
-
-def _extract_rule_sentences(root: Path) -> Iterator[Message]:
-    """Yield the sentences of the diff rules, which appear on the "What changed" page."""
-    from apiglot.changes.rules import read_rules  # noqa: PLC0415 - only the sample project needs them
-
-    file = "generator/apiglot/changes/rules.yaml"
-    rules = read_rules(root / file)
-    sentences = (text for rule in rules for text in (rule.sentence, *(each.sentence for each in rule.variants)))
-    for sentence in dict.fromkeys(filter(None, sentences)):
-        yield Message(
-            msgid=sentence,
-            domain=UI,
-            comment="On the page of changes. {label} is the changed item, {base} its old value, {revision} its new one",
-            paths=(MessagePath(owner=file),),
-            file=file,
-            flags=(FLAG,) if "{" in sentence else (),
-        )
-
-
-def _extract_example_comments(root: Path) -> Iterator[Message]:
-    file = "generator/apiglot/kubernetes/examples/built_in.yaml"
-    for comment, kind in list_built_in_comments(root / file).items():
-        yield Message(
-            msgid=comment,
-            msgctxt=COMMENT_CONTEXT,
-            domain=UI,
-            comment=f"A comment in the example of the kind {kind}",
-            paths=(MessagePath(owner=file),),
-            file=file,
-        )

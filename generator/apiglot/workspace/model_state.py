@@ -9,7 +9,7 @@ from typing import TYPE_CHECKING
 
 from msgspec.structs import replace
 
-from apiglot.bundled import bundled_path, is_sample_project
+from apiglot.bundled import bundled_path
 from apiglot.config import ConfigFile, load_config
 from apiglot.errors import ConfigError
 from apiglot.files.plan import read_tree
@@ -193,8 +193,8 @@ class ModelState:
 
     @property
     def is_sample(self) -> bool:
-        """Whether this is Apiglot's own sample project, the source of the built-in templates and catalogs."""
-        return is_sample_project(self.root)
+        """Deprecated. Whether this is the built-in model that `explain` shows without a project."""
+        return self.root.resolve() == bundled_path().resolve()
 
     ships = is_sample
     """The name in 0.1.0."""

@@ -46,7 +46,7 @@ def create_environment(
 
 def _is_overridden(folders: tuple[Path, ...], template: str) -> bool:
     *overrides, built_in = folders
-    # The templates folder of Apiglot's own sample project is the built-in one.
+    # In a checkout of Apiglot, the project's folder is the built-in one.
     own_folders = [folder for folder in overrides if folder.resolve() != built_in.resolve()]
     return is_inner_path(template) and any((folder / template).is_file() for folder in own_folders)
 

@@ -8,6 +8,7 @@ from pathlib import Path
 
 import pytest
 from apiglot import Project
+from apiglot.bundled import bundled_path
 from apiglot.cli import main
 from apiglot.commands.publishing.explaining import choose_terminal_locale, load_reference
 from apiglot.config import load_config
@@ -22,8 +23,8 @@ QUERY = "storageclass.provisioner"
 def project(tmp_path: Path) -> Path:
     """A copy of this repository's project."""
     for name in ("model", "locales"):
-        shutil.copytree(ROOT / name, tmp_path / name)
-    shutil.copy(ROOT / "apiglot.yml", tmp_path)
+        shutil.copytree(bundled_path(name), tmp_path / name)
+    shutil.copy(ROOT / "tests/specs/sample/apiglot.yml", tmp_path)
     return tmp_path
 
 

@@ -47,13 +47,13 @@ def is_up_to_date(root: Path, locales: tuple[str, ...] = ("en", "uk")) -> bool:
 
 
 @pytest.fixture
-def bundled(root: Path, tmp_path: Path) -> Path:
+def bundled(sample: Path, tmp_path: Path) -> Path:
     """A copy of the project of this repository, in Ukrainian and Korean, its pages up to date."""
     copy = tmp_path / "bundled"
     copy.mkdir()
-    shutil.copy(root / "apiglot.yml", copy)
+    shutil.copy(sample / "apiglot.yml", copy)
     for folder in ("model", "locales"):
-        shutil.copytree(root / folder, copy / folder)
+        shutil.copytree(sample / folder, copy / folder)
     return copy
 
 

@@ -6,6 +6,7 @@ import re
 from pathlib import Path
 
 import pytest
+from apiglot.bundled import bundled_path
 from apiglot.cli import main
 from apiglot.workspace.state import ProjectState
 from click.testing import CliRunner
@@ -16,7 +17,7 @@ _ADDRESS = re.compile(r"-schema-location '[^']+/schemas/([^']+)'")
 
 
 def schemas(folder: Path, *words: str) -> str:
-    result = CliRunner().invoke(main, ["--project", str(ROOT), "schemas", str(folder), *words])
+    result = CliRunner().invoke(main, ["--project", str(bundled_path()), "schemas", str(folder), *words])
     assert 0 == result.exit_code, result.output
     return result.stderr
 
@@ -44,7 +45,7 @@ def test_kubeconform_finds_each_kind_by_the_addresses_of_the_guide(tmp_path: Pat
     addresses = _ADDRESS.findall((ROOT / f"docs/{locale}/guides/editor-schemas.md").read_text(encoding="utf-8"))
     assert 2 == len(addresses)
 
-    for resource in ProjectState(ROOT).api.resources:
+    for resource in ProjectState(bundled_path()).api.resources:
         group, version = resource.gvk.api_version.split("/")
         for strict in ("", "-strict"):
             values = {"Group": group, "ResourceKind": resource.kind.lower(), "ResourceAPIVersion": version}

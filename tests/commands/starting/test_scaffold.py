@@ -18,8 +18,10 @@ OWN = NewProject(
 )
 
 
-def test_own_configuration_comes_from_the_template(root: Path):
-    assert dict(project_files(OWN))["mkdocs.yml"] == (root / "mkdocs.yml").read_text(encoding="utf-8")
+def test_the_sample_configuration_comes_from_the_template(root: Path):
+    assert dict(project_files(OWN))["mkdocs.yml"] == (root / "tests/specs/sample/mkdocs.yml").read_text(
+        encoding="utf-8"
+    )
 
 
 @pytest.mark.parametrize("locales", [("en",), ("uk",), ("en", "pt-BR", "zh_Hant", "xx", "tlh")])

@@ -27,6 +27,7 @@ from tests.guide_runner import read_blocks
 ROOT = Path(__file__).parents[3]
 WORKFLOWS = sorted((ROOT / ".github" / "workflows").glob("*.yml"))
 WRITING_JOBS = {
+    ("ci.yml", "docs"): {"contents": "read", "pull-requests": "write"},
     ("translate.yml", "draft"): {"contents": "write", "pull-requests": "write"},
     ("release.yml", "package"): {"id-token": "write"},
     ("release.yml", "manual"): {"pages": "write", "id-token": "write"},
@@ -80,7 +81,7 @@ def test_the_manual_can_be_published_by_a_rerun_of_the_release():
 
 @pytest.mark.parametrize("path", [*WORKFLOWS, ROOT / "action.yml"], ids=lambda path: path.name)
 def test_each_action_is_pinned_to_a_commit(path: Path):
-    for used in re.findall(r"uses: (\S+)", path.read_text(encoding="utf-8")):
+    for used in re.findall(r"uses: (?!\./)(\S+)", path.read_text(encoding="utf-8")):
         assert re.fullmatch(r"[\w/-]+@[0-9a-f]{40}", used), used
 
 
@@ -89,7 +90,7 @@ def test_no_script_holds_an_expression_that_a_stranger_could_fill(path: Path):
     document = yaml.safe_load(path.read_text(encoding="utf-8"))
 
     for job in document["jobs"].values():
-        for each in job["steps"]:
+        for each in job.get("steps", ()):
             assert "${{" not in each.get("run", "")
 
 
@@ -393,7 +394,7 @@ def test_the_container_context_has_everything_that_the_wheel_needs():
     settings = tomllib.loads((ROOT / "pyproject.toml").read_text())
     wheel = settings["tool"]["hatch"]["build"]["targets"]["wheel"]
     hook = settings["tool"]["hatch"]["metadata"]["hooks"]["custom"]["path"]
-    needed = [*wheel["force-include"], *wheel["sources"], hook, "README.md", "pyproject.toml"]
+    needed = [*wheel["sources"], hook, "README.md", "pyproject.toml"]
     included = [line[1:] for line in (ROOT / ".dockerignore").read_text().split() if line.startswith("!")]
 
     assert [] == [path for path in needed if not any(map(Path(path).is_relative_to, included))]

@@ -10,6 +10,7 @@ from pathlib import Path
 
 import polib
 import pytest
+from apiglot.bundled import bundled_path
 from apiglot.files.plan import read_tree
 from apiglot.i18n.catalogs.folder import Layout, read_catalogs
 from apiglot.i18n.merging.proposals import PROPOSED
@@ -98,12 +99,10 @@ def test_a_real_catalog_that_an_editor_saved_is_not_rewritten(official: Path, ap
 
 
 @pytest.mark.parametrize("locale", ["uk", "ko"])
-def test_shipped_translations_are_offered_to_the_official_document(
-    official: Path, root: Path, apiglot: Apiglot, locale: str
-):
+def test_shipped_translations_are_offered_to_the_official_document(official: Path, apiglot: Apiglot, locale: str):
     """Their English differs from the official one: each comes by its path, with the English that it was made for."""
     shipped = defaultdict(set)
-    for catalog in catalogs(root, locale):
+    for catalog in catalogs(bundled_path(), locale):
         for entry in catalog.entries:
             if entry.translated and catalog.domain != "archive":
                 shipped[entry.msgstr].add(entry.msgid)
@@ -166,13 +165,13 @@ def test_every_broken_catalog_is_named(imported: Path, apiglot: Apiglot):
 
 
 @pytest.fixture(scope="module")
-def half(root: Path, apiglot: Apiglot, tmp_path_factory: pytest.TempPathFactory) -> Path:
+def half(sample: Path, apiglot: Apiglot, tmp_path_factory: pytest.TempPathFactory) -> Path:
     """The bundled project, built, with every third message of a catalog untranslated and an address to translate at."""
     copy = tmp_path_factory.mktemp("half")
-    for path in root.glob("mkdocs*.yml"):
+    for path in sample.glob("mkdocs*.yml"):
         shutil.copy(path, copy)
     for folder in ("docs", "model", "templates", "locales"):
-        shutil.copytree(root / folder, copy / folder)
+        shutil.copytree(sample / folder, copy / folder)
     (copy / "apiglot.yml").write_text(
         "locales: [en, uk]\ntranslate_uri: https://example.org/edit/{path}?{domain},{locale}#L{line}\n"
         "translations: {built_in: false}\n"

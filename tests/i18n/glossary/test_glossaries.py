@@ -2,9 +2,8 @@
 
 from __future__ import annotations
 
-from pathlib import Path
-
 import pytest
+from apiglot.bundled import bundled_path
 from apiglot.i18n.checks.finding import Context
 from apiglot.i18n.checks.pair import Pair
 from apiglot.i18n.checks.terms import check_phrases
@@ -13,16 +12,16 @@ from apiglot.i18n.languages import grammar
 from apiglot.i18n.po.files import Entry
 
 
-def shipped(root: Path, locale: str) -> Glossary:
+def shipped(locale: str) -> Glossary:
     where = f"locales/{locale}/glossary.csv"
-    return parse_glossary((root / where).read_text(encoding="utf-8"), where)
+    return parse_glossary((bundled_path() / where).read_text(encoding="utf-8"), where)
 
 
 @pytest.mark.parametrize("locale", ["uk", "ko"])
-def test_a_terms_stems_find_the_term_and_each_of_its_forms(root: Path, locale: str):
+def test_a_terms_stems_find_the_term_and_each_of_its_forms(locale: str):
     missed = [
         (term.en, word)
-        for term in shipped(root, locale).terms
+        for term in shipped(locale).terms
         for word in (*(name.partition(" (")[0] for name in term.terms), *(form for _, form in term.forms))
         if term.stems and not compile_stems(term.stems).search(word)
     ]
@@ -31,10 +30,10 @@ def test_a_terms_stems_find_the_term_and_each_of_its_forms(root: Path, locale: s
 
 
 @pytest.mark.parametrize("locale", ["uk", "ko"])
-def test_no_term_is_forbidden_by_its_own_row(root: Path, locale: str):
+def test_no_term_is_forbidden_by_its_own_row(locale: str):
     wrong = [
         (term.en, name)
-        for term in shipped(root, locale).terms
+        for term in shipped(locale).terms
         for name in term.terms
         for variant in term.forbidden
         if compile_stems(variant).search(name)
@@ -43,8 +42,8 @@ def test_no_term_is_forbidden_by_its_own_row(root: Path, locale: str):
     assert [] == wrong
 
 
-def test_ukrainian_forms_are_known_cases_and_complete(root: Path):
-    forms = {term.en: [case for case, _ in term.forms] for term in shipped(root, "uk").terms if term.forms}
+def test_ukrainian_forms_are_known_cases_and_complete():
+    forms = {term.en: [case for case, _ in term.forms] for term in shipped("uk").terms if term.forms}
 
     assert {} == {en: cases for en, cases in forms.items() if not set(grammar.FORMS).issuperset(cases)}
     assert {} == {en: cases for en, cases in forms.items() if not set(grammar.CASES[:6]).issubset(cases)}
@@ -54,15 +53,15 @@ def test_ukrainian_forms_are_known_cases_and_complete(root: Path):
     ("word", "stems"),
     [("поди", True), ("подів", True), ("подія", False), ("подати", False), ("тому", True), ("томат", False)],
 )
-def test_short_ukrainian_stems_find_no_other_word(root: Path, word: str, stems: bool):  # noqa: FBT001 - a table
-    terms = {term.en: term for term in shipped(root, "uk").terms}
+def test_short_ukrainian_stems_find_no_other_word(word: str, stems: bool):  # noqa: FBT001 - a table
+    terms = {term.en: term for term in shipped("uk").terms}
     pattern = terms["pod" if word.startswith("п") else "volume"].stems
 
     assert stems == bool(compile_stems(pattern).search(word))
 
 
-def test_ukrainian_apostrophes_are_the_letter(root: Path):
-    words = [form for term in shipped(root, "uk").terms for form in (*term.terms, *(form for _, form in term.forms))]
+def test_ukrainian_apostrophes_are_the_letter():
+    words = [form for term in shipped("uk").terms for form in (*term.terms, *(form for _, form in term.forms))]
 
     assert [] == [word for word in words if "'" in word or "\u2019" in word]
 
@@ -82,8 +81,8 @@ def test_ukrainian_apostrophes_are_the_letter(root: Path):
         ("ServiceCIDR", "를"),
     ],
 )
-def test_kinds_are_read_by_their_last_word(root: Path, name: str, form: str):
-    assert form == grammar.choose_particle(grammar.find_reading(name, shipped(root, "ko")), "을를")
+def test_kinds_are_read_by_their_last_word(name: str, form: str):
+    assert form == grammar.choose_particle(grammar.find_reading(name, shipped("ko")), "을를")
 
 
 @pytest.mark.parametrize(
@@ -110,8 +109,8 @@ def test_kinds_are_read_by_their_last_word(root: Path, name: str, form: str):
         ("ko", "1.29보다 이전 버전에서는 변경할 수 없다."),
     ],
 )
-def test_a_phrase_that_reads_in_two_ways_or_only_follows_the_english_is_found(root: Path, locale: str, text: str):
-    context = Context(locale=locale, house_style=True, glossary=shipped(root, locale))
+def test_a_phrase_that_reads_in_two_ways_or_only_follows_the_english_is_found(locale: str, text: str):
+    context = Context(locale=locale, house_style=True, glossary=shipped(locale))
 
     assert 1 == len(list(check_phrases(Pair(Entry(msgid="English.", msgstr=text)), context)))
 
@@ -127,7 +126,7 @@ def test_a_phrase_that_reads_in_two_ways_or_only_follows_the_english_is_found(ro
         ("ko", "두 값이 일치하면 요청을 큐에 넣는다."),
     ],
 )
-def test_a_phrase_that_reads_in_one_way_is_left_alone(root: Path, locale: str, text: str):
-    context = Context(locale=locale, house_style=True, glossary=shipped(root, locale))
+def test_a_phrase_that_reads_in_one_way_is_left_alone(locale: str, text: str):
+    context = Context(locale=locale, house_style=True, glossary=shipped(locale))
 
     assert [] == list(check_phrases(Pair(Entry(msgid="English.", msgstr=text)), context))

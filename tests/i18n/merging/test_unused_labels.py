@@ -6,6 +6,7 @@ import subprocess
 
 import pytest
 from apiglot import Project
+from apiglot.bundled import bundled_path
 from apiglot.commands.translating.draft_tasks import select_tasks
 from apiglot.i18n.migrations.ui_strings import load_rewordings
 from apiglot.i18n.po.entries import UNUSED_LABEL, Entry
@@ -214,7 +215,7 @@ def test_no_output_shows_a_label_that_was_set_aside(project, root, tmp_path, api
     assert [path for path in files if b"NIEU" in path.read_bytes()] == []
 
 
-def test_a_label_that_stays_in_use_is_not_taken_for_the_former_wording_of_an_unused_one(root):
-    labels = read_po((root / "locales/ui.pot").read_bytes(), "", "ui").by_key
+def test_a_label_that_stays_in_use_is_not_taken_for_the_former_wording_of_an_unused_one():
+    labels = read_po(bundled_path("locales/ui.pot").read_bytes(), "", "ui").by_key
 
     assert all(each.last_format for each in load_rewordings() if (each.old_context, each.old) in labels)

@@ -11,9 +11,9 @@ from apiglot.i18n.po.entries import Catalog, Entry
 from apiglot.i18n.translations import Translations
 from apiglot.text.blocks import iter_texts
 from apiglot.text.description import parse_description
-from apiglot.workspace.state import ProjectState
 
 from tests.sources.build import KIND, crd, result, v2
+from tools.built_in_catalogs import extract_labels
 
 
 def api_with(description):
@@ -209,8 +209,8 @@ def test_reworded_ui_strings_are_followed_through_renamed_placeholders_and_plura
 
 
 @pytest.mark.slow
-def test_every_rewording_leads_to_a_ui_string_with_the_same_placeholders(root):
-    current = {message.key: message.msgid_plural for message in ProjectState(root).languages.messages}
+def test_every_rewording_leads_to_a_ui_string_with_the_same_placeholders():
+    current = {message.key: message.msgid_plural for message in extract_labels()}
     reworded = {(each.old_context, each.old) for each in load_rewordings()}
     for each in load_rewordings():
         key = (each.new_context, each.new)

@@ -91,11 +91,11 @@ def test_of_the_labels_with_placeholders_only_the_closest_is_found():
     assert find_passages("1.26에서 추가됨", passages, "--review") == passages[:1]
 
 
-def test_a_built_in_label_gets_an_entry_that_stays_until_it_is_corrected(project):
+def test_a_built_in_label_gets_an_entry_that_can_be_accepted_or_corrected(project):
     output = run(project, "update", "--review", "Операції")
 
     assert entry_line("Operations", "ui") in read_listed_lines(project, output)
-    assert "the label is the built-in one" in run(project, "update", "--accept", "Операції")
+    assert "1 draft marked as reviewed" in run(project, "update", "--accept", "Операції")
     assert "0 changed" in run(project, "update")
 
     edit_entry(project, "uk", "Operations", "ui", msgstr="Дії", flags=())

@@ -22,7 +22,7 @@ class TranslationRow(NamedTuple):
 
 
 def count_translations(report: Report) -> list[TranslationRow]:
-    """Return a row for each locale that is affected. `to translate` is the new and outdated text of the API."""
+    """Return a row for each locale that is affected. `to translate` is the new and outdated text, with new labels."""
     states: defaultdict[str, Counter[str]] = defaultdict(Counter)
     has_pages = bool(report.pages and report.pages.locales)
     for change in report.pages.translations if report.pages else ():

@@ -10,6 +10,7 @@ from apiglot.i18n.catalogs.own_catalogs import CatalogFile, select_own_files
 from apiglot.i18n.catalogs.shared import list_shared_files
 from apiglot.i18n.checks.finding import Finding, create_finding
 from apiglot.i18n.checks.unread_copies import check_unread_copies
+from apiglot.i18n.migrations.repository_copies import BUILT_IN_FOLDER, is_repository_copy
 from apiglot.i18n.po.entries import MessageKey
 from apiglot.i18n.po.headers import primary_language
 from apiglot.workspace.state import ProjectState
@@ -44,7 +45,7 @@ def _list_own_files(project: ProjectState) -> Iterator[str]:
     files = read_tree(folder, suffixes=(".po", ".PO", "glossary.csv"))
     foreign = find_foreign_catalogs(project, {f"{name}/{path}": files[path] for path in files})
     for path in files:
-        is_built_in = project.is_sample and path.startswith("built-in/")
+        is_built_in = path.startswith(f"{BUILT_IN_FOLDER}/") and is_repository_copy(folder)
         is_foreign = f"{name}/{path}" in foreign
         if not (is_built_in or is_foreign) and (folder / path).resolve() not in shared:
             yield path

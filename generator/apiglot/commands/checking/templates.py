@@ -9,7 +9,7 @@ from itertools import chain
 from jinja2 import Environment, TemplateError
 from jinja2.meta import find_referenced_templates
 
-from apiglot.bundled import bundled_path
+from apiglot.bundled import bundled_path, is_built_in_template
 from apiglot.files.plan import read_tree
 from apiglot.i18n.checks.finding import Finding, create_finding
 from apiglot.model.suggestions import suggest_name
@@ -27,8 +27,6 @@ def list_builtin_templates() -> tuple[str, ...]:
 
 def check_templates(project: ProjectState) -> Iterator[Finding]:
     """Report project templates that override nothing and that no other template uses."""
-    if project.is_sample:
-        return
     folder = project.config.paths.templates
     theme = _theme_folders(project)
     own = read_tree(project.root / folder)
@@ -38,7 +36,7 @@ def check_templates(project: ProjectState) -> Iterator[Finding]:
         if not f"{folder}/{name}".startswith(theme) and not _is_housekeeping_file(name)
     }
     replaceable = list_builtin_templates()
-    unused = sorted(own.keys() - set(replaceable))
+    unused = sorted(name for name in own.keys() - set(replaceable) if not is_built_in_template(name, own[name]))
     used = _templates_in_use(own) if unused else frozenset()
     for name in unused:
         if used is not None and name not in used:

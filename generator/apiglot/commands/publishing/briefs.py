@@ -45,7 +45,7 @@ def collect_briefs(project: ProjectState, locale: str) -> tuple[Api, dict[str, T
     common = api.common[len(project.whole.common) :]
     if not common:
         return api, briefs
-    built_in, links = _load_sample(), project.config.definition_links
+    built_in, links = _load_built_in_model(), project.config.definition_links
     source = project.languages.source
     shows_english = source.is_native(locale, source.locale if source.is_english else ENGLISH)
     languages = built_in.languages if project.config.translations.built_in else project.languages
@@ -60,16 +60,16 @@ def add_built_in_types(project: ProjectState) -> Api:
     """Return the whole model, followed by the Kubernetes types that its kinds use without defining them."""
     api = project.whole
     own = {definition.name: definition for definition in api.definitions()}
-    if project.is_sample or all(name in own for definition in own.values() for name in used_types(definition)):
+    if all(name in own for definition in own.values() for name in used_types(definition)):
         return api
-    known = {definition.name: definition for definition in _load_sample().api.definitions()} | own
+    known = {definition.name: definition for definition in _load_built_in_model().api.definitions()} | own
     kinds = [resource.definitions[0].name for resource in api.resources]
     names = sorted(set(claim_reachable(kinds, known, set())) - own.keys())
     return replace(api, common=(*api.common, *(CommonDefinition(definitions=(known[name],)) for name in names)))
 
 
 @cache
-def _load_sample() -> ProjectState:
+def _load_built_in_model() -> ProjectState:
     return ProjectState(bundled_path())
 
 

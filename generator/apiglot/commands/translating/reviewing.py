@@ -10,7 +10,7 @@ from apiglot.commands.translating.selectors import Selection
 from apiglot.commands.translating.sentence_search import Passage
 from apiglot.i18n.built_in.labels import load_built_in_labels
 from apiglot.i18n.extraction.texts import ARCHIVE, UI
-from apiglot.i18n.merging.supplied import is_unedited_copy
+from apiglot.i18n.merging.provenance import awaits_approval, is_model_written
 from apiglot.i18n.po.entries import Catalog, Entry, MessageKey
 from apiglot.i18n.review.built_in_review import copy_built_in
 from apiglot.i18n.review.drafts import HeldDrafts
@@ -30,7 +30,7 @@ class TermUse(Record, frozen=True, kw_only=True):
     """Whether the translation is in a shared catalog, and the entry at this line only stands for it."""
 
 
-PlaceStatus = Literal["draft", "reviewed", "shared", "untranslated", "page", "accepted"]
+PlaceStatus = Literal["draft", "model-written", "reviewed", "shared", "untranslated", "page", "accepted"]
 
 
 class Place(Record, frozen=True, kw_only=True):
@@ -74,7 +74,7 @@ def list_review_places(
 
     for catalog, entry in _iter_entries(catalogs):
         message = (catalog.locale, entry.key)
-        if message in sought or (message in selection and entry.fuzzy):
+        if message in sought or (message in selection and awaits_approval(entry)):
             status = _classify(project, catalog.locale, entry)
             yield Place(locale=catalog.locale, status=status, file=catalog.where, key=entry.key)
 
@@ -83,7 +83,7 @@ def _classify(project: ProjectState, locale: str, entry: Entry) -> PlaceStatus:
     if entry.fuzzy:
         return "draft"
     if entry.translated:
-        return "reviewed"
+        return "model-written" if is_model_written(entry) else "reviewed"
     return "shared" if entry.key in project.languages.shared(locale).texts else "untranslated"
 
 
@@ -103,7 +103,6 @@ def find_held_drafts(project: ProjectState, catalogs: Iterable[Catalog], request
         requested: The drafts that another option of this run asked for.
     """
     stored = {(catalog.locale, entry.msgstr) for catalog, entry in _iter_entries(project.languages.catalogs.catalogs)}
-    labels = {locale: project.languages.shipped_labels(locale).by_key for locale in project.languages.targets}
     held = {}
     for catalog, entry in _iter_entries(catalogs):
         message = (catalog.locale, entry.key)
@@ -111,16 +110,13 @@ def find_held_drafts(project: ProjectState, catalogs: Iterable[Catalog], request
             continue
         if (catalog.locale, entry.msgstr) not in stored and message not in requested:
             held[message] = "this run wrote the text, so nobody has read it; review it, and accept it then"
-        elif is_unedited_copy(entry) and entry.key in labels[catalog.locale]:
-            # The next update would archive it, since `ui.po` lists only the labels that differ.
-            held[message] = "the label is the built-in one; correct it, or delete its text"
     return held
 
 
 def find_term_uses(project: ProjectState, catalogs: Iterable[Catalog], selection: Selection) -> Iterator[TermUse]:
     """Yield the selected messages that get no draft, because they have a reviewed translation."""
     for catalog, entry in _iter_entries(catalogs):
-        if (catalog.locale, entry.key) not in selection:
+        if (catalog.locale, entry.key) not in selection or is_model_written(entry):
             continue
         is_shared = not entry.has_text and entry.key in project.languages.shared(catalog.locale).texts
         if entry.translated or is_shared:
@@ -128,8 +124,8 @@ def find_term_uses(project: ProjectState, catalogs: Iterable[Catalog], selection
 
 
 def collect_drafts(catalogs: Iterable[Catalog]) -> Selection:
-    """Return the fuzzy entries that a translator finds in the catalogs."""
-    return {(catalog.locale, entry.key) for catalog, entry in _iter_entries(catalogs) if entry.fuzzy}
+    """Return the fuzzy and model-written entries that a translator finds in the catalogs."""
+    return {(catalog.locale, entry.key) for catalog, entry in _iter_entries(catalogs) if awaits_approval(entry)}
 
 
 def warn_of_several_languages(selections: Mapping[str, Selection], accepted: Selection) -> Iterator[str]:

@@ -18,6 +18,7 @@ _PLACES_SHOWN = 100
 """A longer list has a line for each file instead."""
 _HEADINGS: dict[PlaceStatus, tuple[str, str]] = {
     "draft": ("draft", "to review; correct the msgstr and remove the fuzzy flag"),
+    "model-written": ("model-written translation", "to review; correct the msgstr, or approve it with --accept"),
     "reviewed": ("reviewed translation", "with this text; correct the msgstr"),
     "shared": ("shared translation", "with this text; edit the shared catalog, or override it here"),
     "untranslated": ("untranslated message", "with this text; fill in the msgstr"),

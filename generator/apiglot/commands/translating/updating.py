@@ -27,7 +27,7 @@ from apiglot.commands.translating.selectors import TERM_PREFIX, Selection, Selec
 from apiglot.config import FILE_NAME
 from apiglot.errors import ApiglotError, CatalogError, ConfigError
 from apiglot.files.plan import Plan, plan_files, read_tree, refuse_to_overwrite
-from apiglot.i18n.built_in.descriptions import read_sample_catalogs
+from apiglot.i18n.built_in.descriptions import read_built_in_catalogs
 from apiglot.i18n.catalogs.folder import Layout, read_catalogs
 from apiglot.i18n.checks.finding import Context
 from apiglot.i18n.checks.formatting import apply_safe_fixes
@@ -37,7 +37,7 @@ from apiglot.i18n.extraction.texts import ARCHIVE, UI
 from apiglot.i18n.glossary.tbx import export_tbx
 from apiglot.i18n.merging.merge import Merged, MergeReport, merge_catalogs
 from apiglot.i18n.merging.proposals import with_proposals
-from apiglot.i18n.merging.provenance import carry_record
+from apiglot.i18n.merging.provenance import carry_record, is_model_written
 from apiglot.i18n.merging.sentence_drafts import add_sentence_drafts, annotate_known_sentences
 from apiglot.i18n.merging.supplied import is_supplied
 from apiglot.i18n.merging.unused_labels import read_unused_labels, set_aside_labels
@@ -121,7 +121,7 @@ def plan_update(project: ProjectState, options: UpdateOptions | None = None) -> 
     if options.proposals is not None:
         result = _add_proposals(result, options.proposals, locales)
         requested = requested | _collect_changes(review.result, result)
-    elif options.offer and not project.is_sample:
+    elif options.offer:
         offered = tuple(_count_offers(result, project, locales))
 
     drafts = collect_drafts(result.catalogs)
@@ -222,8 +222,7 @@ def _accept(
 
 def _choose_unused_labels(project: ProjectState, *, anew: bool) -> set[MessageKey]:
     """Return the unused labels: either found `anew`, or the recorded ones except those that a page shows by now."""
-    # The sample's labels are the built-in ones, which other sites use.
-    if project.is_sample or not project.languages.targets:
+    if not project.languages.targets:
         return set()
     recorded = _read_recorded_labels(project.languages)
     try:
@@ -395,7 +394,7 @@ def _change_locales(
 
 def _add_proposals(result: Merged, folder: str, locales: Sequence[str]) -> Merged:
     root = Path(folder) if folder else bundled_path()
-    found = read_catalogs(root, Layout(locales=tuple(locales))) if folder else read_sample_catalogs(tuple(locales))
+    found = read_catalogs(root, Layout(locales=tuple(locales))) if folder else read_built_in_catalogs(tuple(locales))
     other = found.readable()
     if not other.pots:
         raise ConfigError("contains no locales/*.pot; pass the directory of an Apiglot project", where=str(root))
@@ -421,7 +420,8 @@ def _replace_catalogs(
     for before, after in zip(result.catalogs, catalogs, strict=True):
         for old, new in zip(before.entries, after.entries, strict=True):
             is_changed = old.state != new.state or is_supplied(old) != is_supplied(new)
-            if is_changed and new.has_text:
+            is_approved = is_model_written(old) and not is_model_written(new)
+            if (is_changed or is_approved) and new.has_text:
                 changed.setdefault(after.locale, []).append(new.msgid)
     locales = tuple(
         replace(each, **{step: (*getattr(each, step), *changed.get(each.locale, ()))}) for each in result.report.locales

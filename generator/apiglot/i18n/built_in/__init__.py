@@ -1,4 +1,4 @@
-"""The translations that ship with Apiglot, in locales/built-in/. CONTRIBUTING.md says how to edit them.
+"""The translations that ship with Apiglot, in bundled/locales/. CONTRIBUTING.md says how to edit them.
 
 labels.py loads the UI strings. descriptions.py matches the translated descriptions to a project's messages, with these:
 

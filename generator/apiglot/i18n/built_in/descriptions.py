@@ -41,7 +41,7 @@ def has_built_in(locale: str) -> bool:
 def list_description_files() -> dict[str, Path]:
     """Return the catalogs of the descriptions that Apiglot adds to CRDs, by locale.
 
-    Those of Ukrainian and Korean have only the descriptions that the sample project's catalogs lack.
+    Those of Ukrainian and Korean have only the descriptions that the built-in model's catalogs lack.
     """
     return {file.stem: file for file in sorted(bundled_path("locales", "built-in", "descriptions").glob("*.po"))}
 
@@ -82,8 +82,8 @@ def open_passages(language: str) -> PassageFolder:
 
 
 @cache
-def read_sample_catalogs(locales: tuple[str, ...]) -> Catalogs:
-    """Return the catalogs of the sample project, which is installed with Apiglot."""
+def read_built_in_catalogs(locales: tuple[str, ...]) -> Catalogs:
+    """Return the catalogs of the labels and of the built-in model."""
     return read_catalogs(bundled_path(), Layout(locales=locales))
 
 
@@ -98,7 +98,7 @@ def _read_own_wordings(locale: str) -> dict[str, str]:
             if entry.translated:
                 wordings["|".join(entry.key) if entry.msgctxt else entry.msgid] = entry.msgstr
     if has_built_in(locale):
-        wordings |= _read_sample_wordings(language_of(locale))
+        wordings |= _read_model_wordings(language_of(locale))
     return wordings
 
 
@@ -108,10 +108,10 @@ def _read_titles(language: str) -> dict[str, str]:
     return msgspec.yaml.decode((built_in_folder(language) / TITLES_FILE).read_bytes(), type=dict[str, str])
 
 
-def _read_sample_wordings(language: str) -> dict[str, str]:
-    """Return the translations of the sample project's descriptions."""
-    # An imported CRD gets its parameters and list types in the wording of the sample model. The archive has the
+def _read_model_wordings(language: str) -> dict[str, str]:
+    """Return the translations of the built-in model's descriptions."""
+    # An imported CRD gets its parameters and list types in the wording of the built-in model. The archive has the
     # wordings that earlier releases imported.
-    sample = read_sample_catalogs((language,)).catalogs
-    entries = (entry for catalog in sample if catalog.domain != UI for entry in catalog.by_key.values())
+    catalogs = read_built_in_catalogs((language,)).catalogs
+    entries = (entry for catalog in catalogs if catalog.domain != UI for entry in catalog.by_key.values())
     return {entry.msgid: entry.msgstr for entry in entries if entry.translated}

@@ -1,4 +1,4 @@
-"""The built-in translations of Apiglot's labels, for locales that have no catalogs in the sample project.
+"""The built-in translations of Apiglot's labels, for locales other than Ukrainian and Korean.
 
 Ukrainian and Korean translate every label, so a project's `ui.po` leaves the labels out. The catalogs here may lag
 behind the English. A project therefore lists every label for these locales, and inherits the built-in text where its
@@ -27,7 +27,7 @@ def load_built_in_labels(locale: str) -> Catalog:
     """Return the built-in labels that a locale inherits. The catalog is empty if there are none.
 
     `zh-CN` inherits those of `zh_Hans`, and `uk-UA` those of `uk`. `uk` itself inherits nothing, because it reads the
-    sample project's catalog directly.
+    complete catalog directly.
     """
     return _NO_LABELS if locale in _list_complete_files() else _read_closest(locale)
 

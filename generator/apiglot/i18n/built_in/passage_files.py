@@ -1,4 +1,4 @@
-"""The files of built-in translations: locales/built-in/<language>/<group>.yaml.
+"""The files of built-in translations: bundled/locales/built-in/<language>/<group>.yaml.
 
 A file lists the passages of one API group under the path where Kubernetes first uses them. The paths are for
 maintainers: a passage matches by digests of its English, which does not ship. tools/built_in.py writes these files.

@@ -37,6 +37,7 @@ from apiglot.i18n.merging.predecessors import Predecessor, find_predecessors
 from apiglot.i18n.merging.provenance import (
     carry_record,
     forget_english,
+    is_model_written,
     is_unedited_machine_draft,
     mark_outdated,
     record_text,
@@ -219,7 +220,7 @@ class _LocaleMerge:
 
     def _index(self, catalog: Catalog) -> None:
         for stored in catalog.entries:
-            entry = stored.as_reviewed() if stored.translated else stored
+            entry = stored.as_reviewed() if stored.translated and not is_model_written(stored) else stored
             if catalog.domain == ARCHIVE or entry.obsolete:
                 self._archive.add(entry)
                 continue

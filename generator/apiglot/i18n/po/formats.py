@@ -11,6 +11,8 @@
    msgid for its reviewer, and is not outdated. The text `...` with the note `MERGE_GUARD` is no translation.
    `ui.pot` marks the labels that the site does not use, and a `ui.po` lists only those of them that it translates.
    A msgctxt that starts with `as in` comes from `harvest`, and an extracted comment marks the entries of its text.
+7. An entry without the fuzzy flag can record that its text is model-written. A `ui.po` keeps a label whose text equals
+   the built-in one. The msgids are those of format 6.
 """
 
 from __future__ import annotations
@@ -20,7 +22,8 @@ from collections.abc import Iterable, Sequence
 from apiglot.errors import CatalogError
 from apiglot.i18n.po.entries import Catalog, Header
 
-FORMAT = 6
+FORMAT = 7
+_MODEL_TEXT_SINCE = 7
 FORMAT_HEADER = ("X-Apiglot-Catalog-Format", str(FORMAT))
 _FIRST_FORMAT_HEADER = ("X-Apiglot-Upgraded-From-Format", "1")
 """In the POT files of a project that went from format 1 straight to one in which PO files record their format."""
@@ -30,6 +33,11 @@ def read_format(catalog: Catalog) -> int | None:
     """Return the format that a catalog records, if any."""
     value = dict(catalog.header).get(FORMAT_HEADER[0], "").strip()
     return int(value) if value.isascii() and value.isdecimal() else None
+
+
+def records_model_text(catalog: Catalog) -> bool:
+    """Return whether a catalog's format tells a published model-written text from one that a person approved."""
+    return (read_format(catalog) or 0) >= _MODEL_TEXT_SINCE
 
 
 def require_known_format(catalog: Catalog) -> None:

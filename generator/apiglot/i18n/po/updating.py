@@ -13,6 +13,7 @@ from msgspec.structs import replace
 
 from apiglot.errors import CatalogError
 from apiglot.i18n.catalogs.folder import PLACEHOLDER_FLAG
+from apiglot.i18n.merging.provenance import awaits_approval
 from apiglot.i18n.po.entries import AWAITS_REVIEW, Catalog, Entry, MessageKey
 from apiglot.i18n.po.files import format_entry, format_po, format_string, header_entry, quote, read_po
 from apiglot.i18n.po.formats import read_format
@@ -78,7 +79,7 @@ def differ_only_in_hints(before: bytes, after: bytes) -> bool:
 
     def strip_hints(stored: Entry) -> tuple[object, ...]:
         entry = interpret_entry(stored)
-        entry = entry if entry.has_text and entry.fuzzy else entry.as_reviewed()
+        entry = entry if entry.has_text and awaits_approval(entry) else entry.as_reviewed()
         flags = tuple(flag for flag in entry.flags if flag not in {PLACEHOLDER_FLAG, AWAITS_REVIEW})
         return _content(replace(entry, flags=flags, comment="", references=()))
 

@@ -12,6 +12,7 @@ from apiglot.i18n.checks.locale import check_translation, learn_length_limits
 from apiglot.i18n.checks.registry import CONTENT_CHECKS
 from apiglot.i18n.extraction.texts import ARCHIVE
 from apiglot.i18n.merging.proposals import proposal_origin
+from apiglot.i18n.merging.provenance import awaits_approval, is_model_written
 from apiglot.i18n.po.entries import DOUBTFUL, Catalog, Entry, MessageKey
 from apiglot.record import Record
 
@@ -84,11 +85,11 @@ def accept_drafts(  # noqa: PLR0913 - each keyword widens or narrows the selecti
     limits = {code: learn_length_limits(each for each in catalogs if each.locale == code) for code in contexts}
 
     def accept(catalog: Catalog, entry: Entry) -> Entry:
-        if not entry.fuzzy or catalog.domain == ARCHIVE or not is_selected(catalog, entry):
+        if not awaits_approval(entry) or catalog.domain == ARCHIVE or not is_selected(catalog, entry):
             return entry
         locale = catalog.locale
         state = entry.without_notes(DOUBTFUL).state if entry.state == "doubtful" else entry.state
-        if state in acceptable:
+        if state in acceptable or is_model_written(entry):
             reason, detail = _find_objection(entry, contexts[locale], limits[locale], allow_doubts=doubtful)
         else:
             reason, detail = _REASONS[state], ""

@@ -22,8 +22,8 @@ def assert_restored(project):
     assert "model_texts" not in vars(restored)
 
 
-def test_sample_project_is_restored(root):
-    assert_restored(Project.load(root))
+def test_sample_project_is_restored(sample):
+    assert_restored(Project.load(sample))
 
 
 @pytest.mark.parametrize("source", ["bench/external-secrets", "rest-large/qdrant.json"])
@@ -32,12 +32,12 @@ def test_real_document_is_restored(data, source):
 
 
 @pytest.mark.parametrize("function", [os.mkdir, Project.create])
-def test_data_that_would_call_a_function_is_ignored(root, tmp_path, function):
+def test_data_that_would_call_a_function_is_ignored(sample, tmp_path, function):
     class Call:
         def __reduce__(self):
             return function, (str(tmp_path / "made"),)
 
-    project = ProjectState(root)
+    project = ProjectState(sample)
 
     restore_parsed_model(project, pickle.dumps(Call()))
 

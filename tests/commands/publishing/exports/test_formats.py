@@ -83,13 +83,13 @@ def names(tree: lxml.html.HtmlElement) -> set[str]:
 @pytest.mark.slow
 @pytest.mark.parametrize(("form", "by"), FORMS)
 def test_every_type_field_parameter_and_response_is_there(
-    root: Path, tmp_path: Path, apiglot: Apiglot, form: str, by: str
+    sample: Path, tmp_path: Path, apiglot: Apiglot, form: str, by: str
 ):
-    pages = written(apiglot, root, tmp_path, form, by)
+    pages = written(apiglot, sample, tmp_path, form, by)
     shown = "\n".join(read(text).text_content() for text in pages.values())
     codes = set().union(*(names(read(text)) for text in pages.values()))
 
-    for page in ProjectState(root).outline.pages:
+    for page in ProjectState(sample).outline.pages:
         if isinstance(page, (ResourcePage, DefinitionPage)):
             assert {field.name for section in page.sections for field in section.fields} <= codes
             assert all(section.title in shown for section in page.sections)
@@ -100,8 +100,8 @@ def test_every_type_field_parameter_and_response_is_there(
 
 @pytest.mark.slow
 @pytest.mark.parametrize("by", ["kind", "group", "all"])
-def test_every_link_and_anchor_of_plain_markdown_resolves(root: Path, tmp_path: Path, apiglot: Apiglot, by: str):
-    check_links({path: read(text) for path, text in written(apiglot, root, tmp_path, "markdown", by).items()})
+def test_every_link_and_anchor_of_plain_markdown_resolves(sample: Path, tmp_path: Path, apiglot: Apiglot, by: str):
+    check_links({path: read(text) for path, text in written(apiglot, sample, tmp_path, "markdown", by).items()})
 
 
 def check_links(trees: dict[str, lxml.html.HtmlElement]) -> None:
@@ -150,8 +150,8 @@ def test_a_heavy_kind_is_whole_in_hugo(heavy: Path, tmp_path: Path, apiglot: Api
 
 
 @pytest.mark.slow
-def test_mkdocs_takes_plain_markdown_without_our_plugin(root: Path, tmp_path: Path, apiglot: Apiglot):
-    written(apiglot, root, tmp_path / "docs/api", "markdown")
+def test_mkdocs_takes_plain_markdown_without_our_plugin(sample: Path, tmp_path: Path, apiglot: Apiglot):
+    written(apiglot, sample, tmp_path / "docs/api", "markdown")
     (tmp_path / "docs/index.md").write_text("# Home\n", encoding="utf-8")
     settings = {"site_name": "Mine", "validation": {"anchors": "warn"}, "markdown_extensions": ["tables"]}
     (tmp_path / "mkdocs.yml").write_text(yaml.safe_dump(settings), encoding="utf-8")
@@ -164,8 +164,8 @@ def test_mkdocs_takes_plain_markdown_without_our_plugin(root: Path, tmp_path: Pa
 
 
 @pytest.mark.slow
-def test_hugo_takes_its_pages_without_a_warning(root: Path, tmp_path: Path, apiglot: Apiglot):
-    written(apiglot, root, tmp_path / "content", "hugo")
+def test_hugo_takes_its_pages_without_a_warning(sample: Path, tmp_path: Path, apiglot: Apiglot):
+    written(apiglot, sample, tmp_path / "content", "hugo")
     pages = hugo(tmp_path)
 
     fields = pages["storage/csi-driver-v1/index.html"]
@@ -210,13 +210,15 @@ def test_a_hostile_text_stays_text_in_each_engine(hostile: Path, tmp_path: Path,
 
 
 @pytest.mark.slow
-def test_harvest_gives_every_translation_back(root: Path, tmp_path: Path, apiglot: Apiglot):
+def test_harvest_gives_every_translation_back(sample: Path, tmp_path: Path, apiglot: Apiglot):
     """What stands on the pages: those of kubernetes.io say nothing of an operation but its title."""
-    assert 0 == apiglot("generate", "--project", root, "--format", "hugo", "--output", tmp_path / "{locale}").exit_code
+    assert (
+        0 == apiglot("generate", "--project", sample, "--format", "hugo", "--output", tmp_path / "{locale}").exit_code
+    )
     project = tmp_path / "project"
     assert 0 == apiglot("init", project, "--locales", "en,uk,ko").exit_code
-    for path in (root / "model").rglob("*.yaml"):
-        copy = project / path.relative_to(root)
+    for path in (sample / "model").rglob("*.yaml"):
+        copy = project / path.relative_to(sample)
         copy.parent.mkdir(parents=True, exist_ok=True)
         copy.write_bytes(path.read_bytes())
     assert 0 == apiglot("update", "--project", project).exit_code
@@ -248,17 +250,17 @@ def test_harvest_gives_every_translation_back(root: Path, tmp_path: Path, apiglo
         (("--format", "hugo", "--output", "x"), "each language needs its own folder; use --output 'x/{locale}'"),
     ],
 )
-def test_half_a_wish_is_wrong_usage(root: Path, apiglot: Apiglot, words: tuple[str, ...], said: str):
-    result = apiglot("generate", "--project", root, *words)
+def test_half_a_wish_is_wrong_usage(sample: Path, apiglot: Apiglot, words: tuple[str, ...], said: str):
+    result = apiglot("generate", "--project", sample, *words)
 
     assert (2, True) == (result.exit_code, said in result.stderr)
 
 
-def test_python_refuses_one_folder_for_several_languages_before_it_writes(root: Path, tmp_path: Path):
+def test_python_refuses_one_folder_for_several_languages_before_it_writes(sample: Path, tmp_path: Path):
     output = Output(format="markdown", folder=str(tmp_path / "export"))
 
     with pytest.raises(ConfigError, match="each language needs its own folder"):
-        Project.load(root).generate(output=output)
+        Project.load(sample).generate(output=output)
 
     assert not (tmp_path / "export").exists()
 

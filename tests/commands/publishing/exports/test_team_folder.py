@@ -7,6 +7,7 @@ import shutil
 
 import polib
 import pytest
+from apiglot.bundled import bundled_path
 
 from tests.guide_runner import Reader, blocks
 from tests.small_sources import LAMP, snapshot, write
@@ -249,8 +250,8 @@ def test_every_translated_file_has_the_credits(team, tmp_path, layout):
         assert path.is_relative_to(tmp_path / "out/uk") == (credit in text), path
 
 
-def test_editor_schemas_name_the_origin_of_their_translations(tmp_path, root, apiglot):
-    shutil.copytree(root / "model", tmp_path / "model", ignore=shutil.ignore_patterns("overlay", "changes.yaml"))
+def test_editor_schemas_name_the_origin_of_their_translations(tmp_path, apiglot):
+    shutil.copytree(bundled_path("model"), tmp_path / "model", ignore=shutil.ignore_patterns("overlay", "changes.yaml"))
     credit = "- {credit: A team, url: 'https://example.org/t', license: MIT}"
     write(tmp_path, {"apiglot.yml": "locales: [en, uk]\n", "locales/uk/attribution.yaml": credit})
 

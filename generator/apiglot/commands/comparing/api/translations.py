@@ -1,4 +1,4 @@
-"""Count the translations that an API change affects."""
+"""Count the translations that a change of the API or of the templates affects."""
 
 from __future__ import annotations
 
@@ -6,8 +6,10 @@ from collections.abc import Iterable, Iterator, Mapping
 from contextlib import suppress
 
 from apiglot.changes.reports.content import Cost, MessageImpact, TranslationImpact
+from apiglot.commands.comparing.api.new_labels import find_new_labels
 from apiglot.commands.comparing.sides.loading import Side
 from apiglot.errors import ConfigError
+from apiglot.i18n.built_in.labels import find_built_in_label
 from apiglot.i18n.catalogs.folder import Layout
 from apiglot.i18n.extraction.messages import Message
 from apiglot.i18n.languages.prose import count_words
@@ -24,18 +26,23 @@ def find_side_impacts(base: Side, revision: Side, languages: Languages) -> Itera
     current = languages.catalogs.readable()
     catalogs = [each for each in (base.catalogs or current).catalogs if each.locale in languages.targets]
     old_texts, new_texts = _list_source_messages(base, revision, languages)
+    labels = list(languages.address_labels(find_new_labels(base, revision))) if languages.targets else []
+    new_texts += labels
     if base.api == revision.api and [each.key for each in old_texts] == [each.key for each in new_texts]:
         return
     before = _add_messages(languages.texts(base.api), old_texts)
     after = _add_messages(languages.texts(revision.api), new_texts)
     known = {message.key for message in before}
     added = [message for message in after if message.key not in known]
-    inherited = {}
+    covered = {}
     for locale in languages.targets:
+        covered[locale] = {label.key for label in labels if find_built_in_label(locale, label.key)}
+        for catalog in (revision.catalogs or current).of(locale):
+            covered[locale].update(key for key, entry in catalog.by_key.items() if entry.translated)
         # The page diff reports shared catalogs that are not checked out.
         with suppress(ConfigError):
-            inherited[locale] = languages.find_inherited(locale, added, revision.api)
-    yield from find_translation_impacts(before, after, catalogs, languages.layout, inherited)
+            covered[locale] |= languages.find_inherited(locale, added, revision.api)
+    yield from find_translation_impacts(before, after, catalogs, languages.layout, covered)
 
 
 def _list_source_messages(base: Side, revision: Side, languages: Languages) -> tuple[list[Message], list[Message]]:
@@ -63,7 +70,7 @@ def find_translation_impacts(
     """Yield the impact on each affected locale and domain.
 
     This runs the merge of `apiglot update` twice in memory: with the base's messages, to bring the catalogs up to
-    date, and then with the revision's. New messages that are in `inherited` for a locale have a shared or built-in
+    date, and then with the revision's. New messages that are in `inherited` for a locale already have a
     translation, so they are neither untranslated nor in need of review.
     """
     old, new = ({message.msgid: message for message in messages} for messages in (base, revision))

@@ -13,7 +13,7 @@ from typing import NamedTuple
 
 from msgspec.structs import replace
 
-from apiglot.bundled import bundled_path, is_sample_project
+from apiglot.bundled import bundled_path
 from apiglot.changes.pages import CAUSES, Cause, sort_causes
 from apiglot.commands.comparing.pages.snapshots import Snapshot
 from apiglot.document.usage import Usage, map_usage
@@ -35,9 +35,8 @@ class Edition(ProjectState):
         sources: The side that supplies each kind of input.
     """
 
-    def __init__(self, sources: Mapping[Cause, Snapshot], *, is_sample: bool) -> None:
+    def __init__(self, sources: Mapping[Cause, Snapshot]) -> None:
         self.sources = sources
-        self._is_sample = is_sample
         settings, catalogs = sources["setting"], sources["translation"]
         has_same_shared = settings.config.translations.shared == catalogs.config.translations.shared
         translations = replace(settings.config.translations, shared=(catalogs if has_same_shared else settings).shared)
@@ -52,7 +51,7 @@ class Edition(ProjectState):
 
     def with_input(self, cause: Cause, side: Snapshot) -> Edition:
         """Return the edition that takes one kind of input from another side, sharing what does not depend on it."""
-        edition = Edition({**self.sources, cause: side}, is_sample=self._is_sample)
+        edition = Edition({**self.sources, cause: side})
         if cause not in _OUTLINE_CAUSES:
             edition.api, edition.visible, edition.outline = self.api, self.visible, self.outline
             edition._same_outline = self._same_outline
@@ -87,11 +86,6 @@ class Edition(ProjectState):
         return frozenset((*(message.key for message in self.api_messages), *self.usage.texts))
 
     @property
-    def is_sample(self) -> bool:
-        """Whether a side is Apiglot's own sample project, in which case the other side is a version of it."""
-        return self._is_sample
-
-    @property
     def template_folders(self) -> tuple[Path, ...]:
         """The template search path of the side that supplies the templates."""
         side = self.sources["template"]
@@ -112,11 +106,10 @@ def plan_steps(base: Snapshot, revision: Snapshot) -> list[Step]:
         ApiglotError: An input of either side is invalid.
     """
     pending = [cause for cause in _ORDER if base.read_input(cause) != revision.read_input(cause)]
-    is_sample = is_sample_project(base.root) or is_sample_project(revision.root)
-    steps = [Step((), Edition(dict.fromkeys(CAUSES, base), is_sample=is_sample))]
+    steps = [Step((), Edition(dict.fromkeys(CAUSES, base)))]
     while pending:
         step = next(_iter_valid_steps(steps[-1].edition, pending, revision), None)
-        steps.append(step or Step(tuple(pending), Edition(dict.fromkeys(CAUSES, revision), is_sample=is_sample)))
+        steps.append(step or Step(tuple(pending), Edition(dict.fromkeys(CAUSES, revision))))
         pending = [cause for cause in pending if cause not in steps[-1].causes]
     return steps
 

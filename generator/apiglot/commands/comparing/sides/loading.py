@@ -27,6 +27,7 @@ from apiglot.files.plan import read_tree
 from apiglot.i18n.catalogs.folder import Catalogs, Layout, read_catalogs
 from apiglot.i18n.extraction.contexts import parse_harvested_contexts
 from apiglot.i18n.migrations.msgids import migrate_catalogs
+from apiglot.i18n.migrations.repository_copies import migrate_repository_copy
 from apiglot.model.api import Api, Omission
 from apiglot.model.overlays import baseline
 from apiglot.model.overlays.adoption import IN_MODEL, parse_adoption
@@ -300,7 +301,7 @@ def _load_catalogs(side: Side, inputs: Inputs, current: ProjectState, revision: 
     config = inputs.config
     locales = dict.fromkeys((*current.languages.targets, *list_targets(config)))
     layout = Layout(locales=tuple(locales), folder=config.paths.locales, source=config.source_locale)
-    stored = read_catalogs(inputs.root, layout)
+    stored = migrate_repository_copy(read_catalogs(inputs.root, layout), inputs.root / layout.folder)
     sound = migrate_catalogs(replace(stored, errors=()), lambda: current.visible_of(side.api).api, config.splits)
     sound = _settle_copies(sound, current.languages)
     if revision is None:

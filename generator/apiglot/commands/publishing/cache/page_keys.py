@@ -4,11 +4,13 @@ from __future__ import annotations
 
 import msgspec
 
+from apiglot.bundled import is_built_in_template
 from apiglot.document.localize import Document
 from apiglot.document.usage import iter_partial_names
+from apiglot.files.plan import read_tree
 from apiglot.i18n.extraction.texts import UI
 from apiglot.i18n.translations import Translations
-from apiglot.site.cache import digest, walk
+from apiglot.site.cache import digest
 from apiglot.workspace.languages import shipped_catalogs
 from apiglot.workspace.state import ProjectState
 
@@ -23,8 +25,8 @@ class PageKeys:
     def __init__(self, project: ProjectState, document: Document) -> None:
         self._document = document
         translations = document.locale.translations
-        overrides = [] if project.is_sample else walk(project.template_folders[0])
-        is_overridden = any(path.endswith(".j2") for path in overrides)
+        templates = read_tree(project.template_folders[0], suffixes=(".j2",))
+        is_overridden = not all(is_built_in_template(name, content) for name, content in templates.items())
         self._common = ""
         self._partials: dict[str, str] = {}
         if translations.locale in project.languages.targets and not is_overridden:

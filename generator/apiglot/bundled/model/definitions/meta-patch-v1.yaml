@@ -1,0 +1,6 @@
+group: meta
+version: v1
+source: kubernetes
+definitions:
+- name: io.k8s.apimachinery.pkg.apis.meta.v1.Patch
+  description: Patch gives the body of a Kubernetes PATCH request a concrete name and type.

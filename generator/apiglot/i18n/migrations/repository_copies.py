@@ -1,0 +1,43 @@
+"""Keep the translations in a copy of Apiglot's repository, up to 0.6.0, labelled as model-written.
+
+Such a copy has `built-in/` in its locales folder. Its catalogs were the built-in ones, and recorded no author.
+"""
+
+from __future__ import annotations
+
+from pathlib import Path
+
+from msgspec.structs import replace
+
+from apiglot.i18n.built_in.descriptions import read_built_in_catalogs
+from apiglot.i18n.built_in.passage_files import TITLES_FILE
+from apiglot.i18n.catalogs.folder import Catalogs
+from apiglot.i18n.merging.provenance import record_model_written
+from apiglot.i18n.po.entries import Catalog, Entry
+from apiglot.i18n.po.formats import records_model_text
+
+BUILT_IN_FOLDER = "built-in"
+
+
+def is_repository_copy(folder: Path) -> bool:
+    """Return whether a locales folder also has Apiglot's built-in translations."""
+    return any((folder / BUILT_IN_FOLDER).glob(f"*/{TITLES_FILE}"))
+
+
+def migrate_repository_copy(catalogs: Catalogs, folder: Path) -> Catalogs:
+    """Return the catalogs of a locales folder, with a record on each entry that still has Apiglot's text."""
+    if not is_repository_copy(folder):
+        return catalogs
+    return replace(catalogs, catalogs=tuple(map(_record_authors, catalogs.catalogs)))
+
+
+def _record_authors(catalog: Catalog) -> Catalog:
+    if records_model_text(catalog):
+        return catalog
+    built_in = read_built_in_catalogs((catalog.locale,)).catalogs
+    texts = {entry.forms for each in built_in for entry in each.entries}
+
+    def record(entry: Entry) -> Entry:
+        return record_model_written(entry) if entry.translated and entry.forms in texts else entry
+
+    return catalog.mapped(record)

@@ -1,0 +1,146 @@
+"""A model-written entry is published with a notice, until a person corrects or accepts it."""
+
+import json
+import shutil
+
+import pytest
+from apiglot import Project
+from apiglot.bundled import bundled_path
+from apiglot.i18n.merging.provenance import record_model_written
+from apiglot.i18n.po.files import format_po, read_po
+from apiglot.i18n.po.formats import FORMAT
+from msgspec.structs import replace
+
+from tests.commands.conftest import git
+from tests.small_sources import snapshot
+
+MODEL = "model/kitchen/kettle-v1.yaml"
+CATALOG = "locales/uk/LC_MESSAGES/kitchen.po"
+ENGLISH, UKRAINIAN = "A kettle boils water.", "Чайник кипʼятить воду."
+KETTLE = f"""\
+group: kitchen.example.com
+version: v1
+kind: Kettle
+plural: kettles
+scope: Cluster
+definitions:
+- name: com.example.kitchen.v1.Kettle
+  description: {ENGLISH}
+"""
+
+
+@pytest.fixture
+def kitchen(tmp_path):
+    (tmp_path / MODEL).parent.mkdir(parents=True)
+    (tmp_path / MODEL).write_text(KETTLE)
+    (tmp_path / "model/api.yaml").write_text("format: 6\ntitle: Kitchen\n")
+    (tmp_path / "apiglot.yml").write_text("locales: [en, uk]\n")
+    Project.load(tmp_path).update_catalogs()
+    catalog = read_po((tmp_path / CATALOG).read_bytes(), CATALOG, "kitchen", "uk")
+    translated = catalog.mapped(lambda entry: record_model_written(replace(entry, msgstr=UKRAINIAN)))
+    (tmp_path / CATALOG).write_text(format_po(translated), encoding="utf-8")
+    git(tmp_path, "init", "-q")
+    git(tmp_path, "add", "-A")
+    git(tmp_path, "commit", "-qm", "Start")
+    return tmp_path
+
+
+def edit(file, old, new):
+    text = file.read_text(encoding="utf-8")
+    assert old in text
+    file.write_text(text.replace(old, new), encoding="utf-8")
+
+
+def look_up(folder, english=ENGLISH):
+    shown = Project.load(folder).languages.translations("uk").lookup(english)
+    return shown.text, shown.origin
+
+
+def count_reviewed(folder):
+    return Project.load(folder).stats().[0].total.reviewed
+
+
+def read_table(apiglot, folder):
+    """Return the filled cells of the report's row for Ukrainian."""
+    lines = apiglot("--project", folder, "diff", "HEAD", "--format", "markdown").stdout.splitlines()
+    start = next(number for number, line in enumerate(lines) if line.startswith("| translations"))
+    head, row = ([cell.strip() for cell in lines[start + offset].split("|")[2:]] for offset in (0, 2))
+    return {column: cell for column, cell in zip(head, row, strict=True) if cell not in {"", "0"}}
+
+
+def test_an_update_keeps_the_text_published_and_unreviewed(kitchen):
+    before = snapshot(kitchen / "locales")
+
+    Project.load(kitchen).update_catalogs(fix=True)
+
+    assert before == snapshot(kitchen / "locales")
+    assert (UKRAINIAN, "built-in") == look_up(kitchen)
+    assert 0 == count_reviewed(kitchen)
+
+
+def test_a_correction_is_the_persons_without_any_command(kitchen, apiglot):
+    edit(kitchen / CATALOG, "кипʼятить", "гріє")
+
+    assert ("Чайник гріє воду.", "project") == look_up(kitchen)
+    assert 1 == count_reviewed(kitchen)
+    assert {"changed": "1"} == read_table(apiglot, kitchen)
+
+
+@pytest.mark.parametrize("selector", ["Kettle", UKRAINIAN, "term:water"])
+def test_review_lists_the_entry_and_accept_approves_it(kitchen, apiglot, selector):
+    listed = apiglot("--project", kitchen, "update", "--locale", "uk", "--review", selector).stderr
+    assert "1 model-written translation" in listed
+    assert f"{CATALOG}:" in listed
+    assert (UKRAINIAN, "built-in") == look_up(kitchen)
+
+    apiglot("--project", kitchen, "update", "--locale", "uk", "--accept", selector)
+
+    assert (UKRAINIAN, "project") == look_up(kitchen)
+    assert {"changed": "1"} == read_table(apiglot, kitchen)
+
+
+def test_a_rewording_is_reported_as_work_until_it_is_translated(kitchen, apiglot):
+    edit(kitchen / MODEL, "boils", "heats")
+    Project.load(kitchen).update_catalogs()
+    assert {"outdated": "1", "to translate": "1 (4 words)"} == read_table(apiglot, kitchen)
+
+    edit(kitchen / CATALOG, "#, fuzzy\n", "")
+
+    assert (UKRAINIAN, "project") == look_up(kitchen, "A kettle heats water.")
+    assert {"changed": "1"} == read_table(apiglot, kitchen)
+
+
+@pytest.mark.parametrize("detour", ["A kettle heats water.", "A Kettle boils water", "''"])
+def test_a_change_of_the_english_and_its_reversal_approve_nothing(kitchen, detour):
+    for old, new in ((ENGLISH, detour), (detour, ENGLISH)):
+        edit(kitchen / MODEL, old, new)
+        Project.load(kitchen).update_catalogs()
+        assert 0 == count_reviewed(kitchen)
+
+    assert (UKRAINIAN, "built-in") == look_up(kitchen)
+
+
+@pytest.mark.parametrize(("addition", "count"), [("", 0), ("{{ _('Operations') }}", 0), ("{{ _('Ask me.') }}", 1)])
+def test_only_a_new_label_of_a_template_is_work(kitchen, apiglot, addition, count):
+    (kitchen / "templates").mkdir()
+    template = bundled_path("templates", "resource.md.j2").read_text(encoding="utf-8")
+    (kitchen / "templates/resource.md.j2").write_text(f"{template}\n{addition}\n", encoding="utf-8")
+
+    report = json.loads(apiglot("--project", kitchen, "diff", "HEAD", "--format", "json").stdout)
+
+    assert count == sum(impact["new"]["messages"] for impact in report["translations"])
+
+
+@pytest.mark.slow
+def test_a_copy_of_the_repository_in_format_6_stays_translated_and_labelled(tmp_path):
+    for name in ("model", "locales"):
+        shutil.copytree(bundled_path(name), tmp_path / name)
+    (tmp_path / "apiglot.yml").write_text("locales: [en, uk]\n")
+    for file in tmp_path.glob("locales/uk/*/*.po"):
+        edit(file, f"Format: {FORMAT}", "Format: 6")
+    edit(tmp_path / "locales/uk/LC_MESSAGES/storage.po", '"Специфікація драйвера CSI."', '"Опис драйвера CSI."')
+
+    for _ in range(2):
+        (total,) = (each.total for each in Project.load(tmp_path).stats().)
+        assert (100, 1) == (total.percent, total.reviewed)
+        Project.load(tmp_path).update_catalogs()

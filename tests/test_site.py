@@ -1,0 +1,63 @@
+"""What holds for this repository's site after any edit. No other test reads its model, catalogs or pages."""
+
+import shutil
+
+import lxml.html
+import pytest
+from apiglot import Project
+from apiglot.document.nodes import DefinitionPage, ResourcePage
+
+pytestmark = pytest.mark.slow
+
+
+@pytest.fixture(scope="module")
+def project(root, tmp_path_factory):
+    """A copy of the site, regenerated as the workflow does it, and built strictly."""
+    folder = tmp_path_factory.mktemp("site")
+    for name in ("model", "templates", "locales", "docs"):
+        shutil.copytree(root / name, folder / name)
+    for file in (root / "apiglot.yml", *root.glob("mkdocs*.yml")):
+        shutil.copy(file, folder)
+    Project.load(folder).update_catalogs()
+    Project.load(folder).build(strict=True)
+    return Project.load(folder)
+
+
+def iter_built_pages(project, page):
+    for locale in project.config.locale_codes:
+        file = project.root / "site" / locale / page.src_uri.removesuffix(".md") / "index.html"
+        yield lxml.html.fromstring(file.read_text(encoding="utf-8"))
+
+
+def test_the_site_passes_the_checks(project):
+    assert [] == [finding for finding in project.check() if finding.severity == "error"]
+
+
+def test_every_field_is_on_its_page_in_every_language(project):
+    remaining = {each.name: each.fields for each in project.visible.api.definitions() if each.fields}
+    assert remaining
+
+    for page in project.outline.pages:
+        if not isinstance(page, ResourcePage | DefinitionPage):
+            continue
+        names = {}
+        for section in page.sections:
+            anchors = {row.name: row.anchor for row in section.fields}
+            names |= {anchors[field.name]: field.name for field in remaining.pop(section.definition, ())}
+        for html in iter_built_pages(project, page):
+            for anchor, name in names.items():
+                assert name in html.get_element_by_id(anchor).text_content(), page.src_uri
+
+    assert {} == remaining
+
+
+def test_every_operation_is_on_its_page_in_every_language(project):
+    pages = {page.gvk: page for page in project.outline.pages if isinstance(page, ResourcePage)}
+    assert pages
+
+    for resource in project.visible.api.resources:
+        page = pages[resource.gvk]
+        for html in iter_built_pages(project, page):
+            text = " ".join(html.text_content().split())
+            assert [] == [each.id for each in resource.operations if f"{each.method} {each.path}" not in text]
+            assert len(resource.operations) == len({html.get_element_by_id(each.anchor) for each in page.operations})
