@@ -17,6 +17,7 @@ import pytest
 import yaml
 from apiglot.cli import main
 
+from tests.commands.conftest import git
 from tests.conftest import EXTENDED
 
 ROOT = Path(__file__).parent.parent
@@ -192,6 +193,38 @@ def test_the_workflow_has_a_job_for_each_part_of_ci():
     job = yaml.safe_load(text(".github/workflows/ci.yml"))["jobs"]["part"]
 
     assert list(list_ci_parts()) == job["strategy"]["matrix"]["part"]
+
+
+def test_the_required_check_needs_the_doc_diff_of_the_reusable_workflow():
+    jobs = yaml.safe_load(text(".github/workflows/ci.yml"))["jobs"]
+
+    assert "./.github/workflows/docs.yml" == jobs["docs"]["uses"]
+    assert jobs.keys() - {"test"} == set(jobs["test"]["needs"])
+    assert f"--ack {jobs['docs']['with']['ack']} " in text("Makefile")
+
+
+@pytest.mark.parametrize(
+    ("paths", "scope"),
+    [
+        ("locales/ko/LC_MESSAGES/storage.po", "content"),
+        ("model/light/lamp-v1.yaml docs/uk/reference/index.md docs/pl/index.md apiglot.yml", "content"),
+        ("model/api.yaml generator/apiglot/model/api.py", "program"),
+        ("generator/apiglot/bundled/locales/ui.pot", "program"),
+        ("templates/resource.md.j2", "program"),
+        ("docs/en/guides/tutorial.md", "program"),
+    ],
+)
+def test_only_a_change_of_content_skips_the_tests_of_the_program(tmp_path, paths, scope):
+    git(tmp_path, "init", "-q")
+    git(tmp_path, "commit", "-qm", "Start", "--allow-empty")
+    for path in paths.split():
+        (tmp_path / path).parent.mkdir(parents=True, exist_ok=True)
+        (tmp_path / path).touch()
+    git(tmp_path, "add", "-A")
+    git(tmp_path, "commit", "-qm", "Change")
+
+    for base, expected in (("HEAD^1", scope), ("", "program"), ("unknown", "program")):
+        assert f"{expected}\n" == subprocess.check_output(["bash", ROOT / ".ci/scope", base], cwd=tmp_path, text=True)
 
 
 def test_ci_refuses_an_unknown_part():
