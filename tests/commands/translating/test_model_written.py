@@ -57,7 +57,7 @@ def look_up(folder, english=ENGLISH):
 
 
 def count_reviewed(folder):
-    return Project.load(folder).stats().[0].total.reviewed
+    return Project.load(folder).stats().coverage[0].total.reviewed
 
 
 def read_table(apiglot, folder):
@@ -141,6 +141,6 @@ def test_a_copy_of_the_repository_in_format_6_stays_translated_and_labelled(tmp_
     edit(tmp_path / "locales/uk/LC_MESSAGES/storage.po", '"Специфікація драйвера CSI."', '"Опис драйвера CSI."')
 
     for _ in range(2):
-        (total,) = (each.total for each in Project.load(tmp_path).stats().)
+        (total,) = (each.total for each in Project.load(tmp_path).stats().coverage)
         assert (100, 1) == (total.percent, total.reviewed)
         Project.load(tmp_path).update_catalogs()
