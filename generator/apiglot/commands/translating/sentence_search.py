@@ -5,16 +5,19 @@ from __future__ import annotations
 import re
 from collections import Counter
 from collections.abc import Iterable, Iterator
+from pathlib import Path
 from typing import NamedTuple
 
 from apiglot.errors import ConfigError
-from apiglot.files.ownership import is_generated_page
+from apiglot.files.ownership import is_generated_page, read_record
+from apiglot.files.ownership.references import find_included_partials
 from apiglot.files.plan import read_tree
 from apiglot.i18n.po.entries import MessageKey
 from apiglot.i18n.review.text_search import Fit, TextSearch
 from apiglot.output import truncate_middle
 from apiglot.text.inline import split_sentences
 from apiglot.workspace.state import ProjectState
+from apiglot.writers.pages.snippets import PARTIALS
 
 _MAX_MATCHES = 20
 """In one language. With more, the text does not tell which place the user means."""
@@ -99,8 +102,9 @@ def iter_page_passages(project: ProjectState, locale: str) -> Iterator[Passage]:
     Each also has its source text, if the original of its page has equally many paragraphs.
     """
     docs = project.config.paths.docs
+    partials = _list_generated_partials(project.root / docs, locale)
     for path, content in read_tree(project.root, f"{docs}/{locale}", suffixes=(".md",)).items():
-        if is_generated_page(content):
+        if is_generated_page(content) or path.removeprefix(f"{docs}/") in partials:
             continue
         paragraphs = _split_paragraphs(content)
         original = project.root / docs / project.config.source_locale / path.removeprefix(f"{docs}/{locale}/")
@@ -109,6 +113,15 @@ def iter_page_passages(project: ProjectState, locale: str) -> Iterator[Passage]:
             sources = paragraphs
         for (line, text), (_, source) in zip(paragraphs, sources, strict=True):
             yield Passage(locale, (text, source), page=path, line=line)
+
+
+def _list_generated_partials(docs: Path, locale: str) -> set[str]:
+    """Return their paths relative to `docs`. Unlike a page, a partial has no room for a marker."""
+    folder = f"{locale}/{PARTIALS}"
+    listed = read_record(docs / folder, "pages")
+    if listed is None:
+        return find_included_partials(docs, locale)
+    return {f"{folder}/{path}" for path in listed}
 
 
 def _split_paragraphs(page: bytes) -> list[tuple[int, str]]:
