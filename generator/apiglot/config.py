@@ -242,8 +242,8 @@ class ConfigFile(Record, frozen=True, kw_only=True):
     12, or else the most used Kubernetes kinds."""
     texts: Texts = Texts()
     layout: LayoutName = "full"
-    """With `compact`, embedded Kubernetes types are links, the operations of a custom kind are one table, and a shape
-    that a kind repeats is described once. `apiglot init` chooses it for new projects."""
+    """With `compact`, embedded Kubernetes types are links, the operations of an imported custom kind are one table, and
+    a shape that a kind repeats is described once. `apiglot init` chooses it for new projects."""
     hide: tuple[str, ...] = ()
     """Types and fields to omit from the pages, as globs over their full names. A REST operation is `POST /plots` or its
     id, and a parameter `POST /plots debug` or `parameters/debug`. Validation, schemas and `diff` still know them."""

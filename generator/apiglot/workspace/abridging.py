@@ -67,7 +67,7 @@ def _pin_types(config: ConfigFile, edited: Collection[str]) -> Callable[[Definit
 
 
 def _compact(shown: Visible, linkable: Collection[str], is_pinned: Callable[[Definition], bool]) -> Visible:
-    api = strip_standard_operations(shown.api, _is_custom)
+    api = strip_standard_operations(shown.api, _is_imported_custom_kind)
     api = _remove_unused_lists(api)
     api, named = link_named_types(api, linkable)
 
@@ -80,14 +80,15 @@ def _compact(shown: Visible, linkable: Collection[str], is_pinned: Callable[[Def
     return replace(shown, api=replace(api, resources=tuple(resources)), replaced=replaced, subsets=subsets)
 
 
-def _is_custom(resource: Resource) -> bool:
-    return not is_built_in(resource.definitions[0].name)
+def _is_imported_custom_kind(resource: Resource) -> bool:
+    """A kind without a source is hand-written: its author chose the operations and parameters to show."""
+    return bool(resource.source) and not is_built_in(resource.definitions[0].name)
 
 
 def _remove_unused_lists(api: Api) -> Api:
     """Remove the List types of custom kinds, which only the responses of their operations referred to."""
     lists = set()
-    for resource in filter(_is_custom, api.resources):
+    for resource in filter(_is_imported_custom_kind, api.resources):
         kind, *others = resource.definitions
         lists |= {definition.name for definition in others if is_list(definition, kind)}
     for definition in api.definitions():
