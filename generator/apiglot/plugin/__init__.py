@@ -4,7 +4,7 @@
 from __future__ import annotations
 
 from pathlib import Path
-from typing import Any
+from typing import TYPE_CHECKING, Any
 
 from mkdocs.config.base import ConfigErrors, ConfigWarnings
 from mkdocs.config.defaults import MkDocsConfig
@@ -15,6 +15,9 @@ from apiglot.errors import ApiglotError
 from apiglot.hosting.settings import selects_guest_mode
 from apiglot.indexes.records import Indexes
 from apiglot.site.locale.plugin import LocalePlugin
+
+if TYPE_CHECKING:
+    from mkdocs.livereload import LiveReloadServer
 
 
 class ApiglotPlugin(LocalePlugin):
@@ -42,6 +45,13 @@ class ApiglotPlugin(LocalePlugin):
             return self.configure(config, indexes)
         except ApiglotError as error:
             raise PluginError(str(error)) from error
+
+    def on_serve(self, server: LiveReloadServer, /, *, config: MkDocsConfig, builder: object) -> None:  # noqa: ARG002
+        """Rebuild one locale once for each save. Without a project, the generated pages are the input."""
+        if Path(config.config_file_path or "").parent.joinpath(FILE_NAME).is_file():
+            from apiglot.plugin.watching import ignore_generated_files
+
+            ignore_generated_files(server, Path(config.docs_dir))
 
 
 def _prepare_project(config: MkDocsConfig) -> Indexes | None:

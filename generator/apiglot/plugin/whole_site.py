@@ -12,6 +12,7 @@ import gc
 import logging
 from collections.abc import Iterator
 from pathlib import Path
+from typing import TYPE_CHECKING
 
 from mkdocs.config.defaults import MkDocsConfig
 from mkdocs.exceptions import PluginError
@@ -25,6 +26,7 @@ from apiglot.files.state_folder import STATE_DIR, locate_state
 from apiglot.indexes.records import Indexes
 from apiglot.mkdocs_helpers import EVENTS
 from apiglot.output import format_count, sanitize_line
+from apiglot.plugin.watching import ignore_generated_files
 from apiglot.project import Project
 from apiglot.site.files import copy_file
 from apiglot.site.locale.config import read_settings
@@ -32,6 +34,9 @@ from apiglot.site.locale.plugin import NoSettings
 from apiglot.site.locale.private_api import remove_event_handlers
 from apiglot.site.records import CONFIG_FILE, MkDocsOptions, config_path
 from apiglot.workspace.documents import build_document
+
+if TYPE_CHECKING:
+    from mkdocs.livereload import LiveReloadServer
 
 _log = get_plugin_logger("apiglot")
 
@@ -104,6 +109,10 @@ class WholeSitePlugin(BasePlugin[NoSettings]):
             target = Path(config.site_dir, path)
             target.parent.mkdir(parents=True, exist_ok=True)
             copy_file(self._output / path, target)
+
+    def on_serve(self, server: LiveReloadServer, /, *, config: MkDocsConfig, builder: object) -> None:
+        """Rebuild once for each save."""
+        ignore_generated_files(server, Path(config.docs_dir))
 
     def _read_options(self, config: MkDocsConfig) -> MkDocsOptions:
         """Find out what the command line changed."""

@@ -16,6 +16,7 @@ from collections.abc import Callable, Iterable, Iterator, Sequence
 from functools import cache
 from pathlib import Path
 from types import SimpleNamespace
+from typing import TYPE_CHECKING, Any
 
 import jinja2
 from jinja2.runtime import Context
@@ -35,6 +36,9 @@ from apiglot.mkdocs_helpers import get_relative_url
 from apiglot.site.locale.inputs import loads_other_code
 from apiglot.site.locale.navigation import find_unlisting_section, is_linked_subpage
 from apiglot.site.themes import THEMES
+
+if TYPE_CHECKING:
+    from mkdocs.livereload import LiveReloadServer
 
 _THEME_WORKER = re.compile(r"assets/javascripts/workers/search\.\w+\.min\.js")
 _THEME_SEARCH_FILES = ("assets/javascripts/lunr/", "assets/javascripts/workers/search.")
@@ -91,6 +95,27 @@ def remove_event_handlers(plugins: PluginCollection, events: Iterable[str], *, o
     for event in events:
         handlers = plugins.events[event]
         handlers[:] = [each for each in handlers if only is not None and getattr(each, "__self__", None) is not only]
+
+
+def filter_watch(server: LiveReloadServer, folder: Path, is_input: Callable[[Path], bool]) -> None:
+    """Let only some files of a watched folder start a rebuild (MkDocs 1.6).
+
+    MkDocs has no filter, and no API to ask for a rebuild, so this replaces its handler of the folder's events.
+    """
+
+    class Handler:
+        def dispatch(self, event: Any) -> None:
+            paths = filter(None, (event.src_path, getattr(event, "dest_path", "")))
+            if not event.is_directory and any(is_input(Path(path)) for path in paths):
+                with server._rebuild_cond:  # noqa: SLF001
+                    server._want_rebuild = True  # noqa: SLF001
+                    server._rebuild_cond.notify_all()  # noqa: SLF001
+
+    observer: Any = server.observer
+    watches = server._watch_refs  # noqa: SLF001
+    if watch := watches.get(str(folder)):
+        observer.unschedule(watch)
+        watches[str(folder)] = observer.schedule(Handler(), str(folder), recursive=True)
 
 
 def disable_theme_indexing(plugins: PluginCollection) -> bool:
