@@ -81,7 +81,7 @@ def build(
             on_generated=None if sources else lambda plan: run.info(summarize_plan(plan)),
             site_url=site_url,
         )
-    for warning in filter(None, (report.source_warning, *report.warnings)):
+    for warning in filter(None, (report.source_warning, *report.release_warnings, *report.warnings)):
         click.echo(sanitize_line(f"warning: {warning}"))
     print_wrong_examples(report.wrong_examples, has_project=not sources)
     for detail in (*report.rebuild_reasons, *report.details) if verbose else ():

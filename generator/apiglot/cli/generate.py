@@ -120,7 +120,7 @@ def generate(
     if not plans:
         missing = f"`outputs` for {', '.join(chosen)}" if outputs else "`outputs`"
         run.info(f"Nothing to generate: {FILE_NAME} has `site: false` and no {missing}.")
-    _warn_of_stale_model(project)
+    _print_model_warnings(project)
     print_generation_notices(run, project, Path() if sources else project.root, outputs, with_site=not output)
     print_layout_hints(run, project, recommend_layout(project), layout)
     for _, plan in plans:
@@ -144,10 +144,10 @@ def _report_stale_files(run: Run, plans: dict[str, Plan]) -> None:
     run.info("The generated files are up to date.")
 
 
-def _warn_of_stale_model(project: Project) -> None:
-    from apiglot.commands.checking.source_status import find_source_warning
+def _print_model_warnings(project: Project) -> None:
+    from apiglot.commands.checking.source_status import list_model_warnings
 
-    if warning := find_source_warning(project):
+    for warning in list_model_warnings(project):
         click.echo(sanitize_line(f"warning: {warning}"), err=True)
 
 

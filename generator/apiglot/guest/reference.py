@@ -7,7 +7,7 @@ import logging
 from itertools import takewhile
 from pathlib import Path
 
-from apiglot.commands.checking.source_status import find_source_warning
+from apiglot.commands.checking.source_status import list_model_warnings
 from apiglot.config import FILE_NAME
 from apiglot.errors import ConfigError
 from apiglot.files.stamps import Stamp, stamp_files
@@ -113,7 +113,7 @@ def _load_project(root: Path, settings: GuestSettings) -> Project:
     project = Project.load(directory)
     if not project.model_texts:
         raise ConfigError("The project has no model. Run `apiglot import` in it.", where=settings.project)
-    if warning := find_source_warning(project):
+    for warning in list_model_warnings(project):
         _log.info("apiglot: %s: %s", settings.project, sanitize_line(warning))
     return project
 

@@ -726,7 +726,11 @@ class Project(ProjectState):
             The number of `pages`, the `warnings`, whether the site was `published`, and a `source_warning` if
             the model is behind its sources.
         """
-        from apiglot.commands.checking.source_status import find_source_status, was_never_imported
+        from apiglot.commands.checking.source_status import (
+            find_source_status,
+            list_release_warnings,
+            was_never_imported,
+        )
         from apiglot.commands.publishing.cache.generated import GeneratedFiles
         from apiglot.commands.publishing.layout_hint import recommend_layout
         from apiglot.site.assembly.build import build_site
@@ -749,8 +753,15 @@ class Project(ProjectState):
             on_generated(plan)
         wrong_examples = generated.check_model("wrong-examples", self._find_wrong_examples)
         layout_hints = generated.check_model("layout-hints", lambda: recommend_layout(self))
+        release_warnings = generated.check_model("release", lambda: list_release_warnings(self))
         report = build_site(whole, only=selected, strict=strict, progress=progress)
-        return replace(report, wrong_examples=wrong_examples, source_warning=source_warning, layout_hints=layout_hints)
+        return replace(
+            report,
+            wrong_examples=wrong_examples,
+            source_warning=source_warning,
+            release_warnings=release_warnings,
+            layout_hints=layout_hints,
+        )
 
     def serve(
         self,
@@ -770,15 +781,15 @@ class Project(ProjectState):
             log: Called with each status line.
             warn: Called with each warning and error. Default: `log`.
         """
-        from apiglot.commands.checking.source_status import find_source_warning
+        from apiglot.commands.checking.source_status import list_model_warnings
         from apiglot.site.assembly.serve import Settings, serve_site
 
         selected = self.config.select_locales(locales)
         self._require_site()
         with self.writing():
             self._scaffold_locales()
-        if source_warning := find_source_warning(self):
-            (warn or log)(f"warning: {source_warning}")
+        for warning in list_model_warnings(self):
+            (warn or log)(f"warning: {warning}")
         settings = Settings(host=host, port=port, locales=selected)
         serve_site(*self._create_preview(selected), settings, say=log, warn=warn)
 

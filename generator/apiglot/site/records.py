@@ -182,6 +182,8 @@ class BuildReport(Record, frozen=True, kw_only=True):
     """A line for each REST example that its schema refuses. Pages label them, so a strict build publishes."""
     source_warning: str = ""
     """Says that the sources have changed or were never imported. A strict build publishes unless they never were."""
+    release_warnings: tuple[str, ...] = ()
+    """Says that the Kubernetes release is unknown, so badges can be missing. A strict build publishes."""
     layout_hints: tuple[str, ...] = ()
     """The advice to use the compact layout, if that would at least halve the pages."""
 

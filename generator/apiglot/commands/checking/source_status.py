@@ -13,6 +13,7 @@ from apiglot.commands.importing.origins import read_origins
 from apiglot.commands.importing.tracking import is_in_repository, source_exists
 from apiglot.config import FILE_NAME
 from apiglot.errors import ApiglotError
+from apiglot.kubernetes.stages.release import describe_unknown_release
 from apiglot.record import Record
 from apiglot.site.cache import digest, digest_values, read_entry, write_entry
 from apiglot.workspace.source_files import read_documents
@@ -48,9 +49,16 @@ def was_never_imported(project: ProjectState) -> bool:
     return not project.reads_sources_directly and bool(project.config.sources) and not project.model_texts
 
 
-def find_source_warning(project: ProjectState) -> str:
-    """Return a warning if an import would change the model, and otherwise "". Missing sources are left to `check`."""
-    return find_source_status(project).warning
+def list_model_warnings(project: ProjectState) -> list[str]:
+    """Return warnings if an import would change the model, or its release is unknown. `check` finds missing sources."""
+    return list(filter(None, (find_source_status(project).warning, *list_release_warnings(project))))
+
+
+def list_release_warnings(project: ProjectState) -> list[str]:
+    """Return a warning if the Kubernetes release is unknown, unless the import of the same command has said so."""
+    if project.reads_sources_directly:
+        return []
+    return list(describe_unknown_release(project.api, project.config.release))
 
 
 def find_source_status(project: ProjectState) -> SourceStatus:

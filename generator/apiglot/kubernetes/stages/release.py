@@ -24,6 +24,7 @@ _VERSION = re.compile(r"v?1\.(\d{1,3})(?:[.+-]\S*)?")
 MIXED = "mixed"
 """The version of a source whose kinds were imported from several releases."""
 _POD_SPEC = "io.k8s.api.core.v1.PodSpec"
+_CONSEQUENCE = "so stages follow the descriptions, which can be out of date"
 
 
 def parse_release(version: str) -> int | None:
@@ -165,7 +166,31 @@ def find_releases(api: Api, setting: str = "") -> dict[str, int | None]:
     # Under another title, the version is that of another product.
     stated = {source.name: parse_release(source.version) for source in api.sources if source.title in (TITLE, "")}
     configured = read_release_setting(api, setting)
-    return {name: configured or stated.get(name) for name in list_kubernetes_sources(api)}
+    names = list_kubernetes_sources(api)
+    imported = {stated.get(name) for name in names if name}
+    if len(imported) == 1:
+        # Hand-written pages have no source, and extend the release that the rest of the model describes.
+        stated[""] = imported.pop()
+    return {name: configured or stated.get(name) for name in names}
+
+
+def describe_unknown_release(api: Api, setting: str) -> Iterator[str]:
+    """Yield one warning if the tables know some kinds of a model, but their release is unknown."""
+    releases = find_releases(add_recognized_release(api), setting)
+    unknown = {name for name, release in releases.items() if release is None}
+    if any(page.source in unknown and page.definitions[0].name in load_tables().types for page in api.resources):
+        yield _advise_release_setting(find_oldest_possible_release(iter_definitions(api, unknown)))
+
+
+def _advise_release_setting(suggested: int) -> str:
+    example = format_release(max(suggested, load_tables().releases[0]))
+    advice = f"if it is one of {_format_covered_releases()}, set `release: {TITLE} {example}` or similar"
+    return f"the Kubernetes release is unknown, {_CONSEQUENCE}; {advice} in apiglot.yml"
+
+
+def _format_covered_releases() -> str:
+    covered = load_tables().releases
+    return f"{format_release(covered[0])} to {format_release(covered[-1])}"
 
 
 def describe_releases(api: Api, setting: str, sources: Iterable[str]) -> Iterator[StatusLine]:
@@ -188,11 +213,8 @@ def _describe_mixed_source(name: str) -> StatusLine:
 
 def _describe_release(release: int | None, stated: int | None) -> StatusLine:
     covered = load_tables().releases
-    span = f"{format_release(covered[0])} to {format_release(covered[-1])}"
-    consequence = "so stages follow the descriptions, which can be out of date"
     if release is None:
-        advice = f"if it is one of {span}, set `release: {TITLE} {format_release(covered[-1])}` or similar"
-        return create_warning(f"the Kubernetes release is unknown, {consequence}; {advice} in apiglot.yml")
+        return create_warning(_advise_release_setting(covered[-1]))
     name = f"{TITLE} {format_release(release)}"
     if stated not in (None, release):
         actual = format_release(stated or UNDATED)
@@ -201,5 +223,7 @@ def _describe_release(release: int | None, stated: int | None) -> StatusLine:
         )
     if release not in covered:
         advice = "; upgrade Apiglot" if release > covered[-1] else ""
-        return create_warning(f"{name} is outside the built-in tables ({span}), {consequence}{advice}")
+        return create_warning(
+            f"{name} is outside the built-in tables ({_format_covered_releases()}), {_CONSEQUENCE}{advice}"
+        )
     return StatusLine(f"release: {name}")
