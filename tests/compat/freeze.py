@@ -3,9 +3,11 @@
 Usage: python -m tests.compat.freeze NAME VENV CHECKOUT
 
 VENV has the release installed, and CHECKOUT is its source tree. The results, releases/NAME and
-released_templates/NAME, are never edited. From 0.4.0 on, releases/NAME also has a REST project in `rest`, a project
-with waiting translations in `waiting`, and a site that uses only the plugin in `plugin`. From 0.5.0 on, it has
+released_templates/NAME, are never edited. For 0.4.0 and 0.5.0, releases/NAME also has a REST project in `rest`, one
+with waiting translations in `waiting`, and a site that uses only the plugin in `plugin`. For 0.5.0, it has
 translated documents in `documents`, a Japanese source in `japanese`, and acknowledged REST changes in `gate`.
+
+From 0.6.0 on, there is only `project`, the smallest one with each thing that is new in the release's formats.
 """
 
 import json
@@ -38,6 +40,30 @@ outputs:
 SETTINGS_WAITING = 'outputs: [{format: markdown, folder: "exports/{locale}"}]\n'
 SETTINGS_DOCUMENTS = 'outputs: [{format: source, folder: "translated/{locale}"}]\n'
 SETTINGS_JAPANESE = 'outputs: [{format: source, folder: "tea.{locale}.yaml"}]\n'
+SETTINGS_0_6 = """\
+outputs: [{format: source, folder: "translated/{locale}", locales: [uk]}]
+hide: [POST /hives debug]
+show_internal: false
+download: true
+sphinx: false
+texts: {images: false}
+diff: {deprecated: warning, unstable_tags: [secret-tag]}
+"""
+HIVE_TRANSLATIONS = {
+    "Adds a hive to the *apiary*,<br>near the others.": "Додає вулик на *пасіку*, поруч з іншими.",
+    "Lift the roof.": "Підніміть дах.",
+    "hives": "вулики",
+    "Hives": "Вулики",
+    "A hidden switch.": "Прихований перемикач.",
+    "The wall is thick.": "Стінка товста.",
+    "The new hive.": "Новий вулик.",
+    "The floor is flat.": "Дно пласке.",
+    "The fan runs slowly.": "Вентилятор працює повільно.",
+}
+LABEL = "Respondoj"
+OPTIONAL_TITLE = "Вік матки"
+FRAMES = {"body": "Каркас.", "picture": "Рамка."}
+"""The harvested translations of one text, by field."""
 UNTRANSLATED = "Nobody has translated this."
 FROM_JAPANESE = {
     "茶屋": "Teahouse",
@@ -66,7 +92,6 @@ DRAFT = "A note for the courier."
 TEMPLATE = "{% macro example(md, example) %}\n{{ md.heading(_('Our sample'), 2, example.anchor) }}\n\n{% endmacro %}\n"
 PAGES = ("*/*-v?", "*/order*")
 """The pages of kinds, and those of the REST document."""
-REPORTS = ("diff before.yaml crd.yaml --fail-on none --format json", "stats --format json", "check --format json")
 
 
 def list_json_keys(value, path=""):
@@ -128,7 +153,7 @@ def make_project(project, run):
     write(project / "crd.yaml", re.sub(r".* oil:.*\n", "", crd))
     run("import crd.yaml")
     run("diff ../1.0 --record 1.1 --fail-on none")
-    fingerprints = sorted(set(re.findall(r'"fingerprint": *("\w+")', run(REPORTS[0]))))
+    fingerprints = sorted(set(re.findall(r'"fingerprint": *("\w+")', run(list_reports(project)[0]))))
     write(
         project / "ack.yml",
         "acknowledgements:\n" + "".join(f"- {{fingerprint: {each}, reason: Intended.}}\n" for each in fingerprints),
@@ -221,10 +246,10 @@ class Translator(BaseHTTPRequestHandler):
         pass
 
 
-def draft_by_machine(run):
+def draft_by_machine(run, domain="pottery"):
     with HTTPServer(("127.0.0.1", 0), Translator) as server:
         threading.Thread(target=server.serve_forever, daemon=True).start()
-        run(f"translate --locale uk --domain pottery --model tiny --base-url http://127.0.0.1:{server.server_port}/v1")
+        run(f"translate --locale uk --domain {domain} --model tiny --base-url http://127.0.0.1:{server.server_port}/v1")
         server.shutdown()
 
 
@@ -316,6 +341,53 @@ def acknowledge_shared_changes(folder, run):
     run("diff before.yaml after.yaml --api-only --ack ack.yml")
 
 
+def make_project_of_0_6(project, run):
+    """Store each key and each kind of entry that format 6 added, with checksums and harvested places."""
+    shutil.copytree(HERE / "inputs-0.6", project, dirs_exist_ok=True)
+    # Esperanto has no built-in labels, so the project gets a catalog of them.
+    run("init . api.yaml mirror.yaml --locales en,uk,eo --title Hives")
+    write(project / "apiglot.yml", (project / "apiglot.yml").read_text() + SETTINGS_0_6)
+    run("import --update")
+    for msgid, msgstr in HIVE_TRANSLATIONS.items():
+        edit_entry(project, msgid, msgstr)
+
+    source = twin = (project / "api.yaml").read_text()
+    for translation in FRAMES.values():
+        twin = twin.replace("The frame.", translation, 1)
+    write(project.parent / "uk.yaml", twin.replace("Queen Age", OPTIONAL_TITLE))
+    run("harvest --locale uk ../uk.yaml --source-pages api.yaml --accept")
+
+    write(project / "before.yaml", source)
+    # A message that moves into the place of an untranslated one gets dots.
+    wall = re.search(r".* wall:.*\n", source)[0]
+    source = re.sub(r".* oil:.*\n", wall, source.replace(wall, "")).replace("      required: [oil]\n", "")
+    write(project / "api.yaml", source.replace("runs slowly", "runs quietly"))
+    run("import --update")
+    draft_by_machine(run, "common")
+    edit_entry(project, "The color of the glaze.", "")
+    edit_entry(project, "Responses", LABEL, locale="eo")
+    run("import --update")
+
+    changes = json.loads(run(list_reports(project)[0]))["changes"]
+    (fingerprint,) = [each["fingerprint"] for each in changes if each["level"] == "error"]
+    write(project / "ack.yml", f'acknowledgements:\n- {{fingerprint: "{fingerprint}", reason: Intended.}}\n')
+    run("check")
+    run("build --strict")
+    # Git ignores the generated pages of a project that was created with its sources.
+    for folder in list(project.glob("docs/*/*/")):
+        shutil.rmtree(folder)
+
+
+def name_source(project):
+    """Return the source of a frozen project whose earlier version is before.yaml."""
+    return "crd.yaml" if (project / "crd.yaml").exists() else "api.yaml"
+
+
+def list_reports(project):
+    diff = f"diff before.yaml {name_source(project)} --fail-on none"
+    return [f"{command} --format json" for command in (diff, "stats", "check")]
+
+
 def list_urls(site):
     """Return the anchors of each file of a site."""
     return {
@@ -365,16 +437,19 @@ def freeze_projects_of_0_5(scratch, venv, target):
 
 def freeze(name, venv, checkout, project):
     run = start_project(project, venv)
-    make_project(project, run)
     version = tuple(map(int, run("--version").split()[-1].split(".")))
-    if version >= (0, 2):
-        add_features_of_0_2(project, run)
-    if version >= (0, 3):
-        add_features_of_0_3(project, run)
+    if version >= (0, 6):
+        make_project_of_0_6(project, run)
+    else:
+        make_project(project, run)
+        if version >= (0, 2):
+            add_features_of_0_2(project, run)
+        if version >= (0, 3):
+            add_features_of_0_3(project, run)
     package = "apiglot" if (checkout / "generator/apiglot").is_dir() else "generator"
     record = json.loads(subprocess.check_output([venv / "bin/python", HERE / "surface.py", package]))
     record["package"] = package
-    record["reports"] = {command: sorted(list_json_keys(json.loads(run(command)))) for command in REPORTS}
+    record["reports"] = {command: sorted(list_json_keys(json.loads(run(command)))) for command in list_reports(project)}
     for subject in ("checks", "rules"):
         page = (checkout / f"docs/en/guides/{subject}.md").read_text()
         # Releases up to 0.5.0 list them in a table. Later ones have only the headings.
@@ -384,9 +459,9 @@ def freeze(name, venv, checkout, project):
     record["translations"] = list_api_translations(site, project)
     record["urls"] = list_urls(site)
     target = HERE / "releases" / name
-    if version >= (0, 4):
+    if (0, 4) <= version < (0, 6):
         record["other_urls"] = freeze_projects_of_0_4(project.parent, venv, target)
-    if version >= (0, 5):
+    if (0, 5) <= version < (0, 6):
         record["other_urls"] |= freeze_projects_of_0_5(project.parent, venv, target)
     shutil.copytree(project, target / "project", ignore=NOT_STORED)
     templates = checkout / "templates"

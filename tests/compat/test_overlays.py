@@ -13,9 +13,8 @@ from apiglot.model.overlays.patches import CHILDREN, IDENTITY
 
 from tests.compat.freeze import HERE, write
 from tests.compat.overlay_keys import FACTS, LAMP, LINKS, MANIFEST, TARGETS
-from tests.compat.test_releases import commit_sources_then_edit, records_imports, run
+from tests.compat.test_releases import RELEASES, WITH_LAMPS, commit_sources_then_edit, records_imports, run
 
-RELEASES = sorted(path.name for path in (HERE / "releases").iterdir())
 BADGES = {
     **dict.fromkeys(("required", "immutable", "read_only", "deprecated"), True),
     "default": "zqdefault",
@@ -146,7 +145,7 @@ def test_each_badge_is_either_shown_or_reported(upgraded, page, key):
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("release", RELEASES)
+@pytest.mark.parametrize("release", WITH_LAMPS)
 def test_overlays_that_were_written_before_the_upgrade_keep_their_effects(release, tmp_path):
     project, accepted = copy_release(release, tmp_path), read_schemas(release)["overlay.json"]
     sections = {

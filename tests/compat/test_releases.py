@@ -14,16 +14,20 @@ from apiglot.changes.rules import RULES
 from apiglot.cli import main
 from click.testing import CliRunner
 
-from tests.compat.freeze import HERE, list_anchors, list_json_keys, read_page
+from tests.compat.freeze import HERE, list_anchors, list_json_keys, name_source, read_page
 from tests.compat.surface import describe_api, list_flags
 
 BOILERPLATE = re.compile(
     r"Ü (?:Standard metadata of the|The version of the schema|The REST resource|More info: \S+/api-conventions\.md#)"
 )
 """0e8087c described apiVersion, kind and metadata in every kind. No language has shown these texts since."""
+RELEASES = sorted(path.name for path in (HERE / "releases").iterdir())
+WITH_LAMPS = [name for name in RELEASES if (HERE / "releases" / name / "project/crd.yaml").exists()]
+"""The releases up to 0.5.0, whose projects have the same API. Each later project has a test file of its own."""
+with_lamps = pytest.mark.parametrize("release", WITH_LAMPS, indirect=True)
 
 
-@pytest.fixture(scope="module", params=sorted(path.name for path in (HERE / "releases").iterdir()))
+@pytest.fixture(scope="module", params=RELEASES)
 def release(request):
     return HERE / "releases" / request.param
 
@@ -70,6 +74,7 @@ def records_imports(project):
     return (project / "model/.imported.json").exists()
 
 
+@with_lamps
 def test_an_import_names_an_edit_and_does_not_lose_it(project):
     copy = "model/stock/bulb-v1.yaml" if records_imports(project) else "model/.backup/stock/bulb-v1.yaml"
 
@@ -80,6 +85,7 @@ def test_an_import_names_an_edit_and_does_not_lose_it(project):
     assert "An edit of the model." in (project / copy).read_text(encoding="utf-8")
 
 
+@with_lamps
 def test_the_generated_files_of_a_release_are_removed_with_their_kinds_and_others_stay(project):
     own = {"docs/de/_partials/mine.md": ":   Mine.", "docs/de/reference/light/mine.md": "Mine."}
     for name, text in own.items():
@@ -145,12 +151,13 @@ def test_json_reports_only_gain_fields(interface, project):
 
 @pytest.mark.slow
 def test_acknowledgements_still_match(project):
-    run(project, "diff before.yaml crd.yaml", exit_code=1)
-    run(project, "diff before.yaml crd.yaml --ack ack.yml")
+    run(project, f"diff before.yaml {name_source(project)}", exit_code=1)
+    run(project, f"diff before.yaml {name_source(project)} --ack ack.yml")
 
 
 @pytest.mark.slow
 @pytest.mark.parametrize("steps", [(), ("update",), ("update", "import crd.yaml api.json", "update")], ids=len)
+@with_lamps
 def test_the_site_keeps_its_urls_translations_and_customizations(interface, project, steps):
     if records_imports(project):
         steps = [f"{step} --keep-edits" if step.startswith("import") else step for step in steps]
@@ -187,7 +194,7 @@ def test_the_site_keeps_its_urls_translations_and_customizations(interface, proj
 
 @pytest.mark.slow
 def test_a_program_for_the_python_api_runs(release, tmp_path):
-    sources = (release / "project/before.yaml", release / "project/crd.yaml")
+    sources = (release / "project/before.yaml", release / "project" / name_source(release / "project"))
     command = [sys.executable, HERE / f"programs/release_{release.name}.py", *sources]
 
     result = subprocess.run(command, cwd=tmp_path, capture_output=True, text=True, check=False)

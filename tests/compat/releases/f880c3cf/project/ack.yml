@@ -1,0 +1,2 @@
+acknowledgements:
+- {fingerprint: "5816224e0530", reason: Intended.}
