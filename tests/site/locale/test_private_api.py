@@ -21,6 +21,7 @@ PRIVATE_USERS = ("mkdocs_helpers.py", "site/locale/private_api.py", "guest/hosts
 DOCUMENTED_MODULES = (
     "mkdocs.config.",
     "mkdocs.exceptions.",
+    "mkdocs.livereload.LiveReloadServer",
     "mkdocs.plugins.",
     "mkdocs.structure.",
     "mkdocs.utils.templates.",
