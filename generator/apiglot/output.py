@@ -36,12 +36,12 @@ def create_warning(message: str) -> StatusLine:
     return StatusLine(f"warning: {message}", is_warning=True)
 
 
-def escape_unencodable_output(*streams: object) -> None:
-    """Make streams write JSON escapes for characters that their encoding lacks, as in a cp1251 pipe on Windows."""
+def configure_streams(*streams: object) -> None:
+    """Make pipes and files UTF-8. A terminal keeps its encoding, and gets JSON escapes for what that lacks."""
     codecs.register_error("apiglot", _as_escapes)
     for stream in streams:
         if isinstance(stream, io.TextIOWrapper):
-            stream.reconfigure(errors="apiglot")
+            stream.reconfigure(encoding=None if stream.isatty() else "utf-8", errors="apiglot")
 
 
 def _as_escapes(error: UnicodeError) -> tuple[str, int]:

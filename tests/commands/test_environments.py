@@ -38,15 +38,15 @@ def spoil(project: Path) -> None:
 @pytest.mark.parametrize(
     ("form", "encoding"), [("text", "cp949"), ("json", "cp1251"), ("json", "ascii"), ("github", "iso-8859-1")]
 )
-def test_a_report_is_written_whatever_the_encoding_of_the_pipe(repository: Path, encoding: str, form: str):
+def test_a_report_is_utf_8_whatever_the_encoding_of_the_pipe(repository: Path, encoding: str, form: str):
     spoil(repository)
     done = run(repository, "check", "--only", "catalogs", "--format", form, PYTHONIOENCODING=encoding)
 
     assert (0, b"no errors\n") == (done.returncode, done.stderr)
     assert b"light.po" in done.stdout
+    assert "реклад".encode() in done.stdout
     if form == "json":
-        # Where the encoding is ASCII, click writes UTF-8.
-        text = done.stdout.decode(encoding if encoding != "ascii" else "utf-8")
+        text = done.stdout.decode("utf-8")
         assert any("⟦Пeреклад⟧ ʼ 번역" in finding["text"] for finding in json.loads(text)["findings"])
 
 

@@ -35,7 +35,7 @@ from apiglot.cli import (
 )
 from apiglot.cli.context import Run
 from apiglot.cli.group import Commands
-from apiglot.output import escape_unencodable_output
+from apiglot.output import configure_streams
 
 
 def _print_version(ctx: click.Context, _option: click.Parameter, is_requested: bool) -> None:  # noqa: FBT001
@@ -78,7 +78,7 @@ def main(ctx: click.Context, project: Path | None, *, quiet: bool) -> None:
       apiglot build
       apiglot import --update   # after the API has changed
     """
-    escape_unencodable_output(sys.stdout, sys.stderr)
+    configure_streams(sys.stdout, sys.stderr)
     ctx.obj = Run(project=project, quiet=quiet)
     if os.environ.get("NO_COLOR"):
         ctx.color = False
