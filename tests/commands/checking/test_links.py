@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import re
 from pathlib import Path
 
 import pytest
@@ -48,3 +49,34 @@ def test_code_is_no_link(project: Path, head: str, code: str):
 def test_a_link_over_two_lines_is_found(project: Path, head: str):
     """A template of a project may wrap its lines, as a person does."""
     assert [head.count("\n") + 2] == broken_lines(project, f"{head}[over two\nlines](nowhere.md)")
+
+
+WORKING = (
+    "[a](first%20steps.md)",
+    "[a](<first steps.md>)",
+    "[a](../first%20steps/)",
+    "[a](index.md?q=1)",
+    "[a](reference/light/lantern-v1.md#LanternSpec-oil)",
+    '<a href="raw.html">a</a>',
+    "<!-- [a](comment.md) -->",
+    "<team@example.com>",
+)
+BROKEN = ('[a](gone.md "Title")', "[a][2]\n\n[2]: lost.md", "![a](gone.png)", "[a](reference/light/lantern-v1.md#wax)")
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize(
+    ("validation", "count"), [("", 4), ("  unrecognized_links: warn\n", 5), ("  links: {not_found: info}\n", 1)]
+)
+def test_check_rejects_the_links_that_a_strict_build_rejects(imported: Path, apiglot, validation: str, count: int):
+    pages = {f"docs/en/case-{number}.md": text for number, text in enumerate((*WORKING, *BROKEN))}
+    settings = (imported / "mkdocs.yml").read_text().replace("  _partials/", "  _partials/\n  case-99.md") + validation
+    write_files(
+        imported, {**pages, "docs/en/first steps.md": "# First", "docs/en/case-99.md": LINK, "mkdocs.yml": settings}
+    )
+
+    checked = {Path(each.file).name for each in run_checks(ProjectState(imported), ("links",))}
+    built = apiglot("--project", imported, "build", "--strict", "--locale", "en")
+
+    assert checked == set(re.findall(r"case-\d+\.md", built.output))
+    assert len(checked) == count

@@ -1,34 +1,31 @@
-"""Find broken links between the Markdown pages of a project."""
+"""Find the links between a project's pages that a strict build would reject.
+
+Pages are converted as in a build, but without the project's plugins and extensions: `check` runs no code of theirs.
+"""
 
 from __future__ import annotations
 
 import posixpath
-import re
 from collections.abc import Iterator, Mapping
-from functools import cache
-from itertools import count
+from typing import Any
+from urllib.parse import unquote
 
+from lxml import etree
+from markdown import Markdown
+from markdown.extensions.toc import slugify
+
+from apiglot.commands.checking.mkdocs_config import read_settings
 from apiglot.commands.publishing.cache.generated import GeneratedFiles
 from apiglot.files.ownership import is_generated_page
 from apiglot.files.plan import read_tree
+from apiglot.fragments.conversion.standalone import EXTENSIONS, convert_markdown
 from apiglot.i18n.checks.finding import Finding, create_finding
+from apiglot.mkdocs_helpers import PathSpec, get_data
+from apiglot.site.coverage import COVERAGE_PAGE
 from apiglot.workspace.state import ProjectState
+from apiglot.writers.pages.snippets import Snippet, expand_snippets, is_partial
 
-_LINK = re.compile(r"\](?<!\\\])\((?!<)([^()\s]+)\)")
-_ANCHOR = re.compile(r"\{(?:[^{}]*\s)?#([^\s}]+)[^{}]*\}")
-_HTML_ANCHOR = re.compile(r'^(?:- )?<a id="([^"]+)"', re.MULTILINE)
-"""An anchor of a forwarding page."""
-_EXTERNAL = re.compile(r"[a-z][a-z0-9+.-]*:", re.IGNORECASE)
-_EXTENSIONS = (
-    "admonition",
-    "attr_list",
-    "def_list",
-    "md_in_html",
-    "tables",
-    "pymdownx.details",
-    "pymdownx.superfences",
-)
-"""The Markdown extensions that affect which text is code."""
+_HEADINGS = ("h1", "h2", "h3", "h4", "h5", "h6")
 
 
 def check_links(project: ProjectState, generated: GeneratedFiles) -> Iterator[Finding]:
@@ -36,13 +33,15 @@ def check_links(project: ProjectState, generated: GeneratedFiles) -> Iterator[Fi
     # Uncommitted pages cannot be rendered from a broken catalog, which is reported elsewhere.
     if not project.config.site or (not project.config.commit_pages and project.languages.catalogs.errors):
         return
-    docs = project.config.paths.docs
     for locale in project.config.locale_codes:
-        pages = _LocalePages(_read_pages(project, locale, generated))
-        for path, text in pages.texts.items():
-            # Few pages have a link that fails even in their code: only those are converted.
-            if any(pages.fault(path, link) for link in set(_LINK.findall(text))):
-                yield from _report_broken_links(path, text, pages, docs)
+        settings = read_settings(project.root / "mkdocs.yml") | read_settings(project.root / f"mkdocs.{locale}.yml")
+        files = _read_pages(project, locale, generated)
+        pages = _LocalePages(locale, files, settings)
+        for path, links in pages.links.items():
+            for link in links:
+                if fault := pages.find_fault(path, link):
+                    where, line = f"{project.config.paths.docs}/{path}", _find_line(files[path], link)
+                    yield create_finding("link-broken", where, f"{link} {fault}; correct the link", line=line)
 
 
 def _read_pages(project: ProjectState, locale: str, generated: GeneratedFiles) -> Mapping[str, bytes]:
@@ -55,53 +54,76 @@ def _read_pages(project: ProjectState, locale: str, generated: GeneratedFiles) -
     return kept | {file.path: file.content for file in (*plan.added, *plan.changed)}
 
 
+def _find_line(page: bytes, link: str) -> int:
+    """Return the first line that has a link's target, or 0 if it comes from an included file."""
+    for spelling in (f"({link})", f"({link} ", link):
+        before, found, _ = page.partition(spelling.encode())
+        if found:
+            return before.count(b"\n") + 1
+    return 0
+
+
 class _LocalePages:
-    """The files and anchors of one locale."""
+    """The links and anchors of one locale."""
 
-    def __init__(self, files: Mapping[str, bytes]) -> None:
-        self._files = files
-        self.texts = {path: data.decode(errors="replace") for path, data in files.items() if path.endswith(".md")}
+    def __init__(self, locale: str, files: Mapping[str, bytes], settings: Mapping[str, Any]) -> None:
+        self.links: dict[str, list[str]] = {}
         self._anchors: dict[str, set[str]] = {}
+        self._locale = locale
+        self._files = files
+        self._validation = settings.get("validation")
+        self._markdown = Markdown(extensions=(*EXTENSIONS, "footnotes", "md_in_html", "pymdownx.tabbed"))
+        # MkDocs does not look at the links in raw HTML.
+        self._markdown.postprocessors.deregister("raw_html")
+        patterns = (".*", "/templates/", settings.get("exclude_docs", ""), settings.get("draft_docs", ""))
+        excluded = PathSpec().run_validation("\n".join(map(str, patterns)))
+        for path in files:
+            if path.endswith(".md") and not is_partial(path) and not excluded.match_file(path.partition("/")[2]):
+                self._convert(path)
 
-    def fault(self, path: str, link: str) -> str:
-        """Return why a link is broken, or an empty string if it is valid or external."""
-        target, _, anchor = link.partition("#")
-        if _EXTERNAL.match(target) or target.startswith("/"):
+    def _convert(self, path: str) -> None:
+        text, _ = get_data(self._read(path))
+        text = expand_snippets(text, self._include)
+        is_generated = is_generated_page(self._files[path])
+        html = convert_markdown(text) if is_generated else self._markdown.reset().convert(text)
+        tree: Any = etree.HTML(f"<div>{html}</div>")
+        self.links[path] = list(dict.fromkeys(tree.xpath("//a/@href | //img/@src", smart_strings=False)))
+        # The anchors of other pages depend on the project's extensions, and are left to the build.
+        if is_generated:
+            self._anchors[path] = set(tree.xpath("//@id", smart_strings=False))
+            self._anchors[path].update(
+                slugify("".join(each.itertext()), "-") for each in tree.iter(*_HEADINGS) if not each.get("id")
+            )
+
+    def _read(self, path: str) -> str:
+        return self._files.get(path, b"").decode("utf-8-sig", errors="replace").replace("\r\n", "\n")
+
+    def _include(self, snippet: Snippet) -> str:
+        return snippet.select(self._read(snippet.path))
+
+    def find_fault(self, path: str, link: str) -> str:
+        """Return why a link is broken, or "" if it is valid or external, or if `validation` tolerates it."""
+        address, _, anchor = link.partition("#")
+        target = unquote(address.partition("?")[0])
+        if target.startswith("/") or ":" in target.partition("/")[0]:
             return ""
         page = posixpath.normpath(posixpath.join(posixpath.dirname(path), target)) if target else path
-        if page not in self._files and f"{page}.md" not in self._files:
-            return "points to a missing page"
-        if anchor and page in self.texts and not self._has(page, anchor):
+        if page not in self._files and page != f"{self._locale}/{COVERAGE_PAGE}":
+            rule = ("not_found", "warn") if posixpath.splitext(target)[1] else ("unrecognized_links", "info")
+            return "points to a missing page" if self._warns(*rule) else ""
+        if anchor and page in self._anchors and not self._has_anchor(page, anchor) and self._warns("anchors", "warn"):
             return "points to a missing anchor"
         return ""
 
-    def _has(self, page: str, anchor: str) -> bool:
-        """Return whether a page has an anchor. Anchors of users' pages are left to MkDocs."""
-        if page not in self._anchors:
-            text = self.texts[page]
-            self._anchors[page] = {*_ANCHOR.findall(text), *(_HTML_ANCHOR.findall(text) if "<a id" in text else ())}
-        return anchor in self._anchors[page] or b"generated_by: apiglot" not in self._files[page]
+    def _has_anchor(self, page: str, anchor: str) -> bool:
+        """A page also forwards to the anchors of its subpages."""
+        subpages = (each for each in self._anchors if each.startswith(f"{page.removesuffix('.md')}/"))
+        return anchor in self._anchors[page] or any(anchor in self._anchors[each] for each in subpages)
 
-
-def _report_broken_links(path: str, text: str, pages: _LocalePages, docs: str) -> Iterator[Finding]:
-    """Report the broken links of a page, skipping code that only looks like a link."""
-    # Loaded where a link is in doubt: most runs of `check` need no Markdown.
-    from lxml.html import fragment_fromstring  # noqa: PLC0415
-    from markdown import Markdown  # noqa: PLC0415
-
-    md = Markdown(extensions=_EXTENSIONS)
-    numbers = count()
-    numbered = _LINK.sub(lambda _: f"](link-{next(numbers)})", text)
-    lines, is_generated = numbered.split("\n"), is_generated_page(text.encode())
-    converted = cache(lambda source: md.reset().convert(source))
-    for number, match in enumerate(_LINK.finditer(text)):
-        if fault := pages.fault(path, match[1]):
-            line = text.count("\n", 0, match.start()) + 1
-            # Code spans in generated pages never cross lines, so converting one line shows that a pattern such as
-            # `[a-z]([a-z]*)` is code. Converting the whole page of a large kind would take seconds.
-            alone = fragment_fromstring(converted(lines[line - 1].strip()) if is_generated else "", create_parent="div")
-            spans = (code.text or "" for code in alone.iter("code"))
-            if f"](link-{number})" not in "".join(spans) and f'href="link-{number}"' in converted(numbered):
-                yield create_finding(
-                    "link-broken", f"{docs}/{path}", f"{match[1]} {fault}; correct the link", line=line
-                )
+    def _warns(self, rule: str, default: str) -> bool:
+        match self._validation:
+            case {"links": dict(levels)} if rule in levels:
+                return bool(levels[rule] == "warn")
+            case dict(levels):
+                return bool(levels.get(rule, default) == "warn")
+        return default == "warn"

@@ -42,11 +42,11 @@ def check_mkdocs_config(project: ProjectState) -> Iterator[Finding]:
 
 def needs_locale_configs(project: ProjectState) -> bool:
     """Return whether mkdocs.yml is only a base for one file per locale, as in projects from Apiglot 0.1."""
-    overrides = (_read_settings(project.root / f"mkdocs.{code}.yml") for code in project.config.locale_codes)
+    overrides = (read_settings(project.root / f"mkdocs.{code}.yml") for code in project.config.locale_codes)
     return (
         project.config.site
         and any("docs_dir" in each for each in overrides)
-        and "palette" not in _read_settings(project.root / "mkdocs.yml").get("theme", ())
+        and "palette" not in read_settings(project.root / "mkdocs.yml").get("theme", ())
     )
 
 
@@ -87,13 +87,13 @@ def _check_language_switcher(path: Path, codes: set[str]) -> Iterator[Finding]:
 def _read_switcher_locales(path: Path) -> set[str] | None:
     """Return the locales in `extra.alternate`, or None if the plugin fills it or the build will reject the file."""
     try:
-        entries = _read_settings(path)["extra"]["alternate"]
+        entries = read_settings(path)["extra"]["alternate"]
         return {found[1] for entry in entries if (found := re.fullmatch(r"/([\w-]+)/", entry["link"]))}
     except (LookupError, TypeError):
         return None
 
 
-def _read_settings(path: Path) -> dict[str, Any]:
+def read_settings(path: Path) -> dict[str, Any]:
     """Return the settings in a file, or none if it is missing or the build will reject it."""
     try:
         # Unlike MkDocs' loader, this one ignores tags such as `!!python/name`, so `check` runs no code.

@@ -14,7 +14,7 @@ from apiglot.fragments.conversion.attributes import UnsupportedSyntaxError
 from apiglot.fragments.conversion.blocks import convert_blocks
 
 _SNIPPETS = "pymdownx.snippets"
-_EXTENSIONS = ("admonition", "attr_list", "def_list", "tables", "pymdownx.details", "pymdownx.superfences")
+EXTENSIONS = ("admonition", "attr_list", "def_list", "tables", "pymdownx.details", "pymdownx.superfences")
 _BLANK_LINE = re.compile(r"^ +$", re.MULTILINE)
 _NEEDS_PREPROCESSING = re.compile("8<-|[\t\r\0\x02\x03]")
 
@@ -34,6 +34,6 @@ def convert_markdown(source: str, docs: Path | None = None) -> str:
             return convert_blocks(_BLANK_LINE.sub("", f"\n{source}\n"))
     options = {_SNIPPETS: {"base_path": [str(docs)], "check_paths": True}} if docs else {}
     try:
-        return Markdown(extensions=(*_EXTENSIONS, *options), extension_configs=options).convert(source)
+        return Markdown(extensions=(*EXTENSIONS, *options), extension_configs=options).convert(source)
     except SnippetMissingError as error:
         raise RenderError(f"{error}; fix the template") from None
