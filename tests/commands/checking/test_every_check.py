@@ -72,7 +72,7 @@ def faulty(repository: Path) -> Path:
         file.write('\nThe label "Appears in".\r\n')
     (repository / "mkdocs.fr.yml").touch()
 
-    edit(repository / "model/light/lantern-v1.yaml", "scope: Namespaced", 'scope: "Namespaced"')
+    edit(repository / "model/light/lantern-v1.yaml", "scope: Namespaced", "scope: Namespaced\nlinks: []")
     (repository / "model/discovery.yaml").write_text("operations: []\n", encoding="utf-8")
     (repository / "model/.schema/overlay.json").unlink()
     (repository / "model/overlay/light").mkdir(parents=True)

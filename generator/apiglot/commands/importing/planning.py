@@ -22,7 +22,7 @@ from apiglot.model.overlays import baseline
 from apiglot.output import StatusLine
 from apiglot.record import Record
 from apiglot.sources import Document, ImportOptions, ImportResult, Selector, import_documents
-from apiglot.workspace.model_writing import plan_model
+from apiglot.workspace.model_writing import is_same_json, plan_model
 from apiglot.workspace.source_files import read_sources
 from apiglot.workspace.state import ProjectState
 
@@ -119,7 +119,7 @@ def plan_import(project: ProjectState, request: ImportRequest) -> Import:
     tracked = _choose_tracked_paths(project, request, documents, result)
     content = origins.format_origins(known, documents, result, merged.api, tracked)
     record = File(path=origins.FILE, content=content.encode())
-    if record.content != project.model_files.get(record.path, b"").replace(b"\r\n", b"\n"):
+    if not is_same_json(project.model_files.get(record.path, b""), record.content):
         plan = replace(plan, last=(record,))
     # If the import is interrupted, an edit must already be in its overlay, and no old value may look like an edit.
     changed = sorted(plan.changed, key=lambda file: (file.path == baseline.FILE, file.path not in guard.files))

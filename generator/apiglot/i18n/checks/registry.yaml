@@ -20,7 +20,8 @@ Model:
   model-stale:
     severity: error
     message: is not in canonical form; run `apiglot update` and commit the result
-    trigger: A model file differs from the canonical order and quoting, which keep diffs limited to API changes.
+    trigger: A model file differs from the canonical keys and order, which keep diffs limited to API changes.
+      Indentation, quotes and wrapping do not count.
     fix: Run `apiglot update` and commit the result.
   model-orphaned:
     severity: error
@@ -183,7 +184,8 @@ Pages:
 Links and site settings:
   link-broken:
     severity: error
-    trigger: A relative link points to a missing page or anchor. Links to other hosts are not checked.
+    trigger: A relative link points to a missing file, or to a missing anchor of a generated page, and `validation` in
+      mkdocs.yml does not tolerate that. `apiglot build --strict` also checks the anchors of your own pages.
     fix: Correct the link.
   settings-apart:
     severity: error
