@@ -224,20 +224,27 @@ def _choose_unused_labels(project: ProjectState, *, anew: bool) -> set[MessageKe
     """Return the unused labels: either found `anew`, or the recorded ones except those that a page shows by now."""
     if not project.languages.targets:
         return set()
-    recorded = _read_recorded_labels(project.languages)
+    marked, recorded = _read_marked_labels(project.languages), _read_recorded_labels(project.languages)
     try:
         if anew:
             return find_unused_labels(project)
-        return recorded.difference(find_labels(project)) if recorded else recorded
+        if not marked or marked == recorded.difference(find_labels(project)):
+            return marked
+        # Only the search that `update` makes may call a catalog stale.
+        return marked & find_unused_labels(project)
     except ApiglotError:
         # A broken template must not hold up translators. The commands that write pages report it.
         return recorded
 
 
+def _read_marked_labels(languages: Languages) -> set[MessageKey]:
+    # Up to catalog format 5, only the PO files had the mark.
+    return read_unused_labels(languages.catalogs.pots) or read_unused_labels(languages.catalogs.catalogs)
+
+
 def _read_recorded_labels(languages: Languages) -> set[MessageKey]:
     """Return the labels that the last update found unused, unless a text of the API has the same message by now."""
-    # Up to catalog format 5, only the PO files had the mark.
-    recorded = read_unused_labels(languages.catalogs.pots) or read_unused_labels(languages.catalogs.catalogs)
+    recorded = _read_marked_labels(languages)
     if not recorded:
         return recorded
     texts = (*languages.api_messages, *languages.titles, *languages.source_messages)
