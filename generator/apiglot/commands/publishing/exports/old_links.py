@@ -98,7 +98,7 @@ def _choose_exports(
 ) -> dict[Path, tuple[Output, str, Path]]:
     """Map each docs folder to the first export in it, with the locale and the folder of that export."""
     chosen: dict[Path, tuple[Output, str, Path]] = {}
-    for output in outputs:
+    for output in (each for each in outputs if each.format != "source"):
         for locale in project.config.select_locales(output.locales):
             if "{locale}" not in output.folder and locale not in locales:
                 continue
