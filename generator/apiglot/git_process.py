@@ -47,27 +47,6 @@ def read_committed_file(file: Path, commit: str) -> bytes:
     return read_git_output(file.parent, "cat-file", "blob", f"{commit}:./{file.name}") if commit else b""
 
 
-def identify_file(file: Path) -> str:
-    """Return the object ID that a file would get in a commit, or "" if that is unknown."""
-    return read_git_output(file.parent, "hash-object", "--", file.name).decode().strip()
-
-
-def list_versions(file: Path) -> dict[str, list[str]]:
-    """Map the object ID of each committed version of a file to the commits that wrote it, newest first."""
-    options = ("--format=%H", "--no-follow", "--no-show-signature")
-    commits = read_git_output(file.parent, "log", *options, "--", file.name).decode().split()
-    if not commits:
-        return {}
-    names = os.fsencode("".join(f"{commit}:./{file.name}\n" for commit in commits))
-    found = run_git(file.parent, "cat-file", "--batch-check=%(objectname)", stdin=names).stdout.splitlines()
-
-    versions: dict[str, list[str]] = {}
-    for commit, object_id in zip(commits, found, strict=False):
-        if not object_id.endswith(b" missing"):
-            versions.setdefault(object_id.decode(), []).append(commit)
-    return versions
-
-
 def list_committed_files(folder: Path) -> set[Path]:
     """Return the files below a folder that the current commit has."""
     return _list_files(folder, "ls-tree", "-r", "-z", "--name-only", "HEAD")

@@ -74,7 +74,7 @@ SCRATCH_WRITERS = {
     "files/journal.py": "applies what files/writing.py has checked",
     "files/writing.py": "its own temporary files, and empty folders",
     "files/locking.py": "the lock",
-    "files/state_folder.py": "the cache",
+    "files/state_folder.py": "the cache, and the copies of replaced outputs",
     "project/in_memory.py": "a temporary project",
     "commands/starting/planning.py": "the cache and the empty folders of a project that could not be created",
     "commands/translating/merge_driver.py": "the temporary file that git passes for the result",
@@ -236,22 +236,23 @@ def test_the_hook_keeps_the_edits_of_every_export(project, caplog):
     succeed(project, "harvest --locale uk out/source/uk out/api.uk.yaml")
     succeed(project, "import --if-present --update")
     assert_are_kept(project, lines)
-    assert "uncommitted edits, which are kept in out/hugo/uk/.edited-" in caplog.text
+    assert caplog.text == ""
 
 
-def test_an_outdated_page_or_a_committed_edit_leaves_no_copy(project):
+def test_only_a_version_that_apiglot_did_not_write_is_kept_in_the_state_folder(project):
     command = "generate --format markdown --output out/{locale}"
     succeed(project, command)
+    earlier_copy = write(project, {"out/uk/.edited-index.md.0123abcd": MINE}) / "out/uk/.edited-index.md.0123abcd"
     edit_files([project / "out/uk/index.md"])
-    git(project, "init", "-q")
-    git(project, "add", "out/uk")
-    git(project, "commit", "-qm", "Edit")
+    edited = (project / "out/uk/index.md").read_bytes()
     write(project, {"lamp.yaml": INPUTS["next/lamp.yaml"]})
     succeed(project, "import")
 
     succeed(project, command)
 
-    assert list(project.rglob("*.edited-*")) == []
+    ((path, content),) = snapshot(project / ".apiglot/replaced/out").items()
+    assert (path.rpartition(".")[0], content) == ("uk/index.md", edited)
+    assert list(project.rglob(".edited-*")) == [earlier_copy]
 
 
 def iter_destructive_calls(module):

@@ -153,6 +153,7 @@ def test_the_labels_in_a_document_of_an_earlier_release_are_no_edit(run: Run, *,
     start(run)
     run("generate")
     shutil.rmtree(".apiglot-checksums")
+    shutil.rmtree(".apiglot")
     edit = {"Lists the kilns.": "Перелічує печі."} if is_edited else {}
     tags = [{"name": "Authentication", "x-displayName": "Автентифікація"}]
     write("uk.json", {**describe_kilns(), "tags": tags}, Fields="Поля", **edit)

@@ -139,7 +139,9 @@ def _report_stale_files(run: Run, plans: dict[str, Plan]) -> None:
     for folder, plan in plans.items():
         for path in sorted((*(file.path for file in (*plan.added, *plan.changed)), *plan.removed)):
             click.echo(sanitize_line(f"{folder}/{path}: out of date; run this command without --check"))
-    if any(plans.values()):
+        for path, remedy in plan.edited:
+            click.echo(sanitize_line(f"{folder}/{path}: {remedy}"))
+    if any(plan or plan.edited for plan in plans.values()):
         click.get_current_context().exit(FINDINGS)
     run.info("The generated files are up to date.")
 

@@ -69,6 +69,8 @@ class Plan(Record, frozen=True, kw_only=True):
     """Problems with the content of the files, one line each."""
     outputs: tuple[str, ...] = ()
     """The added, changed and removed files that are generated, but that someone may have edited all the same."""
+    documents: tuple[File, ...] = ()
+    """The translated documents, changed or not, which the state folder remembers."""
     taken_in: tuple[str, ...] = ()
     """The files that people edit, and whose whole content Apiglot has parsed and keeps, or has found to be
     its own earlier output. They may be rewritten."""
@@ -94,6 +96,7 @@ def merge_plans(*plans: Plan) -> Plan:
         strays=_sort_paths(_concatenate(plan.strays for plan in plans)),
         warnings=_concatenate(plan.warnings for plan in plans),
         outputs=_concatenate(plan.outputs for plan in plans),
+        documents=_concatenate(plan.documents for plan in plans),
         taken_in=_concatenate(plan.taken_in for plan in plans),
         edited=_concatenate(plan.edited for plan in plans),
     )

@@ -7,7 +7,7 @@ anywhere, so every path into the folder comes from `locate_state`.
 from __future__ import annotations
 
 import os
-from collections.abc import Iterator
+from collections.abc import Iterator, Mapping
 from contextlib import suppress
 from pathlib import Path
 
@@ -15,6 +15,7 @@ from apiglot.errors import OutputError
 
 STATE_DIR = ".apiglot"
 CACHE_DIR = f"{STATE_DIR}/cache"
+REPLACED_DIR = f"{STATE_DIR}/replaced"
 IGNORE_FILE = f"{CACHE_DIR}/.gitignore"
 
 
@@ -47,6 +48,17 @@ def write_cache_file(project: Path, name: str, *parts: bytes) -> None:
     path.unlink(missing_ok=True)
     with path.open("xb") as file:
         file.writelines(parts)
+
+
+def write_replaced_files(project: Path, copies: Mapping[str, bytes]) -> None:
+    """Add files to the folder of replaced versions, which git ignores. Raises the errors of `write_cache_file`."""
+    if not copies:
+        return
+    folder = locate_state(project, REPLACED_DIR)
+    for path, content in {".gitignore": b"*\n", **copies}.items():
+        (folder / path).parent.mkdir(parents=True, exist_ok=True)
+        with suppress(FileExistsError), (folder / path).open("xb") as file:
+            file.write(content)
 
 
 def create_cache_folder(project: Path) -> None:

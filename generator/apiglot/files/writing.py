@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 import contextlib
-import logging
 import os
 import stat
 from collections.abc import Collection, Iterable, Iterator, Mapping
@@ -11,11 +10,9 @@ from contextvars import ContextVar
 from functools import partial
 from pathlib import Path, PurePosixPath
 
-from msgspec.structs import replace
-
 from apiglot.errors import FileChangedError, OutputError
 from apiglot.files.journal import PROJECT_JOURNAL, TEMPORARY_SUFFIX, Journal
-from apiglot.files.ownership.edited_outputs import WrittenOutputs, name_copy
+from apiglot.files.ownership.last_written import keep_other_versions, remember_documents
 from apiglot.files.ownership.proof import require_proof
 from apiglot.files.plan import (
     NOT_A_FOLDER,
@@ -27,21 +24,17 @@ from apiglot.files.plan import (
     list_paths,
     locate_errors_in,
     read_if_present,
-    relative_path,
 )
 from apiglot.files.signals import defer_signals, unwind_on_termination
-from apiglot.output import format_list
 
 _PLAN_JOURNAL = f".plan{TEMPORARY_SUFFIX}"
 """The journal of a plan that is applied outside a project's lock. No later command undoes it."""
 _JOURNAL: ContextVar[Journal | None] = ContextVar("journal", default=None)
 _ANY_WRITE_PERMISSION = stat.S_IWUSR | stat.S_IWGRP | stat.S_IWOTH
-_MAX_LISTED_COPIES = 3
-_LOG = logging.getLogger("apiglot")
 
 
-def apply_plan(plan: Plan, root: Path, folder: str = "") -> None:
-    """Write a plan whose paths are relative to `root / folder`.
+def apply_plan(plan: Plan, root: Path, folder: str = "", *, project: Path | None = None) -> None:
+    """Write a plan whose paths are relative to `root / folder`. `project` has the state folder, if `root` has not.
 
     Predictable failures are raised before the first write. Each file is replaced atomically, so a concurrent reader or
     an interrupted run never sees a partial file. After an error or an interrupt, all files are as before.
@@ -60,20 +53,9 @@ def apply_plan(plan: Plan, root: Path, folder: str = "") -> None:
     with locate_errors_in(folder):
         _check_targets(plan, top)
         plan = require_proof(plan, top)
-
-        written = WrittenOutputs(root, top)
-        edited = written.find_edited(plan)
-        copies = [File(path=name_copy(path, content), content=content) for path, content in edited.items()]
-        written.remember(plan, except_for=edited)
-        _apply(replace(plan, first=(*copies, *plan.first)), top)
-        written.remember_documents(plan)
-    if copies:
-        names = format_list([relative_path(top / copy.path) for copy in copies], _MAX_LISTED_COPIES)
-        _LOG.warning(
-            "warning: generated files had uncommitted edits, which are kept in %s; "
-            "move the text to a PO file, an overlay or a template",
-            names,
-        )
+        keep_other_versions(plan, project or root, top)
+        _apply(plan, top)
+        remember_documents(plan, root, top)
 
 
 @contextlib.contextmanager

@@ -88,5 +88,5 @@ def update_stubs(site: SiteConfig, renderer: Renderer, *, dry_run: bool = False)
     with locate_errors_in(site.docs_dir):
         plan = plan_stubs(renderer, site.settings, site.root / site.docs_dir)
     if not dry_run:
-        apply_plan(plan, site.root, site.docs_dir)
+        apply_plan(plan, site.root, site.docs_dir, project=site.root / site.settings.project)
     return plan

@@ -28,6 +28,8 @@ class Replacement(NamedTuple):
     old: bytes
     new: bytes
     source: SourceFile
+    generated: Sequence[str] = ()
+    """The keys and texts in the old file that Apiglot wrote."""
 
 
 class _Value(NamedTuple):
@@ -40,6 +42,7 @@ def collect_document_leftovers(replacements: Sequence[Replacement], catalogs: Se
     """Yield an entry for each file that has text which is neither in a locale's catalogs nor in the generated files."""
     kept = set(_iter_catalog_texts(catalogs))
     for replacement in replacements:
+        kept.update(replacement.generated)
         for keys, content in _list_values(replacement.new, replacement.source):
             kept.update((*keys, str(content)))
     stored = StoredText(catalogs, sorted(kept))

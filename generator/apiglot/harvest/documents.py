@@ -63,8 +63,8 @@ class Edits(Protocol):
     def read(self, place: Place) -> str:
         """Return the text of a place of that document if it was edited, and otherwise ""."""
 
-    def read_original(self, place: Place) -> str:
-        """Return the text that Apiglot wrote at a place of that document, or "" if that is unknown."""
+    def is_generated(self, block: str) -> bool:
+        """Return whether Apiglot wrote a block of that document, perhaps from an earlier translation."""
 
     def list_published(self, english: English) -> list[str]:
         """Return the text that Apiglot would now write for each block."""
@@ -175,7 +175,7 @@ class DocumentHarvester(Harvester):
                 self._register(place, english[_position(place)], current.find_syntax(place)) for place in places
             ]
             if edits and places:
-                written = _list_written(edits, translation, english[_position(places[0])])
+                written = _list_written(edits, english[_position(places[0])])
                 self._written |= dict.fromkeys(paths, written)
             known = source.text if original else ""
             if edits and not original and edits.knows_english(english[_position(source)]):
@@ -265,14 +265,15 @@ class DocumentHarvester(Harvester):
         return replace(candidate, msgstr=self._headings.restore(unescape_markup(candidate.msgstr, english), msgid))
 
     def _select_new_text(self, description: PageText) -> str:
-        written = {block.text for block in self._written.get(description.path, ())}
-        new = [block.text for block in split_blocks(description.text) if block.text not in written] if written else []
+        if not self._edits or description.path not in self._written:
+            return description.text
+        new = [block.text for block in split_blocks(description.text) if not self._edits.is_generated(block.text)]
         return "\n\n".join(new) or description.text
 
     def _match_blocks(self, description: PageText, path: MessagePath) -> list[Match]:
         """Compare an edited text with the one that Apiglot wrote, which has the blocks of its English."""
         written = self._written.get(path)
-        if not written:
+        if not written or not self._edits:
             return super()._match_blocks(description, path)
 
         english, kinds = self._full_english[path], [block.kind for block in written]
@@ -282,13 +283,7 @@ class DocumentHarvester(Harvester):
         else:
             matches = super()._match_blocks(description, path)
 
-        # If the English has gained or lost blocks since, their positions say nothing.
-        is_parallel = len(written) == len(matches)
-        marked = []
-        for index, match in enumerate(matches):
-            blocks = written[index : index + 1] if is_parallel else written
-            marked.append(match._replace(is_unedited=any(block.text == match.translation for block in blocks)))
-        return marked
+        return [match._replace(is_unedited=self._edits.is_generated(match.translation)) for match in matches]
 
     def _create_candidate(self, message: Message, match: Match) -> Candidate:
         """Keep the markup and links of a document. Unlike a rendered page, it has them as its translator wrote them."""
@@ -297,10 +292,8 @@ class DocumentHarvester(Harvester):
         return replace(candidate, msgstr=match.translation) if is_verbatim else candidate
 
 
-def _list_written(edits: Edits, place: Place, english: English) -> list[Block]:
-    """Return the blocks that Apiglot wrote at a place or, if those are unknown, the ones that it would write now."""
-    if original := edits.read_original(place):
-        return split_blocks(original)
+def _list_written(edits: Edits, english: English) -> list[Block]:
+    """Return the blocks that Apiglot would now write for a text."""
     return list(map(Block, _list_kinds(english.text), edits.list_published(english)))
 
 

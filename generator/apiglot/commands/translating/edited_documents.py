@@ -5,27 +5,23 @@ from __future__ import annotations
 import html
 import re
 from collections.abc import Iterable, Iterator, Sequence
-from contextlib import suppress
 from functools import cached_property
 from pathlib import Path
-from typing import Any
 
-from msgspec.structs import replace
-
+from apiglot.commands.publishing.documents.checksums import DATA_SUFFIXES, split_passages
+from apiglot.commands.publishing.documents.evidence import weigh_passages
 from apiglot.commands.publishing.documents.former_built_in import list_former_built_in
-from apiglot.commands.publishing.documents.history import DocumentHistory
+from apiglot.commands.publishing.documents.source_rendering import SourceRenderer
 from apiglot.commands.publishing.documents.source_translation import list_possible_notices
 from apiglot.errors import ConfigError, SourceError
 from apiglot.files.ownership import read_record
-from apiglot.files.ownership.checksums import find_new_lines, is_unedited, read_checksums
 from apiglot.files.ownership.records import Listing, Records
 from apiglot.files.plan import read_files, relative_path
 from apiglot.harvest.documents import English
 from apiglot.harvest.results import Candidate
 from apiglot.i18n.po.entries import MessageKey
-from apiglot.sources.prose.files import FileSet, SourceFile
+from apiglot.sources.prose.files import FileSet
 from apiglot.sources.prose.places import Place, ProseDocument
-from apiglot.sources.prose.rewriting import Rewriter
 from apiglot.sources.reading.documents import Document
 from apiglot.sources.reading.gate import Gate
 from apiglot.workspace.document_outputs import iter_written_documents
@@ -37,7 +33,7 @@ class EditedDocuments:
 
     Attributes:
         generated: Each of them by its resolved path, edited or not.
-        edited: The content of the edited ones. A file of 0.5.0 has no checksums, and counts as edited.
+        edited: The content of those that are edited, or may be.
     """
 
     def __init__(self, project: ProjectState, locale: str, pages: Sequence[Path]) -> None:
@@ -50,30 +46,37 @@ class EditedDocuments:
         self._locale = locale
         self.generated = dict(_find_generated_files(pages))
         self.edited: dict[Path, bytes] = {}
-        self._new_lines: dict[Path, set[int]] = {}
-        self._rewriters: dict[SourceFile, Rewriter] = {}
-        self._originals: dict[Path, bytes | None] = {}
-        self._original_values: dict[SourceFile, list[Any]] = {}
-        self._former: set[tuple[MessageKey, str]] = set()
-        """The translations that Apiglot may have written into a document whose original is unknown."""
+        self._edited_values: dict[Path, set[str]] = {}
+        self._generated_words: set[str] = set()
+        self._unproven_words: set[str] = set()
 
-        history = DocumentHistory(project)
+        edited_words: set[str] = set()
         for file, listing in self.generated.items():
             content = read_files(listing.folder, [listing.path])[listing.path]
-            checksums = read_checksums(listing.folder, listing.path)
-            if checksums is not None and is_unedited(content, checksums):
-                continue
-            self._require_locale(file)
-            if checksums is not None:
-                if history.find_commit(listing, locale):
-                    continue
-                checksums, self._originals[file] = history.find_original(listing, locale, content, checksums)
-            else:
-                self._former.update((each.key, each.msgstr) for each in list_former_built_in(project.languages, locale))
-            if not self._originals.get(file):
-                self._former |= history.collect_translations(file, locale)
-            self.edited[file] = content
-            self._new_lines[file] = find_new_lines(content, checksums or ())
+            evidence = weigh_passages(project, listing, locale, content, self._render(listing))
+            generated, edited, unproven, contested = evidence
+            if edited or unproven:
+                self._require_locale(file)
+                self.edited[file] = content
+                self._edited_values[file] = {passage.value.replace("\r", "") for passage in (*edited, *unproven)}
+                self._generated_words.update(_keep_words(passage.text) for passage in generated)
+                self._unproven_words.update(_keep_words(passage.text) for passage in (*unproven, *contested))
+                edited_words.update(_keep_words(passage.text) for passage in edited)
+        self._generated_words -= edited_words | self._unproven_words
+
+    def _render(self, listing: Listing) -> bytes:
+        """Return the content that `generate` would give a file, or nothing if it has no source."""
+        paths = [path for path in self._rendered if len(self._rendered) == 1 or path.endswith(f"/{listing.path}")]
+        return self._rendered[min(paths, key=len)] if paths else b""
+
+    @cached_property
+    def _rendered(self) -> dict[str, bytes]:
+        try:
+            renderer = SourceRenderer(self._project, self._project.languages)
+        except (ConfigError, SourceError):
+            return {}
+        translation = renderer.translate(self._locale)
+        return {file.path.as_posix(): renderer.render(file, self._locale, translation) for file in renderer.rewriters}
 
     def _require_locale(self, file: Path) -> None:
         for document in iter_written_documents(self._project):
@@ -104,45 +107,21 @@ class EditedDocuments:
         config, files = self._project.config, []
         for name in sorted(names):
             path = folder / name
-            if path.suffix.lower() in (".json", ".yaml", ".yml") and path.is_file():
+            if path.suffix.lower() in DATA_SUFFIXES and path.is_file():
                 data = Gate(folder).read(path, config.limits.size, name)
                 files.append(Document(name=name, source="", data=data, path=path, root=folder))
         file_set = FileSet(files, config.limits)
         return [ProseDocument(root, file_set, config.texts.prose_keys) for root in file_set.roots]
 
     def read(self, place: Place) -> str:
-        """Return the text of a place without Apiglot's notices if it is on an edited line, and otherwise ""."""
-        new_lines = self._new_lines.get(place.file.path)
-        if not new_lines:
+        """Return the text of a place without Apiglot's notices if it was edited, and otherwise ""."""
+        if place.text.replace("\r", "") not in self._edited_values.get(place.file.path, ()):
             return ""
-        rewriter = self._rewriters.setdefault(place.file, Rewriter(place.file))
-        if new_lines.isdisjoint(rewriter.find_lines(place.pointer)):
-            return ""
-        text = self._drop_notices(place.text)
-        return "" if text == self.read_original(place) else text
+        return "\n\n".join(each for each in place.text.split("\n\n") if _keep_words(each) not in self._notices)
 
-    def read_original(self, place: Place) -> str:
-        """Return the text that Apiglot wrote at a place, without its notices, or "" if that is unknown."""
-        value: Any = self._parse_original(place.file)
-        try:
-            for key in place.pointer:
-                value = value[key]
-        except (LookupError, TypeError):
-            return ""
-        return self._drop_notices(value) if isinstance(value, str) else ""
-
-    def _parse_original(self, file: SourceFile) -> list[Any]:
-        if file not in self._original_values:
-            self._original_values[file] = []
-            if content := self._originals.get(file.path):
-                document = replace(file.document, data=content)
-                with suppress(SourceError):
-                    original = SourceFile(document, self._project.config.limits, yaml_1_2=file.yaml_1_2)
-                    self._original_values[file] = original.values
-        return self._original_values[file]
-
-    def _drop_notices(self, text: str) -> str:
-        return "\n\n".join(each for each in text.split("\n\n") if _keep_words(each) not in self._notices)
+    def is_generated(self, block: str) -> bool:
+        """Return whether Apiglot wrote a block, perhaps from an earlier translation."""
+        return bool(block) and self._generated_words.issuperset(map(_keep_words, split_passages(block)))
 
     def list_published(self, english: English) -> list[str]:
         """Return the current translation of each block of a text, or else its English."""
@@ -155,11 +134,17 @@ class EditedDocuments:
 
     def is_new(self, candidate: Candidate) -> bool:
         """Return whether a translation is not the published one, a former one or an untranslated text."""
-        if (candidate.key, candidate.msgstr) in self._former:
-            return False
         context, msgid = candidate.key
         published = self._project.languages.translations(self._locale).lookup(msgid, context).text
+        # Such a text may be older than the published translation.
+        is_unproven = not self._unproven_words.isdisjoint(map(_keep_words, split_passages(candidate.msgstr)))
+        if is_unproven and (published != msgid or (candidate.key, candidate.msgstr) in self._former_built_in):
+            return False
         return candidate.msgstr != published and candidate.msgstr not in self._english
+
+    @cached_property
+    def _former_built_in(self) -> set[tuple[MessageKey, str]]:
+        return {(each.key, each.msgstr) for each in list_former_built_in(self._project.languages, self._locale)}
 
     @cached_property
     def _english(self) -> set[str]:

@@ -70,9 +70,8 @@ def plan_output(  # noqa: PLR0913 - the keywords say how to tell the writer's fi
     removed = [path for path in existing.keys() - desired.keys() if is_owned(path, existing[path])]
     plan = plan_files(desired, existing, remove=removed, taken_in=taken_in)
     refuse_to_overwrite([path for path in list_paths(plan.changed) if not is_owned(path, existing[path])])
-    # Statistics are disposable, and a translated document has checksums of its own.
-    if writer not in ("progress", "source"):
-        plan = replace(plan, outputs=tuple(path for path, _ in plan.read if path not in taken_in))
+    if writer != "progress":  # Statistics are disposable.
+        plan = replace(plan, outputs=tuple(path for path, _ in plan.read))
     unlisted = () if record is None else (existing.keys() & desired.keys()) - recorded
     plan = replace(plan, unlisted=tuple(sorted(unlisted)), strays=tuple(sorted(strays - _find_claimed(root, strays))))
     if recorded == desired.keys() and not plan.removed:

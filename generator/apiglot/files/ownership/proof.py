@@ -1,8 +1,8 @@
 """What counts as proof that a file may be replaced or removed.
 
 1. Its content has a signature of Apiglot.
-2. The record of its folder lists it, if files of its kind have no signature. A translated document must also match its
-   checksums.
+2. The record of its folder lists it, if files of its kind have no signature. A translated document must also have been
+   compared with its checksums, and so needs proof 4.
 3. A signed file refers to it.
 4. Nothing is lost: it is blank, its new version has all its lines, or Apiglot has stored its content (`Plan.taken_in`).
 """
@@ -15,7 +15,6 @@ from pathlib import Path
 from msgspec.structs import replace
 
 from apiglot.errors import FileChangedError, OutputError
-from apiglot.files.ownership.checksums import is_unedited, read_checksums
 from apiglot.files.ownership.records import Listing, Records
 from apiglot.files.ownership.references import find_included_partials, find_schemas
 from apiglot.files.ownership.signatures import is_signed
@@ -73,7 +72,7 @@ class _Proof:
         if is_signed(file.as_posix(), content):
             return True
         if listings := list(self._records.find_listings(file)):
-            return any(_is_as_listed(listing, content) for listing in listings)
+            return any(map(_needs_no_signature, listings))
         return self._is_referenced(file)
 
     def _is_referenced(self, file: Path) -> bool:
@@ -82,10 +81,7 @@ class _Proof:
         return any(file.relative_to(each.parent).as_posix() in find(each.parent, each.name) for each in locale_folders)
 
 
-def _is_as_listed(listing: Listing, content: bytes) -> bool:
-    if listing.writer == "source":
-        checksums = read_checksums(listing.folder, listing.path)
-        return checksums is None or is_unedited(content, checksums)
+def _needs_no_signature(listing: Listing) -> bool:
     # A page without its signature is the user's, even if it is listed.
     return listing.writer in ("schemas", "progress") or listing.folder.name == "_partials"
 

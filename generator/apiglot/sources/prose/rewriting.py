@@ -9,7 +9,6 @@ from __future__ import annotations
 
 import json
 import re
-from bisect import bisect_left
 from collections import Counter
 from collections.abc import Iterator, Mapping
 from contextlib import suppress
@@ -70,27 +69,6 @@ class Rewriter:
         if is_json(self._file):
             return "".join(f"{json.dumps(value, ensure_ascii=False, indent=2)}\n" for value in values).encode()
         return yaml.dump_all(values, Dumper=_Dumper, allow_unicode=True, sort_keys=False).encode()
-
-    def find_lines(self, pointer: Pointer) -> range:
-        """Return the numbers, from 0, of the lines that hold a value. If it is not written, those of its parent."""
-        text = self._file.text
-        if self._file.is_text:
-            return range(text.count("\n") + 1)
-        if is_json(self._file):
-            while pointer not in self._json_spans:
-                pointer = pointer[:-1]
-            first, last = self._json_spans[pointer]
-        else:
-            node = self._yaml_documents[int(pointer[0])]
-            with suppress(LookupError):
-                for step in pointer[1:]:
-                    node = _find_child(node, step)
-            first, last = node.start_mark.index, node.end_mark.index - 1
-        return range(bisect_left(self._line_ends, first), bisect_left(self._line_ends, last) + 1)
-
-    @cached_property
-    def _line_ends(self) -> list[int]:
-        return [match.start() for match in re.finditer("\n", self._file.text)]
 
     def count_lost_comments(self, content: bytes) -> int:
         """Return how many of the file's comments a result of `rewrite` lacks."""

@@ -4,6 +4,7 @@ import json
 import re
 import shlex
 import shutil
+import zlib
 from pathlib import Path
 
 import polib
@@ -39,6 +40,7 @@ paths:
         "200": {description: The boats were found.}
 """
 DOCUMENT = "openapi.de.yaml"
+ARCHIVE = Path("locales/de/LC_MESSAGES/archive.po")
 HOOK = "import --if-present --update"
 
 
@@ -329,7 +331,7 @@ def test_a_generated_version_without_its_checksums_is_outdated_and_not_edited(ha
 
     assert "document-edited" not in harbour("check", exit_code=1).output
     harbour(f"harvest --locale de {DOCUMENT} --accept")
-    assert "is an earlier generated version" in harbour(HOOK).stderr
+    assert "warning" not in harbour(HOOK).stderr
 
     assert list_translations() == {"Book a berth": "Liegeplatz buchen"}
     assert "Liegeplatz buchen" in read(DOCUMENT)
@@ -501,21 +503,24 @@ def test_the_advice_after_a_change_of_the_source_language_works(run):
 def remove_checksums():
     """Make the documents look like those of 0.5.0."""
     shutil.rmtree(".apiglot-checksums")
+    shutil.rmtree(".apiglot")
     for file in Path().glob("openapi.*.yaml"):
         write(Path(), {file.name: read(file).partition("\n")[2]})
 
 
 @pytest.mark.parametrize("has_git", [True, False])
-def test_an_edit_of_a_document_without_checksums_is_found_by_its_text(harbour, has_git):
+def test_an_edit_of_a_document_without_checksums_is_archived(harbour, has_git):
     remove_checksums()
     edit(DOCUMENT, "Book a berth", "Liegeplatz buchen")
     if has_git:
         git(Path(), "init", "-q")
         commit()
 
-    follow_advice(harbour)
+    assert f"it is kept in {ARCHIVE}" in harbour("generate").stderr
 
-    assert list_translations() == {"Book a berth": "Liegeplatz buchen"}
+    assert "Liegeplatz buchen" in read(ARCHIVE)
+    assert "Book a berth" in read(DOCUMENT)
+    harbour("check")
 
 
 @pytest.mark.parametrize("has_git", [True, False])
@@ -533,20 +538,119 @@ def test_an_outdated_document_without_checksums_is_replaced(harbour, has_git):
     harbour(HOOK)
 
     assert "Liegeplatz buchen" in read(DOCUMENT)
-    copies = list(Path().glob(f".edited-{DOCUMENT}.*"))
-    assert ["mieten" in read(copy) for copy in copies] == ([] if has_git else [True])
+    assert ("mieten" in read(ARCHIVE)) != has_git
+    assert list(Path().glob(".edited-*")) == []
 
 
-def test_an_edit_of_a_document_without_checksums_does_not_bring_its_old_translations_back(harbour):
+def test_harvesting_a_document_without_checksums_does_not_bring_its_old_translations_back(harbour):
     publish(harbour, "Liegeplatz mieten")
     remove_checksums()
-    git(Path(), "init", "-q")
-    commit()
     translate("Book a berth", "Liegeplatz buchen")
-    commit()
     edit(DOCUMENT, "List the boats", "Boote auflisten")
-    commit()
+
+    harbour(f"harvest --locale de {DOCUMENT} --accept")
+
+    assert list_translations() == {"Book a berth": "Liegeplatz buchen", "List the boats": "Boote auflisten"}
+
+
+def test_without_a_project_or_checksums_a_possible_edit_is_kept_beside_the_document(run):
+    write(Path(), {"openapi.yaml": ENGLISH})
+    command = "generate openapi.yaml --locale de --format source --output openapi.{locale}.yaml"
+    run(command)
+    edit(DOCUMENT, "List the boats", "Boote auflisten")
+    run(command, exit_code=3)
+    assert "was edited" in run(f"{command} --check", exit_code=1).output
+    shutil.rmtree(".apiglot-checksums")
+
+    assert "Boote auflisten" in read(re.search(r"it is kept in (.*)", run(command).stderr)[1])
+
+
+def assert_publishes_correction(run):
+    assert "warning" not in run("generate").stderr
+    assert "Liegeplatz buchen" in read(DOCUMENT)
+    assert not ARCHIVE.exists()
+    run("check")
+
+
+@pytest.mark.parametrize("is_edited", [False, True])
+def test_the_checksums_of_format_1_still_tell_an_edit_from_a_correction(harbour, is_edited):
+    publish(harbour, "Liegeplatz mieten")
+    lines = [f"{zlib.crc32(line.rstrip().encode()):08x}\n" for line in read(DOCUMENT).splitlines()]
+    write(Path(), {f".apiglot-checksums/{DOCUMENT}.txt": "".join(["# Apiglot detects edits. Format 1\n", *lines])})
+    shutil.rmtree(".apiglot")
+    harbour("check --only pages")
+    if is_edited:
+        edit(DOCUMENT, "mieten", "buchen")
+        follow_advice(harbour)
+    else:
+        translate("Book a berth", "Liegeplatz buchen")
+
+    assert_publishes_correction(harbour)
+
+
+@pytest.fixture
+def enter_shallow_clone(tmp_path, monkeypatch):
+    def enter():
+        shutil.rmtree(".apiglot")
+        git(Path(), "init", "-q")
+        commit()
+        git(Path(), "clone", "-q", "--depth=1", tmp_path.as_uri(), "clone")
+        monkeypatch.chdir("clone")
+
+    return enter
+
+
+@pytest.mark.parametrize("has_checksums", [True, False], ids=["with checksums", "committed alone"])
+def test_a_correction_archives_nothing_in_a_shallow_clone(harbour, enter_shallow_clone, has_checksums):
+    checksums = read(f".apiglot-checksums/{DOCUMENT}.txt")
+    publish(harbour, "Liegeplatz mieten")
+    if not has_checksums:
+        write(Path(), {f".apiglot-checksums/{DOCUMENT}.txt": checksums})
+    translate("Book a berth", "Liegeplatz buchen")
+    enter_shallow_clone()
+
+    assert_publishes_correction(harbour)
+
+
+def test_a_committed_edit_beside_a_correction_stops_a_shallow_clone(harbour, enter_shallow_clone):
+    publish(harbour, "Liegeplatz mieten")
+    edit(DOCUMENT, "List the boats", "Boote auflisten")
+    translate("Book a berth", "Liegeplatz buchen")
+    enter_shallow_clone()
+
+    follow_advice(harbour)
+
+    assert "Boote auflisten" in read(DOCUMENT)
+    assert_publishes_correction(harbour)
+
+
+def test_a_committed_edit_of_a_text_that_changed_with_it_is_archived(harbour, enter_shallow_clone):
+    edit(DOCUMENT, "List the boats", "Jachten auflisten")
+    edit("openapi.yaml", "List the boats", "List the yachts")
+    enter_shallow_clone()
+
+    assert f"it is kept in {ARCHIVE}" in harbour(HOOK).stderr
+    assert "Jachten auflisten" in read(ARCHIVE)
+
+
+def test_the_advice_does_not_replace_a_correction_that_is_newer_than_the_edited_text(harbour):
+    publish(harbour, "Liegeplatz mieten")
+    edit(DOCUMENT, "mieten", "anmieten")
+    translate("Book a berth", "Liegeplatz buchen")
+
+    follow_advice(harbour)
+
+    assert "Liegeplatz buchen" in read(DOCUMENT)
+    assert "Liegeplatz anmieten" in read(ARCHIVE)
+
+
+def test_an_edit_of_a_reformatted_document_is_the_only_text_that_is_harvested(harbour):
+    publish(harbour, "Liegeplatz mieten")
+    values = yaml.safe_load(read(DOCUMENT).replace("List the boats", "Boote auflisten"))
+    write(Path(), {DOCUMENT: yaml.safe_dump(values, indent=4, width=30, default_style="'")})
+    translate("Book a berth", "Liegeplatz buchen")
 
     follow_advice(harbour)
 
     assert list_translations() == {"Book a berth": "Liegeplatz buchen", "List the boats": "Boote auflisten"}
+    assert_publishes_correction(harbour)

@@ -2,7 +2,7 @@
 
     source_export.py       plans the files of a `source` output; source_rendering.py renders them
     source_translation.py  translates the prose of one document
-    edits.py               protects a document that a person edited; history.py finds the version that was edited
+    edits.py               protects a document that a person edited; evidence.py finds the edits by checksums.py
     downloads.py           the copies that readers download; download_checks.py refuses one that differs from the pages
 
 These are the only outputs that do not come from the Document, because the model leaves parts of a source out. They use

@@ -4,33 +4,24 @@ from __future__ import annotations
 
 import posixpath
 import shlex
-from contextlib import suppress
-from pathlib import Path
-from typing import Literal
+from collections.abc import Iterator
 
+from markdown_it import MarkdownIt
 from msgspec.structs import replace
 
-from apiglot.commands.publishing.documents.former_built_in import list_former_built_in
-from apiglot.commands.publishing.documents.history import DocumentHistory
-from apiglot.commands.publishing.documents.source_translation import list_possible_notices
-from apiglot.errors import CatalogError
+from apiglot.commands.publishing.documents import checksums
+from apiglot.commands.publishing.documents.evidence import Evidence, weigh_passages
 from apiglot.files.ownership import plan_output, read_record
-from apiglot.files.ownership.checksums import format_checksums, is_unedited, name_checksums, read_checksums
-from apiglot.files.ownership.edited_outputs import name_copy
+from apiglot.files.ownership.last_written import name_version
 from apiglot.files.ownership.records import Listing
 from apiglot.files.plan import File, Plan, list_paths, read_files, refuse_to_overwrite, relative_path
-from apiglot.git_process import read_committed_file, read_git_output
+from apiglot.files.state_folder import REPLACED_DIR
+from apiglot.git_process import read_committed_file
 from apiglot.harvest.document_leftovers import Replacement, collect_document_leftovers
 from apiglot.harvest.record import digest_page, read_harvested
-from apiglot.i18n.po.entries import Catalog, Entry
-from apiglot.i18n.po.files import read_po
+from apiglot.i18n.extraction.texts import ARCHIVE
 from apiglot.sources.prose.files import SourceFile
-from apiglot.sources.prose.places import DISPLAY_NAME
 from apiglot.workspace.state import ProjectState
-
-_State = Literal["generated", "edited", "unknown"]
-_ADDED_KEYS = ("description", "name", DISPLAY_NAME)
-"""The keys that a document can have only because of a notice or a translated tag."""
 
 
 class DocumentFolder:
@@ -38,12 +29,11 @@ class DocumentFolder:
 
     Attributes:
         recorded: The files that its record lists.
-        replacements: The harvested files that the plan replaces, each with its locale.
+        replacements: The replaced files whose own text must be archived, each with its locale.
     """
 
-    def __init__(self, project: ProjectState, folder: str, history: DocumentHistory) -> None:
+    def __init__(self, project: ProjectState, folder: str) -> None:
         self._project = project
-        self._history = history
         self._folder = folder
         self._root = project.root / folder
         self.recorded = read_record(self._root, "source") or frozenset()
@@ -52,12 +42,12 @@ class DocumentFolder:
         self._kept: dict[str, bytes] = {}
         """The recorded files that stay as they are."""
         self._edited: dict[str, str] = {}
-        self._unlisted: list[str] = []
+        self._reviewed: dict[str, bytes] = {}
+        """The content of the files that may be replaced or removed."""
         self._harvested: list[str] = []
         self._foreign: list[str] = []
-        self._copies: dict[str, File] = {}
-        self._earlier: dict[str, str] = {}
-        """The generated files that have the checksums of another version, each with a commit that has it."""
+        self._copies: list[File] = []
+        self._warnings: list[str] = []
 
     def keep(self, name: str) -> None:
         """Leave a recorded file as it is."""
@@ -69,36 +59,50 @@ class DocumentFolder:
         old = read_files(self._root, [name]).get(name)
         if old is None or digest_page(old) == digest_page(content):
             return
+        self._reviewed[name] = old
         if digest_page(old) == digest_page(content.partition(b"\n")[2]):
-            # It lacks only the comment that says that it is generated.
-            self._unlisted.append(name)
-            return
+            return  # It lacks only the comment that says that it is generated.
 
-        replacement = Replacement(posixpath.normpath(f"{self._folder}/{name}"), old, content, source)
-        state = self._find_state(name, locale, replacement) if name in self.recorded else None
-        if state == "generated":
-            return
+        evidence = Evidence([], [], [], [])
+        if name in self.recorded:
+            if self._drop_layout(name, old, source) == self._drop_layout(name, content, source):
+                self._desired[name] = old
+                return
+            evidence = weigh_passages(self._project, Listing("source", self._root, name), locale, old, content)
+            if not (evidence.edited or evidence.unproven):
+                return
+
+        path = posixpath.normpath(f"{self._folder}/{name}")
+        replacement = Replacement(path, old, content, source, list(_iter_generated_texts(evidence)))
+        self._protect_text(name, locale, replacement, is_edited=bool(evidence.edited))
+
+    def _protect_text(self, name: str, locale: str, replacement: Replacement, *, is_edited: bool) -> None:
+        """Refuse to replace a file that has text of its own, or keep that text elsewhere."""
+        languages, old = self._project.languages, replacement.old
         if digest_page(old) in read_harvested(self._project.root, self._project.config.paths.locales, locale):
             self._harvested.append(name)
             self.replacements.append((locale, replacement))
-        elif state == "edited":
-            self._block(name, self._advise(name, locale))
-        elif state == "unknown":
-            self._copies[name] = File(path=name_copy(name, old), content=old)
-        else:
+        elif name not in self.recorded:
             self._foreign.append(name)
+        elif is_edited:
+            self._block(name, self._advise(name, locale))
+        elif not self._has_catalogs(locale):
+            self._keep_version(name, old)
+        elif any(collect_document_leftovers([replacement], list(languages.catalogs.of(locale)))):
+            self.replacements.append((locale, replacement))
+            self._warn_of_kept_text(name, languages.layout.po_path(locale, ARCHIVE))
 
     def remove(self, name: str, locale: str) -> None:
         """Remove a recorded file that the output no longer has, unless that would lose an edit."""
         old = read_files(self._root, [name]).get(name)
         if old is None:
             return
-        checksums = read_checksums(self._root, name)
-        if checksums is None:
-            if digest_page(old) != digest_page(read_committed_file(self._root / name, "HEAD")):
-                self._copies[name] = File(path=name_copy(name, old), content=old)
-        elif not (is_unedited(old, checksums) or self._recognize_earlier_version(name, locale)):
+        self._reviewed[name] = old
+        evidence = weigh_passages(self._project, Listing("source", self._root, name), locale, old, b"")
+        if evidence.edited:
             self._block(name, f"was edited, and is no longer among the documents in {locale}; move or delete it")
+        elif evidence.unproven:
+            self._keep_version(name, old)
 
     def plan(self, *, given_up: set[str], replace_harvested: bool) -> Plan:
         """Return the changes. `given_up` are the recorded files that have become sources.
@@ -119,42 +123,39 @@ class DocumentFolder:
             "",
             "source",
             self._desired | self._kept,
-            recognize=lambda: self._unlisted,
-            taken_in=[*self._harvested, *self._earlier],
+            recognize=tuple,
+            taken_in=self._reviewed,
             given_up=given_up,
         )
-        warnings = [
-            f"{name} may have had edits, which an earlier release did not track; its old version is in {copy.path}"
-            for name, copy in self._copies.items()
-        ]
-        warnings += [
-            f"{name} is an earlier generated version (commit {commit[:8]}), which does not count as an edit; "
-            "to bring back a translation, change its PO file"
-            for name, commit in self._earlier.items()
-        ]
         plan = replace(
             plan,
-            first=(*self._copies.values(), *plan.first),
+            first=(*self._copies, *plan.first),
+            read=tuple((name, self._reviewed.get(name, content)) for name, content in plan.read),
+            documents=tuple(File(path=name, content=content) for name, content in self._desired.items()),
             unchanged=plan.unchanged - len(self._kept),
             edited=tuple(self._edited.items()),
-            warnings=tuple(warnings),
+            warnings=tuple(self._warnings),
         )
         return self._add_checksums(plan)
 
     def _add_checksums(self, plan: Plan) -> Plan:
         gone = self.recorded - self._desired.keys() - self._kept.keys()
-        desired = {name: format_checksums(content) for name, content in self._desired.items()}
-        desired |= dict.fromkeys(gone, b"")
-        existing = read_files(self._root, map(name_checksums, desired))
+        desired = dict.fromkeys(gone, b"")
+        for name, content in self._desired.items():
+            desired[name] = checksums.format_checksums(
+                checksums.list_passages(name, content, self._project.config.limits)
+            )
+        existing = read_files(self._root, map(checksums.name_checksums, desired))
         touched = {*gone, *list_paths((*plan.added, *plan.changed))}
 
         records: list[File] = []
         stale: list[File] = []
         for name, content in desired.items():
-            file = File(path=name_checksums(name), content=content)
-            if existing.get(file.path, b"").replace(b"\r\n", b"\n") != content:
+            file = File(path=checksums.name_checksums(name), content=content)
+            stored = existing.get(file.path, b"")
+            if stored.replace(b"\r\n", b"\n") != content:
                 # `check` must report checksums that were not committed with their document.
-                is_stale = name not in touched and file.path in existing
+                is_stale = checksums.read_format(stored, file.path) == checksums.FORMAT and name not in touched
                 (stale if is_stale else records).append(file)
         return replace(plan, changed=(*plan.changed, *stale), last=(*records, *plan.last))
 
@@ -165,45 +166,39 @@ class DocumentFolder:
 
     def _advise(self, name: str, locale: str) -> str:
         project = self._project
-        if project.reads_sources_directly or locale not in project.languages.targets:
+        if not self._has_catalogs(locale):
             return "was edited after it was generated; move the edit to its source, then delete this file"
         command = ["apiglot", "harvest", "--locale", locale, relative_path(self._root / name), "--accept"]
         if (place := relative_path(project.root)) != ".":
             command[1:1] = ["--project", place]
         return f"was edited after it was generated; keep the edit with `{shlex.join(command)}`, or delete the file"
 
-    def _find_state(self, name: str, locale: str, replacement: Replacement) -> _State:
-        checksums = read_checksums(self._root, name)
-        if checksums is None:
-            return _judge_without_checksums(self._project, self._root / name, locale, replacement)
-        is_generated = is_unedited(replacement.old, checksums) or self._recognize_earlier_version(name, locale)
-        return "generated" if is_generated else "edited"
+    def _has_catalogs(self, locale: str) -> bool:
+        return not self._project.reads_sources_directly and locale in self._project.languages.targets
 
-    def _recognize_earlier_version(self, name: str, locale: str) -> bool:
-        if commit := self._history.find_commit(Listing("source", self._root, name), locale):
-            self._earlier[name] = commit
-        return bool(commit)
+    def _drop_layout(self, name: str, content: bytes, source: SourceFile) -> object:
+        if source.is_text:
+            return MarkdownIt().enable("table").render(content.decode(errors="replace")).replace("\n", " ")
+        if not source.is_data:
+            return content
+        # As text, since True equals 1.
+        return repr(checksums.list_values(name, content, self._project.config.limits, yaml_1_2=source.yaml_1_2))
+
+    def _keep_version(self, name: str, old: bytes) -> None:
+        """Keep a whole file that may have edits, if neither an archive nor git can."""
+        if digest_page(old) == digest_page(read_committed_file(self._root / name, "HEAD")):
+            return
+        where = f"{REPLACED_DIR}/"
+        if self._project.reads_sources_directly:
+            where = name_version(posixpath.join(posixpath.dirname(name), f".edited-{posixpath.basename(name)}"), old)
+            self._copies.append(File(path=where, content=old))
+        self._warn_of_kept_text(name, where)
+
+    def _warn_of_kept_text(self, name: str, where: str) -> None:
+        self._warnings.append(f"{name} had text that was either outdated or typed by hand; it is kept in {where}")
 
 
-def _judge_without_checksums(project: ProjectState, file: Path, locale: str, replacement: Replacement) -> _State:
-    """Judge a document of 0.5.0 by its text: that of an edit is in no catalog and no source, now or at its commit."""
-    languages, source = project.languages, replacement.source
-    notices = [Entry(msgid=line) for line in list_possible_notices(project, locale)]
-    supplied = (*notices, *list_former_built_in(languages, locale), *(Entry(msgid=key) for key in _ADDED_KEYS))
-    catalogs = [*languages.catalogs.of(locale), Catalog(domain="", where="", entries=supplied)]
-    po_files = [project.root / catalog.where for catalog in languages.catalogs.of(locale)]
-    known = [replacement, replacement._replace(old=b"", new=source.document.data)]
-
-    commit = read_git_output(file.parent, "log", "-1", "--format=%H", "--", file.name).decode().strip()
-    if commit:
-        known.append(replacement._replace(old=b"", new=read_committed_file(source.path, commit)))
-        for path in po_files:
-            with suppress(CatalogError):
-                catalogs.append(read_po(read_committed_file(path, commit), path.name, path.stem, locale))
-    if not any(collect_document_leftovers(known, catalogs)):
-        return "generated"
-
-    # Without git, an input that changed later may explain the text.
-    inputs = [path for path in (source.path, *po_files) if path.is_file()]
-    is_newest = all(path.stat().st_mtime <= file.stat().st_mtime for path in inputs)
-    return "edited" if commit or is_newest else "unknown"
+def _iter_generated_texts(evidence: Evidence) -> Iterator[str]:
+    touched = {passage.value for passage in (*evidence.edited, *evidence.unproven)}
+    for passage in evidence.generated:
+        yield from (*passage.keys, passage.text if passage.value in touched else passage.value)

@@ -1,4 +1,4 @@
-"""Recognize the built-in translations that 0.5.0 wrote into documents, which count as neither edited nor reviewed."""
+"""Recognize the built-in translations that 0.5.0 wrote into documents, which `harvest` must not take as reviewed."""
 
 from __future__ import annotations
 

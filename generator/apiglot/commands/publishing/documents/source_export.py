@@ -11,7 +11,6 @@ from pathlib import Path
 from msgspec.structs import replace
 
 from apiglot.commands.publishing.documents.edits import DocumentFolder
-from apiglot.commands.publishing.documents.history import DocumentHistory
 from apiglot.commands.publishing.documents.source_rendering import SourceRenderer
 from apiglot.commands.publishing.documents.source_translation import SourceTranslation
 from apiglot.config import FILE_NAME, Output
@@ -32,7 +31,7 @@ class SourceExport:
     """Plans the `source` outputs of a project.
 
     Attributes:
-        replacements: The harvested files that the plans so far replace, by locale.
+        replacements: The files whose own text must be archived for the plans so far, by locale.
     """
 
     def __init__(self, project: ProjectState, *, replace_harvested: bool = False) -> None:
@@ -50,7 +49,6 @@ class SourceExport:
         self._sources = self._languages.source_prose
         self._renderer = SourceRenderer(project, self._languages)
         self._rewriters = self._renderer.rewriters
-        self._history = DocumentHistory(project)
 
     def plan(self, outputs: Sequence[Output], locales: Sequence[str]) -> Iterator[tuple[str, Plan]]:
         """Yield each folder of some outputs with its changes. With a file name, languages share a folder.
@@ -151,7 +149,7 @@ class SourceExport:
 
         In a folder that languages share, other recorded files stay, since they may be those of another export.
         """
-        documents = DocumentFolder(self._project, folder, self._history)
+        documents = DocumentFolder(self._project, folder)
         desired = {}
         for name, (locale, file) in files.items():
             desired[name] = self._renderer.render(file, locale, translations[locale])

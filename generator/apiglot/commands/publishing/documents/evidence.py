@@ -1,0 +1,96 @@
+"""Sort the passages of a translated document by what the records prove about them."""
+
+from __future__ import annotations
+
+from contextlib import suppress
+from functools import cache, partial
+from pathlib import Path
+from typing import NamedTuple
+
+from apiglot.commands.publishing.documents import checksums
+from apiglot.commands.publishing.documents.checksums import Passage
+from apiglot.errors import CatalogError
+from apiglot.files.ownership.last_written import recall_document
+from apiglot.files.ownership.records import Listing
+from apiglot.files.plan import read_files
+from apiglot.git_process import read_committed_file, read_git_output
+from apiglot.i18n.po.files import read_po
+from apiglot.workspace.state import ProjectState
+
+
+class Evidence(NamedTuple):
+    """The passages of a document."""
+
+    generated: list[Passage]
+    """Written by Apiglot, or else committed and since replaced by a translation. They need no keeping."""
+    edited: list[Passage]
+    unproven: list[Passage]
+    """Either edited, or from a version whose checksums are missing."""
+    contested: list[Passage]
+    """The edited passages whose translation has changed in the PO file too."""
+
+
+def weigh_passages(project: ProjectState, listing: Listing, locale: str, old: bytes, new: bytes) -> Evidence:
+    """Compare the `old` content of a document with its checksums, and with the `new` content that it would get.
+
+    Raises:
+        OutputError: The checksums cannot be read, or have a newer format.
+    """
+    parse = cache(partial(checksums.list_passages, listing.path, limits=project.config.limits))
+    digest = cache(lambda content: {passage.checksum for passage in parse(content)})
+    file, name = listing.folder / listing.path, checksums.name_checksums(listing.path)
+    last_written, committed = recall_document(project.root, file), read_committed_file(file, "HEAD")
+    stored = read_files(listing.folder, [name]).get(name, b"")
+    recorded = checksums.parse_checksums(stored)
+    if checksums.read_format(stored, name) < checksums.FORMAT:
+        versions = filter(None, (old, last_written, committed, new))
+        recorded = next((digest(each) for each in versions if checksums.has_recorded_lines(each, recorded)), set())
+    if old == last_written or digest(old) <= recorded:
+        return Evidence(parse(old), [], [], [])
+
+    options = ("--all", "--full-history", "-m", "--format=", "--unified=0", "--no-color", "--text")
+    ever_recorded = checksums.parse_checksums(read_git_output(listing.folder, "log", *options, "--", name))
+    known = recorded | ever_recorded | digest(last_written) | digest(new)
+    former, current = _collect_catalog_texts(project, file, locale)
+
+    # Git changes committed checksums without touching an ignored document.
+    has_own_record = bool(last_written or (recorded and (committed or not ever_recorded)))
+    # Where the inputs have changed too, a passage may have been generated, and committed without its checksums.
+    base = recorded if committed or not last_written else digest(last_written)
+    successors = {
+        (each.keys, each.number): each
+        for each in parse(new)
+        if each.checksum not in base and each.checksum not in digest(old)
+    }
+
+    evidence = Evidence([], [], [], [])
+    for passage in parse(old):
+        successor = successors.get((passage.keys, passage.number))
+        is_retranslated = bool(base and successor and _squeeze(successor.text) in current)
+        is_committed = passage.checksum in digest(committed)
+        if passage.checksum in known or _squeeze(passage.text) in former or (is_committed and is_retranslated):
+            evidence.generated.append(passage)
+        elif has_own_record and not (is_committed and (successor or not base)):
+            evidence.edited.append(passage)
+            if is_retranslated:
+                evidence.contested.append(passage)
+        else:
+            evidence.unproven.append(passage)
+    return evidence
+
+
+def _collect_catalog_texts(project: ProjectState, file: Path, locale: str) -> tuple[set[str], set[str]]:
+    """Return the translations that the PO files have lost since a document's last commit, and their current ones."""
+    commit = read_git_output(file.parent, "rev-list", "-1", "HEAD", "--", file.name).decode().strip()
+    earlier: set[str] = set()
+    current: set[str] = set()
+    for catalog in project.languages.catalogs.of(locale):
+        current.update(_squeeze(entry.msgstr) for entry in catalog.entries)
+        with suppress(CatalogError):
+            content = read_committed_file(project.root / catalog.where, commit)
+            earlier.update(_squeeze(entry.msgstr) for entry in read_po(content, catalog.where, catalog.domain).entries)
+    return earlier - current, current
+
+
+def _squeeze(text: str) -> str:
+    return " ".join(text.split())
