@@ -10,7 +10,7 @@ from msgspec.structs import replace
 
 from apiglot.bundled import bundled_path
 from apiglot.config import FILE_NAME, PSEUDO_LOCALE, ConfigFile, language_of
-from apiglot.errors import ConfigError, ModelError, SourceError
+from apiglot.errors import CatalogError, ConfigError, ModelError, SourceError
 from apiglot.files.plan import read_tree
 from apiglot.i18n.built_in.descriptions import has_built_in, has_own_wordings, match_built_in, open_passages
 from apiglot.i18n.built_in.labels import load_built_in_labels
@@ -198,6 +198,7 @@ class Languages:
         if locale == PSEUDO_LOCALE:
             return PseudoTranslations(source=self.source)
         self.require_same_source_language()
+        self._refuse_foreign_catalogs(locale)
         own = self.catalogs.readable().of(locale)
         ui_strings = tuple(map(add_released_wordings, shipped_catalogs(self.targets).of(locale)))
         shared, built_in = self.shared(locale), self.built_in(locale)
@@ -219,6 +220,16 @@ class Languages:
             api_labels=self._api_labels if has_messages else frozenset(),
             names=frozenset(message.msgid for message in self.optional_messages) if has_messages else frozenset(),
         )
+
+    def _refuse_foreign_catalogs(self, locale: str) -> None:
+        """Raise a CatalogError if pages would lack their translations because another file took a catalog's place."""
+        for pot in self.catalogs.pots:
+            path = self.layout.po_path(locale, pot.domain)
+            if path not in self.catalogs.foreign:
+                continue
+            if any(message.domain == pot.domain and message.concerns(locale) for message in self.messages):
+                advice = "restore the file, or export it again with the source texts as msgids"
+                raise CatalogError(f"does not have the messages of {pot.where}; {advice}", where=path)
 
     def shared(self, locale: str) -> SharedTranslations:
         """Return the translations that the catalogs in `translations.shared` have for the project's messages."""

@@ -91,7 +91,7 @@ def test_a_quote_that_gained_a_line_is_not_published_half_in_english(tmp_path):
     assert read_entries(project, "de")["> Switch it off before you leave."].state == "outdated"
 
 
-def test_a_file_of_an_earlier_release_passes_the_check_and_gains_only_the_header(lamps):
+def test_a_file_without_the_format_passes_the_check_and_is_left_alone(lamps):
     file = po_file(lamps, "uk")
     current = file.read_text(encoding="utf-8")
     file.write_text(HEADER.sub("", current), encoding="utf-8")
@@ -99,7 +99,7 @@ def test_a_file_of_an_earlier_release_passes_the_check_and_gains_only_the_header
     assert "catalog-stale" not in run(lamps, "check", "--only", "catalogs")
     run(lamps, "update")
 
-    assert file.read_text(encoding="utf-8") == current
+    assert file.read_text(encoding="utf-8") == HEADER.sub("", current)
 
 
 def test_a_file_of_a_later_release_is_refused_and_left_alone(lamps):

@@ -11,6 +11,8 @@ from apiglot.commands.translating.draft_tasks import select_tasks
 from apiglot.i18n.migrations.ui_strings import load_rewordings
 from apiglot.i18n.po.entries import UNUSED_LABEL, Entry
 from apiglot.i18n.po.files import format_po, read_po
+from apiglot.i18n.po.formats import FORMAT
+from apiglot.i18n.po.stored_entries import prepare_entries
 from msgspec.structs import replace
 
 from tests.i18n.ferry import make_ferry
@@ -46,9 +48,12 @@ def read_labels(project):
 
 
 def list_all_labels(project, change=lambda entry: entry):
-    """Give ui.po every entry of ui.pot, as earlier releases did."""
+    """Give ui.po every label, with a mark on the unused ones, as earlier releases did."""
     file = po_file(project, "pl", "ui")
-    labels = read_po((project / "locales/ui.pot").read_bytes(), "", "ui").mapped(change).entries
+    used = read_po((project / "locales/ui.pot").read_bytes(), "", "ui").by_key
+    built_in = read_po(bundled_path("locales/ui.pot").read_bytes(), "", "ui")
+    labels = built_in.mapped(lambda entry: replace(entry, comment=UNUSED_LABEL)).by_key | used
+    labels = prepare_entries(replace(built_in, entries=tuple(map(change, labels.values()))), None).entries
     file.write_bytes(format_po(replace(read_po(file.read_bytes(), "", "ui"), entries=labels)).encode())
 
 
@@ -101,8 +106,8 @@ def test_a_draft_and_a_comment_wait_in_the_archive(project):
 
 def test_the_marks_of_an_earlier_release_keep_a_label_from_being_drafted(project):
     list_all_labels(project)
-    file = project / "locales/ui.pot"
-    file.write_text(file.read_text("utf-8").replace(f"#. {UNUSED_LABEL}\n", ""), "utf-8")
+    for file in project.glob("locales/*.pot"):
+        file.write_text(file.read_text("utf-8").replace(f"Format: {FORMAT}", "Format: 5"), "utf-8")
 
     assert LABEL not in {task.entry.msgid for task in select_tasks(Project.load(project))["pl"]}
 
@@ -159,17 +164,12 @@ def test_check_asks_for_an_update_when_a_page_starts_to_show_a_label_but_not_whe
     run(project, "check", "--only", "catalogs")
 
 
-@pytest.mark.gettext
-def test_an_update_removes_the_labels_that_msgmerge_adds(project):
-    file, before = po_file(project, "pl", "ui"), list(read_labels(project))
-    subprocess.run(["msgmerge", "--quiet", "--output-file", file, file, project / "locales/ui.pot"], check=True)
-    assert UNUSED_LABEL in read_labels(project)[LABEL].comment
+def test_the_pot_file_has_the_labels_of_the_po_file(project):
+    pot, po = (
+        read_po(file.read_bytes(), "", "ui") for file in (project / "locales/ui.pot", po_file(project, "pl", "ui"))
+    )
 
-    run(project, "update")
-
-    assert list(read_labels(project)) == before
-    assert not any(entry.fuzzy for entry in read_po(file.read_bytes(), "", "ui").entries)
-    subprocess.run(["msgfmt", "--check-format", "--output-file=-", file], check=True, capture_output=True)
+    assert list(pot.by_key) == list(po.by_key)
 
 
 @pytest.mark.slow

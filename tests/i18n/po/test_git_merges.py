@@ -16,7 +16,6 @@ NEVER = MAY.replace("wears the gloves", "is never to be named")
 GERMAN = "Die Tür dieses Ofens darf während des Brennens von allen geöffnet werden, die Handschuhe tragen."
 FIRST, LAST = {"age": "The age of the kiln."}, {"zone": "The zone of the kiln."}
 OTHER = {"dust": "How much dust has settled."}
-BUILT_IN = "The label key that the selector applies to."
 
 
 def git(project, *words):
@@ -204,7 +203,7 @@ def restore_the_group(project, door):
     commit(project)
 
 
-@pytest.mark.parametrize(("folder", "is_removal_committed"), [("", True), ("docs", True), ("", False)])
+@pytest.mark.parametrize(("folder", "is_removal_committed"), [("", True), ("docs", False)])
 def test_a_translation_stays_with_its_english_when_a_removed_file_returns(tmp_path, folder, is_removal_committed):
     (tmp_path / folder).mkdir(exist_ok=True)
     project = make_project(tmp_path / folder, "en,de", FIRST | {"door": MAY} | LAST)
@@ -214,8 +213,7 @@ def test_a_translation_stays_with_its_english_when_a_removed_file_returns(tmp_pa
         commit(project)
     restore_the_group(project, NEVER)
 
-    git(project, "checkout", "-q", "translator")
-    assert git(project, "rebase", "--strategy-option=theirs", "main") == 0
+    assert git(project, "merge", "--no-edit", "--strategy-option=theirs", "translator") == 0
 
     run(project, "update")
     entry = read_entries(project, "de")[NEVER]
@@ -243,21 +241,13 @@ def move_to_another_group(project):
     commit(project)
 
 
-@pytest.mark.parametrize(("is_one_release", "is_return"), [(True, False), (False, False), (True, True)])
-def test_a_translation_stays_with_its_english_when_git_follows_a_renamed_file(tmp_path, is_one_release, is_return):
+@pytest.mark.parametrize("is_one_release", [True, False])
+def test_a_translation_stays_with_its_english_when_git_follows_a_renamed_file(tmp_path, is_one_release):
     others = {f"gauge{number}": f"Gauge {number} shows the heat{', and shows the heat' * 8}." for number in range(5)}
     project = make_project(tmp_path, "en,de", others | {"door": MAY})
     for english in others.values():
         edit_entry(project, "de", english, msgstr=english.replace("shows the heat", "zeigt die Hitze"))
     git(project, "init", "-qb", "main")
-    if is_return:
-        write_crd(project, others | {"door": NEVER})
-        # The file's last version has the final English. A translator clears each stand-in.
-        move_to_another_group(project)
-        edit_entry(project, "de", NEVER, "heat", msgstr="", flags=(), notes="", references=())
-        commit(project)
-        run(project, "import", write_crd(project, others | {"door": MAY}), "--update")
-        edit_entry(project, "de", MAY, msgstr="", flags=(), notes="")
     commit(project)
     git(project, "checkout", "-qb", "translator")
     file, untranslated = po_file(project, "de"), f'msgid "{MAY}"\nmsgstr ""\n'
@@ -269,42 +259,49 @@ def test_a_translation_stays_with_its_english_when_git_follows_a_renamed_file(tm
         run(project, "import", crd, "--update")
     move_to_another_group(project)
 
-    # After a merge commit, `update` would notice a mixed entry even without a stand-in.
-    assert git(project, "merge", "--squash", "--strategy-option=theirs", "translator") == 0
+    assert git(project, "merge", "--no-edit", "--strategy-option=theirs", "translator") == 0
 
     run(project, "update")
     entry = read_entries(project, "de", "heat")[NEVER]
     assert (entry.state, entry.msgstr) == ("outdated", GERMAN)
 
 
-@pytest.mark.parametrize(("locale", "successor"), [("de", OTHER["dust"]), ("uk", BUILT_IN)], ids=["moved", "built in"])
-def test_a_message_that_is_no_new_work_has_no_english_copy_and_takes_no_translation(tmp_path, locale, successor):
-    project = make_project(tmp_path, f"en,{locale}", FIRST | {"door": MAY} | LAST | {"zzz": OTHER["dust"]})
-    git(project, "init", "-qb", "main")
-    commit(project)
-    git(project, "checkout", "-qb", "translator")
-    file, untranslated = po_file(project, locale), f'msgid "{MAY}"\nmsgstr ""\n'
-    file.write_text(file.read_text("utf-8").replace(untranslated, f'{untranslated}"{GERMAN}"\n'), "utf-8")
-    commit(project)
-    git(project, "checkout", "-q", "main")
+@pytest.mark.parametrize(
+    ("english", "successor", "is_wrapped", "needs_stand_in"),
+    [
+        (MAY, NEVER, True, True),
+        (MAY, OTHER["dust"], True, True),
+        ("The door may be opened.", NEVER, False, True),
+        (MAY, NEVER, False, False),
+    ],
+    ids=["wrapped", "moved", "short msgid", "long msgid"],
+)
+def test_a_stand_in_is_only_where_git_needs_it_to_see_a_conflict(
+    tmp_path, english, successor, is_wrapped, needs_stand_in
+):
+    project = make_project(tmp_path, "en,de", FIRST | {"door": english} | LAST | {"zzz": OTHER["dust"]})
+    file, base, branch = po_file(project, "de"), tmp_path / "base.po", tmp_path / "branch.po"
+    if is_wrapped:
+        save_with_gettext(project)
+    shutil.copy(file, base)
+    edit_entry(project, "de", english, msgstr=GERMAN)
+    save_with_gettext(project)
+    shutil.copy(file, branch)
+    shutil.copy(base, file)
 
     run(project, "import", write_crd(project, FIRST | {"door": successor} | LAST), "--update")
-    # Poedit saves through gettext, which drops the fuzzy flag of an empty entry. No update follows.
-    subprocess.run(["msgcat", "--no-wrap", "--output-file", file, file], check=True)
-    assert polib.pofile(str(file)).find(successor).msgstr != successor
-    assert STAND_IN not in file.read_text("utf-8")
-    commit(project)
-    assert git(project, "merge", "--squash", "translator") != 0
-    git(project, "reset", "--hard")
-    assert git(project, "merge", "--squash", "--strategy-option=theirs", "translator") == 0
 
-    run(project, "update")
-    assert not any(entry.translated for entry in read_entries(project, locale).values())
-    assert GERMAN in "".join(each.read_text("utf-8") for each in file.parent.iterdir())
+    assert file.read_text("utf-8").count(STAND_IN) == needs_stand_in
+    assert git(project, "merge-file", "--stdout", file, base, branch) == 1
+    if needs_stand_in:
+        edit_entry(project, "de", successor, msgstr="", flags=(), notes="")
+        save_with_gettext(project)
+        assert git(project, "merge-file", file, base, branch) == 0
+        assert read_entries(project, "de")[successor].msgstr == GERMAN
 
 
 def test_a_stand_in_is_still_one_after_a_tool_drops_its_comment(tmp_path):
-    project = make_project(tmp_path, "en,de", {"door": MAY})
+    project = make_project(tmp_path, "en,de", {"door": "The door."})
     run(project, "import", write_crd(project, {"door": NEVER}), "--update")
     file = po_file(project, "de")
     written = file.read_text(encoding="utf-8")

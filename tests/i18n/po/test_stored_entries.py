@@ -3,9 +3,6 @@
 import pytest
 from apiglot.i18n.merging.provenance import mark_outdated, read_provenance
 from apiglot.i18n.po.entries import (
-    DELETED_DRAFT,
-    HAS_BUILT_IN,
-    HAS_SHARED,
     MAYBE_OUTDATED,
     MERGE_GUARD,
     OUTDATED,
@@ -29,7 +26,8 @@ def catalog(*entries, domain="oven", source="en"):
 
 def store(entry, before=None, **options):
     """Return an entry as it is written to a file that had the stored entry `before`."""
-    (stored,) = prepare_entries(catalog(entry, **options), before and catalog(before, **options)).entries
+    displacing = {entry.key} - {before.key} if before else ()
+    (stored,) = prepare_entries(catalog(entry, **options), before and catalog(before, **options), displacing).entries
     return stored
 
 
@@ -109,47 +107,19 @@ def test_a_platforms_copy_of_the_english_is_untranslated_and_stays_in_the_file()
     assert store(OPEN, before=copy) == copy
 
 
-def test_an_entry_that_is_later_added_where_another_was_removed_gets_a_stand_in():
-    fan = Entry(msgid="The fan.", msgstr="Der Lüfter.")
-    stored = None
-    for entries in ((fan, OPEN), (fan,), (fan, LOCKED)):
-        stored = prepare_entries(catalog(*entries), stored)
-
-    assert stored.by_key[LOCKED.key].has_note(STAND_IN)
+DOTS = replace(store(LOCKED), msgstr="...").as_fuzzy().with_notes(MERGE_GUARD)
 
 
-def store_unchanged(entry, before):
-    (stored,) = prepare_entries(catalog(entry), catalog(before), {entry.key}).entries
-    return stored
+@pytest.mark.parametrize("change", [{}, {"flags": ()}, {"notes": ""}, {"flags": (), "notes": ""}, {"msgstr": "…"}])
+def test_the_dots_of_format_6_are_no_translation_and_are_not_written_again(change):
+    dots = replace(DOTS, **change)
 
-
-@pytest.mark.parametrize("entry", [LOCKED, LOCKED.with_notes(DELETED_DRAFT)])
-def test_an_unchanged_message_in_the_place_of_another_gets_no_copy_of_its_english(entry):
-    guard = store_unchanged(entry, store(OPEN))
-
-    assert (guard.msgstr, guard.fuzzy, guard.has_note(STAND_IN)) == ("...", True, False)
-    assert interpret_entry(guard) == entry
-    assert store_unchanged(entry, replace(guard, flags=())) == guard
-
-
-@pytest.mark.parametrize("hint", [HAS_BUILT_IN, HAS_SHARED])
-@pytest.mark.parametrize("before", [store(OPEN), store(LOCKED, before=store(OPEN))], ids=["another", "a stand-in"])
-def test_a_message_with_an_inherited_translation_is_never_called_untranslated(hint, before):
-    guard = store(replace(LOCKED, comment=hint), before=before)
-
-    assert (guard.msgstr, guard.fuzzy, guard.notes) == ("...", True, MERGE_GUARD)
-
-
-@pytest.mark.parametrize("change", [{"flags": ()}, {"notes": ""}, {"msgstr": ""}])
-def test_the_dots_of_a_guard_are_no_translation_after_an_editor_changed_the_entry(change):
-    guard = store_unchanged(LOCKED, store(OPEN))
-
-    assert interpret_entry(replace(guard, **change)).state == "untranslated"
-    assert store_unchanged(LOCKED, replace(guard, **change)) == guard
+    assert interpret_entry(dots) == LOCKED
+    assert store(LOCKED, before=dots) == store(LOCKED)
 
 
 @pytest.mark.parametrize(("flags", "state"), [(("fuzzy",), "outdated"), ((), "translated")])
-def test_a_text_in_a_guarded_entry_counts_once_the_flag_is_removed(flags, state):
-    found = interpret_entry(replace(store_unchanged(LOCKED, store(OPEN)), msgstr=GERMAN, flags=flags))
+def test_a_text_in_place_of_the_dots_counts_once_the_flag_is_removed(flags, state):
+    found = interpret_entry(replace(DOTS, msgstr=GERMAN, flags=flags))
 
     assert (found.state, found.has_note(MERGE_GUARD)) == (state, False)

@@ -10,7 +10,6 @@ from msgspec.structs import replace
 
 from apiglot.bundled import bundled_path
 from apiglot.commands.publishing.labels import find_labels, find_unused_labels
-from apiglot.commands.translating.catalog_history import find_last_versions
 from apiglot.commands.translating.mixed_entries import mark_mixed_entries
 from apiglot.commands.translating.reviewing import (
     Place,
@@ -29,11 +28,11 @@ from apiglot.errors import ApiglotError, CatalogError, ConfigError
 from apiglot.files.plan import Plan, plan_files, read_tree, refuse_to_overwrite
 from apiglot.i18n.built_in.descriptions import read_built_in_catalogs
 from apiglot.i18n.catalogs.folder import Layout, read_catalogs
+from apiglot.i18n.catalogs.round_trips import has_same_translations, is_rebuilt_by_tool
 from apiglot.i18n.checks.finding import Context
 from apiglot.i18n.checks.formatting import apply_safe_fixes
 from apiglot.i18n.checks.unread_copies import check_unread_copies
 from apiglot.i18n.extraction.messages import Message
-from apiglot.i18n.extraction.texts import ARCHIVE, UI
 from apiglot.i18n.glossary.tbx import export_tbx
 from apiglot.i18n.merging.merge import Merged, MergeReport, merge_catalogs
 from apiglot.i18n.merging.proposals import with_proposals
@@ -41,8 +40,8 @@ from apiglot.i18n.merging.provenance import carry_record, is_model_written
 from apiglot.i18n.merging.sentence_drafts import add_sentence_drafts, annotate_known_sentences
 from apiglot.i18n.merging.supplied import is_supplied
 from apiglot.i18n.merging.unused_labels import read_unused_labels, set_aside_labels
-from apiglot.i18n.po.displacement import find_former_file
 from apiglot.i18n.po.files import Catalog, Entry, MessageKey, format_po, read_po
+from apiglot.i18n.po.formats import FORMAT, read_format
 from apiglot.i18n.po.updating import differ_only_in_hints, update_po
 from apiglot.i18n.review.built_in_review import annotate_inherited
 from apiglot.i18n.review.drafts import Skipped, accept_drafts
@@ -238,8 +237,7 @@ def _choose_unused_labels(project: ProjectState, *, anew: bool) -> set[MessageKe
 
 
 def _read_marked_labels(languages: Languages) -> set[MessageKey]:
-    # Up to catalog format 5, only the PO files had the mark.
-    return read_unused_labels(languages.catalogs.pots) or read_unused_labels(languages.catalogs.catalogs)
+    return read_unused_labels(languages.catalogs, languages.messages)
 
 
 def _read_recorded_labels(languages: Languages) -> set[MessageKey]:
@@ -312,35 +310,37 @@ def plan_catalogs(project: ProjectState, result: Merged, *, locales: Sequence[st
     desired = {pot.where: format_po(pot).encode() for pot in result.pots}
     _refuse_collisions(project, {catalog.where for catalog in (*result.pots, *result.catalogs)})
     has_same_messages = all(existing.get(path) == content for path, content in desired.items())
-    new_files = (catalog for catalog in result.catalogs if catalog.where not in existing and catalog.domain != ARCHIVE)
-    last_versions = find_last_versions(project.root, [catalog.where for catalog in new_files])
-    labels = {key for pot in languages.catalogs.pots if pot.domain == UI for key in pot.by_key}
+    desired |= {path: existing[path] for path in _find_settled_files(languages, result)}
 
     for locale in languages.targets:
         built_in, shared = languages.built_in(locale), languages.shared(locale).texts
         catalogs = [catalog for catalog in result.catalogs if catalog.locale == locale]
         memory = languages.collect_sentences(locale, catalogs)
-        unchanged = labels.union(*(catalog.by_key for catalog in languages.catalogs.of(locale)))
         keeps_hints = has_same_messages and bool(locales) and locale not in locales
-        gone = existing.keys() - {catalog.where for catalog in catalogs}
-        removed = [
-            read_po(existing[old.where], old.where, old.domain, locale)
-            for old in languages.catalogs.of(locale)
-            if old.where in gone and old.domain != ARCHIVE
-        ]
         for catalog in catalogs:
+            if catalog.where in desired:
+                continue
             annotated = annotate_known_sentences(annotate_inherited(catalog, built_in, shared), memory, built_in)
             before = existing.get(catalog.where)
-            former = None
-            if before is None:
-                # A file that is being renamed is more recent than one that had this name.
-                former = find_former_file(catalog, removed) or last_versions.get(catalog.where)
-            after = update_po(before, annotated, former, unchanged)
+            after = update_po(before, annotated)
             if keeps_hints and before and before != after and differ_only_in_hints(before, after):
                 after = before
             desired[catalog.where] = after
 
     return plan_files(desired, existing, remove=existing, taken_in=existing)
+
+
+def _find_settled_files(languages: Languages, result: Merged) -> Iterator[str]:
+    """Yield the PO files that another tool wrote and that need no change. Its next export would undo a rewrite."""
+    stored, contents = languages.catalogs, dict(languages.catalogs.contents)
+    keys = {pot.domain: pot.by_key.keys() for pot in stored.pots if read_format(pot) == FORMAT}
+    unchanged = {pot.domain for pot in result.pots if keys.get(pot.domain) == pot.by_key.keys()}
+    for old in stored.catalogs:
+        if old.domain in unchanged:
+            file = read_po(contents[old.where], old.where, old.domain, old.locale)
+            is_migrated = file.by_key.keys() != old.by_key.keys()
+            if not is_migrated and is_rebuilt_by_tool(file) and has_same_translations(old, result.catalogs):
+                yield old.where
 
 
 def _refuse_translated_pots(pots: Sequence[Catalog]) -> None:
@@ -377,8 +377,11 @@ def _add_sentence_drafts(result: Merged, project: ProjectState, locales: Sequenc
     languages = project.languages
     memories = {locale: languages.collect_sentences(locale, result.catalogs) for locale in locales}
     inherited = {locale: languages.inherited(locale) for locale in locales}
+    settled = set(_find_settled_files(languages, result))
 
     def draft(catalog: Catalog) -> Catalog:
+        if catalog.where in settled:
+            return catalog
         return add_sentence_drafts(catalog, memories[catalog.locale], inherited[catalog.locale])
 
     return _replace_catalogs(result, _change_locales(result, locales, draft), "drafted")

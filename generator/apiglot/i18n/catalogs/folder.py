@@ -12,13 +12,13 @@ from apiglot.config import ENGLISH
 from apiglot.errors import CatalogError
 from apiglot.files.plan import is_leftover
 from apiglot.i18n.catalogs.own_catalogs import CatalogFile, FindKeys, find_copies, select_own_files
+from apiglot.i18n.catalogs.round_trips import interpret_catalogs
 from apiglot.i18n.extraction.messages import FLAG, Message
 from apiglot.i18n.extraction.texts import ARCHIVE
 from apiglot.i18n.glossary.terms import Glossary, parse_glossary
 from apiglot.i18n.po.entries import Header
 from apiglot.i18n.po.files import Catalog, Entry
 from apiglot.i18n.po.headers import make_header, merge_header
-from apiglot.i18n.po.stored_entries import interpret_entries
 from apiglot.record import Record
 
 PLACEHOLDER_FLAG = r'placeholders:r"\{[a-z_]+"'
@@ -96,7 +96,7 @@ def read_catalogs(project: FilePath, layout: Layout, domain: str = "*", find_key
         glossaries += [(locale, found) for found in _read_glossary(project / where, where, errors)]
     return Catalogs(
         pots=tuple(catalog for catalog in readable if not catalog.locale),
-        catalogs=tuple(interpret_entries(catalog) for catalog in readable if catalog.locale),
+        catalogs=tuple(interpret_catalogs(readable)),
         glossaries=tuple(glossaries),
         errors=tuple(errors),
         contents=tuple((file.where, file.content) for file in own if isinstance(file.content, bytes)),

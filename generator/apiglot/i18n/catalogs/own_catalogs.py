@@ -106,7 +106,10 @@ def _translates(file: CatalogFile, pot: CatalogFile | None, find_keys: FindKeys)
     if not keys:
         return False
     # Nothing is written while a catalog is unreadable, so reporting it is safe.
-    return not isinstance(file.parsed, Catalog) or _is_mostly_among(file.parsed, keys)
+    if not isinstance(file.parsed, Catalog) or _is_mostly_among(file.parsed, keys):
+        return True
+    # A platform's export can also have every key that was ever removed.
+    return pot is not None and isinstance(pot.parsed, Catalog) and _is_mostly_among(pot.parsed, file.parsed.by_key)
 
 
 def _is_mostly_among(catalog: Catalog, keys: Collection[MessageKey]) -> bool:

@@ -14,6 +14,6 @@ Predecessors are matched by field path, because similar text can have the opposi
 no paths, falls back on similarity, and its entries become outdated. The mark `apiglot-awaits-review` is stored in the
 archive because translation platforms drop comments.
 
-ui.pot records which labels are unused, so that `translate` need not run templates while it holds an API key. A new
+ui.pot records which labels are in use, so that `translate` need not run templates while it holds an API key. A new
 output that shows labels must be rendered in commands/publishing/labels.py, which finds them.
 """

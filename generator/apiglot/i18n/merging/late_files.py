@@ -22,7 +22,7 @@ _VERSION = re.compile(r"(?:^|/)v\d\w*(?=\s)")
 
 
 def find_late_predecessors(
-    catalogs: Iterable[Catalog], messages: Sequence[Message], known: AbstractSet[MessageKey]
+    catalogs: Sequence[Catalog], messages: Sequence[Message], known: AbstractSet[MessageKey]
 ) -> dict[MessageKey, list[Predecessor]]:
     """Map messages to the entries that they replaced, in the PO files that are older than the POT files.
 
@@ -33,13 +33,17 @@ def find_late_predecessors(
     """
     descriptions = [message for message in messages if message.domain != UI and FLAG not in message.flags]
     usual = {*known, *(message.key for message in messages)}
+    # An export can keep the entries that an earlier update has archived.
+    archived = {(entry.key, entry.forms) for file in catalogs if file.domain == ARCHIVE for entry in file.entries}
     found: dict[MessageKey, list[Predecessor]] = {}
     for catalog in catalogs:
         if catalog.domain in {UI, ARCHIVE}:
             continue
         expected = (message.key for message in descriptions if message.domain == catalog.domain)
         missing = [key for key in expected if key in known and key not in catalog.by_key]
-        strays = [key for key in catalog.by_key if key not in usual]
+        strays = [
+            key for key, entry in catalog.by_key.items() if key not in usual and (key, entry.forms) not in archived
+        ]
         pairs = list(_match_late_file(catalog, descriptions, missing)) if missing or strays else []
         if strays and not (missing or pairs):
             pairs = list(_match_combined_file(catalog, descriptions, strays))

@@ -152,7 +152,9 @@ def merge_catalogs(
         catalogs=tuple(catalog for merge in merges for catalog in merge.build_catalogs(layout)),
         report=MergeReport(
             added=tuple(each.msgid for each in messages if each.key in new and UNUSED_LABEL not in each.comment),
-            removed=tuple(entry.msgid for entry in old if entry.key not in current),
+            removed=tuple(
+                entry.msgid for entry in old if entry.key not in current and UNUSED_LABEL not in entry.comment
+            ),
             locales=tuple(merge.build_report() for merge in merges),
         ),
     )

@@ -1,8 +1,8 @@
 """Set aside the labels that a site does not show, so that nobody is asked to translate them.
 
-`ui.pot` lists them last, with a mark in the extracted comment. That records them for the commands that render no pages.
-A `ui.po` lists one only if it has a reviewed translation, which `explain` and other projects can use. The merge moves a
-draft or a comment to the archive, and restores it when the site starts to show the label.
+`ui.pot` leaves them out. That records them for the commands that render no pages. Only a label with a reviewed
+translation stays, last and with a mark in the extracted comment, since `explain` and other projects can use it. The
+merge moves a draft or a comment to the archive, and restores it when the site starts to show the label.
 """
 
 from __future__ import annotations
@@ -11,9 +11,11 @@ from collections.abc import Container, Iterable, Sequence
 
 from msgspec.structs import replace
 
+from apiglot.i18n.catalogs.folder import Catalogs
 from apiglot.i18n.extraction.messages import Message
 from apiglot.i18n.extraction.texts import ARCHIVE, UI
 from apiglot.i18n.po.entries import UNUSED_LABEL, Catalog, MessageKey
+from apiglot.i18n.po.formats import omits_unused_labels
 
 
 def set_aside_labels(
@@ -32,13 +34,23 @@ def set_aside_labels(
             in_use.append(message)
             continue
         locales = tuple(filter(message.concerns, translators.get(message.key, ())))
+        if not locales:
+            continue
         # The mark comes first, because an editor that wraps comments then leaves it in one piece.
         set_aside.append(replace(message, locales=locales, comment=f"{UNUSED_LABEL}\n{message.comment}".rstrip()))
     return in_use + set_aside
 
 
-def read_unused_labels(catalogs: Iterable[Catalog]) -> set[MessageKey]:
-    """Return the labels that the catalogs mark as unused."""
+def read_unused_labels(stored: Catalogs, messages: Iterable[Message]) -> set[MessageKey]:
+    """Return the labels that the last update did not find in use."""
+    if not any(map(omits_unused_labels, stored.pots)):
+        # Up to catalog format 5, only the PO files had the mark.
+        return _read_marks(stored.pots) or _read_marks(stored.catalogs)
+    labels = {message.key for message in messages if message.domain == UI}
+    return labels.difference(*(pot.by_key for pot in stored.pots)) | _read_marks(stored.pots)
+
+
+def _read_marks(catalogs: Iterable[Catalog]) -> set[MessageKey]:
     marked: set[MessageKey] = set()
     for catalog in catalogs:
         if catalog.domain == UI:

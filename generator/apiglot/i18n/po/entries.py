@@ -39,7 +39,8 @@ INCOMPLETE = f"{DOUBTFUL}some sentences are still in English."
 WRITTEN_FOR = "Written for English "
 STAND_IN = "Not translated yet: replace the English, and remove the fuzzy flag."
 MERGE_GUARD = "To fill this in, replace the dots and remove the fuzzy flag."
-"""Replaces `STAND_IN` for a message that is no new work. Its entry has dots instead of the English."""
+"""Only in format 6, where some stand-ins were three dots."""
+COMMENTS_LOST = f"{DOUBTFUL}another tool did not record which text this translates."
 MAYBE_OUTDATED = "Outdated? This may be a translation of a different English text."
 STATUS_NOTES = (
     PROPOSED_FROM,
@@ -52,6 +53,7 @@ STATUS_NOTES = (
     WRITTEN_FOR,
     STAND_IN,
     MERGE_GUARD,
+    COMMENTS_LOST,
     MAYBE_OUTDATED,
 )
 AWAITS_REVIEW = "apiglot-awaits-review"

@@ -12,7 +12,8 @@
    `ui.pot` marks the labels that the site does not use, and a `ui.po` lists only those of them that it translates.
    A msgctxt that starts with `as in` comes from `harvest`, and an extracted comment marks the entries of its text.
 7. An entry without the fuzzy flag can record that its text is model-written. A `ui.po` keeps a label whose text equals
-   the built-in one. The msgids are those of format 6.
+   the built-in one. `ui.pot` leaves out the unused labels that no locale translates. No stand-in is `...`, and no
+   reference marks an added or removed entry. A fuzzy entry can have the note `COMMENTS_LOST`.
 """
 
 from __future__ import annotations
@@ -23,7 +24,7 @@ from apiglot.errors import CatalogError
 from apiglot.i18n.po.entries import Catalog, Header
 
 FORMAT = 7
-_MODEL_TEXT_SINCE = 7
+_MODEL_TEXT_SINCE = _ONLY_USED_LABELS_SINCE = 7
 FORMAT_HEADER = ("X-Apiglot-Catalog-Format", str(FORMAT))
 _FIRST_FORMAT_HEADER = ("X-Apiglot-Upgraded-From-Format", "1")
 """In the POT files of a project that went from format 1 straight to one in which PO files record their format."""
@@ -38,6 +39,11 @@ def read_format(catalog: Catalog) -> int | None:
 def records_model_text(catalog: Catalog) -> bool:
     """Return whether a catalog's format tells a published model-written text from one that a person approved."""
     return (read_format(catalog) or 0) >= _MODEL_TEXT_SINCE
+
+
+def omits_unused_labels(pot: Catalog) -> bool:
+    """Return whether the update that wrote a POT file left the unused labels out of `ui.pot`."""
+    return (read_format(pot) or 0) >= _ONLY_USED_LABELS_SINCE
 
 
 def require_known_format(catalog: Catalog) -> None:

@@ -6,10 +6,8 @@ content prevent that, and both survive any editor:
 - Every entry has a checksum of its msgid as its last reference, next to the flags. Removing the fuzzy flag on one
   branch then conflicts with changing the English on another. If a resolution takes the flags from one side and the
   msgid from the other, the checksum shows it, and the entry is outdated.
-- An untranslated entry that took the place of another has a fuzzy copy of its English as a stand-in. A translation of
-  the earlier entry then conflicts with it. An empty msgstr would not, and gettext drops the fuzzy flag of one.
-
-A message that only moved, or that has a built-in or shared translation, is no new work. Its stand-in is three dots.
+- An untranslated entry that displacement.py finds has a fuzzy copy of its English as a stand-in. A translation of the
+  earlier entry then conflicts with it. An empty msgstr would not, and gettext drops the fuzzy flag of one.
 """
 
 from __future__ import annotations
@@ -23,10 +21,7 @@ from apiglot.i18n.catalogs.english_copies import clear_english_copies
 from apiglot.i18n.extraction.texts import ARCHIVE
 from apiglot.i18n.merging.provenance import end_doubts_if_edited
 from apiglot.i18n.merging.supplied import checksum_text
-from apiglot.i18n.po.displacement import MARKS, trace_displacement
 from apiglot.i18n.po.entries import (
-    HAS_BUILT_IN,
-    HAS_SHARED,
     INCOMPLETE,
     MAYBE_OUTDATED,
     MERGE_GUARD,
@@ -37,10 +32,13 @@ from apiglot.i18n.po.entries import (
     Entry,
     MessageKey,
 )
+from apiglot.i18n.po.formats import read_format
 from apiglot.i18n.po.headers import primary_language, read_source_locale
 
 _CHECKSUM = "msgid-"
-_DOTS = "..."
+_FORMER_MARKS = ("added-later", "beside-removed")
+_DOTS = ("...", "…")
+"""A stand-in of format 6, also after a platform has corrected its typography."""
 _NEUTRAL_NOTES = {
     OUTDATED: "Outdated: this was translated from a different source text.",
     MAYBE_OUTDATED: "Outdated? This may be a translation of a different source text.",
@@ -60,14 +58,14 @@ def interpret_entries(stored: Catalog) -> Catalog:
 def interpret_entry(stored: Entry) -> Entry:
     """Return an entry without its stand-in and its checksum. If its text may be misplaced, it is outdated."""
     checksums = [reference for reference in stored.references if reference.startswith(_CHECKSUM)]
-    files = tuple(reference for reference in stored.references if reference not in (*checksums, *MARKS))
+    files = tuple(reference for reference in stored.references if reference not in (*checksums, *_FORMER_MARKS))
     entry = _reword_notes(replace(stored, references=files), _ENGLISH_NOTES)
     if _is_stand_in(entry):
         return entry.without_text()
     if _has_dots(entry):
         # The other status lines stay, since they can record a deleted draft.
         flags = tuple(flag for flag in entry.flags if flag != "fuzzy")
-        return replace(_fill_forms(entry, ""), flags=flags).without_notes(MERGE_GUARD)
+        return replace(entry, msgstr="", plurals=("",) * len(entry.plurals), flags=flags).without_notes(MERGE_GUARD)
 
     is_misplaced = any(checksum != _format_checksum(entry) for checksum in checksums)
     # A text that took the place of a guard but left its flag may be a branch's translation of the earlier English.
@@ -77,17 +75,17 @@ def interpret_entry(stored: Entry) -> Entry:
     return end_doubts_if_edited(entry.without_notes(STAND_IN, MERGE_GUARD)) if entry.notes else entry
 
 
-def prepare_entries(catalog: Catalog, stored: Catalog | None, unchanged: Container[MessageKey] = ()) -> Catalog:
+def prepare_entries(catalog: Catalog, stored: Catalog | None, displacing: Container[MessageKey] = ()) -> Catalog:
     """Return a catalog with the entries to write. This is the reverse of `interpret_entries`.
 
     Args:
         catalog: The new content of a PO file.
-        stored: Its present content as `read_po` returns it. For a new file, the one that it replaces, or None.
-        unchanged: The messages that the locale had before, in any file.
+        stored: Its present content as `read_po` returns it, or None for a new file.
+        displacing: The messages that need a stand-in if they are untranslated.
     """
     if catalog.domain != ARCHIVE:
         stored = stored and stored.mapped(lambda old: _reword_notes(old, _ENGLISH_NOTES))
-        catalog = _add_merge_guards(catalog, stored, unchanged)
+        catalog = _add_merge_guards(catalog, stored, displacing)
     if primary_language(read_source_locale(catalog)) == ENGLISH:
         return catalog
     return catalog.mapped(lambda entry: _reword_notes(entry, _NEUTRAL_NOTES))
@@ -102,42 +100,29 @@ def _reword_notes(entry: Entry, wordings: dict[str, str]) -> Entry:
     return replace(entry, notes=notes[1:])
 
 
-def _add_merge_guards(catalog: Catalog, stored: Catalog | None, unchanged: Container[MessageKey]) -> Catalog:
+def _add_merge_guards(catalog: Catalog, stored: Catalog | None, displacing: Container[MessageKey]) -> Catalog:
     before = stored.by_key if stored else {}
-    marks, displacing = trace_displacement(stored, catalog) if stored else ({}, set())
+    # Earlier formats had stand-ins in many more places.
+    keeps_stand_ins = stored is not None and read_format(stored) == read_format(catalog)
+
+    def fill(entry: Entry) -> Entry:
+        old = before.get(entry.key, entry)
+        if not entry.has_status and (entry.key in displacing or (keeps_stand_ins and _is_stand_in(old))):
+            return entry.with_english().as_fuzzy().with_notes(STAND_IN)
+        # The platform that wrote a copy of the English would only write it again.
+        return replace(entry, msgstr=old.msgstr, plurals=old.plurals) if old.translated and old.has_english else entry
 
     def prepare(entry: Entry) -> Entry:
-        if not entry.has_text:
-            old = before.get(entry.key)
-            is_new = old is None and entry.key not in unchanged
-            entry = _fill_untranslated(entry, old, is_displacing=entry.key in displacing, is_new=is_new)
         return replace(
-            entry, references=(*entry.references, *sorted(marks.get(entry.key, ())), _format_checksum(entry))
+            entry if entry.has_text else fill(entry), references=(*entry.references, _format_checksum(entry))
         )
 
     return catalog.mapped(prepare)
 
 
-def _fill_untranslated(entry: Entry, old: Entry | None, *, is_displacing: bool, is_new: bool) -> Entry:
-    if old is not None and old.translated and old.has_english and not is_displacing:
-        # The platform that wrote this copy would only write it again.
-        return replace(entry, msgstr=old.msgstr, plurals=old.plurals)
-    had_stand_in = old is not None and (old.has_note(STAND_IN) or _is_stand_in(old))
-    if (had_stand_in or (is_displacing and is_new)) and not _is_inherited(entry):
-        return entry.with_english().as_fuzzy().with_notes(STAND_IN)
-    if is_displacing or had_stand_in or (old is not None and (old.has_note(MERGE_GUARD) or _has_dots(old))):
-        return _fill_forms(entry, _DOTS).as_fuzzy().with_notes(MERGE_GUARD)
-    return entry
-
-
-def _fill_forms(entry: Entry, text: str) -> Entry:
-    return replace(entry, msgstr=text, plurals=(text,) * len(entry.plurals))
-
-
-def _is_inherited(entry: Entry) -> bool:
-    """Return whether an entry's comment names a built-in or shared translation, however an editor wrapped it."""
-    comment = " ".join(entry.comment.split())
-    return HAS_BUILT_IN in comment or HAS_SHARED in comment
+def has_checksum(stored: Entry) -> bool:
+    """Return whether an entry has Apiglot's reference. A tool that builds the file from its POT file drops it."""
+    return any(reference.startswith(_CHECKSUM) for reference in stored.references)
 
 
 def _is_stand_in(entry: Entry) -> bool:
@@ -147,8 +132,7 @@ def _is_stand_in(entry: Entry) -> bool:
 
 def _has_dots(entry: Entry) -> bool:
     """Return whether an entry's text is the dots of a stand-in, even if a tool dropped its flag or its comment."""
-    is_marked = entry.has_note(MERGE_GUARD) or (entry.fuzzy and not entry.notes)
-    return is_marked and all(form == _DOTS for form in entry.forms)
+    return entry.msgstr in _DOTS and entry.msgid not in _DOTS
 
 
 def _format_checksum(entry: Entry) -> str:
