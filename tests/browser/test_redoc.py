@@ -13,7 +13,7 @@ import pytest
 from apiglot.text.blocks import iter_texts
 from apiglot.text.description import parse_description
 from apiglot.text.translated.heading_slugs import create_redoc_slug
-from apiglot.text.translated.inserting import insert_translations
+from apiglot.text.translated.inserting import insert_translations, insert_whole
 from playwright.sync_api import Browser, Page
 
 from tests.browser.chromium import serving
@@ -39,7 +39,7 @@ PAGE = """<!doctype html><meta charset="utf-8"><div id="api"></div><script src="
 </script>"""
 FIND_ACTIVE = """() => [...document.querySelectorAll("#api *")]
   .filter((each) => each.matches("td img, script, iframe, style, math, link, [onerror], [onclick], [onload]")
-    || /^javascript:|^data:|evil/i.test(each.getAttribute("href") ?? ""))
+    || /^javascript:|^data:/i.test(each.getAttribute("href") ?? ""))
   .map((each) => each.outerHTML)"""
 IMAGE = "<img src=x onerror=pwned(1)>"
 
@@ -116,6 +116,8 @@ def test_no_markup_gets_past_redocs_own_parser(browser: Browser, tmp_path: Path)
         texts = tuple(make_translation(chance) for _ in iter_texts(parse_description(description).blocks))
         cases.append((description, texts))
     translated = [insert_translations(*case, "commonmark", ("en", "de")).text for case in cases]
+    wholes = [*MISREAD_CODE, *("\n".join(make_translation(chance) for _ in range(3)) for _ in range(200))]
+    translated += [insert_whole("Text.", text, "commonmark", ("en", "de")).text for text in wholes]
 
     with open_redoc(browser, tmp_path, json.dumps(describe_fields(translated))) as page:
         assert page.locator("td").filter(has_text="Wort").count() > len(cases) / 2

@@ -10,6 +10,7 @@ translates that tree into the Document of one locale. Writers and indexes read t
     rest/          the pages of a REST API
     website/       the page layout of kubernetes.io
     localize.py    translates, with commonmark.py for REST descriptions; alerts.py and mentions.py run afterwards
+    wholes.py      finds the descriptions that a locale translates as one message
     contexts.py    attaches message contexts to the texts of the model
     briefs.py      types and fields for terminals and editors; query.py looks one up
     usage.py       the pages that use a text, for the page diff

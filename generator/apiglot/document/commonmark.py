@@ -6,7 +6,7 @@ Those are the descriptions of REST APIs, and the few of a Kubernetes API that we
 from __future__ import annotations
 
 import re
-from collections.abc import Iterable, Sequence
+from collections.abc import Callable, Iterable, Sequence
 from typing import TYPE_CHECKING
 
 from msgspec.structs import replace
@@ -14,13 +14,16 @@ from msgspec.structs import replace
 from apiglot.document.alerts import has_alert, is_marker, mark_alerts
 from apiglot.document.nodes import Outline, Text
 from apiglot.i18n.extraction.texts import iter_descriptions
+from apiglot.i18n.translations import Localized
 from apiglot.model.api import Api
 from apiglot.model.views.syntax import is_commonmark_page, list_rest_sources
-from apiglot.text.blocks import Block, Fold, ListBlock, Paragraph, Quote, iter_texts, map_texts
+from apiglot.text.blocks import Block, EnumTable, EnumValue, Fold, ListBlock, Paragraph, Quote, iter_texts, map_texts
 from apiglot.text.commonmark import CommonMark
-from apiglot.text.commonmark.inline import QUOTE, LinkResolver, list_images
+from apiglot.text.commonmark.inline import QUOTE, LinkResolver, list_images, read_inline
 from apiglot.text.description import parse_description
 from apiglot.text.html_tags import is_only_block_tags
+from apiglot.text.inline import rewrite_urls
+from apiglot.text.translated.emphasis import settle_unspaced_bold
 
 if TYPE_CHECKING:
     from apiglot.document.localize import Locale
@@ -72,13 +75,62 @@ def translate_commonmark(
     blocks: tuple[Block, ...], locale: Locale, outline: Outline, resolve: LinkResolver
 ) -> tuple[Block, ...]:
     """Translate blocks, and rewrite the markup of those that the outline lists as CommonMark."""
-    texts = outline.commonmark
+
+    def translate(source: Text) -> Text:
+        if source.text not in outline.commonmark:
+            return locale.translate(source, None)
+        return locale.translate(source, resolve, has_images=source.text in outline.illustrated)
+
+    if not locale.wholes.by_opening:
+        return _convert(blocks, outline.commonmark, translate, locale)
+    translated: list[Block] = []
+    for run, whole in locale.wholes.split(blocks):
+        match run:
+            case _ if whole:
+                translated += _read_whole(run, whole, locale, resolve)
+            case [EnumTable() as table]:
+                rows = (_translate_row(row, locale, outline, resolve) for row in table.values)
+                translated.append(replace(table, values=tuple(rows)))
+            case _:
+                translated += _convert(run, outline.commonmark, translate, locale)
+    return tuple(translated)
+
+
+def _translate_row(row: EnumValue, locale: Locale, outline: Outline, resolve: LinkResolver) -> EnumValue:
+    """Translate the description of a value, whose first paragraph is the row's own text."""
+    opening = (Paragraph(text=row.text, context=row.context),) if row.text else ()
+    blocks = translate_commonmark((*opening, *row.blocks), locale, outline, resolve)
+    if not blocks or not isinstance(blocks[0], Paragraph):
+        return EnumValue(value=row.value, blocks=blocks)
+    first = {name: getattr(blocks[0], name) for name in ("text", "lang", "context", "msgid", "state", "origin")}
+    return EnumValue(value=row.value, blocks=blocks[1:], **first)
+
+
+def _read_whole(
+    blocks: tuple[Block, ...], whole: Localized, locale: Locale, resolve: LinkResolver
+) -> tuple[Block, ...]:
+    """Read the markup in the blocks of a whole translation. Only the images of its source are shown."""
+    originals = iter_texts(parse_description(CommonMark(whole.source)).blocks) if locale.shows_images else ()
+    images = {url for original in originals for url in list_images(original)}
+
+    def read(node: Text) -> Text:
+        text = node.text.strip("# ") if isinstance(node, Paragraph) and node.level else node.text
+        text = rewrite_urls(read_inline(settle_unspaced_bold(text), resolve, images), locale.url_map)
+        return replace(
+            node, text=text, context=whole.key[0], msgid=whole.source, state=whole.state, origin=whole.origin
+        )
+
+    return _convert(blocks, frozenset(iter_texts(blocks)), read, locale)
+
+
+def _convert(
+    blocks: tuple[Block, ...], texts: frozenset[str], translate: Callable[[Text], Text], locale: Locale
+) -> tuple[Block, ...]:
+    """Apply `translate` to each text, and find the quotes and callouts among the CommonMark `texts`."""
 
     def convert(source: Text) -> Text:
-        if source.text not in texts:
-            return locale.translate(source, None)
-        result = locale.translate(source, resolve, has_images=source.text in outline.illustrated)
-        if isinstance(result, Paragraph) and QUOTE.match(source.text) and not result.level:
+        result = translate(source)
+        if source.text in texts and isinstance(result, Paragraph) and QUOTE.match(source.text) and not result.level:
             return replace(result, quoted=True)
         return result
 

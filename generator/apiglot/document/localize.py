@@ -43,6 +43,7 @@ from apiglot.document.rest.links import resolve_link
 from apiglot.document.rest.overflow import link_topics
 from apiglot.document.traversal import BLOCK_TYPES, attributes_with_text
 from apiglot.document.type_words import join_words
+from apiglot.document.wholes import Wholes, list_anchors
 from apiglot.i18n.built_in.labels import find_built_in_label
 from apiglot.i18n.extraction.group_titles import translate_group_title
 from apiglot.i18n.languages.collation import collation_key, has_alphabet
@@ -54,7 +55,7 @@ from apiglot.text.blocks import Block, Paragraph, iter_texts, iter_translatable,
 from apiglot.text.commonmark.inline import LinkResolver, keep_target, read_inline
 from apiglot.text.contexts import add_contexts
 from apiglot.text.description import parse_description
-from apiglot.text.inline import plain_text, rewrite_urls
+from apiglot.text.inline import page_target, plain_text, rewrite_urls
 from apiglot.text.translated.emphasis import settle_unspaced_bold
 from apiglot.text.translated.link_titles import LinkTitle, present_links
 from apiglot.text.translated.reading import read_translation
@@ -87,6 +88,11 @@ class Locale:
         self.shows_images = shows_images
         self.punctuation = find_punctuation(translations.locale)
         self._phrases: dict[Phrase, str] = {}
+
+    @cached_property
+    def wholes(self) -> Wholes:
+        """The descriptions that are translated as one message."""
+        return Wholes(self.translations)
 
     def phrase(self, phrase: Phrase | str) -> str:
         """Return a UI string as plain text. A `str` is the same in every language."""
@@ -248,7 +254,18 @@ class Document:
 
     def resolve_link(self, target: str) -> str:
         """Return the place in the reference that a relative link of a description leads to, or ""."""
-        return resolve_link(target, self._link_targets)
+        place = resolve_link(target, self._link_targets)
+        return self._lost_headings.get(place, place)
+
+    @cached_property
+    def _lost_headings(self) -> dict[str, str]:
+        """The top of the page, for each heading that a whole translation does not have."""
+        lost = {}
+        for page in self.outline.pages if self.locale.wholes.by_opening else ():
+            kept = (list_anchors(run) for run, _ in self.locale.wholes.split(page.blocks))
+            for anchor in set(list_anchors(page.blocks)).difference(*kept):
+                lost[page_target(page.src_uri, anchor)] = page_target(page.src_uri, "")
+        return lost
 
     def mentions(self, src_uri: str) -> Mentions | None:
         """Return a finder of kind names for one description on a page.
@@ -319,11 +336,7 @@ class Document:
                 changes["title"] = f"{title} ({node.part})" if node.part > 1 else title
                 changes["moved"] = link_topics(map(self.page, dict.fromkeys(each.page.src_uri for each in node.moved)))
         elif isinstance(node, OperationSection) and changes.get("summary"):
-            (summary,) = changes["summary"]
-            title = self.locale.label_title(plain_text(summary.text), is_draft=summary.state == "draft")
-            changes["title"] = node.title.filled(text=title)
-            original = add_contexts(summary.msgid, (summary.context,))
-            changes["title_lang"] = self.locale.find_title_lang(original) if summary.lang else ""
+            changes |= self._title_operation(node, changes["summary"])
         elif isinstance(node, Entry) and node.title:
             changes["name"] = self._name_alternative(node.title)
         elif isinstance(node, Topic) and node.alternative:
@@ -365,6 +378,15 @@ class Document:
             values = {name: tuple(map(translate, given)) for name, given in line.fold.values} if line.fold else {}
             uses.append(replace(line, links=links, fold=line.fold and line.fold.filled(**values)))
         return {"title": translate(section.title), "uses": tuple(uses)}
+
+    def _title_operation(self, node: OperationSection, blocks: tuple[Any, ...]) -> dict[str, Any]:
+        if len(blocks) > 1 or not isinstance(blocks[0], Paragraph):
+            # A title has no room for the blocks of a whole translation.
+            blocks = map_texts(node.summary, self.locale.translate)
+        (summary,) = blocks
+        title = self.locale.label_title(plain_text(summary.text), is_draft=summary.state == "draft")
+        lang = self.locale.find_title_lang(add_contexts(summary.msgid, (summary.context,))) if summary.lang else ""
+        return {"summary": blocks, "title": node.title.filled(text=title), "title_lang": lang}
 
     def _translate_blocks(self, blocks: tuple[Block, ...]) -> tuple[Block, ...]:
         if (result := self._blocks.get(blocks)) is None:

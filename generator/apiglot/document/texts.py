@@ -38,7 +38,7 @@ def _iter_innermost_spans(text: str) -> Iterator[Span]:
 
 def source_of(text: Text, source: SourceLanguage) -> Paragraph:
     """Return the original of a translated text."""
-    return Paragraph(text=text.msgid, lang=language_tag(source.of(text.msgid)))
+    return Paragraph(text=text.msgid.replace("\n", " "), lang=language_tag(source.of(text.msgid)))
 
 
 def is_translation(text: Text) -> bool:
@@ -56,7 +56,8 @@ def original_id(text: Text) -> str:
 
 def draft_sources(blocks: tuple[Block, ...], source: SourceLanguage) -> list[Paragraph]:
     """Return the originals of the draft translations in a description."""
-    return [source_of(text, source) for _, text in iter_translatable(blocks) if text.state == "draft"]
+    drafts = (text for _, text in iter_translatable(blocks) if text.state == "draft")
+    return list(dict.fromkeys(source_of(text, source) for text in drafts))
 
 
 def title_draft_sources(originals: list[Paragraph]) -> Phrase:

@@ -90,7 +90,7 @@ def _read_common_inputs(document: Document) -> object:
 
 def _read_text(document: Document, text: str, context: str) -> object:
     """Return a text as descriptions and titles show it."""
-    return document.locale.translations.lookup(text, context)
+    return document.locale.translations.lookup(text, context), document.locale.wholes.by_opening.get((context, text))
 
 
 def _record_lookups(outline: Outline, node: object) -> set[MessageKey]:

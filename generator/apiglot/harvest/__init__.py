@@ -2,7 +2,8 @@
 
 pages/         reads the descriptions on translated pages
 documents.py   reads translated OpenAPI documents and CRDs
-matching.py    compares their source text with the API, and splits them into messages with alignment.py
+pairing.py     tells whether a description of a document has the blocks of its source, or is taken as a whole
+matching.py    compares the source text of pages with the API, and splits them into messages with alignment.py
 anchoring.py   pairs the blocks of long descriptions
 dividing.py    gives places their own message if their translations differ, as readings.py records
 outcomes.py    checks the results; storing.py adds them to the catalogs, and report.py summarizes them

@@ -6,7 +6,7 @@ A text of the translation is matched to its place in the original, and that plac
 from __future__ import annotations
 
 import re
-from collections.abc import Iterable, Iterator, Mapping, Sequence
+from collections.abc import Container, Iterable, Iterator, Mapping, Sequence
 from itertools import chain
 from pathlib import Path
 from typing import NamedTuple, Protocol
@@ -14,16 +14,21 @@ from typing import NamedTuple, Protocol
 from msgspec.structs import replace
 
 from apiglot.errors import ConfigError
-from apiglot.harvest.alignment import Block, align, split_blocks
+from apiglot.harvest.alignment import Block, split_blocks
 from apiglot.harvest.api_index import PageText
 from apiglot.harvest.corrections import match_corrections
 from apiglot.harvest.matching import Match, fingerprint
 from apiglot.harvest.outcomes import Harvester
+from apiglot.harvest.pairing import has_same_blocks, match_by_position
 from apiglot.harvest.results import Candidate, Drift, Outcome
 from apiglot.i18n.checks.finding import Context
 from apiglot.i18n.extraction.contexts import Spot, list_spots
 from apiglot.i18n.extraction.messages import FLAG, Message, list_msgids, match_pattern
 from apiglot.i18n.extraction.texts import Path as MessagePath
+from apiglot.i18n.extraction.wholes import create_whole_key, trim_description
+from apiglot.i18n.po.entries import MessageKey, is_whole
+from apiglot.i18n.po.headers import primary_language
+from apiglot.i18n.review.drafts import find_errors
 from apiglot.model.api import Api
 from apiglot.model.storage.limits import Limits
 from apiglot.sources.prose.files import FileSet, Pointer, SourceFile, is_openapi
@@ -33,7 +38,7 @@ from apiglot.sources.reading.documents import Document
 from apiglot.sources.reading.gate import Gate
 from apiglot.text.commonmark import CommonMark, copy_syntax
 from apiglot.text.translated.escaping import unescape_markup
-from apiglot.text.translated.heading_links import HeadingLinks
+from apiglot.text.translated.heading_links import HeadingLinks, list_headings
 from apiglot.text.translated.inserting import Syntax
 
 _SUFFIXES = (".json", ".yaml", ".yml")
@@ -123,17 +128,25 @@ class DocumentHarvester(Harvester):
     """A harvester that also reads OpenAPI documents. Their places get their own paths, as the model lacks some."""
 
     def __init__(
-        self, api: Api, messages: Sequence[Message], context: Context, kinds: Mapping[tuple[str, ...], English]
+        self,
+        api: Api,
+        messages: Sequence[Message],
+        context: Context,
+        kinds: Mapping[tuple[str, ...], English],
+        reviewed: Container[MessageKey] = (),
     ) -> None:
-        """`kinds` has the descriptions in the project's CRDs by their `PageText.trail`, if those are exported."""
+        """`kinds` has the descriptions in the project's CRDs by their `PageText.trail`, if those are exported.
+
+        `reviewed` has the messages that the locale's catalogs already translate.
+        """
         super().__init__(api, messages, context)
-        self._kinds = kinds
+        self._kinds, self._reviewed = kinds, reviewed
         self._registered: dict[MessagePath | None, English] = {}
         self._messages_by_key = {message.key: message for message in messages}
         self._is_reading_document = False
         self._edits: Edits | None = None
         self._headings = HeadingLinks()
-        self._commonmark_paths: set[MessagePath] = set()
+        self._syntaxes: dict[MessagePath, Syntax] = {}
         self._written: dict[MessagePath | None, list[Block]] = {}
         """The blocks that Apiglot wrote at each edited place of the current document."""
 
@@ -208,8 +221,7 @@ class DocumentHarvester(Harvester):
         path = MessagePath(owner=place.file.document.name, part=place.label)
         self._registered[path] = english
         self._shown_english[path] = self._full_english[path] = english.text
-        if syntax == "commonmark":
-            self._commonmark_paths.add(path)
+        self._syntaxes[path] = syntax
         for number, (context, text) in enumerate(english.blocks, 1):
             pattern, _ = match_pattern(text) or (text, {})
             if message := self._messages_by_key.get((context, pattern)):
@@ -248,7 +260,7 @@ class DocumentHarvester(Harvester):
         english = self._full_english[description.path]
         text, original = copy_syntax(english, description.text), copy_syntax(english, description.english)
         candidates = list(_verify_exactly(outcome.found, original))
-        if description.path in self._commonmark_paths:
+        if self._syntaxes[description.path] == "commonmark":
             candidates = [self._read_markup(candidate, english) for candidate in candidates]
         # The same sequence of paragraphs, items and cells leaves nothing to align.
         if _list_kinds(text) == _list_kinds(original or english):
@@ -261,8 +273,59 @@ class DocumentHarvester(Harvester):
 
     def _read_markup(self, candidate: Candidate, english: str) -> Candidate:
         """Undo what an export does to a translation: its escapes, and its links to translated headings."""
-        _, msgid = candidate.key
-        return replace(candidate, msgstr=self._headings.restore(unescape_markup(candidate.msgstr, english), msgid))
+        text = candidate.msgstr if is_whole(candidate.key) else unescape_markup(candidate.msgstr, english)
+        return replace(candidate, msgstr=self._headings.restore(text, candidate.key[1]))
+
+    @property
+    def _is_adopting(self) -> bool:
+        """Whether the current texts are those of a team's own document, which are taken as written."""
+        return self._is_reading_document and not self._edits
+
+    def _match_whole(self, description: PageText, path: MessagePath, /) -> Candidate | None:
+        if not self._is_reading_document:
+            return None
+        english = self._registered[path]
+        key = create_whole_key(english.text, english.blocks[0][0])
+        if key not in self._reviewed and (self._edits or self._can_pair(description, path)):
+            return None
+        first, *others = english.list_spots()
+        self.seen.difference_update(others)
+        original = trim_description(description.english)
+        is_rival = key not in self._reviewed and all(block in self._reviewed for block in english.blocks)
+        return Candidate(
+            key=key,
+            msgstr=trim_description(description.text),
+            spot=first,
+            verified=original == key[1],
+            previous="" if original == key[1] else original,
+            doubt="the catalog already translates each of its paragraphs" if is_rival else "",
+            is_published=self._is_adopting,
+        )
+
+    def _can_pair(self, description: PageText, path: MessagePath) -> bool:
+        """Return whether the blocks of a description can have their own messages, without one being held back."""
+        english = self._full_english[path]
+        source, text = copy_syntax(english, description.english or english), copy_syntax(english, description.text)
+        languages = primary_language(self._context.source.locale), primary_language(self._context.locale)
+        if not has_same_blocks(source, text, self._syntaxes[path], languages):
+            return False
+        matches = self._match_blocks(description, path)
+        for number, match in enumerate(matches, 1):
+            message = self._messages.get(path.at(number))
+            if message and match.translation and match.source in {"", match.english}:
+                candidate = self._create_candidate(message, match)
+                if candidate.doubt or (len(matches) > 1 and find_errors(self._create_entry(candidate), self._context)):
+                    return False
+        return True
+
+    def _is_untranslated(self, description: PageText, english: str) -> bool:
+        if self._is_adopting:
+            return description.text.split() in (english.split(), description.english.split())
+        return super()._is_untranslated(description, english)
+
+    def _is_untranslated_block(self, match: Match) -> bool:
+        is_written = self._is_adopting and match.translation not in {match.source, match.english}
+        return not is_written and super()._is_untranslated_block(match)
 
     def _select_new_text(self, description: PageText) -> str:
         if not self._edits or description.path not in self._written:
@@ -272,6 +335,10 @@ class DocumentHarvester(Harvester):
 
     def _match_blocks(self, description: PageText, path: MessagePath) -> list[Match]:
         """Compare an edited text with the one that Apiglot wrote, which has the blocks of its English."""
+        if self._is_adopting:
+            current = self._full_english[path]
+            text, original = copy_syntax(current, description.text), copy_syntax(current, description.english)
+            return match_by_position(text, original, current)
         written = self._written.get(path)
         if not written or not self._edits:
             return super()._match_blocks(description, path)
@@ -289,6 +356,8 @@ class DocumentHarvester(Harvester):
         """Keep the markup and links of a document. Unlike a rendered page, it has them as its translator wrote them."""
         candidate = super()._create_candidate(message, match)
         is_verbatim = self._is_reading_document and FLAG not in message.flags
+        if self._is_adopting:
+            candidate = replace(candidate, is_published=True, doubt="" if is_verbatim else candidate.doubt)
         return replace(candidate, msgstr=match.translation) if is_verbatim else candidate
 
 
@@ -302,11 +371,9 @@ def _pair_headings(pairing: Pairing) -> HeadingLinks:
     headings = HeadingLinks(pairing.tag_names)
     for source, translation in pairing.places:
         if (tag := find_heading_scope(source)) is not None:
-            blocks, translated = (split_blocks(CommonMark(place.text)) for place in (source, translation))
-            if any(block.text.startswith("#") for block in blocks):
-                pairs = zip(align(blocks, translated), blocks, strict=True)
-                texts = [(aligned.text, block.text) for aligned, block in pairs]
-                headings.add(texts, (find_heading_scope(translation) or "", tag))
+            old, new = (list_headings(CommonMark(place.text)) for place in (source, translation))
+            if len(old) == len(new):
+                headings.add(zip(new, old, strict=True), (find_heading_scope(translation) or "", tag))
     return headings
 
 
@@ -354,7 +421,7 @@ def _verify_exactly(candidates: Iterable[Candidate], original: str) -> Iterator[
     similar = {fingerprint(text): text for text in reversed(blocks)}
     for candidate in candidates:
         _, msgid = candidate.key
-        if not candidate.verified or msgid in msgids:
+        if not candidate.verified or msgid in msgids or is_whole(candidate.key):
             yield candidate
         else:
             yield replace(candidate, verified=False, previous=similar.get(fingerprint(msgid)) or " ".join(blocks))

@@ -11,12 +11,13 @@ from apiglot.harvest.alignment import iter_sentences
 from apiglot.harvest.api_index import PageText
 from apiglot.harvest.markup import insert_placeholders, match_markup
 from apiglot.harvest.matching import Match, match_description
-from apiglot.harvest.results import Candidate, Outcome, PageReport
-from apiglot.i18n.checks.finding import Context
+from apiglot.harvest.results import Candidate, Outcome, PageReport, State
+from apiglot.i18n.checks.finding import Context, Finding
 from apiglot.i18n.checks.formatting import apply_safe_fixes
 from apiglot.i18n.checks.length import LengthLimits
 from apiglot.i18n.checks.locale import check_translation
 from apiglot.i18n.checks.pair import MaskedText, Pair
+from apiglot.i18n.checks.registry import CONTENT_CHECKS
 from apiglot.i18n.extraction.contexts import Spot, format_place, list_spots
 from apiglot.i18n.extraction.messages import Message, list_msgids, match_pattern
 from apiglot.i18n.extraction.texts import Path, find_untrimmed_descriptions, iter_descriptions
@@ -118,15 +119,15 @@ class Harvester:
         entries: dict[_Translation, Entry] = {}
         for candidate in self._iter_candidates():
             if candidate.is_usable:
-                _, msgid = candidate.key
-                entry = Entry(msgid=msgid, msgstr=candidate.msgstr, flags=self._flags[candidate.key])
-                entries[candidate.key, candidate.msgstr] = entry
+                entries[candidate.key, candidate.msgstr] = self._create_entry(candidate)
         limits = LengthLimits(map(Pair, entries.values()))
-        doubts = {translation: self._run_checks(entry, limits) for translation, entry in entries.items()}
+        findings = {
+            translation: check_translation(entry, self._context, limits) for translation, entry in entries.items()
+        }
 
         reports = []
         for page in self._pages:
-            outcomes = [_add_doubts(outcome, doubts) for outcome in page.texts]
+            outcomes = [_add_doubts(outcome, findings) for outcome in page.texts]
             reports.append(replace(page, texts=tuple(outcomes)))
         return tuple(reports)
 
@@ -135,12 +136,9 @@ class Harvester:
             for outcome in page.texts:
                 yield from outcome.found
 
-    def _run_checks(self, entry: Entry, limits: LengthLimits) -> str:
-        """Return the advice of the first finding that makes a translation doubtful, or an empty string."""
-        for finding in check_translation(entry, self._context, limits):
-            if finding.severity == "error" or finding.check in _BLOCKING_WARNINGS:
-                return finding.advice
-        return ""
+    def _create_entry(self, candidate: Candidate) -> Entry:
+        context, msgid = candidate.key
+        return Entry(msgctxt=context, msgid=msgid, msgstr=candidate.msgstr, flags=self._flags.get(candidate.key, ()))
 
     def _find_missing(self, texts: Sequence[PageText]) -> Iterator[Path]:
         """Yield the descriptions that the API has for the types on a page, but that the page did not give."""
@@ -179,8 +177,10 @@ class Harvester:
             is_native = path.at(1) in self._messages
             why = _NATIVE if is_native else "Apiglot's pages omit this boilerplate"
             return replace(outcome, state="kept", why=why, needed=False, is_native=is_native)
-        if _is_english(self._select_new_text(description), f"{english} {description.english}"):
+        if self._is_untranslated(description, english):
             return outcome
+        if whole := self._match_whole(description, path):
+            return replace(outcome, state="taken", found=(whole,))
 
         placement_doubt = self._check_placement(description.text, path, paths_with_same_text)
         matches = self._match_blocks(description, path)
@@ -192,19 +192,27 @@ class Harvester:
             if message is None or self._is_native(message) or match.is_unedited:
                 continue
             message_count += 1
-            if match.translation and not _is_english_prose(match.translation, match.english):
+            if match.translation and not self._is_untranslated_block(match):
                 placed = match._replace(doubt=placement_doubt, is_too_long=False) if placement_doubt else match
                 candidates.append(replace(self._create_candidate(message, placed), spot=spots[block_number - 1]))
 
         untranslated = message_count - len(candidates)
-        if untranslated:
-            why = f"the page has no translation for {untranslated} of {message_count} messages"
-            return replace(outcome, state="doubtful", why=why, found=tuple(candidates))
-        return replace(outcome, state="taken", found=tuple(candidates))
+        why = f"the page has no translation for {untranslated} of {message_count} messages" if untranslated else ""
+        return replace(outcome, state="doubtful" if why else "taken", why=why, found=tuple(candidates))
 
     def _select_new_text(self, description: PageText) -> str:
         """Return the part of a description that a translator may have written."""
         return description.text
+
+    def _is_untranslated(self, description: PageText, english: str) -> bool:
+        return _is_english(self._select_new_text(description), f"{english} {description.english}")
+
+    def _is_untranslated_block(self, match: Match) -> bool:
+        return _is_english_prose(match.translation, match.english)
+
+    def _match_whole(self, _description: PageText, _path: Path, /) -> Candidate | None:
+        """Return a description as one message, unless it is to be split into blocks, as those of pages are."""
+        return None
 
     def _match_blocks(self, description: PageText, path: Path) -> list[Match]:
         """Return a match for each block of the English."""
@@ -269,20 +277,24 @@ class Harvester:
         return ""
 
 
-def _add_doubts(outcome: Outcome, doubts: Mapping[_Translation, str]) -> Outcome:
+def _add_doubts(outcome: Outcome, findings: Mapping[_Translation, list[Finding]]) -> Outcome:
     """Return an outcome with the results of the translation checks, and with its final state."""
     if not outcome.found:
         return outcome
-    candidates = []
+    candidates, warnings = [], []
     for candidate in outcome.found:
-        if candidate.is_usable:
-            candidates.append(replace(candidate, doubt=doubts[candidate.key, candidate.msgstr]))
-        else:
-            candidates.append(candidate)
+        doubt = candidate.doubt
+        for finding in findings[candidate.key, candidate.msgstr] if candidate.is_usable else ():
+            if finding.severity == "error" or (finding.check in _BLOCKING_WARNINGS and not candidate.is_published):
+                doubt = doubt or finding.advice
+            elif candidate.is_published and finding.check in CONTENT_CHECKS:
+                warnings.append(f"{finding.name}: {finding.advice}")
+        candidates.append(replace(candidate, doubt=doubt))
 
     reasons = [candidate.problem for candidate in candidates] + [outcome.why]
     why = "; ".join(reason for reason in dict.fromkeys(reasons) if reason)
-    return replace(outcome, found=tuple(candidates), why=why, state="doubtful" if why else "taken")
+    state: State = "doubtful" if why else "taken"
+    return replace(outcome, found=tuple(candidates), why=why or "; ".join(dict.fromkeys(warnings)), state=state)
 
 
 def _is_english(text: str, english: str) -> bool:

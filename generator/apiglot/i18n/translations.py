@@ -22,6 +22,7 @@ from apiglot.i18n.languages.grammar import PLACEHOLDER, fill_placeholders
 from apiglot.i18n.languages.source_language import SourceLanguage
 from apiglot.i18n.merging.provenance import is_model_written
 from apiglot.i18n.merging.supplied import is_unedited_copy, is_unedited_sentence_draft
+from apiglot.i18n.po.entries import is_whole
 from apiglot.i18n.po.files import Catalog, Entry, MessageKey
 from apiglot.i18n.po.plurals import plural_rule
 from apiglot.record import Record
@@ -157,6 +158,11 @@ class Translations:
         if localized is None:
             localized = self._cache[context, text] = self._localize(text, context)
         return localized
+
+    def list_wholes(self) -> list[Localized]:
+        """Return the published translations of the whole descriptions that the API has now."""
+        keys = [key for key, (catalog, _) in self._entries.items() if is_whole(key) and catalog.domain != ARCHIVE]
+        return [self.lookup(text, context) for context, text in keys if self._published((context, text))]
 
     def _localize(self, text: str, context: str) -> Localized:
         pattern, values = match_pattern(text) or (text, {})

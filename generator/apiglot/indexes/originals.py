@@ -61,7 +61,7 @@ class OriginalCollector:
 
     def _build_original(self, msgid: str, context: str) -> Original:
         if (msgid, context) not in self._originals:
-            english = settle_unspaced_bold(rewrite_urls(msgid, self._document.locale.url_map))
+            english = settle_unspaced_bold(rewrite_urls(msgid.replace("\n", " "), self._document.locale.url_map))
             if msgid in self._document.outline.commonmark:
                 english = read_inline(english, self._document.resolve_link, images=())
             first, rest = _split_into_runs(english)

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Container, Iterable, Iterator, Mapping, Sequence
+from collections.abc import Callable, Collection, Container, Iterable, Iterator, Mapping, Sequence
 from functools import cache, cached_property
 from typing import TYPE_CHECKING
 
@@ -27,9 +27,11 @@ from apiglot.i18n.extraction.messages import (
     extract_group_titles,
     extract_link_titles,
     extract_ui_messages,
+    iter_placed_descriptions,
     map_plural_names,
 )
 from apiglot.i18n.extraction.texts import UI, collect_rest_owners, parse_reference
+from apiglot.i18n.extraction.wholes import add_wholes, extract_wholes, iter_recorded_wholes
 from apiglot.i18n.glossary.terms import Glossary
 from apiglot.i18n.languages.source_language import SourceLanguage
 from apiglot.i18n.merging.sentence_drafts import SentenceMemory
@@ -37,7 +39,7 @@ from apiglot.i18n.merging.supplied import has_own_text
 from apiglot.i18n.migrations.msgids import migrate_catalogs
 from apiglot.i18n.migrations.repository_copies import migrate_repository_copy
 from apiglot.i18n.migrations.template_strings import add_released_wordings
-from apiglot.i18n.po.entries import Catalog, MessageKey
+from apiglot.i18n.po.entries import Catalog, MessageKey, is_whole
 from apiglot.i18n.po.formats import records_model_text
 from apiglot.i18n.translations import PseudoTranslations, Translations
 from apiglot.kubernetes.schema import is_built_in
@@ -368,11 +370,29 @@ class Languages:
         """Every message of the project: UI strings, descriptions in model order, and titles."""
         return self.list_messages({})
 
-    def list_messages(self, arriving: Mapping[str, Container[MessageKey]]) -> tuple[Message, ...]:
+    def list_messages(self, arriving: Mapping[str, Collection[MessageKey]]) -> tuple[Message, ...]:
         """Return the `messages` as they will be after an update. `arriving` has each locale's newly filled keys."""
         texts = tuple(self._narrow((*self._api_texts, *self._address(self._own_titles)), arriving))
         own, built_in = self.address_labels(self._template_labels), self.address_labels(self._built_in_ui(arriving))
-        return combine_messages(texts, own, built_in)
+        return combine_messages(self._add_wholes(texts, arriving), own, built_in)
+
+    def _add_wholes(
+        self, texts: Sequence[Message], arriving: Mapping[str, Collection[MessageKey]]
+    ) -> Sequence[Message]:
+        listed = (*arriving.values(), *(catalog.by_key for catalog in self.catalogs.catalogs))
+        if not any(is_whole(key) for keys in listed for key in keys):
+            return texts
+        recorded, unread = list(iter_recorded_wholes(self.catalogs.pots)), []
+        descriptions = list(iter_placed_descriptions(self._project.visible.api, self._project.contexts))
+        try:
+            descriptions += self.source_prose.list_descriptions()
+        except (ConfigError, SourceError):
+            unread = [whole for whole in recorded if all(".document." in path.part for path in whole.paths)]
+
+        def has_text(locale: str, key: MessageKey) -> bool:
+            return key in arriving.get(locale, ()) or self._has_text(locale, key)
+
+        return add_wholes(texts, (*extract_wholes(descriptions), *unread), recorded, self.targets, has_text)
 
     @cached_property
     def _api_texts(self) -> tuple[Message, ...]:

@@ -134,6 +134,10 @@ class SourceProse:
 
     def extract_other_messages(self, known: Iterable[Message]) -> tuple[Message, ...]:
         """Return the messages of the sources that are not among those of the model, or are optional only there."""
+        return drop_known_messages(extract_messages(self.list_descriptions()), known)
+
+    def list_descriptions(self) -> list[Described]:
+        """Return every text of the sources, with its contexts."""
         descriptions = []
         for document in self.documents:
             names = _index_names(document)
@@ -144,7 +148,7 @@ class SourceProse:
                     descriptions.append(
                         Described(text, self.locate(prose, document), place, prose.place.label, is_name)
                     )
-        return drop_known_messages(extract_messages(descriptions), known)
+        return descriptions
 
     def _read(self, place: Place, document: ProseDocument) -> Prose:
         splits = self._project.config.splits

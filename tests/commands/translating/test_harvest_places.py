@@ -521,8 +521,7 @@ def test_one_extra_paragraph_does_not_cost_a_long_introduction(run):
 
     adopt(run, describe({"a": NAME}, "\n\n".join(english)), de=twin)
 
-    assert load("de.json")["info"]["description"] == "\n\n".join(german)
-    assert "Fragen beantwortet die Werkstatt." in polib.pofile("locales/de/LC_MESSAGES/archive.po")[0].msgstr
+    assert load("de.json") == twin
 
 
 @pytest.mark.parametrize("anchor", ["Ratenbegrenzung", "Rate-limits"])

@@ -9,10 +9,10 @@ import pytest
 from apiglot.text.blocks import iter_texts
 from apiglot.text.description import parse_description
 from apiglot.text.translated.escaping import unescape_markup
-from apiglot.text.translated.inserting import insert_translations
+from apiglot.text.translated.inserting import insert_translations, insert_whole
 from markdown_it import MarkdownIt
 
-from tests.security.payloads import HONEST, TEXTS
+from tests.security.payloads import BROKEN_LINES, HONEST, TEXTS
 from tests.security.reading import squeezed
 from tests.security.source_markup import SURROUNDINGS, make_translation
 
@@ -29,7 +29,9 @@ def render(text):
 
 
 def list_elements(text):
-    return {(each.tag, *sorted(each.items())) for each in render(text).iter()} - {("p",), ("code",), ("strong",)}
+    elements = {(each.tag, *sorted(each.items())) for each in render(text).iter()}
+    links = {("a", ("href", url)) for url in render(text).xpath("//a/@href") if url.startswith(("https://", "www."))}
+    return elements - links - {("p",), ("code",), ("strong",)}
 
 
 @pytest.mark.parametrize("text", HONEST)
@@ -64,6 +66,11 @@ def test_a_payload_is_escaped_and_comes_back(text):
         ("Use `<time>` or `[a](b)`.", "Nimm `<Zeit>` oder `[a](b)`."),
         ("Use \\<time\\>.", "Nimm \\<Zeit\\>."),
         ("Note the id.", "**Beachte** die `id`, 2 < 3 & 4 > 1, a_b_c, [1], C:\\Temp und ~5."),
+        ("See the [plan](/en/help/seats/).", "Siehe den [Plan](/de/hilfe/sitze/)."),
+        ("See the plan.", "Siehe [ihn](https://x.de/plan), https://x.de/a oder <a@x.de>."),
+        ('See <a href="/help">it</a>.', 'Siehe <a href="/hilfe">es</a>.'),
+        ("Call [upload](POST /uploads).</br>", "Rufe [Upload](POST /uploads) auf.</br>"),
+        ("Set it to `off`.", "Nimm<br/><code>off</code>."),
         ("## First step", "## 1. Schritt"),
     ],
 )
@@ -75,14 +82,14 @@ def test_the_markup_of_the_source_and_harmless_signs_stay(description, text):
 @pytest.mark.parametrize(
     "text",
     [
-        "[es](https://x.org.evil.example/en/a)",
-        "[es](https://x.org/en/b)",
-        "[es](https://x.org%23@evil.example/en/a)",
-        "[es](//de/https://x.org/en/a)",
+        "[es](javascript:a/b)",
+        "[es](java&#115;cript:a/b)",
+        "[es](data:text/html,a)",
+        "<img/src=x/onerror=a:b>",
         '<a href="https://x.org/en/a" onclick="pwned()">es</a>',
     ],
 )
-def test_a_link_to_another_place_is_text(text):
+def test_an_unsafe_link_is_text(text):
     assert render(insert("See [it](https://x.org/en/a).", text).text).text_content().strip() == text
 
 
@@ -139,3 +146,24 @@ def test_random_markup_adds_no_element():
         texts = [make_translation(chance) for _ in iter_texts(parse_description(description).blocks)]
 
         assert list_elements(insert(description, *texts).text) <= list_elements(description), texts
+
+
+def test_a_whole_description_keeps_its_own_markdown():
+    text = (
+        "# Titel\n\n*Eins*  \nzwei&nbsp;[drei][r]\n\n3. vier\n\n> fünf\n\n| a | b |\n|--:|---|\n| c | d |\n\n"
+        "```xml\n<sitz/>\n```\n\n[r]: /de/hilfe"
+    )
+
+    assert insert_whole("Text.", text, "commonmark", ("en", "de")) == (text, ())
+
+
+def test_a_whole_description_adds_no_script_image_or_unsafe_link():
+    chance = random.Random(92)
+    texts = ["\n".join(make_translation(chance) for _ in range(3)) for _ in range(400)]
+    texts += [payload.text for payload in (*TEXTS, *BROKEN_LINES)]
+    insertions = [insert_whole("Text.", text, "commonmark", ("en", "de")) for text in texts]
+
+    active = ".//script | .//style | .//img | .//b | .//div | .//*[@onclick]"
+    active += " | .//a[contains(substring(@href, 1, 11), 'script:')]"
+    assert [each.text for each in insertions if render(each.text).xpath(active)] == []
+    assert sum(bool(each.withheld) for each in insertions) < len(texts) / 20

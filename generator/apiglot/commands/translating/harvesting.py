@@ -79,7 +79,8 @@ def plan_harvest(  # noqa: PLR0913 - the last three are options of the command
     messages = (*languages.messages, *languages.optional_messages)
     pages, source_pages = tuple(pages), tuple(source_pages)
     twins = Twins(project, locale, pages, source_pages)
-    harvester = DocumentHarvester(api, messages, languages.check_context(locale), twins.index_kinds())
+    reviewed = {entry.key for file in languages.catalogs.of(locale) for entry in file.entries if entry.translated}
+    harvester = DocumentHarvester(api, messages, languages.check_context(locale), twins.index_kinds(), reviewed)
     found = list(load_pages(pages, source_pages, ApiIndex(api), documents=twins.paths))
     loaded = [page for page in found if not _is_skipped(page, project, locale, accept=accept)]
     for page in loaded:
@@ -182,7 +183,14 @@ def _accept_pages(
     def is_harvested(catalog: Catalog, entry: Entry) -> bool:
         return not pages.isdisjoint(selector_names(catalog, entry))
 
-    accepted, skipped = accept_drafts(catalogs.values(), is_harvested, {result.locale: context})
+    candidates = rank_candidates(result.pages)
+
+    def is_published(catalog: Catalog, entry: Entry) -> bool:
+        texts = [each.msgstr for each in candidates.get(entry.key, ()) if each.is_published and each.is_usable]
+        return entry.msgstr in texts and is_harvested(catalog, entry)
+
+    accepted, _ = accept_drafts(catalogs.values(), is_published, {result.locale: context}, doubtful=True)
+    accepted, skipped = accept_drafts(accepted, is_harvested, {result.locale: context})
     count = _count_fuzzy(catalogs.values()) - _count_fuzzy(accepted)
     return dict(zip(catalogs, accepted, strict=True)), replace(result, accepted=count, unaccepted=len(skipped))
 

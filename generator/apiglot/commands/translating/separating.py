@@ -25,9 +25,10 @@ from apiglot.harvest.storing import rank_candidates, rank_candidates_of
 from apiglot.i18n.extraction.contexts import Spot, format_harvested_contexts, list_spots
 from apiglot.i18n.extraction.messages import iter_placed_descriptions, list_msgids
 from apiglot.i18n.extraction.texts import ARCHIVE
+from apiglot.i18n.extraction.wholes import create_whole_key
 from apiglot.i18n.merging.merge import Merged, merge_catalogs
 from apiglot.i18n.merging.supplied import has_own_text
-from apiglot.i18n.po.entries import Catalog, Entry, MessageKey
+from apiglot.i18n.po.entries import Catalog, Entry, MessageKey, is_whole
 from apiglot.model.overlays.overlay import HARVESTED_CONTEXTS
 from apiglot.text.contexts import read_contexts
 from apiglot.workspace.languages import Languages
@@ -240,8 +241,10 @@ def _move_candidates(reports: Iterable[PageReport], keys: Mapping[Spot, MessageK
     """Give each candidate the context of its block."""
 
     def move(candidate: Candidate) -> Candidate:
-        context, _ = keys.get(candidate.spot, candidate.key)
-        return replace(candidate, key=(context, candidate.key[1]))
+        if candidate.spot not in keys:
+            return candidate
+        context, msgid = keys[candidate.spot][0], candidate.key[1]
+        return replace(candidate, key=create_whole_key(msgid, context) if is_whole(candidate.key) else (context, msgid))
 
     def move_all(page: PageReport) -> PageReport:
         return replace(page, texts=tuple(replace(text, found=tuple(map(move, text.found))) for text in page.texts))

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Collection, Container, Iterable, Iterator, Mapping, Sequence
+from collections.abc import Callable, Collection, Iterable, Iterator, Mapping, Sequence
 from pathlib import Path
 from typing import Literal, NamedTuple, TypeVar
 
@@ -50,7 +50,7 @@ from apiglot.record import Record
 from apiglot.workspace.languages import Languages
 from apiglot.workspace.state import ProjectState
 
-Arriving = Mapping[str, Container[MessageKey]]
+Arriving = Mapping[str, Collection[MessageKey]]
 """The messages that are about to get a text, by locale."""
 _Located = TypeVar("_Located", Place, TermUse)
 

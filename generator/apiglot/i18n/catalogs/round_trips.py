@@ -12,7 +12,7 @@ from msgspec.structs import replace
 from apiglot.i18n.extraction.texts import ARCHIVE
 from apiglot.i18n.merging.cosmetic import carry_translation, normalize_wording
 from apiglot.i18n.merging.provenance import awaits_approval
-from apiglot.i18n.po.entries import AWAITS_REVIEW, COMMENTS_LOST, OUTDATED, Catalog, Entry
+from apiglot.i18n.po.entries import AWAITS_REVIEW, COMMENTS_LOST, OUTDATED, Catalog, Entry, is_whole
 from apiglot.i18n.po.formats import FORMAT, FORMAT_HEADER, read_format
 from apiglot.i18n.po.headers import header_problems
 from apiglot.i18n.po.stored_entries import has_checksum, interpret_entries, interpret_entry
@@ -50,7 +50,7 @@ def _restore(file: Catalog, pot: Catalog | None, archived: _Archived) -> Catalog
             return stored
         # Early formats had no checksums.
         is_rebuilt = pot is not None and stored.key in pot.by_key and not has_checksum(stored)
-        if is_rebuilt and not stored.has_text:
+        if is_rebuilt and not stored.has_text and not is_whole(stored.key):
             return replace(stored.as_reviewed(), msgstr=archived.carry_to(stored) or "")
         if not stored.fuzzy or stored.previous or interpret_entry(stored).state != "draft":
             return stored

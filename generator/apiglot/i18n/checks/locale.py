@@ -36,7 +36,7 @@ from apiglot.i18n.extraction.texts import ARCHIVE, UI
 from apiglot.i18n.languages.grammar import MODIFIERS
 from apiglot.i18n.languages.source_language import reword_for_source
 from apiglot.i18n.merging.supplied import is_supplied
-from apiglot.i18n.po.entries import MAYBE_OUTDATED, Catalog, Entry, Header
+from apiglot.i18n.po.entries import MAYBE_OUTDATED, Catalog, Entry, Header, is_whole
 from apiglot.i18n.po.headers import header_problems
 from apiglot.i18n.po.plurals import plural_rule
 from apiglot.record import Record
@@ -172,6 +172,13 @@ def _is_serious(problem: Hit) -> bool:
 
 
 def _check_pair(pair: Pair, context: Context, limits: LengthLimits) -> Iterator[Hit]:
+    if is_whole(pair.entry.key):
+        # It may add or omit paragraphs, so a number or a code span of its own is no error.
+        msgid, msgstr = (" ".join(text.split()) for text in (pair.entry.msgid, pair.entry.msgstr))
+        line = replace(pair.entry, msgctxt="", msgid=msgid, msgstr=msgstr)
+        for problem in filter(_is_serious, _check_pair(Pair(line, is_markdown=True), context, limits)):
+            yield Hit(problem.check, "warning", problem.advice, 0, 0)
+        return
     if pair.entry.msgid in context.commonmark and not pair.ui:
         pair = Pair(pair.entry, is_markdown=True)
     if language_of(context.find_source_locale(pair.entry)) == ENGLISH:

@@ -32,6 +32,7 @@ from apiglot.i18n.po.entries import (
     SENTENCE_DRAFT,
     WRITTEN_FOR,
     Entry,
+    is_whole,
 )
 
 _KEEP_ENGLISH = "apiglot-ignore: text-untranslated (repeated by a model)"
@@ -45,7 +46,10 @@ def needs_draft(entry: Entry) -> bool:
     """Return whether an entry has no text of its own, or only a translation of a known earlier English text.
 
     An outdated translation that someone has begun to revise needs none, nor does an entry whose draft someone deleted.
+    A model translates only blocks, and no whole description.
     """
+    if is_whole(entry.key):
+        return False
     if not has_own_text(entry):
         return not entry.is_deleted_draft
     has_checksum = any(map(entry.has_note, (WRITTEN_FOR, BUILT_IN_COPY, SENTENCE_DRAFT)))

@@ -51,10 +51,12 @@ from apiglot.i18n.po.entries import (
     MAYBE_OUTDATED,
     OUTDATED,
     UNUSED_LABEL,
+    WHOLE,
     WRITTEN_FOR,
     Catalog,
     Entry,
     MessageKey,
+    is_whole,
 )
 from apiglot.i18n.po.formats import describe_upgrade
 from apiglot.i18n.po.plurals import plural_rule
@@ -144,7 +146,7 @@ def merge_catalogs(
     merges = []
     for locale in layout.locales:
         files = [catalog for catalog in catalogs if catalog.locale == locale]
-        late = find_late_predecessors(files, messages, known)
+        late = find_late_predecessors(files, [each for each in messages if each.concerns(locale)], known)
         merges.append(_LocaleMerge(locale, files, messages, _Succession(known, new, late, find_earlier_text)))
     upgrade = describe_upgrade(pots)
     return Merged(
@@ -296,7 +298,7 @@ class _LocaleMerge:
             self._inherit(message, copies[0].key, mark_outdated(copies[0]), "fuzzy")
             return True
         for (entry, *joined), field in candidates:
-            msgstr = None if joined else carry_translation(entry.msgstr, entry.msgid, message.msgid, field)
+            msgstr = None if joined else _carry(entry, message, field)
             if msgstr is not None:
                 previous = message.msgid if entry.previous == entry.msgid else entry.previous
                 carried = carry_record(entry, replace(entry, msgid=message.msgid, msgstr=msgstr, previous=previous))
@@ -379,6 +381,14 @@ class _LocaleMerge:
             self._outcomes["archived"].append(entry.msgid)
         if not (is_redundant(entry, stored) or (is_inherited and is_unedited_machine_draft(entry))):
             self._archive.add(entry)
+
+
+def _carry(entry: Entry, message: Message, field: str) -> str | None:
+    """Return an entry's text if it also translates its successor."""
+    if is_whole(entry.key) or is_whole(message.key):
+        # Only a harvest that divides the places of a description keeps its translation.
+        return entry.msgstr if entry.msgid == message.msgid and message.msgctxt.startswith(f"{WHOLE} ") else None
+    return carry_translation(entry.msgstr, entry.msgid, message.msgid, field)
 
 
 def _refresh_status(entry: Entry) -> Entry:

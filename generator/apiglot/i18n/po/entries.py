@@ -73,6 +73,13 @@ SEVERAL_ENTRIES = "Harvested in several ways or in part, so each entry of this t
 HINTS = (CONTINUES_VALUE, SEVERAL_ENTRIES, HAS_BUILT_IN, HAS_SHARED, BUILT_IN_TEXT, KNOWN_SENTENCE)
 UNUSED_LABEL = "Unused: this site does not show this label."
 """The first line of the extracted comment of a UI string that needs no translation for now."""
+WHOLE = "whole description"
+"""The start of the msgctxt of a description that is one message. See extraction/wholes.py."""
+
+
+def is_whole(key: MessageKey) -> bool:
+    """Return whether a message is a whole description, and not one of its blocks."""
+    return key[0].startswith(WHOLE)
 
 
 class Entry(Record, frozen=True, kw_only=True, gc=False):

@@ -45,6 +45,12 @@ _SWALLOWED = re.compile(r"(?:://|www\.)[^\s<]*[`\\]|~`", re.IGNORECASE)
 _PAIRS = ((r"\*", r"\*"), (r"(?<![^\W_])_", "_"), ("~", "~"), (r"\[", r"[\]`]"))
 """Signs that open something in prose, each with those that could close it inside code."""
 _ESCAPED = re.compile(rf"{_ESCAPE}|{_CODE}|<code>(?P<element>[^<>]*&[^<>]*)</code>|<[A-Za-z][^<>]*>|{_REFERENCE}")
+_PLAIN_TAG = re.compile(r"<br ?/?>|</?code>")
+"""Other spellings of the line break and the code span that any translation may have."""
+_IMAGE = re.compile(r"!\[[^\[\]]*\](?:\( *<?(?P<url>(?:[^\s()<>]|\([^\s()]*\))*))?")
+_ENCLOSED = re.compile(r"\([^()<>\[\]`\\]*\)|<[^<>]*>")
+_DEFINED_TARGET = re.compile(r"(?<=\]):(?= *<?([^\s>]*))")
+_FENCED = re.compile(r"```[\w+#.-]*\n(?:(?!```).)*\n```", re.DOTALL)
 _NAMES = {"<": "&lt;", ">": "&gt;", "&": "&amp;"}
 
 
@@ -57,17 +63,53 @@ def escape_markup(text: str, source: SourceMarkup, *, starts_line: bool, trusts_
         starts_line: Whether its first sign could start a block.
         trusts_code: Whether backticks and backslashes are enough to keep a tag or a link from working.
     """
-    parts = []
-    position = 0
-    while token := _TOKEN.search(text, position):
-        written, end = _escape_token(token, source, trusts_code=trusts_code)
-        parts += [text[position : token.start()], written]
-        position = end
-    escaped = "".join([*parts, text[position:]])
-
+    escaped = _escape_tokens(text, source, trusts_code=trusts_code)
     if starts_line and (marker := _LINE_START.match(escaped)) and not _is_source_definition(escaped, source):
         escaped = _escape_at(escaped, marker.end() - 1, source)
     return escaped if source.has_any("em") else _escape_emphasis(escaped, source)
+
+
+def escape_description(text: str, source: SourceMarkup, *, trusts_code: bool) -> str:
+    """Return a translation with its own blocks and emphasis, in which foreign HTML and unsafe links are text."""
+
+    def escape_definition(colon: re.Match[str]) -> str:
+        is_safe = re.fullmatch(r"[^:&\\]+", colon[1]) or source.allows_link(colon[1])
+        return ":" if is_safe else _encode(":", source)
+
+    code = _find_inert_code(text, source, trusts_code=trusts_code)
+    lines = text.split("\n")
+    for number, line in enumerate(lines):
+        if number not in code:
+            body = line.rstrip("\\")
+            escaped = _escape_tokens(body, source, trusts_code=trusts_code, is_markdown=True)
+            lines[number] = _DEFINED_TARGET.sub(escape_definition, escaped) + line[len(body) :]
+    return "\n".join(lines)
+
+
+def _find_inert_code(text: str, source: SourceMarkup, *, trusts_code: bool) -> set[int]:
+    """Return the lines of the code blocks that every renderer shows as code, or that are harmless as prose."""
+    data, lines = text.encode(), set[int]()
+    events: Any = pyromark.events_with_range(text, options=OPTIONS)
+    for event, span in events:
+        if event == {"End": "CodeBlock"}:
+            start = data.rfind(b"\n", 0, span["start"]) + 1
+            block, first = data[start : span["end"]].decode().rstrip("\n"), data.count(b"\n", 0, start)
+            is_certain = trusts_code and _FENCED.fullmatch(block)
+            for number, line in enumerate(block.split("\n"), first):
+                if is_certain or block in source.text or not (_ACTIVE.search(line) or "]:" in line):
+                    lines.add(number)
+    return lines
+
+
+def _escape_tokens(text: str, source: SourceMarkup, *, trusts_code: bool, is_markdown: bool = False) -> str:
+    parts = []
+    position = 0
+    while token := _TOKEN.search(text, position):
+        is_meant = is_markdown and (token["reference"] or token[0] == "~")
+        written, end = (token[0], token.end()) if is_meant else _escape_token(token, source, trusts_code=trusts_code)
+        parts += [text[position : token.start()], written]
+        position = end
+    return "".join([*parts, text[position:]])
 
 
 def _escape_token(token: re.Match[str], source: SourceMarkup, *, trusts_code: bool) -> tuple[str, int]:
@@ -77,7 +119,8 @@ def _escape_token(token: re.Match[str], source: SourceMarkup, *, trusts_code: bo
         return _write_code_element(token["code"], source), token.end()
     if typed == "\\<" and not trusts_code:
         return _encode("<", source), token.end()
-    if token["escape"] or token["code"] or _is_from_source(token, source):
+    is_harmless = token["escape"] or token["code"] or _PLAIN_TAG.fullmatch(typed)
+    if is_harmless or _is_from_source(token, source) or _is_copied(token, source):
         return typed, token.end()
     if token["sign"]:
         return _encode(typed, source), token.end()
@@ -88,14 +131,26 @@ def _escape_token(token: re.Match[str], source: SourceMarkup, *, trusts_code: bo
     return _escape_at(typed[: position + 1], position, source), token.start() + position + 1
 
 
+def _is_copied(token: re.Match[str], source: SourceMarkup) -> bool:
+    """Return whether the source's prose has the same broken link or tag, such as `](POST /uploads)` or `</br>`."""
+    copy = _ENCLOSED.match(token.string, token.start())
+    if copy is None or copy.end() < token.end():
+        return False
+    return ("]" + copy[0] if copy[0].startswith("(") else copy[0]) in _CODE_SPAN.sub(" ", source.text)
+
+
 def _is_from_source(token: re.Match[str], source: SourceMarkup) -> bool:
     typed = token[0]
     if token["reference"]:
         return typed in source.text or html.unescape(typed) == typed
     if token["address"]:
-        return bool(re.search(rf"(?<![\w.-]){re.escape(token['address'])}(?!\.?[\w-])", source.text))
+        is_safe = source.allows_link(typed if "://" in typed else f"https://{typed}")
+        return is_safe or bool(re.search(rf"(?<![\w.-]){re.escape(token['address'])}(?!\.?[\w-])", source.text))
+    if typed == "!":
+        image = _IMAGE.match(token.string, token.start())
+        return source.has_image(html.unescape(image["url"])) if image and image["url"] else source.has_any("img")
     if token["paired"]:
-        return source.has_any("img") if typed == "!" else source.has_any("del") or not _STRUCK.search(token.string)
+        return source.has_any("del") or not _STRUCK.search(token.string)
     if token["end_tag"]:
         name = token["end_tag"].lower()
         return source.has_any(name) and f"<{name}" in source.text.lower()
@@ -110,7 +165,10 @@ def _is_source_tag_or_link(token: re.Match[str], source: SourceMarkup) -> bool:
     if token["tag"]:
         return source.has_tag(typed)
     target = html.unescape(token["autolink"] or token["enclosed"] or token["target"] or "")
-    return source.has_target(target) or source.has_target(f"mailto:{target}")
+    if token["autolink"] and not re.match(r"[A-Za-z]{2,}:", target):
+        # Anything but a mail address would be a tag.
+        return bool(re.fullmatch(r"[\w.+-]+@[\w.-]+", target, re.ASCII)) and source.has_target(f"mailto:{target}")
+    return source.has_target(target)
 
 
 def _is_source_definition(text: str, source: SourceMarkup) -> bool:

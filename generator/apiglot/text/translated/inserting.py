@@ -6,7 +6,8 @@ import re
 from functools import lru_cache, partial
 from typing import Literal, NamedTuple
 
-from apiglot.text.translated.escaping import escape_markup, has_certain_code
+from apiglot.text.lines import normalize_text
+from apiglot.text.translated.escaping import escape_description, escape_markup, has_certain_code
 from apiglot.text.translated.rendered_markup import SourceMarkup
 from apiglot.text.translated.replacing import list_spellings, replace_texts
 
@@ -53,6 +54,20 @@ def insert_translations(
             accepted[index] = None
             withheld.append(index)
     return Insertion(result, tuple(withheld))
+
+
+def insert_whole(description: str, translation: str, syntax: Syntax, languages: tuple[str, str]) -> Insertion:
+    """Return the translation of a whole description, which has its own blocks. See `insert_translations`."""
+    text = normalize_text(translation).rstrip() + "\n" * description.endswith("\n")
+    if syntax == "plain":
+        return Insertion(text)
+    source = SourceMarkup(list_spellings(description), languages)
+    for trusts_code in (True, False):
+        escaped = escape_description(text, source, trusts_code=trusts_code)
+        is_safe = source.covers_whole(escaped) and (not trusts_code or has_certain_code(escaped))
+        if is_safe and (syntax == "commonmark" or escaped == text):
+            return Insertion(escaped)
+    return Insertion(description, (0,))
 
 
 def _insert_escaped(source: SourceMarkup, texts: tuple[str | None, ...]) -> str | None:

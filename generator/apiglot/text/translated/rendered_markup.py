@@ -13,9 +13,14 @@ from urllib.parse import unquote
 import pyromark
 
 OPTIONS = pyromark.Options.ENABLE_TABLES | pyromark.Options.ENABLE_STRIKETHROUGH
-_HARMLESS = frozenset({"p", "code", "strong"})
+_HARMLESS = frozenset({"a", "p", "code", "strong", "br"})
 """The elements that a translation may add. They show their text, and nobody types them by accident."""
 _BLOCKS = frozenset({"blockquote", "h1", "h2", "h3", "h4", "h5", "h6", "hr", "li", "pre", "table", "tr"})
+_LAYOUT = _BLOCKS | {"del", "em", "ol", "tbody", "td", "th", "thead", "ul"}
+_LAYOUT_ATTRIBUTE = re.compile(r"start=\d+|class=language-[\w+#.-]+|style=text-align: \w+")
+"""These elements and attributes are what Markdown's own syntax gives a whole translation."""
+_SAFE_LINK = re.compile(r"https?://|mailto:|[\w.~-]*[/#?]|[\w-]+\.\w+\Z", re.IGNORECASE)
+"""As on the site: a web or mail address, or a relative path. The word in `items[0](optional)` is none."""
 _WORDED_ATTRIBUTES = frozenset({"alt", "title"})
 _PROGRAMS = ("script", "style")
 _WEB_ADDRESS = re.compile(r"https?://|[^:]*(?:[/#?]|\Z)", re.IGNORECASE)
@@ -57,23 +62,30 @@ def _render_elements(text: str) -> tuple[Element, ...]:
     return tuple(_Reader(pyromark.html(text, options=OPTIONS)).elements)
 
 
+def renders_alike(one: str, other: str) -> bool:
+    """Return whether a reader gets the same text and markup from two descriptions, apart from white space."""
+    return one == other or len({"".join(pyromark.html(text, options=OPTIONS).split()) for text in (one, other)}) == 1
+
+
 class SourceMarkup:
     """The markup of a source text, which is all that its translation may have.
 
-    A link may lead to the same page in the other language, or to another of its headings.
+    A link may have any safe target, and an image may be that of the other language.
 
     Attributes:
         text: The source text.
     """
 
-    def __init__(self, versions: Sequence[str], languages: Sequence[str]) -> None:
+    def __init__(self, versions: Sequence[str], languages: Sequence[str], *, allows_links: bool = True) -> None:
         """Read a description.
 
         Args:
             versions: The description, then other spellings of it.
             languages: The codes of the source language and of the translation, without regions.
+            allows_links: Whether a link may have a target that the source lacks.
         """
         self.text = versions[0]
+        self._allows_links = allows_links
         self._languages = languages
         self._counts: Counter[str] = Counter()
         elements = [Element("a", (("href", url),)) for url in _NAMED_URL.findall(self.text)]
@@ -90,12 +102,30 @@ class SourceMarkup:
     def has_tag(self, tag: str) -> bool:
         """Return whether the source has a start tag, or a comment."""
         elements = _Reader(tag).elements
-        return len(elements) == 1 and self._identify(elements[0]) in self._identities
+        if len(elements) != 1 or (elements[0].name == "a" and "</a>" not in self.text.lower()):
+            return False
+        return self._identify(elements[0]) in self._identities
+
+    def allows_link(self, url: str) -> bool:
+        """Return whether a translation may link to an address, whatever its source has."""
+        return self._allows_links and bool(_SAFE_LINK.match(url))
 
     def has_target(self, url: str) -> bool:
-        """Return whether the source has a link or an image with some address."""
-        candidates = Element("a", (("href", url),)), Element("img", (("src", url),))
-        return any(self._identify(element) in self._identities for element in candidates)
+        """Return whether the source has a link or an image with some address, or if a link to it is allowed."""
+        link = self._identify(Element("a", (("href", url),)))
+        return self.allows_link(url) or link in self._identities or self.has_image(url)
+
+    def has_image(self, url: str) -> bool:
+        """Return whether the source shows an image."""
+        return self._identify(Element("img", (("src", url),))) in self._identities
+
+    def covers_whole(self, translation: str) -> bool:
+        """Return whether a translation with its own blocks adds only Markdown's layout and safe links."""
+        for name, attributes in set(map(self._identify, _render_elements(translation))) - self._identities:
+            is_plain = all(_LAYOUT_ATTRIBUTE.fullmatch("=".join(attribute)) for attribute in attributes)
+            if name not in _HARMLESS | _LAYOUT or not is_plain:
+                return False
+        return True
 
     def covers(self, translation: str) -> bool:
         """Return whether a whole translated description renders without markup of its own."""
@@ -108,7 +138,8 @@ class SourceMarkup:
         """Return an element without the parts that differ between languages."""
         attributes = []
         for name, value in element.attributes:
-            if name not in _WORDED_ATTRIBUTES:
+            is_free = (element.name, name) == ("a", "href") and self.allows_link(value)
+            if name not in _WORDED_ATTRIBUTES and not is_free:
                 attributes.append((name, self._remove_language(value) if name in ("href", "src") else value))
         return Element(element.name, tuple(sorted(attributes)))
 

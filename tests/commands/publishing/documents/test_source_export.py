@@ -291,7 +291,8 @@ def test_the_text_of_referenced_files_is_archived(run: Run) -> None:
     run("harvest", "--locale", "uk", "uk", "--source-pages", "en", "--accept")
     run("generate", "--replace-harvested")
 
-    assert read_archive() == {"uk/intro.md": ["# Перелічити всі"], "uk/sample.sh": ["curl # з ключем"]}
+    assert read_archive() == {"uk/sample.sh": ["curl # з ключем"]}
+    assert "# Перелічити всі" in Path("uk/intro.md").read_text(encoding="utf-8")
 
 
 def test_one_locale_leaves_the_files_of_the_others(adopted: Run) -> None:
@@ -323,20 +324,17 @@ def test_any_change_since_the_original_makes_a_translation_outdated(team: Run) -
     assert (entry.fuzzy, entry.previous_msgid) == (True, "The wanted color?")
 
 
-@pytest.mark.parametrize(("paragraphs", "is_doubtful"), [(60, False), (59, True)])
-def test_a_long_description_is_taken_as_far_as_it_is_translated(
-    team: Run, paragraphs: int, *, is_doubtful: bool
-) -> None:
+@pytest.mark.parametrize(("paragraphs", "entries"), [(60, 60), (59, 1)])
+def test_a_long_description_is_one_message_if_a_paragraph_is_missing(team: Run, paragraphs: int, entries: int) -> None:
     english = "\n\n".join(f"The lamp has {number} bulbs." for number in range(60))
     ukrainian = "\n\n".join(f"Лампа має {number} жарівок." for number in range(paragraphs))
     edit("en.yaml", "The wanted color.", json.dumps(english))
     edit("uk.yaml", "Бажаний колір.", json.dumps(ukrainian))
     team("import", "en.yaml")
 
-    report = team(*HARVEST, "--accept", "--format", "json").stdout
+    team(*HARVEST, "--accept")
 
-    assert is_doubtful == ("no translation for 1 of 60 messages" in report)
-    assert sum(entry.translated() for msgid, entry in read_catalogs().items() if "bulbs" in msgid) == paragraphs
+    assert sum(entry.translated() for msgid, entry in read_catalogs().items() if "bulbs" in msgid) == entries
 
 
 def test_without_the_original_the_text_is_unverified(team: Run) -> None:

@@ -123,7 +123,7 @@ def test_a_teams_translations_come_back(data: Path, tmp_path: Path) -> None:
     for locale in ("zh", "ja"):
         theirs, ours = read_texts(folder / f"{locale}.json"), read_texts(tmp_path / f"out/{locale}.json")
         translated = [path for path in english if theirs[path] != english[path]]
-        assert sum(ours[path] == theirs[path] for path in translated) >= 0.97 * len(translated) > 1900
+        assert sum(ours[path] == theirs[path] for path in translated) >= 0.99 * len(translated) > 1900
 
 
 @pytest.mark.parametrize("locale", ["zh", "ja"])

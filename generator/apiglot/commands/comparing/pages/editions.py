@@ -19,6 +19,7 @@ from apiglot.commands.comparing.pages.snapshots import Snapshot
 from apiglot.document.usage import Usage, map_usage
 from apiglot.errors import ApiglotError
 from apiglot.i18n.extraction.messages import Message
+from apiglot.i18n.extraction.wholes import iter_recorded_wholes
 from apiglot.i18n.po.entries import MessageKey
 from apiglot.workspace.languages import Languages
 from apiglot.workspace.state import ProjectState
@@ -67,13 +68,14 @@ class Edition(ProjectState):
     @cached_property
     def api_messages(self) -> tuple[Message, ...]:
         """The messages of the model's descriptions, then those that only a `source` output shows."""
+        messages = (*self.model_messages, *iter_recorded_wholes(self.languages.catalogs.pots))
         if not self.config.exports_sources:
-            return self.model_messages
+            return messages
         from apiglot.workspace.source_prose import iter_recorded_messages  # noqa: PLC0415 - it loads the importers
 
         keys = {message.key for message in self.model_messages}
         recorded = iter_recorded_messages(self.languages.catalogs.pots)
-        return (*self.model_messages, *(message for message in recorded if message.key not in keys))
+        return (*messages, *(message for message in recorded if message.key not in keys))
 
     @cached_property
     def model_messages(self) -> tuple[Message, ...]:

@@ -9,6 +9,7 @@ from typing import Any
 
 from apiglot.fragments.theme_strings import DRAFTS_IN_FILE, describe_origin, load_attributions
 from apiglot.i18n.catalogs.attribution import Attribution
+from apiglot.i18n.extraction.wholes import create_whole_key
 from apiglot.i18n.po.headers import primary_language
 from apiglot.i18n.translations import Localized, Translations
 from apiglot.sources.prose.files import Pointer, SourceFile
@@ -26,7 +27,7 @@ from apiglot.text.commonmark import CommonMark, copy_syntax
 from apiglot.text.lines import normalize_text
 from apiglot.text.translated.escaping import escape_markup
 from apiglot.text.translated.heading_links import HeadingLinks, list_headings
-from apiglot.text.translated.inserting import Syntax, insert_translations
+from apiglot.text.translated.inserting import Syntax, insert_translations, insert_whole
 from apiglot.text.translated.rendered_markup import SourceMarkup
 from apiglot.workspace.source_prose import Prose, SourceProse
 from apiglot.workspace.state import ProjectState
@@ -79,13 +80,20 @@ class SourceTranslation:
             return prose.english
         if is_localized_path(prose.place, source):
             return localize_path(prose.english, source, locale)
-        blocks = [self._translations.lookup(text, context) for context, text in prose.list_blocks()]
+        context, msgid = create_whole_key(prose.english, prose.contexts[0] if prose.contexts else "")
+        whole = self._translations.lookup(msgid, context)
+        blocks = (
+            [whole] if whole.origin else [self._translations.lookup(text, own) for own, text in prose.list_blocks()]
+        )
         texts = tuple(block.text if block.text != block.source else None for block in blocks)
         if not any(texts):
             return prose.english
 
         languages = primary_language(source), primary_language(locale)
-        insertion = insert_translations(prose.english, texts, syntax, languages)
+        if whole.origin:
+            insertion = insert_whole(prose.english, whole.text, syntax, languages)
+        else:
+            insertion = insert_translations(prose.english, texts, syntax, languages)
         for index, block in enumerate(blocks):
             if index in insertion.withheld:
                 self.withheld.setdefault(block, prose.place)
@@ -117,7 +125,7 @@ class SourceTranslation:
         """Join lines of plain text. They have translations too, so only the addresses of the credits may be links."""
         if syntax == "commonmark":
             addresses = " ".join(f"{each.url} {each.license_url}" for each in self._attributions)
-            source = SourceMarkup([addresses], languages=())
+            source = SourceMarkup([addresses], languages=(), allows_links=False)
             lines = [escape_markup(line, source, starts_line=True, trusts_code=False) for line in lines]
         return "\n\n".join(lines)
 
