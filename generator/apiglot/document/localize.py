@@ -379,14 +379,13 @@ class Document:
             uses.append(replace(line, links=links, fold=line.fold and line.fold.filled(**values)))
         return {"title": translate(section.title), "uses": tuple(uses)}
 
-    def _title_operation(self, node: OperationSection, blocks: tuple[Any, ...]) -> dict[str, Any]:
-        if len(blocks) > 1 or not isinstance(blocks[0], Paragraph):
-            # A title has no room for the blocks of a whole translation.
-            blocks = map_texts(node.summary, self.locale.translate)
-        (summary,) = blocks
+    def _title_operation(self, node: OperationSection, blocks: tuple[Block, ...]) -> dict[str, Any]:
+        # A title has no room for the further blocks of a whole translation.
+        fits = len(blocks) == 1 and isinstance(blocks[0], Paragraph)
+        summary: Any = (blocks if fits else map_texts(node.summary, self.locale.translate))[0]
         title = self.locale.label_title(plain_text(summary.text), is_draft=summary.state == "draft")
         lang = self.locale.find_title_lang(add_contexts(summary.msgid, (summary.context,))) if summary.lang else ""
-        return {"summary": blocks, "title": node.title.filled(text=title), "title_lang": lang}
+        return {"summary": (summary,), "title": node.title.filled(text=title), "title_lang": lang}
 
     def _translate_blocks(self, blocks: tuple[Block, ...]) -> tuple[Block, ...]:
         if (result := self._blocks.get(blocks)) is None:

@@ -527,6 +527,12 @@ class Languages:
         return listed
 
     @cached_property
+    def own_labels(self) -> set[MessageKey]:
+        """The UI strings that only the project's templates have."""
+        built_in = (pot.by_key for pot in shipped_catalogs(self.targets).pots)
+        return {label.key for label in self._template_labels}.difference(*built_in)
+
+    @cached_property
     def _template_labels(self) -> tuple[Message, ...]:
         folder = self._project.config.paths.templates
         own = read_tree(self._project.root / folder, suffixes=TEMPLATE_SUFFIXES)

@@ -180,7 +180,7 @@ def test_a_locale_whose_words_do_not_ship_gets_those_in_use_and_the_projects_own
     assert {("", "Light it."), ("", "Light"), ("", "Home")} <= german
     assert ["Light it.", "Light"] == [entry.msgid for entry in polib.pofile(str(words(imported, "uk")))]
     listed = {(entry.msgctxt or "", entry.msgid) for entry in polib.pofile(str(imported / "locales/ui.pot"))}
-    assert german < listed == {("", "Light it."), ("", "Light"), *shipped_words()}
+    assert german == listed < {("", "Light it."), ("", "Light"), *shipped_words()}
 
 
 def test_a_sentence_of_ones_own_is_to_be_translated_though_an_api_that_ships_says_it(imported: Path, apiglot: Apiglot):

@@ -69,7 +69,7 @@ def show(project, *texts):
 
 def assert_settled(project):
     before = snapshot(project / "locales")
-    run(project, "check", "--only", "catalogs")
+    assert "msgid-unknown" not in run(project, "check", "--only", "catalogs")
     run(project, "update")
     assert snapshot(project / "locales") == before
 

@@ -237,7 +237,7 @@ def _choose_unused_labels(project: ProjectState, *, anew: bool) -> set[MessageKe
 
 
 def _read_marked_labels(languages: Languages) -> set[MessageKey]:
-    return read_unused_labels(languages.catalogs, languages.messages)
+    return read_unused_labels(languages.catalogs, languages.messages, languages.own_labels)
 
 
 def _read_recorded_labels(languages: Languages) -> set[MessageKey]:
@@ -284,11 +284,11 @@ def list_catalog_messages(
     """
     unused = _read_recorded_labels(languages) if unused_labels is None else unused_labels
     if not arriving:
-        return set_aside_labels(languages.messages, unused, catalogs)
+        return set_aside_labels(languages.messages, unused, catalogs, languages.own_labels)
     titles = {
         title.key for title in languages.optional_messages if any(title.key in keys for keys in arriving.values())
     }
-    return set_aside_labels(languages.list_messages(arriving), unused - titles, catalogs)
+    return set_aside_labels(languages.list_messages(arriving), unused - titles, catalogs, languages.own_labels)
 
 
 def plan_catalogs(project: ProjectState, result: Merged, *, locales: Sequence[str] = ()) -> Plan:

@@ -109,6 +109,7 @@ def _iter_active_entries(catalogs: Iterable[Catalog]) -> Iterator[_CatalogEntry]
 
 def check_locale_catalogs(catalogs: Iterable[Catalog], context: Context) -> Iterator[Finding]:
     """Check the headers, translations and drafts of one locale. Archived and obsolete entries are skipped."""
+    catalogs = tuple(catalogs)
     active = [catalog for catalog in catalogs if catalog.domain != ARCHIVE]
     for catalog in active:
         yield from _locate(_check_header(catalog), catalog.where, None, context)
@@ -126,7 +127,9 @@ def check_locale_catalogs(catalogs: Iterable[Catalog], context: Context) -> Iter
             yield from _locate([Hit("english-left", "warning", _COPY_ADVICE, 0, 0)], catalog.where, entry, context)
         if entry.notes:
             yield from _locate(check_dismissals(entry), catalog.where, entry, context)
-    yield from _check_msgids(entries, context)
+    # A platform's export can keep the messages that an update has archived.
+    archived = {key for catalog in catalogs if catalog.domain == ARCHIVE for key in catalog.by_key}
+    yield from _check_msgids([each for each in entries if each.entry.key not in archived], context)
     yield from _check_pairs(pairs, context)
 
     glossary_file = context.glossary.where or f"{context.locale}/glossary.csv"

@@ -19,9 +19,12 @@ from apiglot.i18n.po.formats import omits_unused_labels
 
 
 def set_aside_labels(
-    messages: Iterable[Message], unused: Container[MessageKey], catalogs: Sequence[Catalog]
+    messages: Iterable[Message], unused: Container[MessageKey], catalogs: Sequence[Catalog], own: Container[MessageKey]
 ) -> list[Message]:
-    """Return the messages with the unused labels last, marked, and only for the locales that have translated them."""
+    """Return the messages with the unused labels last, marked, and only for the locales that have translated them.
+
+    The project's `own` labels stay in `ui.pot`, so that a new one can be told from an unused one.
+    """
     translators: dict[MessageKey, list[str]] = {}
     for catalog in catalogs:
         for key, entry in catalog.by_key.items():
@@ -34,19 +37,19 @@ def set_aside_labels(
             in_use.append(message)
             continue
         locales = tuple(filter(message.concerns, translators.get(message.key, ())))
-        if not locales:
+        if not locales and message.key not in own:
             continue
         # The mark comes first, because an editor that wraps comments then leaves it in one piece.
         set_aside.append(replace(message, locales=locales, comment=f"{UNUSED_LABEL}\n{message.comment}".rstrip()))
     return in_use + set_aside
 
 
-def read_unused_labels(stored: Catalogs, messages: Iterable[Message]) -> set[MessageKey]:
+def read_unused_labels(stored: Catalogs, messages: Iterable[Message], own: Container[MessageKey]) -> set[MessageKey]:
     """Return the labels that the last update did not find in use."""
     if not any(map(omits_unused_labels, stored.pots)):
         # Up to catalog format 5, only the PO files had the mark.
         return _read_marks(stored.pots) or _read_marks(stored.catalogs)
-    labels = {message.key for message in messages if message.domain == UI}
+    labels = {message.key for message in messages if message.domain == UI and message.key not in own}
     return labels.difference(*(pot.by_key for pot in stored.pots)) | _read_marks(stored.pots)
 
 
