@@ -85,7 +85,8 @@ def test_translations_run_nothing_and_read_as_written(browser: Browser, tmp_path
         shown = page.locator("#api").text_content()
 
         assert page.evaluate(FIND_ACTIVE) == page.evaluate("ran") == []
-        assert [text for text in texts if squeezed(text) not in descriptions] == []
+        # A link to a web address works, as on the site.
+        assert [text for text in texts if squeezed(text) not in descriptions and "https://" not in text] == []
         assert [name for name, text in places.items() if text not in shown] == ["Schema title"]  # Redoc omits it.
 
 

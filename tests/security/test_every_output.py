@@ -16,7 +16,14 @@ from tests.outputs import OUTPUTS, Output
 from tests.security.hostile import LOCALE, done, run
 from tests.security.payloads import HONEST, TEXTS
 from tests.security.reading import PageReader, squeezed
-from tests.security.translated_api import TRANSLATED, describe_fields, start_project, translate
+from tests.security.translated_api import (
+    MARKDOWN_PLACES,
+    PLAIN_PLACES,
+    TRANSLATED,
+    describe_fields,
+    start_project,
+    translate,
+)
 from tests.small_sources import write
 from tests.sources.build import crd_data
 from tests.writers.fixture import to_html
@@ -132,3 +139,22 @@ def test_the_notice_is_text_too(project):
     assert page.faults == []
     assert credit["credit"] in "".join(page.text)
     assert credit["url"] in description
+
+
+def test_a_whole_description_acts_at_no_place_of_any_output(tmp_path):
+    source = describe_fields(["Field text"])
+    project, twin = start_project(tmp_path / "project", source), json.dumps(source)
+    for place in {*MARKDOWN_PLACES, *PLAIN_PLACES, "Field text"} - {"Tag name"}:
+        twin = twin.replace(f'"{place}"', json.dumps(f"- один\n- два {ACTING[0]}\n\n[три](javascript:pwned(1))"))
+    write(tmp_path, {"uk.json": twin})
+    pages = (tmp_path / "uk.json", "--source-pages", project / "api.json")
+    done("--project", project, "harvest", "--locale", LOCALE, *pages, "--accept")
+
+    for output in (output for output in OUTPUTS if output.writer != "schemas" and output.has_descriptions):
+        copy = shutil.copytree(project, tmp_path / "outputs" / output.name)
+        output.produce(copy)
+
+        read = [PageReader(html) for file in output.list_files(copy, LOCALE) for html in render(output, file)]
+        assert "один" in "".join(text for page in read for text in page.text), output
+        assert [fault for page in read for fault in page.faults if "pwned" in fault] == [], output
+        assert [code for page in read for _, code in page.scripts if "pwned" in code] == [], output

@@ -83,16 +83,14 @@ def translate_commonmark(
 
     if not locale.wholes.by_opening:
         return _convert(blocks, outline.commonmark, translate, locale)
+    if len(blocks) == 1 and isinstance(table := blocks[0], EnumTable):
+        return (replace(table, values=tuple(_translate_row(row, locale, outline, resolve) for row in table.values)),)
     translated: list[Block] = []
     for run, whole in locale.wholes.split(blocks):
-        match run:
-            case _ if whole:
-                translated += _read_whole(run, whole, locale, resolve)
-            case [EnumTable() as table]:
-                rows = (_translate_row(row, locale, outline, resolve) for row in table.values)
-                translated.append(replace(table, values=tuple(rows)))
-            case _:
-                translated += _convert(run, outline.commonmark, translate, locale)
+        if whole:
+            translated += _read_whole(run, whole, locale, resolve)
+        else:
+            translated += _convert(run, outline.commonmark, translate, locale)
     return tuple(translated)
 
 

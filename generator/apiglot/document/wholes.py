@@ -54,7 +54,7 @@ class Wholes:
 
 
 def _list_content(blocks: _Blocks) -> list[object]:
-    return [list(iter_texts((block,))) or block for block in blocks]
+    return [(type(block), list(iter_texts((block,))) or block) for block in blocks]
 
 
 def list_anchors(blocks: _Blocks) -> list[str]:

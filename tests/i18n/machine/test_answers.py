@@ -197,3 +197,11 @@ def test_a_repeated_command_is_a_doubtful_draft_and_is_not_sent_again(ferry, ser
 @pytest.mark.parametrize("reply", ["```\n{}\n```", "```text\n{}\n```", '```json\n"{}"\n```', "~~~\n{}\n~~~"])
 def test_a_fence_around_a_whole_reply_is_removed(reply):
     assert parse_answer(reply.format("Der `Steg`."), Entry(msgid="The `Steg`.")) == "Der `Steg`."
+
+
+def test_a_draft_with_a_link_of_its_own_is_doubtful():
+    answer = check(
+        "de", "See [the plan](https://x.org/a) of the seats.", "Siehe [den Plan](https://y.org/b) der Sitze."
+    )
+
+    assert [doubt.check for doubt in answer.doubts] == ["link-different"]

@@ -45,8 +45,6 @@ _SWALLOWED = re.compile(r"(?:://|www\.)[^\s<]*[`\\]|~`", re.IGNORECASE)
 _PAIRS = ((r"\*", r"\*"), (r"(?<![^\W_])_", "_"), ("~", "~"), (r"\[", r"[\]`]"))
 """Signs that open something in prose, each with those that could close it inside code."""
 _ESCAPED = re.compile(rf"{_ESCAPE}|{_CODE}|<code>(?P<element>[^<>]*&[^<>]*)</code>|<[A-Za-z][^<>]*>|{_REFERENCE}")
-_PLAIN_TAG = re.compile(r"<br ?/?>|</?code>")
-"""Other spellings of the line break and the code span that any translation may have."""
 _IMAGE = re.compile(r"!\[[^\[\]]*\](?:\( *<?(?P<url>(?:[^\s()<>]|\([^\s()]*\))*))?")
 _ENCLOSED = re.compile(r"\([^()<>\[\]`\\]*\)|<[^<>]*>")
 _DEFINED_TARGET = re.compile(r"(?<=\]):(?= *<?([^\s>]*))")
@@ -119,7 +117,7 @@ def _escape_token(token: re.Match[str], source: SourceMarkup, *, trusts_code: bo
         return _write_code_element(token["code"], source), token.end()
     if typed == "\\<" and not trusts_code:
         return _encode("<", source), token.end()
-    is_harmless = token["escape"] or token["code"] or _PLAIN_TAG.fullmatch(typed)
+    is_harmless = token["escape"] or token["code"] or _is_plain_tag(token)
     if is_harmless or _is_from_source(token, source) or _is_copied(token, source):
         return typed, token.end()
     if token["sign"]:
@@ -129,6 +127,13 @@ def _escape_token(token: re.Match[str], source: SourceMarkup, *, trusts_code: bo
     if token["address"] and not position:
         position = typed.index("." if typed.lower().startswith("www.") else "@")
     return _escape_at(typed[: position + 1], position, source), token.start() + position + 1
+
+
+def _is_plain_tag(token: re.Match[str]) -> bool:
+    """Return whether a tag only spells a line break or a code span, which any translation may have."""
+    if token[0] in {"<code>", "</code>"}:
+        return token.string.count("<code>") == token.string.count("</code>")
+    return token[0] in {"<br>", "<br/>", "<br />"}
 
 
 def _is_copied(token: re.Match[str], source: SourceMarkup) -> bool:
