@@ -208,5 +208,5 @@ def test_an_older_catalog_with_an_unspaced_comment_passes_and_keeps_the_comment(
     run(lamps, "check", "--only", "catalogs")
     run(lamps, "update")
 
-    assert "# перевірити\n" in po_file(lamps, "uk").read_text(encoding="utf-8")
+    assert "#перевірити\n" in po_file(lamps, "uk").read_text(encoding="utf-8")
     assert "Лампа освітлює кімнату." in render_page(lamps, "uk")
