@@ -110,3 +110,10 @@ def explain_encoding_error(error: BaseException) -> str:
         return ""
     advice = "rename it" if encoding == "utf-8" else "set PYTHONUTF8=1, or use a UTF-8 locale"
     return f"a file name or argument is not valid in the encoding {encoding}; {advice}"
+
+
+def explain_template_syntax(message: str | None) -> str:
+    """Add a fix to Jinja's message about a syntax error."""
+    if message == "Missing end of comment tag":
+        return "`{#` starts a comment that is never closed; add `#}`, or write an anchor as {{ md.attr('name') }}"
+    return f"{message}; fix the template"

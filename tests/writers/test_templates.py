@@ -6,11 +6,15 @@ import re
 
 import pytest
 from apiglot.document import nodes
+from apiglot.errors import RenderError
 from apiglot.i18n.extraction.messages import extract_ui_messages
 from apiglot.i18n.po.files import read_po
 from apiglot.i18n.translations import Translations
 from apiglot.writers.exports.hugo import HugoPage
+from apiglot.writers.overrides import OverrideEnvironment
+from apiglot.writers.pages.mkdocs import MkDocsWriter
 from apiglot.writers.pages.template_context import PageMarkdown
+from apiglot.writers.sandbox import Sandbox
 from apiglot.writers.templates import create_environment
 
 from tests.conftest import ROOT
@@ -133,3 +137,31 @@ def test_the_copy_follows_a_page_override_and_has_no_mkdocs_syntax(tmp_path):
     page = render(document_of(outline()), "copy", override(tmp_path, "resource.md.j2", source))[PAGE]
 
     assert "# Ours\n\nTitle\n\nText.\n" == page
+
+
+def render_with(folder, templates, kind=OverrideEnvironment):
+    for name, text in templates.items():
+        (folder / name).parent.mkdir(parents=True, exist_ok=True)
+        (folder / name).write_text(text, encoding="utf-8")
+    document = document_of(outline())
+    jinja = create_environment((folder / "templates", ROOT / "templates"), document.locale.translations, kind)
+    return MkDocsWriter(document, jinja).render_page(PAGE)
+
+
+@pytest.mark.parametrize("kind", [OverrideEnvironment, Sandbox])
+def test_an_override_builds_on_the_built_in_template_of_its_name(tmp_path, kind):
+    page, part = "templates/resource.md.j2", "templates/parts/example.md.j2"
+    plain = render_with(tmp_path, {}, kind)
+
+    extended = render_with(tmp_path, {page: EXAMPLES[page]}, kind)
+    wrapped = render_with(tmp_path, {part: EXAMPLES[part]}, kind)
+
+    assert extended.startswith(f"{plain}\n")
+    assert extended.removeprefix(plain).strip() == "## Help {#help}\n\nAsk the platform team about this resource."
+    before, after = wrapped.split("Try this in a test cluster first.")
+    assert (before + after).split() == extended.split()
+
+
+def test_an_anchor_that_opens_a_comment_is_explained_at_its_line(tmp_path):
+    with pytest.raises(RenderError, match=r"^templates/parts/example.md.j2:2: .*md.attr"):
+        render_with(tmp_path, {"templates/parts/example.md.j2": "\n## Help {#help}\n"})

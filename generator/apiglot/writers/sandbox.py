@@ -11,12 +11,13 @@ from jinja2.exceptions import SecurityError
 from jinja2.sandbox import SandboxedEnvironment
 
 from apiglot.writers.bytecode import get_bytecode_cache
+from apiglot.writers.overrides import OverrideEnvironment, OverrideLoader
 
 _COMPILED = get_bytecode_cache("sandbox", is_stored=False)
 """The checks are compiled into a template, so bytecode from another environment would run without them."""
 
 
-class _ConfinedLoader(FileSystemLoader):
+class _ConfinedLoader(OverrideLoader):
     """Refuses symbolic links that leave the template folders, through which a template could print any file.
 
     The folders are not resolved, because a pull request can also replace one of them with a link.
@@ -29,7 +30,7 @@ class _ConfinedLoader(FileSystemLoader):
         return super().get_source(environment, template)
 
 
-class Sandbox(SandboxedEnvironment):
+class Sandbox(SandboxedEnvironment, OverrideEnvironment):
     """Keeps templates away from Python's internals, and from files other than templates."""
 
     def __init__(self, *, loader: FileSystemLoader, **options: Any) -> None:

@@ -6,27 +6,28 @@ import re
 from functools import partial
 from pathlib import Path
 
-from jinja2 import Environment, FileSystemLoader, StrictUndefined, TemplateSyntaxError
+from jinja2 import Environment, StrictUndefined, TemplateSyntaxError
 from msgspec.structs import replace
 
 from apiglot.compat.template_helpers import LEAD_ANCHOR, call_macro, with_responses
 from apiglot.document.nodes import DefinitionPage, Section
-from apiglot.errors import RenderError
+from apiglot.errors import RenderError, explain_template_syntax
 from apiglot.files.plan import is_inner_path
 from apiglot.i18n.translations import Translations
 from apiglot.writers.bytecode import get_bytecode_cache
+from apiglot.writers.overrides import OverrideEnvironment, OverrideLoader
 from apiglot.writers.template_i18n import gettext_functions
 
 
 def create_environment(
-    folders: tuple[Path, ...], translations: Translations, kind: type[Environment] = Environment
+    folders: tuple[Path, ...], translations: Translations, kind: type[Environment] = OverrideEnvironment
 ) -> Environment:
     """Create the Jinja environment of one locale. Templates in earlier folders override those in later ones.
 
     `kind` is `Sandbox` for templates that cannot be trusted.
     """
     jinja = kind(
-        loader=FileSystemLoader([str(folder) for folder in folders]),
+        loader=OverrideLoader([str(folder) for folder in folders]),
         extensions=["jinja2.ext.i18n"],
         undefined=StrictUndefined,
         autoescape=False,  # The output is Markdown, which markdown.py escapes
@@ -82,8 +83,9 @@ def render_template(jinja: Environment, template: str, page: str, /, **context: 
     try:
         text = jinja.get_template(template).render(**context)
     except TemplateSyntaxError as error:
-        where = f"templates/{error.name}:{error.lineno}"
-        raise RenderError(f"{error.message}; fix the template", where=where) from error
+        # For an unclosed comment or raw block, Jinja puts the file's path in `name`.
+        where = _name_template(Path(error.filename or error.name or ""), jinja) or f"templates/{template}"
+        raise RenderError(explain_template_syntax(error.message), where=f"{where}:{error.lineno}") from error
     except Exception as error:
         where, line = _locate_error(error, template, jinja)
         message = f"{str(error).rstrip('.')} while rendering {page}; fix the template"
@@ -93,13 +95,18 @@ def render_template(jinja: Environment, template: str, page: str, /, **context: 
 
 def _locate_error(error: Exception, template: str, jinja: Environment) -> tuple[str, int]:
     """Return the innermost template file and line in an error's traceback."""
-    folders = [Path(folder) for folder in getattr(jinja.loader, "searchpath", ())]
     where, line = f"templates/{template}", 0
     trace = error.__traceback__
     while trace is not None:
-        file = Path(trace.tb_frame.f_code.co_filename)
-        folder = next((folder for folder in folders if file.is_relative_to(folder)), None)
-        if folder is not None:
-            where, line = f"{folder.name}/{file.relative_to(folder).as_posix()}", trace.tb_lineno
+        if name := _name_template(Path(trace.tb_frame.f_code.co_filename), jinja):
+            where, line = name, trace.tb_lineno
         trace = trace.tb_next
     return where, line
+
+
+def _name_template(file: Path, jinja: Environment) -> str:
+    """Return a path such as `templates/resource.md.j2`, or "" if the file is not a template."""
+    for folder in map(Path, getattr(jinja.loader, "searchpath", ())):
+        if file.is_relative_to(folder):
+            return f"{folder.name}/{file.relative_to(folder).as_posix()}"
+    return ""

@@ -17,7 +17,7 @@ from typing import Any
 from jinja2 import TemplateError, TemplateSyntaxError
 from msgspec.structs import replace
 
-from apiglot.errors import RenderError
+from apiglot.errors import RenderError, explain_template_syntax
 from apiglot.i18n.extraction.contexts import HARVESTED, Contexts, Splits
 from apiglot.i18n.extraction.texts import UI, Described, Path, TextPlace, iter_descriptions, iter_parameter_uses
 from apiglot.i18n.languages.grammar import PLACEHOLDER
@@ -379,7 +379,7 @@ def _extract_from_template(name: str, text: str) -> tuple[tuple[MessageKey, str,
     try:
         return tuple(_run_babel_extractor(babel_extract, text, _TEMPLATE_KEYWORDS, options))
     except TemplateSyntaxError as error:
-        raise RenderError(f"{error.message}; fix the template", where=f"{name}:{error.lineno}") from None
+        raise RenderError(explain_template_syntax(error.message), where=f"{name}:{error.lineno}") from None
     except TemplateError as error:
         raise RenderError(f"{error}; fix the template", where=name) from None
 

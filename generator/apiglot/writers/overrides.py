@@ -1,0 +1,31 @@
+"""Let an override extend, include or import the built-in template of the same name."""
+
+from __future__ import annotations
+
+from collections.abc import Callable
+from pathlib import Path
+
+from jinja2 import Environment, FileSystemLoader
+
+_BUILT_IN = "built-in:"
+
+
+class OverrideLoader(FileSystemLoader):
+    """Loads templates from a search path whose last folder has the built-in ones."""
+
+    def get_source(self, environment: Environment, template: str) -> tuple[str, str, Callable[[], bool]]:
+        """Return the first template of a name, or the built-in one if an override asks for it."""
+        if template.startswith(_BUILT_IN):
+            return type(self)(self.searchpath[-1:]).get_source(environment, template.removeprefix(_BUILT_IN))
+        return super().get_source(environment, template)
+
+
+class OverrideEnvironment(Environment):
+    """An environment for `OverrideLoader`."""
+
+    def join_path(self, template: str, parent: str) -> str:
+        """Take an override's own name for the built-in template. Any other template can still include itself."""
+        if template != parent or not isinstance(self.loader, OverrideLoader):
+            return template
+        is_override = Path(self.loader.searchpath[-1], template).is_file()
+        return _BUILT_IN + template if is_override else template
