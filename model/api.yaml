@@ -1,5 +1,5 @@
 # yaml-language-server: $schema=.schema/api.json
-format: 6
+format: 7
 title: Kubernetes
 sources:
 - name: kubernetes

@@ -14,7 +14,7 @@ SCHEMAS = {path: json.loads(text) for path, text in build_model_schemas()}
 
 
 def test_every_kind_of_file_has_a_schema():
-    names = ["api", "changes", "definition", "discovery", "overlay", "parameters", "resource"]
+    names = ["api", "changes", "definition", "discovery", "operations", "overlay", "parameters", "resource"]
 
     assert [f".schema/{name}.json" for name in names] == list(SCHEMAS)
 

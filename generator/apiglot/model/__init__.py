@@ -6,6 +6,7 @@
     merging.py      combines an import with the current model
     jsonschema.py   the JSON Schemas of model files, for editors
     storage/        reads and writes the model folder
+    short_forms/    expands what authors may leave out; operation_faults.py finds their mistakes
     overlays/       a project's own changes on top of the imported model
     views/          the parts of the model that pages show
 

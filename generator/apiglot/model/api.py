@@ -202,7 +202,8 @@ class Definition(Facts, frozen=True, kw_only=True):
     """One schema with a name: an object with fields, or a type such as Quantity that has none."""
 
     name: str
-    """The full name, which is its identity: `io.k8s.api.storage.v1.CSIDriver`."""
+    """The full name, which is its identity: `io.k8s.api.storage.v1.CSIDriver`. In a resource with a set of
+    operations, the last segment is enough."""
     heading: str = ""
     """Its heading on a page where that is not the last segment of the name: `Issuer.spec.acme.solvers`."""
     label: str = ""
@@ -510,7 +511,8 @@ class Resource(Record, frozen=True, kw_only=True):
     definitions: tuple[Definition, ...]
     """The types that this page owns, in the order of the page; the first is the kind itself."""
     operations: tuple[Operation, ...] = ()
-    """Sorted by path and method; the page has an order of its own."""
+    """A file can name a set such as `standard`, or change one; apiVersion, kind, metadata and the list type are then
+    implied. A list is sorted by path and method; the page has an order of its own."""
 
     @property
     def gvk(self) -> GroupVersionKind:

@@ -18,7 +18,9 @@ from typing import Any
 import msgspec
 from msgspec import inspect as info
 
+from apiglot.model.api import Resource, Response
 from apiglot.model.overlays.overlay import OverlayFile
+from apiglot.model.short_forms.operation_sets import OperationSet
 from apiglot.model.storage.files import SCHEMAS
 from apiglot.model.types import Type
 from apiglot.record import Record
@@ -37,7 +39,7 @@ _BOUNDS = {"ge": "minimum", "gt": "exclusiveMinimum", "le": "maximum", "lt": "ex
 _ANY = {"description": "Any JSON value."}
 _TYPE = {
     "type": "string",
-    "description": "string, integer(int32), []string, map[string]any, int-or-string, or a definition's full name.",
+    "description": "string, integer(int32), []string, map[string]any, int-or-string, or the name of a definition.",
 }
 
 
@@ -99,13 +101,24 @@ def _add_record(type_: info.StructType, records: dict[str, Any]) -> None:
     }
     hints = _read_docstrings(type_.cls)
     for field in type_.fields:
-        properties[field.encode_name] = found = _convert(field.type, records)
+        properties[field.encode_name] = found = _convert_field(type_.cls, field, records)
         if field.default is not msgspec.NODEFAULT and field.default is not msgspec.UNSET:
             found["default"] = msgspec.to_builtins(field.default)
         elif field.default_factory is dict:
             found["default"] = {}
         if hint := hints.get(field.name):
             found["description"] = hint
+
+
+def _convert_field(owner: type, field: info.Field, records: dict[str, Any]) -> dict[str, Any]:
+    """Return the schema of an attribute, including its short forms."""
+    long_form = _convert(field.type, records)
+    if (owner, field.name) == (Response, "code"):
+        return {"type": ["string", "integer"]}
+    if (owner, field.name) == (Resource, "operations"):
+        name = {"type": "string", "examples": ["standard", "none"]}
+        return {"anyOf": [name, _convert(info.type_info(OperationSet), records), long_form]}
+    return long_form
 
 
 def _read_docstrings(type_: type) -> Mapping[str, str]:

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import difflib
-from collections.abc import Iterable
+from collections.abc import Collection, Iterable
 
 
 def suggest_name(name: str, names: Iterable[str], *, prefix: str = "") -> str:
@@ -13,3 +13,8 @@ def suggest_name(name: str, names: Iterable[str], *, prefix: str = "") -> str:
     """
     close = difflib.get_close_matches(name, sorted(names), n=1)
     return f"; did you mean {prefix}{close[0]}?" if close else ""
+
+
+def suggest_choice(name: str, names: Collection[str]) -> str:
+    """Like `suggest_name`, but list all the names if none is similar."""
+    return suggest_name(name, names) or (f"; use one of {', '.join(sorted(names))}" if names else "; remove it")

@@ -8,7 +8,7 @@ from __future__ import annotations
 
 import json
 import re
-from collections.abc import Iterator
+from collections.abc import Callable, Iterator
 from functools import lru_cache
 from typing import Any
 
@@ -129,6 +129,7 @@ class OneOf(Type):
         self.options = options
 
 
+_Resolve = Callable[[str], str] | None
 _WORDS = {"int-or-string": IntOrString, "any": AnyType, "object": Object}
 
 
@@ -139,38 +140,43 @@ def parse_type(expression: str) -> Type:
     Raises:
         ValueError: The expression is invalid. The message explains why.
     """
-    type_, rest = _parse_at(expression, 0)
+    return parse_short_type(expression, None)
+
+
+def parse_short_type(expression: str, resolve: _Resolve) -> Type:
+    """Like `parse_type`, but `resolve` gives the full name for each name without a dot."""
+    type_, rest = _parse_at(expression, 0, resolve)
     if rest != len(expression):
         msg = f"{expression!r} is not a type: nothing may follow {expression[:rest]!r}"
         raise ValueError(msg)
     return type_
 
 
-def _parse_at(text: str, start: int, depth: int = 0) -> tuple[Type, int]:
+def _parse_at(text: str, start: int, resolve: _Resolve, depth: int = 0) -> tuple[Type, int]:
     if depth > 64:  # noqa: PLR2004 - deeper nesting is an attack, not an API
         msg = f"{text[:40]!r}... nests types more than 64 deep"
         raise ValueError(msg)
     if text.startswith("[]", start):
-        items, end = _parse_at(text, start + 2, depth + 1)
+        items, end = _parse_at(text, start + 2, resolve, depth + 1)
         return Array(items), end
     if text.startswith("map[string]", start):
-        values, end = _parse_at(text, start + 11, depth + 1)
+        values, end = _parse_at(text, start + 11, resolve, depth + 1)
         return Map(values), end
     if text.startswith("oneOf(", start):
-        return _parse_one_of(text, start + 6, depth)
+        return _parse_one_of(text, start + 6, resolve, depth)
     if text.startswith('ref("', start):
         name, end = json.JSONDecoder().raw_decode(text, start + 4)
         if text[end : end + 1] != ")":
             msg = f"{text!r} is not a type: ref(...) is not closed"
             raise ValueError(msg)
         return Ref(name), end + 1
-    return _parse_name(text, start)
+    return _parse_name(text, start, resolve)
 
 
-def _parse_one_of(text: str, start: int, depth: int) -> tuple[Type, int]:
+def _parse_one_of(text: str, start: int, resolve: _Resolve, depth: int) -> tuple[Type, int]:
     options: list[Type] = []
     while True:
-        option, start = _parse_at(text, start, depth + 1)
+        option, start = _parse_at(text, start, resolve, depth + 1)
         options.append(option)
         if text.startswith(", ", start):
             start += 2
@@ -181,7 +187,7 @@ def _parse_one_of(text: str, start: int, depth: int) -> tuple[Type, int]:
             raise ValueError(msg)
 
 
-def _parse_name(text: str, start: int) -> tuple[Type, int]:
+def _parse_name(text: str, start: int, resolve: _Resolve) -> tuple[Type, int]:
     end = start
     while end < len(text) and text[end] not in "(), ":
         end += 1
@@ -202,6 +208,8 @@ def _parse_name(text: str, start: int) -> tuple[Type, int]:
         return _WORDS[whole](), end
     if _PLAIN_NAME.match(whole):
         return Ref(whole), end
+    if resolve and whole:
+        return Ref(resolve(whole)), end
     msg = f"{text!r} is not a type; use string, integer(int32), []string, map[string]any or a definition's full name"
     if whole[:1].isupper():
         msg += f', such as com.example.v1.{whole}, or ref("{whole}") for a name without dots'
@@ -273,6 +281,11 @@ class GroupVersionKind(Record, frozen=True, kw_only=True, order=True):
 
     def __str__(self) -> str:
         return f"{self.api_version} {self.kind}"
+
+
+def custom_resource_name(gvk: GroupVersionKind) -> str:
+    """Return the name that an API server gives the schema of a custom resource: `io.cert-manager.v1.Issuer`."""
+    return ".".join((*reversed(gvk.group.split(".")), gvk.version, gvk.kind))
 
 
 @lru_cache(maxsize=4096)

@@ -11,8 +11,20 @@ from apiglot.config import ConfigFile
 from apiglot.files.plan import Plan, plan_files
 from apiglot.model.api import Api, Page, Resource
 from apiglot.model.jsonschema import FOLDER, build_model_schemas, build_schema
+from apiglot.model.short_forms.editing import edit_short_file
+from apiglot.model.short_forms.expansion import names_operation_set
 from apiglot.model.storage.comments import copy_comments, find_comments
-from apiglot.model.storage.files import FORMAT, format_file, index_files, read_format, split_into_files
+from apiglot.model.storage.entries import Entry
+from apiglot.model.storage.files import (
+    FORMAT,
+    OPERATION_SETS,
+    ApiFile,
+    ParametersFile,
+    format_file,
+    index_files,
+    read_format,
+    split_into_files,
+)
 from apiglot.model.storage.yaml_reader import Loader
 from apiglot.record import Record
 from apiglot.workspace.state import ProjectState
@@ -24,8 +36,8 @@ SETTINGS_SCHEMA = f"{FOLDER}/apiglot.json"
 def plan_model(project: ProjectState, api: Api, extra: Mapping[str, str | bytes] | None = None) -> Plan:
     """Plan the changes that make the model folder contain `api`, in the current format.
 
-    A hand-written or commented file is left alone while its data is unchanged. A rewritten file keeps its comments and
-    its extension. No file is rewritten only to undo the work of a formatter.
+    A hand-written or commented file is left alone while its data is unchanged. A rewritten file keeps its comments,
+    its short forms and its extension. No file is rewritten only to undo the work of a formatter.
 
     Args:
         project: The project, with the model as it is on disk.
@@ -43,17 +55,21 @@ def plan_model(project: ProjectState, api: Api, extra: Mapping[str, str | bytes]
     for path, stored in project.model_files.items():
         if path.endswith(".json") and path in desired and is_same_json(stored, desired[path]):
             desired[path] = stored
-    for stem, content in after.items():
-        path = paths.get(stem, f"{stem}.yaml")
-        old = project.model_texts.get(paths.get(predecessors.get(stem, stem), ""), "")
-        unchanged = old and content == before.get(stem) and (stem != "api" or read_format(old, path) == FORMAT)
-        handwritten = not (content.source if isinstance(content, Page) else api.sources)
-        if unchanged and (handwritten or find_comments(old)):
-            desired[path] = project.model_files[path]
-        else:
-            new = copy_comments(old, format_file(content, path))
-            is_reformatted = unchanged and old != new and _list_scalars(old) == _list_scalars(new)
-            desired[path] = project.model_files[path] if is_reformatted else new
+    listed_keys: set[str] = set()
+    # parameters.yaml comes last, because it needs only the parameters that the other files list.
+    for stem in sorted(after, key="parameters".__eq__):
+        path, previous = paths.get(stem, f"{stem}.yaml"), predecessors.get(stem, stem)
+        old_text = project.model_texts.get(paths.get(previous, ""), "")
+        old, new = before.get(previous), after[stem]
+        if isinstance(old, ParametersFile) and isinstance(new, ParametersFile):
+            old, new = _omit_implied_parameters(old_text, old, new, listed_keys)
+            if not new.parameters and not old_text:
+                continue
+        handwritten = not (new.source if isinstance(new, Page) else api.sources)
+        text = _choose_text(old_text, path, old, new, handwritten=handwritten)
+        desired[path] = project.model_files[paths[previous]] if text is old_text else text
+        listed_keys |= _find_listed_keys(text, new)
+    paths.pop(OPERATION_SETS, None)
     managed = {path for stem, path in paths.items() if stem in before or not find_comments(project.model_texts[path])}
     # The YAML files were parsed into the model, and their comments are carried over.
     return plan_files(desired, project.model_files, remove=managed, taken_in=project.model_texts)
@@ -71,6 +87,42 @@ def _list_scalars(text: str) -> list[str]:
     """Return the first line of a model file, which names its schema, then its keys and values."""
     events = yaml.parse(text, Loader=Loader)
     return [*text.splitlines()[:1], *(event.value for event in events if isinstance(event, yaml.ScalarEvent))]
+
+
+def _choose_text(text: str, path: str, old: Record | None, new: Record, *, handwritten: bool) -> str:
+    """Return the text for a file whose content changes from `old` to `new`, or `text` itself to leave it alone."""
+    unchanged = text and new == old and (not isinstance(new, ApiFile) or read_format(text, path) == FORMAT)
+    if unchanged and (handwritten or find_comments(text)):
+        return text
+    canonical = format_file(new, path)
+    if text and old and text != canonical and (edited := edit_short_file(text, path, old, new)):
+        return edited
+    is_reformatted = unchanged and text != canonical and _list_scalars(text) == _list_scalars(canonical)
+    return text if is_reformatted else copy_comments(text, canonical)
+
+
+def _find_listed_keys(text: str, content: Record) -> set[str]:
+    """Return the parameter keys that a file needs in parameters.yaml. A set of operations needs none."""
+    keys: set[str] = set()
+    for operation in getattr(content, "operations", ()):
+        keys.update(operation.parameters)
+    # Only a file that may name a set is parsed again.
+    is_canonical_list = "\noperations:\n- " in text
+    return keys if not keys or is_canonical_list or not names_operation_set(Entry.parse(text, "")) else set()
+
+
+def _omit_implied_parameters(
+    text: str, old: ParametersFile, new: ParametersFile, listed_keys: set[str]
+) -> tuple[ParametersFile, ParametersFile]:
+    """Remove the parameters that are in the model only because a set of operations implies them."""
+    written = {entry["key"] for entry in Entry.parse(text, "").get("parameters").value or ()}
+    implied = {parameter for parameter in old.parameters if parameter.key not in written}
+    return (
+        ParametersFile(parameters=tuple(each for each in old.parameters if each not in implied)),
+        ParametersFile(
+            parameters=tuple(each for each in new.parameters if each not in implied or each.key in listed_keys)
+        ),
+    )
 
 
 def match_files(before: Mapping[str, Record], after: Mapping[str, Record]) -> dict[str, str]:

@@ -7,9 +7,9 @@ from typing import Any
 import pytest
 from apiglot.errors import SourceError, UnresolvedRefError
 from apiglot.model.api import Parameter, PrinterColumn, Resource, ScaleSubresource
+from apiglot.model.short_forms.implied import METADATA
 from apiglot.model.types import Json, Ref, Scalar, parse_type
 from apiglot.sources import Document
-from apiglot.sources.crds.crd import METADATA
 
 from tests.sources.build import api, crd, crd_data, crd_field, definition, document, left_out, result, spec, text, v2
 

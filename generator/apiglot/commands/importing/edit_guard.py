@@ -95,7 +95,7 @@ class EditGuard:
         """Yield the hand-written files that the import replaces, and the commented files that it removes."""
         before = split_into_files(self._project.imported)
         continued = match_files(before, split_into_files(self._merged.api)).values()
-        for stem in sorted(before.keys() - continued):
+        for stem in sorted((before.keys() & self._paths.keys()) - set(continued)):
             if find_comments(self._project.model_texts[self._paths[stem]]):
                 yield stem, "comments in a file that the import removes"
         for location, entry in self._finder.entries.items():

@@ -61,8 +61,8 @@ def copy_comments(old: str, new: str) -> str:
     comments = find_comments(old)
     if not comments:
         return new
-    outermost = {line: path for path, line in reversed(_index_lines(old).items())}
-    starts, targets, lines = sorted(outermost), _index_lines(new), new.split("\n")
+    outermost = {line: path for path, line in reversed(index_entries(old).items())}
+    starts, targets, lines = sorted(outermost), index_entries(new), new.split("\n")
     above: defaultdict[int, list[str]] = defaultdict(list)
     for comment in comments:
         following = bisect_left(starts, comment.line)
@@ -82,8 +82,11 @@ def copy_comments(old: str, new: str) -> str:
     return "\n".join(lines)
 
 
-def _index_lines(text: str) -> dict[_Path, int]:
-    """Map the path of each entry to its first line, parents before children."""
+def index_entries(text: str) -> dict[_Path, int]:
+    """Map the path of each entry to its first line, counted from 0, parents before children.
+
+    A path names list items: `("operations", "GET /books", "method")`.
+    """
     lines: dict[_Path, int] = {}
 
     def visit(node: Any, path: _Path, line: int) -> None:

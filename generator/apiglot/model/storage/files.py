@@ -1,15 +1,15 @@
 """Convert between an Api and the YAML files of a model folder.
 
 Paths are POSIX and relative to that folder. Each page has a file (`storage/csi-driver-v1.yaml`,
-`definitions/meta-object-meta-v1.yaml`); `api.yaml`, `parameters.yaml`, `discovery.yaml` and `changes.yaml` are shared.
-A path without its extension, which can be `.yaml` or `.yml`, is a stem.
+`definitions/meta-object-meta-v1.yaml`); `api.yaml`, `parameters.yaml`, `operations.yaml`, `discovery.yaml` and
+`changes.yaml` are shared. A path without its extension, which can be `.yaml` or `.yml`, is a stem.
 """
 
 from __future__ import annotations
 
 from collections.abc import Iterable, Mapping
-from itertools import filterfalse, pairwise
-from typing import TypeVar
+from itertools import pairwise
+from typing import Any, TypeVar
 
 import msgspec
 
@@ -30,15 +30,18 @@ from apiglot.model.api import (
 from apiglot.model.order import sort_for_reading
 from apiglot.model.paths import Stems
 from apiglot.model.rest import find_rest_pages
+from apiglot.model.short_forms.expansion import Expander, names_operation_set, read_definitions
+from apiglot.model.short_forms.operation_sets import OperationSets, OperationsFile, load_built_in_sets
+from apiglot.model.storage.entries import Entry
 from apiglot.model.storage.yaml_reader import parse_yaml
-from apiglot.model.storage.yaml_records import locate_error, parse_record
+from apiglot.model.storage.yaml_records import convert_if_valid, locate_error
 from apiglot.model.storage.yaml_writer import dump_record
 from apiglot.model.suggestions import suggest_name
 from apiglot.model.types import version_priority
 from apiglot.record import Record
 
-FORMAT = 6
-"""The version of the file format. Formats 2 to 6 add keys and files and rename nothing, so earlier models load
+FORMAT = 7
+"""The version of the file format. Formats 2 to 7 add keys and files and rename nothing, so earlier models load
 unchanged, and the next command that writes the model raises the number. `idioms` gives all formats the same meaning."""
 
 
@@ -46,7 +49,7 @@ class ApiFile(Record, frozen=True, kw_only=True):
     """api.yaml: information about the model as a whole."""
 
     format: int
-    """The version of the file format: 6."""
+    """The version of the file format: 7."""
     title: str = ""
     sources: tuple[Source, ...] = ()
     """The documents that the model was imported from."""
@@ -80,13 +83,16 @@ SCHEMAS: Mapping[type[Record], str] = {
     ChangesFile: "changes",
     CommonDefinition: "definition",
     DiscoveryFile: "discovery",
+    OperationsFile: "operations",
     ParametersFile: "parameters",
     Resource: "resource",
 }
 """The name of the published JSON Schema of each kind of file."""
 
-_SHARED = ("api", "changes", "discovery", "parameters")
-_File = TypeVar("_File", bound=Record)
+OPERATION_SETS = "operations"
+"""The stem of the one file that only authors write. Its content reaches the Api through the resources."""
+
+_SHARED: Mapping[str, type[Record]] = {"changes": ChangesFile, "discovery": DiscoveryFile, "parameters": ParametersFile}
 _Page = TypeVar("_Page", Resource, CommonDefinition)
 
 
@@ -161,29 +167,27 @@ class _ModelLoader:
         self._folder = folder
         self._definitions: dict[str, str] = {}
         self._kinds: dict[object, str] = {}
-        self._parameters: set[str] = set()
+        self._parameters: dict[str, Parameter] = {}
+        self._set_parameters: dict[str, Parameter] = {}
+        self._set_users: set[str] = set()
 
     def load(self) -> Api:
         """Return the sorted model."""
         header = self._read_header()
-        parameters = self._parse_optional("parameters", ParametersFile(parameters=())).parameters
-        discovery = self._parse_optional("discovery", DiscoveryFile(operations=())).operations
-        releases = self._parse_optional("changes", ChangesFile(releases=())).releases
-        self._parameters = {parameter.key for parameter in parameters}
+        files = self._read_files()
+        parameters = files.get("parameters", ParametersFile(parameters=())).parameters
+        discovery = files.get("discovery", DiscoveryFile(operations=())).operations
+        releases = files.get("changes", ChangesFile(releases=())).releases
         self._check_distinct("parameters", "/parameters", [parameter.key for parameter in parameters])
+        pages: dict[str, Page] = {stem: file for stem, file in files.items() if isinstance(file, Page)}
+        # Only api.yaml describes the sources. A hand-written model has nothing to lose without it.
+        if "api" not in self._paths and any(entry.source for entry in (*pages.values(), *discovery)):
+            raise ModelError(f"there is no api.yaml; create it with the line `format: {FORMAT}`", where=self._folder)
         self._check_operations("discovery", discovery)
-        pages: dict[str, Page] = {}
-        for stem in filterfalse(_SHARED.__contains__, self._texts):
-            match stem.split("/"):
-                case ["definitions", _] if stem != self._paths[stem]:
-                    pages[stem] = self._read_common(stem)
-                case [_, _] if stem != self._paths[stem]:
-                    pages[stem] = self._read_resource(stem)
-                case _:
-                    raise ModelError(
-                        "not a model file; rename it to <group>/<kind>-<version>.yaml or move it out of the model",
-                        where=self._where(stem),
-                    )
+        for stem, page in pages.items():
+            pages[stem] = (
+                self._register_resource(stem, page) if isinstance(page, Resource) else self._register_common(stem, page)
+            )
         api = sort_model(
             Api(
                 title=header.title,
@@ -193,7 +197,7 @@ class _ModelLoader:
                 resources=tuple(page for page in pages.values() if isinstance(page, Resource)),
                 common=tuple(page for page in pages.values() if isinstance(page, CommonDefinition)),
                 discovery=discovery,
-                parameters=parameters,
+                parameters=tuple((self._set_parameters | self._parameters).values()),
                 releases=releases,
             )
         )
@@ -204,20 +208,49 @@ class _ModelLoader:
         path = self._paths.get(stem, f"{stem}.yaml")
         return f"{self._folder}/{path}" if self._folder else path
 
-    def _parse(self, stem: str, type_: type[_File]) -> _File:
-        return parse_record(self._texts[stem], type_, where=self._where(stem))
+    def _parse(self, stem: str) -> Entry:
+        return Entry.parse(self._texts.get(stem, ""), self._where(stem))
 
-    def _parse_optional(self, stem: str, empty: _File) -> _File:
-        """Parse a shared file, or return `empty` if it is missing."""
-        return self._parse(stem, type(empty)) if stem in self._texts else empty
+    def _choose_record(self, stem: str) -> type[Record]:
+        if stem in _SHARED:
+            return _SHARED[stem]
+        if stem.count("/") == 1 and stem != self._paths[stem]:
+            return CommonDefinition if stem.startswith("definitions/") else Resource
+        message = "not a model file; rename it to <group>/<kind>-<version>.yaml or move it out of the model"
+        raise ModelError(message, where=self._where(stem))
+
+    def _read_files(self) -> dict[str, Any]:
+        """Return the record of each file but api.yaml and operations.yaml, and collect the parameters."""
+        types = {stem: self._choose_record(stem) for stem in self._texts if stem not in ("api", OPERATION_SETS)}
+        files: dict[str, Any] = {}
+        short: dict[str, Entry] = {}
+        definitions: list[Definition] = []
+        for stem, type_ in types.items():
+            entry = self._parse(stem)
+            if file := convert_if_valid(entry.value, type_):
+                files[stem] = file
+                definitions += getattr(file, "definitions", ())
+            else:
+                short[stem] = entry
+                definitions += read_definitions(entry, type_)
+        sets = OperationSets(self._parse(OPERATION_SETS), load_built_in_sets())
+        expander = Expander(definitions, sets, has_kinds=Resource in types.values())
+        if "parameters" in short:
+            files["parameters"] = expander.expand(short.pop("parameters"), ParametersFile, {})
+        if "parameters" in files:
+            self._parameters = {parameter.key: parameter for parameter in files["parameters"].parameters}
+        for stem, entry in short.items():
+            files[stem] = expander.expand(entry, types[stem], self._parameters)
+        self._set_parameters = expander.used_parameters
+        self._set_users = {stem for stem, entry in short.items() if names_operation_set(entry)}
+        return {stem: files[stem] for stem in types}
 
     def _error(self, message: str, stem: str, pointer: str) -> ModelError:
         return locate_error(message, self._texts[stem], pointer, where=self._where(stem), error=ModelError)
 
     def _read_header(self) -> ApiFile:
         if "api" not in self._paths:
-            message = f"there is no api.yaml; create it with the line `format: {FORMAT}`"
-            raise ModelError(message, where=self._folder)
+            return ApiFile(format=FORMAT)
         number = read_format(self._texts["api"], self._where("api"))
         if number and number > FORMAT:
             raise self._error(
@@ -225,10 +258,9 @@ class _ModelLoader:
                 "api",
                 "/format",
             )
-        return self._parse("api", ApiFile)
+        return self._parse("api").convert(ApiFile)
 
-    def _read_resource(self, stem: str) -> Resource:
-        resource = self._parse(stem, Resource)
+    def _register_resource(self, stem: str, resource: Resource) -> Resource:
         other = self._kinds.setdefault(resource.gvk, stem)
         if other != stem:
             raise self._error(
@@ -240,8 +272,7 @@ class _ModelLoader:
             resource, definitions=definitions, operations=_sorted_operations(resource.operations)
         )
 
-    def _read_common(self, stem: str) -> CommonDefinition:
-        common = self._parse(stem, CommonDefinition)
+    def _register_common(self, stem: str, common: CommonDefinition) -> CommonDefinition:
         return msgspec.structs.replace(common, definitions=self._register_definitions(stem, common.definitions))
 
     def _register_definitions(self, stem: str, definitions: tuple[Definition, ...]) -> tuple[Definition, ...]:
@@ -267,7 +298,7 @@ class _ModelLoader:
             self._check_distinct(stem, f"/operations/{index}/responses", codes)
             self._check_distinct(stem, f"/operations/{index}/parameters", list(operation.parameters))
             for place, key in enumerate(operation.parameters):
-                if key not in self._parameters:
+                if key not in self._parameters and stem not in self._set_users:
                     message = f"parameters.yaml has no parameter {key!r}{suggest_name(key, self._parameters)}"
                     raise self._error(message, stem, f"/operations/{index}/parameters/{place}")
 

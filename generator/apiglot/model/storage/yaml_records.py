@@ -3,7 +3,8 @@
 from __future__ import annotations
 
 import re
-from collections.abc import Iterable
+from collections.abc import Callable, Iterable
+from functools import partial
 from itertools import takewhile
 from typing import Any, TypeVar
 
@@ -12,7 +13,7 @@ import msgspec
 from apiglot.errors import ApiglotError, ModelError
 from apiglot.model.storage.yaml_reader import escape_pointer, index_lines, parse_yaml
 from apiglot.model.suggestions import suggest_name
-from apiglot.model.types import Json, Type, parse_type
+from apiglot.model.types import Json, Type, parse_short_type, parse_type
 from apiglot.record import Record
 
 _Record = TypeVar("_Record", bound=Record)
@@ -51,19 +52,28 @@ class ConversionError(ValueError):
         self.pointer = pointer
 
 
-def convert_data(data: Any, type_: type[_Record]) -> _Record:
-    """Convert plain data to a record.
+def convert_data(data: Any, type_: type[_Record], resolve: Callable[[str], str] | None = None) -> _Record:
+    """Convert plain data to a record. `resolve` allows short type names, and gives their full names.
 
     Raises:
         ConversionError: The data does not match the record.
     """
+    decode = partial(_decode_custom_type, resolve=resolve) if resolve else _decode_custom_type
     try:
-        return msgspec.convert(data, type_, dec_hook=_decode_custom_type)
+        return msgspec.convert(data, type_, dec_hook=decode)
     except msgspec.ValidationError as problem:
         pointer, message = _explain_error(str(problem), type_, data)
     except RecursionError:
         pointer, message = "", "nested too deeply; reduce the nesting"
     raise ConversionError(message, pointer) from None
+
+
+def convert_if_valid(data: Any, type_: type[_Record]) -> _Record | None:
+    """Convert plain data to a record, or return None. Explaining an error would take longer than the conversion."""
+    try:
+        return msgspec.convert(data, type_, dec_hook=_decode_custom_type)
+    except (msgspec.ValidationError, RecursionError):
+        return None
 
 
 def locate_error(message: str, text: str, pointer: str, *, where: str, error: type[_Error]) -> _Error:
@@ -75,12 +85,12 @@ def locate_error(message: str, text: str, pointer: str, *, where: str, error: ty
     return error(message, where=f"{where}:{lines.get(known, 1)}", pointer=pointer)
 
 
-def _decode_custom_type(type_: type, value: Any) -> Any:
+def _decode_custom_type(type_: type, value: Any, resolve: Callable[[str], str] | None = None) -> Any:
     """Build the types that msgspec does not know."""
     if type_ is Json:
         return Json(value, keep_order=True)
     if type_ is Type and isinstance(value, str):
-        return parse_type(value)
+        return parse_short_type(value, resolve) if resolve else parse_type(value)
     raise ValueError(f"{value!r} is not a type; use string, integer(int32), []string or a definition's full name")
 
 

@@ -12,34 +12,18 @@ from typing import Any, NamedTuple
 import msgspec
 
 from apiglot.errors import SourceError, UnresolvedRefError
-from apiglot.model.api import Definition, Field, PrinterColumn, Resource, ScaleSubresource
+from apiglot.model.api import Definition, PrinterColumn, Resource, ScaleSubresource
+from apiglot.model.short_forms.implied import API_VERSION, KIND, METADATA, build_list_definition
+from apiglot.model.short_forms.operation_sets import derive_standard_operations
 from apiglot.model.storage.limits import Limits, suggest_limit
 from apiglot.model.storage.yaml_reader import escape_pointer
-from apiglot.model.types import Array, GroupVersionKind, Ref, Scalar
-from apiglot.sources.crds.operations import derive_operations
+from apiglot.model.types import GroupVersionKind, custom_resource_name
 from apiglot.sources.openapi.reader import ParsedOperation
 from apiglot.sources.options import ReadContext
 from apiglot.sources.reading.documents import ParsedDocument
 from apiglot.sources.reading.position import Position
 from apiglot.sources.schemas.conversion import SchemaPath, SchemaReader, as_object_meta
-from apiglot.sources.schemas.zero_values import custom_resource_name
 
-_CONVENTIONS = "https://git.k8s.io/community/contributors/devel/sig-architecture/api-conventions.md"
-# Fields that custom resources share with built-in kinds use the bundled wording, so that one translation serves all.
-API_VERSION = (
-    "The version of the schema that this representation of the object follows. Servers should convert schemas they "
-    "recognize to the latest internal form and may refuse values they do not recognize.\n\n"
-    f"More info: {_CONVENTIONS}#resources"
-)
-KIND = (
-    "The REST resource that this object stands for, written in CamelCase. Servers may infer it from the endpoint to "
-    "which a client submits requests. The value cannot be changed.\n\n"
-    f"More info: {_CONVENTIONS}#types-kinds"
-)
-METADATA = f"Standard metadata of the object.\n\nMore info: {_CONVENTIONS}#metadata"
-LIST_METADATA = f"Standard metadata of the list.\n\nMore info: {_CONVENTIONS}#metadata"
-
-_LIST_META = "io.k8s.apimachinery.pkg.apis.meta.v1.ListMeta"
 _SPEC_KEYS = frozenset({"group", "names", "scope", "versions", "conversion", "preserveUnknownFields"})
 _NAMES_KEYS = frozenset({"plural", "singular", "kind", "listKind", "shortNames", "categories"})
 _VERSION_KEYS = frozenset(
@@ -145,9 +129,11 @@ class _Reader:
             scale_subresource=self._scale(subresources, f"{pointer}/subresources"),
             definitions=definitions,
         )
-        return CustomResource(
-            resource, _build_list_definition(resource, list_kind), derive_operations(resource, list_kind)
-        )
+        list_definition = build_list_definition(resource, list_kind)
+        operations = []
+        for operation, parameters in derive_standard_operations(resource, list_definition.name):
+            operations.append(ParsedOperation(msgspec.structs.replace(operation, parameters=()), parameters))
+        return CustomResource(resource, list_definition, tuple(operations))
 
     def _read_schema(self, gvk: GroupVersionKind, version: dict[str, Any], pointer: str) -> tuple[Definition, ...]:
         holder = version.get("schema")
@@ -243,26 +229,6 @@ def _add_object_fields(schema: dict[str, Any], gvk: GroupVersionKind) -> dict[st
     properties["metadata"].setdefault("description", METADATA)
     kind = {"group": gvk.group, "version": gvk.version, "kind": gvk.kind}
     return schema | {"type": "object", "properties": properties, "x-kubernetes-group-version-kind": [kind]}
-
-
-def _build_list_definition(resource: Resource, list_kind: str) -> Definition:
-    """Return the List type of a kind, which a CRD names but does not describe."""
-    kind = resource.definitions[0]
-    fields = (
-        Field(name="apiVersion", type=Scalar("string"), description=API_VERSION),
-        Field(
-            name="items",
-            type=Array(Ref(kind.name)),
-            required=True,
-            description=f"The {resource.kind} objects in the list.",
-        ),
-        Field(name="kind", type=Scalar("string"), description=KIND),
-        Field(name="metadata", type=Ref(_LIST_META), description=LIST_METADATA),
-    )
-    gvk = GroupVersionKind(group=resource.group, version=resource.version, kind=list_kind)
-    name = custom_resource_name(gvk)
-    text = f"A list of {resource.kind} objects."
-    return Definition(name=name, kinds=(gvk,), description=text, fields=fields)
 
 
 _STATES_A_TYPE = frozenset(

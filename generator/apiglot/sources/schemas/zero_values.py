@@ -11,7 +11,7 @@ from collections.abc import Iterable, Mapping
 from enum import Enum, auto
 from typing import Any
 
-from apiglot.model.types import GroupVersionKind
+from apiglot.model.types import GroupVersionKind, custom_resource_name
 
 _ZEROS = ('""', "0", "false")
 
@@ -42,11 +42,6 @@ def _rejects_zero(facts: Mapping[str, Any]) -> bool:
 def is_generated_from_go(schemas: Mapping[str, Any]) -> bool:
     """Return whether the named schemas of a document come from kube-openapi."""
     return any(".apimachinery.pkg." in name or name.startswith("io.k8s.") for name in schemas)
-
-
-def custom_resource_name(gvk: GroupVersionKind) -> str:
-    """Return the name that an API server gives the schema of a custom resource: `io.cert-manager.v1.Issuer`."""
-    return ".".join((*reversed(gvk.group.split(".")), gvk.version, gvk.kind))
 
 
 def is_custom_resource(name: str, kinds: Iterable[GroupVersionKind]) -> bool:

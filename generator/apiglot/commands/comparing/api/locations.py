@@ -13,9 +13,11 @@ from apiglot.commands.comparing.sides.loading import Side
 from apiglot.model.api import Page, Resource
 from apiglot.model.overlays.overlay import FOLDER as OVERLAYS
 from apiglot.model.paths import Stems
-from apiglot.model.storage.yaml_reader import escape_pointer, index_lines
+from apiglot.model.storage.comments import index_entries
 from apiglot.sources import Document
 from apiglot.workspace.state import ProjectState, path_in_repository
+
+_EntryPath = tuple[str, ...]
 
 
 def create_locator(project: ProjectState | None, revision: Side, base: Side, *, from_top: bool = False) -> Locator:
@@ -71,57 +73,52 @@ class ModelLines:
         pages = Stems(side.api).pages(side.api)
         self._pages = {page.definitions[0].name: (f"{stem}.yaml", page) for stem, page in pages}
         self._operations = {operation.request: operation for operation in side.api.operations()}
-        self._lines = cache(lambda path: index_lines(side.texts[path]))
+        self._lines = cache(lambda path: index_entries(side.texts[path]))
 
     def locate(self, change: Change, *, is_base: bool = False) -> tuple[str, int] | None:
         """Return the file and line of a change, or None if this model does not contain it."""
         if change.rule == "operation-removed" and not is_base and change.path in self._operations:
             return None  # The same path on another server is another operation.
-        for path, pointer in self._pointers(change):
-            if path in self._side.texts:
-                return path, self._lines(path).get(pointer, 1)
+        for path, entry in self._iter_entries(change):
+            if path in self._side.texts and entry in self._lines(path):
+                return path, self._lines(path)[entry] + 1 if entry else 1
         return None
 
-    def _find_overlay_entry(self, path: str, change: Change) -> Iterator[tuple[str, str]]:
-        for key in (change.label, change.path) if path in self._side.texts else ():
-            if (pointer := f"/texts/{escape_pointer(key)}") in self._lines(path):
-                yield path, pointer
-
-    def _pointers(self, change: Change) -> Iterator[tuple[str, str]]:
-        """Yield candidate files and JSON Pointers, most specific first."""
+    def _iter_entries(self, change: Change) -> Iterator[tuple[str, _EntryPath]]:
+        """Yield candidate files and entries, most specific first."""
         if change.page in self._pages:
             path, page = self._pages[change.page]
             if change.rule in TEXT_RULES and change.adjustment != "under-overlay":
-                yield from self._find_overlay_entry(f"{OVERLAYS}{path}", change)
-            yield from ((path, pointer) for pointer in _iter_page_pointers(page, change))
+                yield from ((f"{OVERLAYS}{path}", ("texts", key)) for key in (change.label, change.path))
+            yield from ((path, entry) for entry in _iter_page_entries(page, change))
         elif change.operations:
             yield from self._find_operation(change)
 
-    def _find_operation(self, change: Change) -> Iterator[tuple[str, str]]:
+    def _find_operation(self, change: Change) -> Iterator[tuple[str, _EntryPath]]:
         """Yield the place of a parameter that several operations share, then that of the first operation."""
         api = self._side.api
         operation = self._operations.get(change.operations[0])
         if operation is None:
             return
-        for index, parameter in enumerate(api.parameters):
+        for parameter in api.parameters:
             is_changed = is_at_or_below(change.path, f"{parameter.location} {parameter.name}")
             if is_changed and parameter.key in operation.parameters:
-                yield "parameters.yaml", f"/parameters/{index}"
+                yield "parameters.yaml", ("parameters", f"{parameter.key} {parameter.name}")
         if operation in api.discovery:
-            yield "discovery.yaml", f"/operations/{api.discovery.index(operation)}"
+            yield "discovery.yaml", ("operations", operation.request)
         for path, page in self._pages.values():
             if isinstance(page, Resource) and operation in page.operations:
-                yield path, f"/operations/{page.operations.index(operation)}"
+                yield path, ("operations", operation.request)
+                yield path, ("operations",)
 
 
-def _iter_page_pointers(page: Page, change: Change) -> Iterator[str]:
-    """Yield candidate JSON Pointers in a page's file, most specific first."""
-    for index, definition in enumerate(page.definitions):
-        if definition.name == change.type:
-            names = [field.name for field in definition.fields]
-            field = f"/fields/{names.index(change.field)}" if change.field in names else ""
-            yield f"/definitions/{index}{field}"
-    for index, operation in enumerate(page.operations if isinstance(page, Resource) else ()):
+def _iter_page_entries(page: Page, change: Change) -> Iterator[_EntryPath]:
+    """Yield candidate entries in a page's file, most specific first. An author chooses their order and their form."""
+    for name in (change.type, change.type.rpartition(".")[2]):
+        yield "definitions", name, "fields", change.field
+        yield "definitions", name
+    for operation in page.operations if isinstance(page, Resource) else ():
         if operation.request in (change.path, *change.operations):
-            yield f"/operations/{index}"
-    yield ""
+            yield "operations", operation.request
+            yield ("operations",)
+    yield ()

@@ -1,0 +1,11 @@
+"""The short forms of hand-written model files. Reading expands them, so that no other package knows about them.
+
+    operation_sets.py   `operations: standard` and model/operations.yaml; standard.yaml has the built-in sets
+    implied.py          the fields, list type and parameters that every kind has
+    type_names.py       `LampSpec` for a full name
+    expansion.py        applies these to the data of one file
+    editing.py          changes a file without expanding it
+
+A file is expanded only if it is invalid in the long form, so a model of an earlier release keeps its meaning.
+The CRD importer uses the same standard set and the same implied parts.
+"""

@@ -1,0 +1,90 @@
+"""Store a command's changes in a file that uses short forms, without expanding it."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+from typing import Any
+
+import yaml
+from msgspec.structs import replace
+
+from apiglot.model.api import Definition, Field, Page
+from apiglot.model.storage.comments import copy_comments
+from apiglot.model.storage.files import DiscoveryFile, ParametersFile, format_file
+from apiglot.model.storage.yaml_reader import Loader, parse_yaml
+from apiglot.model.storage.yaml_records import convert_if_valid
+from apiglot.model.storage.yaml_writer import dump_data, format_scalar
+from apiglot.record import Record
+
+
+def edit_short_file(text: str, path: str, old: Record, new: Record) -> str | None:
+    """Return the text of a file whose content changes from `old` to `new`.
+
+    Returns None if the file has no short forms, or if an import replaces its page.
+    """
+    data = parse_yaml(text, where=path)
+    if convert_if_valid(data, type(old)):
+        return None
+    if old == new:
+        return text
+    if isinstance(old, Page) and isinstance(new, Page):
+        return _write_releases(text, new) if _strip_releases(old) == _strip_releases(new) else None
+    assert isinstance(new, DiscoveryFile | ParametersFile)
+    # An import has added its own entries to a shared file.
+    (section,) = new.__struct_fields__
+    written = {_identify(entry): entry for entry in data[section]}
+    unchanged = set(getattr(old, section))
+    canonical = format_file(new, path)
+    entries = []
+    for record, entry in zip(getattr(new, section), parse_yaml(canonical, where=path)[section], strict=True):
+        entries.append(written.get(_identify(entry), entry) if record in unchanged else entry)
+    schema_line = canonical.partition("\n")[0]
+    return copy_comments(text, f"{schema_line}\n{dump_data({section: entries})}")
+
+
+def _identify(entry: dict[str, Any]) -> tuple[Any, ...]:
+    return entry.get("key"), entry.get("method"), entry.get("path")
+
+
+def _strip_releases(page: Page) -> Page:
+    definitions = []
+    for definition in page.definitions:
+        fields = tuple(replace(field, since="") for field in definition.fields)
+        definitions.append(replace(definition, since="", fields=fields))
+    return replace(page, definitions=tuple(definitions))
+
+
+def _write_releases(text: str, page: Page) -> str:
+    """Write the `since` that `diff --record` and `history` give to types and fields. Implied ones have no place."""
+    edits: list[tuple[int, int, str]] = []
+    for node, record in _match_nodes(yaml.compose(text, Loader=Loader), page):
+        values, release = _index_values(node), format_scalar(record.since)
+        if stated := values.get("since"):
+            if stated.value != record.since:
+                edits.append((stated.start_mark.index, stated.end_mark.index, release))
+        elif record.since:
+            separator = ", " if node.flow_style else "\n" + " " * node.start_mark.column
+            # In front of a key, the new entry separates no comment from its value.
+            position = node.value[:2][-1][0].start_mark.index
+            edits.append((position, position, f"since: {release}{separator}"))
+    for start, end, replacement in sorted(edits, reverse=True):
+        text = text[:start] + replacement + text[end:]
+    return text
+
+
+def _match_nodes(root: Any, page: Page) -> Iterator[tuple[Any, Definition | Field]]:
+    """Yield the YAML node of each written type and field, with its record."""
+    definitions = {definition.name: definition for definition in page.definitions}
+    package = page.definitions[0].name.rpartition(".")[0]
+    for node in _index_values(root)["definitions"].value:
+        values = _index_values(node)
+        name = values["name"].value
+        definition = definitions.get(name) or definitions[f"{package}.{name}"]
+        yield node, definition
+        fields = {field.name: field for field in definition.fields}
+        for field_node in values["fields"].value if "fields" in values else ():
+            yield field_node, fields[_index_values(field_node)["name"].value]
+
+
+def _index_values(mapping: Any) -> dict[str, Any]:
+    return {key.value: value for key, value in mapping.value}

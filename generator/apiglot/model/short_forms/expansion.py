@@ -1,0 +1,100 @@
+"""Convert the files of a model that use short forms to the records of the long form."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Iterable, Mapping
+from functools import partial
+from typing import TypeVar
+
+from msgspec.structs import replace
+
+from apiglot.model.api import Definition, Parameter, Resource
+from apiglot.model.order import is_list
+from apiglot.model.short_forms.implied import OBJECT_FIELDS, build_list_definition
+from apiglot.model.short_forms.operation_sets import OperationSets, quote_status_codes
+from apiglot.model.short_forms.type_names import TypeNames
+from apiglot.model.storage.entries import Entry
+from apiglot.model.types import GroupVersionKind, custom_resource_name
+from apiglot.record import Record
+
+_File = TypeVar("_File", bound=Record)
+
+
+def names_operation_set(file: Entry) -> bool:
+    """Return whether a file is a short resource: its `operations` are a set, and not a list."""
+    return isinstance(file.get("operations").value, str | dict)
+
+
+def read_definitions(file: Entry, type_: type[Record]) -> tuple[Definition, ...]:
+    """Return the definitions of a file with their full names, before its references can be resolved."""
+    if type_ is Resource and names_operation_set(file):
+        return _read_short_resource(file, str).definitions
+    return getattr(_convert(file, type_, str), "definitions", ())
+
+
+class Expander:
+    """Expands the files of one model."""
+
+    def __init__(self, definitions: Iterable[Definition], sets: OperationSets, *, has_kinds: bool) -> None:
+        self._names = TypeNames(definition.name for definition in definitions)
+        self._sets = sets
+        self._has_kinds = has_kinds
+        self.used_parameters: dict[str, Parameter] = {}
+        """The parameters of the sets that were expanded so far, by key. parameters.yaml need not have them."""
+
+    def expand(self, file: Entry, type_: type[_File], parameters: Mapping[str, Parameter]) -> _File | Resource:
+        """Return the record of a file. `parameters` has those of parameters.yaml, by key."""
+        own = [definition.name for definition in read_definitions(file, type_)]
+        resolve = partial(self._names.resolve, own=own, in_kubernetes=self._has_kinds)
+        if type_ is not Resource or not names_operation_set(file):
+            return _convert(file, type_, resolve)
+        resource = _read_short_resource(file, resolve)
+        list_type = _find_list_type(resource)
+        operations = []
+        for operation, used in self._sets.expand(file.get("operations"), resource, list_type, parameters, resolve):
+            operations.append(operation)
+            self.used_parameters.update((parameter.key, parameter) for parameter in used)
+        return replace(resource, operations=tuple(operations))
+
+
+def _convert(file: Entry, type_: type[_File], resolve: Callable[[str], str]) -> _File:
+    operations = file.get("operations").value
+    for operation in operations if isinstance(operations, list) else ():
+        quote_status_codes(operation)
+    return file.convert(type_, resolve)
+
+
+def _read_short_resource(file: Entry, resolve: Callable[[str], str]) -> Resource:
+    """Return a resource with full names and its implied parts, but without operations.
+
+    Implied entries follow the written ones, so that a position in the record is also one in the file.
+    """
+    resource = file.without("operations").convert(Resource, resolve)
+    if not resource.definitions:
+        raise file.error("has no definitions; add at least one", "/definitions")
+    package, _, name = resource.definitions[0].name.rpartition(".")
+    if not package and name != resource.kind:
+        message = f"the first definition must be the kind; rename it to {resource.kind}, or move that one up"
+        raise file.error(message, "/definitions/0/name")
+    package = package or _derive_package(resource.gvk)
+    kind, *others = (_qualify(definition, package) for definition in resource.definitions)
+    written = {field.name for field in kind.fields}
+    implied = tuple(field for field in OBJECT_FIELDS if field.name not in written)
+    kind = replace(kind, kinds=kind.kinds or (resource.gvk,), fields=kind.fields + implied)
+    resource = replace(resource, definitions=(kind, *others))
+    if _find_list_type(resource):
+        return resource
+    return replace(resource, definitions=(kind, *others, build_list_definition(resource, f"{resource.kind}List")))
+
+
+def _derive_package(gvk: GroupVersionKind) -> str:
+    return custom_resource_name(replace(gvk, group=gvk.group or "core")).removesuffix(f".{gvk.kind}")
+
+
+def _qualify(definition: Definition, package: str) -> Definition:
+    return definition if "." in definition.name else replace(definition, name=f"{package}.{definition.name}")
+
+
+def _find_list_type(resource: Resource) -> str:
+    kind, *others = resource.definitions
+    return next((each.name for each in others if each.short_name == f"{resource.kind}List" or is_list(each, kind)), "")

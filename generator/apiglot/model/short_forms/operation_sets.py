@@ -1,0 +1,284 @@
+"""Sets of operations, which are written once with placeholders and filled in for each resource."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Callable, Iterator, Mapping
+from functools import cache
+from pathlib import Path
+from typing import Any, Literal, NamedTuple, get_args
+
+import msgspec
+from msgspec.structs import replace
+
+from apiglot.model.api import Operation, Parameter, Resource
+from apiglot.model.operation_faults import ACTION_METHODS, find_operation_faults
+from apiglot.model.short_forms.implied import build_name_parameter, read_built_in_parameters
+from apiglot.model.storage.entries import Entry
+from apiglot.model.storage.yaml_records import ConversionError, convert_data
+from apiglot.model.suggestions import suggest_choice, suggest_name
+from apiglot.model.types import Ref
+from apiglot.record import Record
+
+_PLACEHOLDER = re.compile(r"<<(\w+)>>")
+_BUILT_IN_MEMBERS = "<<built_in>>"
+_Condition = Literal["always", "namespaced", "cluster", "status", "scale"]
+
+
+class OperationTemplate(Operation, frozen=True, kw_only=True):
+    """An operation of a set. Its texts can have placeholders such as `<<kind>>`."""
+
+    id: str = ""
+    """The operationId. A new operation needs one."""
+    method: str = ""
+    """As it is sent: `GET`. Default: the method of the action."""
+    path: str = ""
+    """Such as `<<base>>/<<collection>>/{name}`. The parameters for `{name}` and `{namespace}` are implied."""
+    when: _Condition = "always"
+    """The scope or the subresource that a resource needs to get this operation."""
+    parameter_groups: tuple[str, ...] = ()
+    """Their members follow `parameters`, sorted by key."""
+
+
+class OperationSet(Record, frozen=True, kw_only=True):
+    """Operations by name, usually as changes to another set."""
+
+    extends: str = ""
+    """The set to start from, such as `standard`. A set's own name means the built-in set of that name."""
+    values: dict[str, str] = msgspec.field(default_factory=dict)
+    """Placeholders of your own, or other values for the built-in ones."""
+    drop: tuple[str, ...] = ()
+    """The names of the operations to leave out, such as `delete-collection`."""
+    all: OperationTemplate | None = None
+    """Keys for every operation. Those under `change` and `add` win."""
+    change: dict[str, OperationTemplate] = msgspec.field(default_factory=dict)
+    """The keys to replace, by the name of the operation."""
+    add: dict[str, OperationTemplate] = msgspec.field(default_factory=dict)
+    """Further operations, each under a name of your choice."""
+
+
+class OperationsFile(Record, frozen=True, kw_only=True):
+    """operations.yaml: the operations that resources share."""
+
+    parameter_groups: dict[str, tuple[str, ...]] = msgspec.field(default_factory=dict)
+    """Lists of parameter keys. A group replaces the built-in one of its name; `<<built_in>>` keeps its members."""
+    sets: dict[str, OperationSet] = msgspec.field(default_factory=dict)
+    """A resource chooses one with `operations: NAME`."""
+
+
+class _Template(NamedTuple):
+    """An operation whose keys may come from several sets and files."""
+
+    entry: Entry
+    """The last place that added or changed it."""
+    keys: dict[str, Entry]
+
+    def get(self, key: str) -> Entry:
+        return self.keys.get(key) or self.entry.get(key)
+
+    def find_changed(self, key: str) -> Entry:
+        """Return the place to report a mistake in a key: the last change, which is in the author's file."""
+        return self.get(key) if self.get(key).where == self.entry.where else self.entry
+
+
+class _FlatSet(NamedTuple):
+    """A set together with all that it extends."""
+
+    templates: dict[str, _Template]
+    values: dict[str, Entry]
+
+
+class OperationSets:
+    """The sets and parameter groups of one operations.yaml, on top of the built-in ones."""
+
+    def __init__(self, file: Entry, built_in: OperationSets | None = None) -> None:
+        file.without("parameter_groups", "sets").convert(OperationsFile)
+        self._groups: dict[str, list[Entry]] = dict(built_in._groups) if built_in else {}  # noqa: SLF001
+        self._sets: dict[str, _FlatSet] = dict(built_in._sets) if built_in else {}  # noqa: SLF001
+        for name, group in file.get("parameter_groups").as_mapping().items():
+            members = [member for member in group.as_names() if member.value != _BUILT_IN_MEMBERS]
+            if len(members) < len(group.as_names()):
+                members += self._find_group(group._replace(value=name))
+            self._groups[name] = members
+        self._unread = file.get("sets").as_mapping()
+        self._names = {*self._sets, *self._unread}
+        for name, entry in tuple(self._unread.items()):
+            self._find_set(entry._replace(value=name))
+
+    def expand(
+        self,
+        choice: Entry,
+        resource: Resource,
+        list_type: str,
+        parameters: Mapping[str, Parameter],
+        resolve: Callable[[str], str] | None = None,
+    ) -> Iterator[tuple[Operation, tuple[Parameter, ...]]]:
+        """Yield each operation of a resource with its parameters.
+
+        Args:
+            choice: The name of a set, or the resource's changes to one.
+            resource: The resource, with the full names of its definitions.
+            list_type: The full name of its list type.
+            parameters: The project's parameters by key, which win over the built-in ones.
+            resolve: Gives the full name for a short type name.
+
+        Raises:
+            ModelError: An operation has a mistake.
+        """
+        chosen = self._find_set(choice) if isinstance(choice.value, str) else self._flatten(choice)
+        values = _compute_placeholders(resource, list_type)
+        values |= {name: _fill(entry.value, values, entry) for name, entry in chosen.values.items()}
+        names: dict[str, str] = {}
+        for name, template in chosen.templates.items():
+            if not _applies(template.get("when"), resource):
+                continue
+            operation = _build_operation(template, values, resolve)
+            kind = operation.kind or resource.gvk
+            used = self._collect_parameters(template, operation, kind.kind, parameters)
+            operation = replace(operation, kind=kind, parameters=tuple(used))
+            for key, message in find_operation_faults(operation, used) if choice.where else ():
+                raise template.find_changed(key).error(message)
+            for key, identity in (("path", operation.request), ("id", operation.id)):
+                if (other := names.setdefault(identity, name)) != name:
+                    raise template.find_changed(key).error(f"{identity} is also the operation {other!r}; change one")
+            yield operation, tuple(used.values())
+
+    def _find_set(self, name: Entry) -> _FlatSet:
+        if entry := self._unread.pop(name.value, None):
+            self._sets[name.value] = self._flatten(entry)
+        if name.value in self._sets:
+            return self._sets[name.value]
+        if name.value in self._names:
+            raise name.error(f"the set {name.value!r} extends itself; start from another, such as standard")
+        raise name.error(f"unknown set of operations {name.value!r}{suggest_choice(name.value, self._names)}")
+
+    def _find_group(self, name: Entry) -> list[Entry]:
+        if name.value not in self._groups:
+            raise name.error(f"unknown parameter group {name.value!r}{suggest_choice(name.value, self._groups)}")
+        return self._groups[name.value]
+
+    def _flatten(self, entry: Entry) -> _FlatSet:
+        stated = entry.without("all", "change", "add").convert(OperationSet)
+        base = self._find_set(entry.get("extends")) if stated.extends else _FlatSet({}, {})
+        shared, changes = entry.get("all").as_mapping(), entry.get("change").as_mapping()
+        dropped = {item.value: item for item in entry.get("drop").as_names()}
+        for name, place in (dropped | changes).items():
+            if name not in base.templates:
+                advice = suggest_choice(name, base.templates) if stated.extends else "; add `extends: standard`"
+                raise place.error(f"unknown operation {name!r}{advice}")
+        templates = {}
+        for name, inherited in base.templates.items():
+            if name not in dropped:
+                changed_keys = entry.get("change").get(name).as_mapping()
+                place = changes.get(name, entry.get("all") if shared else inherited.entry)
+                templates[name] = _Template(place, inherited.keys | shared | changed_keys)
+        for name, added in entry.get("add").as_mapping().items():
+            if name in templates:
+                raise added.error(f"{stated.extends} already has the operation {name!r}; move it to `change`")
+            templates[name] = _Template(added, shared | added.as_mapping())
+        return _FlatSet(templates, base.values | entry.get("values").as_mapping())
+
+    def _collect_parameters(
+        self, template: _Template, operation: Operation, kind: str, own: Mapping[str, Parameter]
+    ) -> dict[str, Parameter]:
+        """Return the implied path parameters, the listed parameters, and then those of the groups."""
+        name_parameter = build_name_parameter(kind)
+        known = {**read_built_in_parameters(), name_parameter.key: name_parameter, **own}
+        places = dict(zip(operation.parameters, template.get("parameters").as_names(), strict=True))
+        members: list[Entry] = []
+        for group in template.get("parameter_groups").as_names():
+            members += self._find_group(group)
+        places |= {member.value: member for member in sorted(members)}
+        for key, place in places.items():
+            if key not in known:
+                raise place.error(f"parameters.yaml has no parameter {key!r}{suggest_name(key, known)}")
+        listed = {known[key].name for key in places if known[key].location == "path"}
+        implied = []
+        for name, key in (("name", name_parameter.key), ("namespace", "namespace")):
+            if f"{{{name}}}" in operation.path and name not in listed:
+                implied.append(key)
+        return {key: known[key] for key in (*implied, *places)}
+
+
+@cache
+def load_built_in_sets() -> OperationSets:
+    """Return the sets `standard` and `none`."""
+    path = Path(__file__).with_name("standard.yaml")
+    return OperationSets(Entry.parse(path.read_text(encoding="utf-8"), str(path)))
+
+
+def derive_standard_operations(resource: Resource, list_type: str) -> Iterator[tuple[Operation, tuple[Parameter, ...]]]:
+    """Yield the operations that an API server offers for a custom resource, each with its built-in parameters."""
+    # No author wrote this choice, so there is no place to report a mistake at.
+    return load_built_in_sets().expand(Entry("standard", text="", where=""), resource, list_type, {})
+
+
+def quote_status_codes(operation: Any) -> None:
+    """Turn `code: 200` into `code: '200'` in the data of an operation, which may be malformed."""
+    match operation:
+        case {"responses": list(responses)}:
+            for response in responses:
+                if isinstance(response, dict) and type(response.get("code")) is int:
+                    response["code"] = str(response["code"])
+
+
+def _compute_placeholders(resource: Resource, list_type: str) -> dict[str, str]:
+    is_namespaced = resource.scope == "Namespaced"
+    words = (*(resource.group or "core").split("."), resource.version)
+    return {
+        "kind": resource.kind,
+        "a_kind": f"{'an' if resource.kind[:1] in 'AEIO' else 'a'} {resource.kind}",
+        "plural": resource.plural,
+        "type": str(Ref(resource.definitions[0].name)),
+        "list_type": str(Ref(list_type)),
+        "base": f"/{'apis' if resource.group else 'api'}/{resource.gvk.api_version}",
+        "collection": f"namespaces/{{namespace}}/{resource.plural}" if is_namespaced else resource.plural,
+        "group_version": "".join(word[:1].upper() + word[1:] for word in words),
+        "namespaced": "Namespaced" if is_namespaced else "",
+    }
+
+
+def _applies(condition: Entry, resource: Resource) -> bool:
+    match condition.value:
+        case None | "always":
+            return True
+        case "namespaced" | "cluster":
+            return bool(condition.value == resource.scope.lower())
+        case "status":
+            return resource.status_subresource
+        case "scale":
+            return resource.scale_subresource is not None
+    advice = suggest_choice(str(condition.value), get_args(_Condition))
+    raise condition.error(f"unknown condition {condition.value!r}{advice}")
+
+
+def _fill(value: Any, values: Mapping[str, str], place: Entry) -> Any:
+    """Return a copy of plain data with its placeholders replaced."""
+    if isinstance(value, dict):
+        return {key: _fill(item, values, place) for key, item in value.items()}
+    if isinstance(value, list):
+        return [_fill(item, values, place) for item in value]
+    if not isinstance(value, str) or "<<" not in value:
+        return value
+    try:
+        return _PLACEHOLDER.sub(lambda match: values[match[1]], value)
+    except KeyError as error:
+        raise place.error(f"unknown placeholder <<{error.args[0]}>>{suggest_choice(error.args[0], values)}") from None
+
+
+def _build_operation(template: _Template, values: Mapping[str, str], resolve: Callable[[str], str] | None) -> Operation:
+    data = {key: _fill(entry.value, values, entry) for key, entry in template.keys.items() if entry.value is not None}
+    quote_status_codes(data)
+    try:
+        filled = convert_data(data, OperationTemplate, resolve)
+    except ConversionError as problem:
+        key, slash, below = problem.pointer[1:].partition("/")
+        raise template.get(key).error(problem.message, slash + below) from None
+    attributes = {name: getattr(filled, name) for name in Operation.__struct_fields__}
+    attributes["method"] = filled.method or ACTION_METHODS.get(filled.action, "")
+    # An unknown action is reported with its likely spelling, and not as a missing method.
+    has_unknown_action = filled.action and filled.action not in ACTION_METHODS
+    for key in ("id", "path") if has_unknown_action else ("id", "path", "method"):
+        if not attributes[key]:
+            raise template.entry.error(f"the key {key!r} is missing; add it")
+    return Operation(**attributes)

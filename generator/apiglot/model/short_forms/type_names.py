@@ -1,0 +1,48 @@
+"""Find the definition that a short type name such as `LampSpec` means."""
+
+from __future__ import annotations
+
+from collections import defaultdict
+from collections.abc import Iterable, Sequence
+
+from apiglot.model.short_forms.implied import META
+from apiglot.model.suggestions import suggest_name
+from apiglot.model.types import SCALARS
+
+_META_TYPES = (
+    "Condition", "DeleteOptions", "LabelSelector", "ListMeta", "ObjectMeta", "Patch", "Status", "Time", "WatchEvent",
+)  # fmt: skip
+_KUBERNETES_TYPES = {name: f"{META}.{name}" for name in _META_TYPES}
+_KUBERNETES_TYPES["Quantity"] = "io.k8s.apimachinery.pkg.api.resource.Quantity"
+
+
+class TypeNames:
+    """The full names of a model's definitions, by their last segment."""
+
+    def __init__(self, full_names: Iterable[str]) -> None:
+        self._full_names: defaultdict[str, set[str]] = defaultdict(set)
+        for name in full_names:
+            self._full_names[name.rpartition(".")[2]].add(name)
+
+    def resolve(self, name: str, *, own: Sequence[str], in_kubernetes: bool) -> str:
+        """Return the full name of a type: from the same file, the same package, the model, or else Kubernetes.
+
+        Args:
+            name: The short name.
+            own: The full names of the definitions in the file that uses it.
+            in_kubernetes: Whether the common types of Kubernetes count. A REST API's `Status` is not one of them.
+
+        Raises:
+            ValueError: No type has that name, or several do.
+        """
+        candidates = self._full_names.get(name, set())
+        in_package = {f"{each.rpartition('.')[0]}.{name}" for each in own[:1]}
+        nearest = sorted(candidates.intersection(own) or candidates & in_package or candidates & {name} or candidates)
+        if len(nearest) > 1:
+            raise ValueError(f"several types are called {name}; write {' or '.join(nearest)}")
+        built_in = _KUBERNETES_TYPES if in_kubernetes else {}
+        if nearest or name in built_in:
+            return nearest[0] if nearest else built_in[name]
+        advice = suggest_name(name, [*self._full_names, *built_in, *SCALARS, "object", "any", "int-or-string"])
+        advice = advice or "; use string, integer, number, boolean, '[]string' or the name of a definition"
+        raise ValueError(f"{name!r} is not a type{advice}")

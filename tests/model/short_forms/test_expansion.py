@@ -1,0 +1,172 @@
+"""A short form means what its long form means, and a mistake in one names the author's line."""
+
+import json
+import random
+
+import pytest
+import yaml
+from apiglot.errors import ModelError
+from apiglot.model.short_forms.implied import API_VERSION, KIND, LIST_METADATA, META, METADATA
+from apiglot.model.storage.files import format_file, load_model, split_into_files
+from apiglot.project import Project
+from msgspec.structs import replace
+
+from tests.model.short_forms.lamp import LAMP, PAGE, build_crd
+
+
+def load(operations="standard"):
+    return load_model({PAGE: LAMP.replace("standard", operations)})
+
+
+def draw_definitions(seed, kind, prefix):
+    """Return the same random types for any prefix of their names."""
+    rng = random.Random(seed)
+    names = [prefix + name for name in (kind, *rng.sample(["Spec", "Status", "Rule", "Time"], rng.randint(0, 4)))]
+    definitions = []
+    for name in names:
+        fields = []
+        for field in rng.sample(["spec", "age", "size", "limits"], rng.randint(1, 4)):
+            shape = rng.choice(["{}", "[]{}", "map[string][]{}", "oneOf(boolean, {})"])
+            fields.append({"name": field, "type": shape.format(rng.choice([*names, "string", "integer(int32)"]))})
+        definitions.append({"name": name, "fields": fields})
+    return definitions
+
+
+def spell_out(definitions, gvk):
+    kind, first = gvk["kind"], definitions[0]
+    common = [
+        {"name": "apiVersion", "type": "string", "description": API_VERSION},
+        {"name": "kind", "type": "string", "description": KIND},
+    ]
+    first["kinds"] = [gvk]
+    first["fields"] += [*common, {"name": "metadata", "type": f"{META}.ObjectMeta", "description": METADATA}]
+    items = {"name": "items", "type": f"[]{first['name']}", "required": True}
+    list_type = {
+        "name": f"{first['name']}List",
+        "kinds": [gvk | {"kind": f"{kind}List"}],
+        "description": f"A list of {kind} objects.",
+        "fields": [
+            *common,
+            items | {"description": f"The {kind} objects in the list."},
+            {"name": "metadata", "type": f"{META}.ListMeta", "description": LIST_METADATA},
+        ],
+    }
+    return [*definitions, list_type]
+
+
+@pytest.mark.parametrize("seed", range(20))
+def test_random_resources_are_equal_in_the_short_and_the_long_form(seed, tmp_path):
+    rng = random.Random(seed)
+    kind, version = rng.choice(["Lamp", "Oven"]), rng.choice(["v1", "v2beta1"])
+    gvk = {"group": "light.example.com", "version": version, "kind": kind}
+    head = gvk | {"plural": f"{kind.lower()}s", "scope": rng.choice(["Namespaced", "Cluster"])}
+    head["status_subresource"] = rng.random() < 0.5
+    if rng.random() < 0.5:
+        head["scale_subresource"] = {"spec_replicas_path": ".spec.size", "status_replicas_path": ".status.size"}
+    (tmp_path / "crd.json").write_text(json.dumps(build_crd(head)))
+    files, stem = (
+        split_into_files(Project.from_sources(tmp_path / "crd.json").imported),
+        f"light/{kind.lower()}-{version}",
+    )
+    short = head | {"operations": "standard", "definitions": draw_definitions(seed, kind, "")}
+    long = head | {
+        "operations": yaml.safe_load(format_file(files[stem], stem))["operations"],
+        "definitions": spell_out(draw_definitions(seed, kind, f"com.example.light.{version}."), gvk),
+    }
+
+    expected = load_model({f"{stem}.yaml": json.dumps(long), "parameters.yaml": format_file(files["parameters"], "")})
+
+    assert load_model({f"{stem}.yaml": json.dumps(short)}) == expected
+
+
+def test_a_file_that_earlier_releases_accepted_gets_nothing_implied():
+    text = LAMP.replace("operations: standard\n", "").replace("type: LampSpec", 'type: ref("LampSpec")')
+
+    lamp, spec = load_model({PAGE: text}).definitions()
+
+    assert (lamp.name, lamp.kinds, len(lamp.fields), spec.name) == ("Lamp", (), 1, "LampSpec")
+
+
+def test_a_resource_adds_drops_and_changes_single_operations():
+    before = {each.id: each for each in load().operations()}
+    blink = "{id: blink<<kind>>, action: post, path: '/<<collection>>/{name}/blink'}"
+    changes = f"{{extends: standard, drop: [patch], change: {{read: {{deprecated: true}}}}, add: {{blink: {blink}}}}}"
+
+    after = {each.id: each for each in load(changes).operations()}
+
+    added, read = after.pop("blinkLamp"), "readLightExampleComV1NamespacedLamp"
+    assert (added.method, added.parameters) == ("POST", ("name.Lamp", "namespace"))
+    del before["patchLightExampleComV1NamespacedLamp"]
+    assert after == before | {read: replace(before[read], deprecated=True)}
+
+
+def test_a_projects_own_sets_groups_and_parameters_win():
+    sets = "parameter_groups: {watch: [<<built_in>>, room], list: [limit]}\nsets:\n  mine: {extends: standard}\n"
+    sets += "  standard: {extends: standard, values: {group_version: V1}}"
+    own = (
+        "parameters: [{key: room, name: room, in: query, type: string}, {key: limit, name: max, in: query, type: any}]"
+    )
+
+    api = load_model({PAGE: LAMP.replace("standard", "mine"), "operations.yaml": sets, "parameters.yaml": own})
+
+    listing = next(each for each in api.operations() if each.id == "listV1NamespacedLamp")
+    assert listing.parameters == ("namespace", "pretty", "allowWatchBookmarks", "limit", "room", "watch")
+    assert [each.name for each in api.parameters if each.key == "limit"] == ["max"]
+
+
+@pytest.mark.parametrize(
+    ("line", "advice"),
+    [
+        ("drop: [delte]", "did you mean delete?"),
+        ("dorp: [delete]", "did you mean drop?"),
+        ("change: {replace: {method: PTU}}", "did you mean PUT?"),
+        ("change: {replace: {method: GET}}", "contradicts the action 'put'"),
+        ("change: {replace: {action: update}}", "did you mean put?"),
+        ("change: {read: {path: '/lamps/{nmae}'}}", "did you mean {name}?"),
+        ("change: {read: {id: <<knid>>}}", "did you mean kind?"),
+        ("change: {read: {parameters: [prety]}}", "did you mean pretty?"),
+        ("change: {read: {parameter_groups: [lst]}}", "did you mean list?"),
+        ("change: {read: {when: Namespaced}}", "did you mean namespaced?"),
+        ("change: {read: {body: {type: Lmap}}}", "did you mean Lamp?"),
+        ("change: {create: {id: x}, read: {id: x}}", "x is also the operation 'create'"),
+        ("all: {descripton: x}", "did you mean description?"),
+        ("add: {read: {}}", "move it to `change`"),
+        ("add: {blink: {id: blink, path: /blink}}", "'method' is missing"),
+        ("add: [blink]", "expected a mapping"),
+    ],
+)
+def test_a_mistake_in_a_set_names_the_authors_line(line, advice):
+    body = f"\n    extends: standard\n    {line}"
+    with pytest.raises(ModelError) as in_resource:
+        load(body)
+    with pytest.raises(ModelError) as in_sets:
+        load_model({PAGE: LAMP, "operations.yaml": f"sets:\n  standard:{body}"})
+
+    assert (in_resource.value.where, in_sets.value.where) == (f"model/{PAGE}:8", "model/operations.yaml:4")
+    assert advice in in_resource.value.message == in_sets.value.message
+
+
+@pytest.mark.parametrize(
+    ("old", "new", "error"),
+    [
+        ("standard", "standart", ":6.*did you mean standard"),
+        ("type: LampSpec", "type: LampSpek", ":11.*did you mean LampSpec"),
+        ("integer", "interger", ":14.*did you mean integer"),
+        ("name: Lamp\n", "name: Lmap\n", ":8.*must be the kind"),
+    ],
+)
+def test_a_mistake_in_a_resource_names_its_line(old, new, error):
+    with pytest.raises(ModelError, match=error):
+        load_model({PAGE: LAMP.replace(old, new)})
+
+
+def test_sets_cannot_extend_each_other():
+    with pytest.raises(ModelError, match="extends itself"):
+        load_model({"operations.yaml": "sets: {a: {extends: b}, b: {extends: a}}"})
+
+
+def test_an_ambiguous_type_name_is_not_guessed():
+    colors = {f"definitions/{name}.yaml": f"{{slug: {name}, definitions: [{{name: {name}.Color}}]}}" for name in "ab"}
+
+    with pytest.raises(ModelError, match=r"write a\.Color or b\.Color"):
+        load_model({PAGE: LAMP.replace("integer", "Color"), **colors})
