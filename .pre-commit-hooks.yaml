@@ -1,5 +1,12 @@
 # Hooks that a project can take from this repository: https://pre-commit.com/
 # A project in a subfolder adds `args: [--project, website/api]`.
+- id: apiglot-sync
+  name: apiglot sync
+  description: Bring the model, the catalogs and the pages up to date.
+  entry: apiglot sync
+  language: python
+  pass_filenames: false
+  always_run: true
 - id: apiglot-import-update
   name: apiglot import --update
   description: Import the project's sources if they are present, update the catalogs and regenerate the pages.

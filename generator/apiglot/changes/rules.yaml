@@ -743,7 +743,7 @@ rules:
     of_text: true
     sentence: The description of {label} changed
     trigger: A description changed.
-    fix: Run `apiglot update` and review the fuzzy translations. If an overlay replaces the text, check that it
+    fix: Run `apiglot sync` and review the fuzzy translations. If an overlay replaces the text, check that it
       is still true.
     variants:
     - id: restyled
@@ -754,7 +754,7 @@ rules:
     of_text: true
     sentence: The title of {label} changed from {base} to {revision}
     trigger: A title changed.
-    fix: Run `apiglot update` and review the fuzzy translations.
+    fix: Run `apiglot sync` and review the fuzzy translations.
   - id: example-changed
     levels: [note]
     of_text: true

@@ -29,6 +29,7 @@ from apiglot.cli import (
     serve,
     stats,
     stubs,
+    sync,
     templates,
     translate,
     update,
@@ -75,8 +76,8 @@ def main(ctx: click.Context, project: Path | None, *, quiet: bool) -> None:
     Example:
       apiglot init api crds/ --locales en,de
       cd api
-      apiglot build
-      apiglot import --update   # after the API has changed
+      apiglot serve
+      apiglot sync   # after any edit
     """
     configure_streams(sys.stdout, sys.stderr)
     ctx.obj = Run(project=project, quiet=quiet)
@@ -84,8 +85,8 @@ def main(ctx: click.Context, project: Path | None, *, quiet: bool) -> None:
         ctx.color = False
 
 
-main.add_section("Everyday commands", init.init, importing.import_, update.update, build.build, serve.serve)
-main.add_section("Check and compare", check.check, diff.diff, history.history)
+main.add_section("Everyday commands", init.init, sync.sync, serve.serve, build.build, check.check, diff.diff)
+main.add_section("Single steps of sync", importing.import_, update.update, generate.generate)
 main.add_section("Translate", stats.stats, translate.translate, harvest.harvest)
-main.add_section("Use the reference elsewhere", generate.generate, explain.explain, schemas.schemas, stubs.stubs)
-main.add_section("Customize and migrate", templates.templates, adopt.adopt)
+main.add_section("Use the reference elsewhere", explain.explain, schemas.schemas, stubs.stubs)
+main.add_section("Customize and migrate", templates.templates, history.history, adopt.adopt)

@@ -103,7 +103,9 @@ def import_(
     if update:
         intake = project.import_and_update(*sources, if_present=if_present, **options)
         _warn_of_unused_name(options["name"], intake.imported)
-        _print_intake(run, project, intake)
+        if not intake.imported:
+            _print_import(run, None)
+        print_intake(run, project, intake)
         return
     if if_present and not (sources or cluster) and not can_import(project):
         _print_import(run, None)
@@ -146,11 +148,13 @@ def _print_import(run: Run, result: Import | None, label: str = "") -> None:
     run.print_status(result.status_lines)
 
 
-def _print_intake(run: Run, project: Project, intake: Intake) -> None:
+def print_intake(run: Run, project: Project, intake: Intake) -> None:
+    """Print the changes in each folder, and what is left to translate."""
     from apiglot.commands.translating.backlog import describe_backlog
 
     paths = project.config.paths
-    _print_import(run, intake.imported, f"{paths.model}: ")
+    if intake.imported:
+        _print_import(run, intake.imported, f"{paths.model}: ")
     print_generation_notices(run, project, project.root, project.config.outputs)
     for folder, plan in intake.generated.items():
         if folder != paths.docs:

@@ -313,7 +313,7 @@ class Project(ProjectState):
         return result
 
     def import_and_update(self, *sources: str | Path, if_present: bool = False, **options: Any) -> Intake:
-        """Import, update the catalogs and generate the pages, like `apiglot import --update`.
+        """Import, update the catalogs and generate the pages, like `apiglot sync` and `import --update`.
 
         Args:
             *sources: Files, directories or globs. Default: the `sources` setting.
@@ -339,7 +339,8 @@ class Project(ProjectState):
                 # The command that the error recommends may need the model that is about to be undone.
                 if imported and imported.plan and "`apiglot " in error.message:
                     error.message = (
-                        f"{error.message.rstrip('.')}. The import was undone, so first run it without --update"
+                        f"{error.message.rstrip('.')}. "
+                        "The import was undone, so first run `apiglot import` without --update"
                     )
                 raise
             if update and early_update:
@@ -348,6 +349,10 @@ class Project(ProjectState):
 
     def _update_after_import(self, *, migrates_model: bool) -> Update | None:
         if not self.languages.uses_catalogs:
+            if migrates_model:
+                from apiglot.workspace.model_writing import plan_model
+
+                apply_plan(plan_model(self, self.imported), self.root, self.config.paths.model)
             return None
         from apiglot.commands.translating.updating import UpdateOptions
 

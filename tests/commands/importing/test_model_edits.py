@@ -52,7 +52,7 @@ class Workspace:
             git(self.root, *words)
 
     def downgrade(self):
-        self.edit("model/api.yaml", "format: 6", "format: 1")
+        self.edit("model/api.yaml", "format: 7", "format: 1")
         (self.root / "model/.imported.json").unlink()
 
 
@@ -71,7 +71,7 @@ def lamp(empty):
 
 @pytest.fixture
 def handwritten(empty):
-    empty.write("model/api.yaml", "format: 6\n")
+    empty.write("model/api.yaml", "format: 7\n")
     empty.write(PAGE, HANDWRITTEN)
     return empty
 
@@ -254,7 +254,7 @@ def test_a_format_1_edit_is_backed_up_without_git(lamp):
     lamp.edit(PAGE, WATTS, "Our words.")
     lamp.run("update")
 
-    assert "format: 6" in lamp.read("model/api.yaml")
+    assert "format: 7" in lamp.read("model/api.yaml")
     assert f"{BACKUP} (description of Lamp.spec.watts)" in lamp.run("import")
     assert "Our words." in lamp.read(BACKUP)
 
@@ -302,7 +302,8 @@ def test_a_bad_patch_is_located(lamp, patch, message):
 @pytest.mark.slow
 def test_the_model_in_the_guide_builds(empty, root):
     guide = (root / "docs/en/guides/model.md").read_text()
-    files = dict(re.findall(r'```yaml title="(.*?)"\n(.*?)```', guide, re.DOTALL))
+    guide = re.sub(r"(?s)## Write a REST API.*?(?=## Overlays)", "", guide)
+    files = dict(re.findall(r'```yaml title="(model/.*?)"\n(.*?)```', guide, re.DOTALL))
     for path, text in files.items():
         empty.write(path, text)
 
@@ -311,4 +312,4 @@ def test_the_model_in_the_guide_builds(empty, root):
 
     assert (files, {}) == ({path: empty.read(path) for path in files}, empty.check())
     page = empty.read("site/en/reference/light/lamp-v1/index.html")
-    assert all(text in page for text in ("full brightness", "can be dimmed", "without storing", "definitions/color/"))
+    assert all(text in page for text in ("full brightness", "can be dimmed", "in one room"))

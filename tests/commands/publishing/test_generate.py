@@ -64,7 +64,7 @@ def test_check_finds_what_differs_and_generate_mends_it(
     found = apiglot("--project", imported, "check", "--only", "pages")
     assert 1 == found.exit_code
     assert id in found.stdout
-    assert "apiglot generate" in found.stdout
+    assert "apiglot sync" in found.stdout
 
     assert 0 == apiglot("--project", imported, "generate").exit_code
     assert 0 == apiglot("--project", imported, "check", "--only", "pages").exit_code

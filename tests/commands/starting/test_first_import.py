@@ -144,7 +144,7 @@ def test_a_strict_build_refuses_sources_that_were_never_imported(apiglot, operat
     result = apiglot("--project", "api", "build", "--strict")
 
     assert result.exit_code == 1
-    assert "were never imported; run `apiglot import --update`" in result.output
+    assert "were never imported; run `apiglot sync`" in result.output
     assert not (operator / "api/site").exists()
 
 

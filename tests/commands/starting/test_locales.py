@@ -52,7 +52,7 @@ def test_a_locale_without_a_home_page_is_found_and_completed(imported: Path, api
     apiglot("--project", imported, "update")
 
     assert 1 == found.exit_code
-    assert "docs/uk/index.md: is missing, so the locale has no home page; run `apiglot update`" in found.stdout
+    assert "docs/uk/index.md: is missing, so the locale has no home page; run `apiglot sync`" in found.stdout
     assert home.is_file()
 
 
@@ -72,7 +72,7 @@ def test_check_names_the_command_for_a_locale_that_lacks_its_files(imported: Pat
 
     assert 1 == result.exit_code
     assert "docs/de/index.md" in result.stdout
-    assert "apiglot update" in result.stdout
+    assert "apiglot sync" in result.stdout
 
 
 def test_settings_that_a_person_wrote_stay(imported: Path, apiglot: Apiglot):

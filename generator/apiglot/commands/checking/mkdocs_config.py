@@ -23,7 +23,7 @@ def check_mkdocs_config(project: ProjectState) -> Iterator[Finding]:
     configured = {path.name.split(".")[1] for path in project.root.glob("mkdocs.*.yml")}
     for code in sorted(codes - configured) if needs_locale_configs(project) else ():
         yield create_finding(
-            "settings-apart", f"mkdocs.{code}.yml", "is missing, but apiglot.yml lists the locale; run `apiglot update`"
+            "settings-apart", f"mkdocs.{code}.yml", "is missing, but apiglot.yml lists the locale; run `apiglot sync`"
         )
     for code in sorted(filter(is_locale_code, configured - codes)):
         yield create_finding(
@@ -35,7 +35,7 @@ def check_mkdocs_config(project: ProjectState) -> Iterator[Finding]:
         if not has_home_page(project, code):
             home = f"{project.config.paths.docs}/{code}/index.md"
             yield create_finding(
-                "settings-apart", home, "is missing, so the locale has no home page; run `apiglot update`"
+                "settings-apart", home, "is missing, so the locale has no home page; run `apiglot sync`"
             )
     yield from _check_language_switcher(project.root / "mkdocs.yml", codes)
 
@@ -74,7 +74,7 @@ def _check_language_switcher(path: Path, codes: set[str]) -> Iterator[Finding]:
         yield create_finding(
             "settings-apart",
             path.name,
-            f"its `alternate` has no /{code}/; run `apiglot update`, or add the language there",
+            f"its `alternate` has no /{code}/; run `apiglot sync`, or add the language there",
         )
     for code in sorted(listed - codes):
         yield create_finding(

@@ -9,6 +9,7 @@ from difflib import get_close_matches
 from msgspec.structs import replace
 
 from apiglot.commands.checking.drift import report_drift
+from apiglot.commands.checking.operations import check_operations
 from apiglot.commands.importing.edit_guard import ADVICE, BACKUP_FOLDER, EditedModelError
 from apiglot.commands.importing.planning import ImportRequest, plan_import
 from apiglot.commands.importing.tracking import iter_unchecked_sources, list_missing_sources, list_tracked_sources
@@ -27,9 +28,10 @@ from apiglot.workspace.state import ProjectState
 
 
 def check_model(project: ProjectState) -> Iterator[Finding]:
-    """Report files that `apiglot update` would rewrite, undefined types and outdated overlays."""
+    """Report files that `apiglot update` would rewrite, undefined types, faulty operations and outdated overlays."""
     yield from report_drift(plan_model(project, project.imported), project, project.config.paths.model, "model")
     yield from _check_types(project)
+    yield from check_operations(project)
     yield from _check_overlays(project)
 
 

@@ -20,7 +20,7 @@ from apiglot.workspace.source_files import read_documents
 from apiglot.workspace.state import ProjectState
 
 _ENTRY = "sources"
-_ADVICE = "run `apiglot import --update`"
+_ADVICE = "run `apiglot sync`"
 _NEVER_IMPORTED = f"the reference is empty, because the sources in {FILE_NAME} were never imported; {_ADVICE}"
 _CHANGED = f"the sources have changed since the last import, so the reference is out of date; {_ADVICE}"
 _FILE_REFERENCE = re.compile(rb"""\$ref["']?\s*:\s*["']?[\w./]""")

@@ -2,10 +2,10 @@
 Model:
   source-changed:
     severity: error
-    message: differs from the sources; run `apiglot import` and commit the result
+    message: differs from the sources; run `apiglot sync` and commit the result
     trigger: Importing again would change the model. This covers the `sources` of apiglot.yml and everything that
       was imported from inside the repository.
-    fix: Run `apiglot import` and commit the result.
+    fix: Run `apiglot sync` and commit the result.
   source-unchecked:
     severity: warning
     trigger: A source cannot be compared with the model, so a change to it would go unnoticed. Its files are missing,
@@ -14,20 +14,20 @@ Model:
       to `checks.ignore`.
   model-missing:
     severity: error
-    message: is missing; run `apiglot update` and commit the result
+    message: is missing; run `apiglot sync` and commit the result
     trigger: A required model file is missing.
-    fix: Run `apiglot update` and commit the result.
+    fix: Run `apiglot sync` and commit the result.
   model-stale:
     severity: error
-    message: is not in canonical form; run `apiglot update` and commit the result
+    message: is not in canonical form; run `apiglot sync` and commit the result
     trigger: A model file differs from the canonical keys and order, which keep diffs limited to API changes.
       Indentation, quotes and wrapping do not count.
-    fix: Run `apiglot update` and commit the result.
+    fix: Run `apiglot sync` and commit the result.
   model-orphaned:
     severity: error
-    message: is no longer part of the model; run `apiglot update` and commit the result
+    message: is no longer part of the model; run `apiglot sync` and commit the result
     trigger: A file under `model/` is not needed by any page.
-    fix: Run `apiglot update` to remove it.
+    fix: Run `apiglot sync` to remove it.
   model-edited:
     severity: error
     trigger: A model file has a manual edit that the next import would drop. Without the `sources` setting, this
@@ -37,6 +37,11 @@ Model:
     severity: warning
     trigger: A model file or overlay refers to a type that the model does not define, so it is shown without a link.
     fix: Correct the name, define or import the type, or give it a URL under `links` in apiglot.yml.
+  operation-invalid:
+    severity: warning
+    trigger: A hand-written operation has an unknown method or action, a method that contradicts its action, or a path
+      that does not match its path parameters.
+    fix: Correct the line that the message names.
   overlay-outdated:
     severity: warning
     trigger: An import changed a source description that an overlay overrides.
@@ -91,19 +96,19 @@ Catalogs:
     fix: Correct the reported line.
   catalog-missing:
     severity: error
-    message: is missing; run `apiglot update` and commit the result
+    message: is missing; run `apiglot sync` and commit the result
     trigger: A domain has no POT file, or no PO file for one of the locales.
-    fix: Run `apiglot update` and commit the result.
+    fix: Run `apiglot sync` and commit the result.
   catalog-stale:
     severity: error
-    message: is out of date; run `apiglot update` and commit the result
+    message: is out of date; run `apiglot sync` and commit the result
     trigger: The messages of a POT or PO file no longer match the model and the templates.
-    fix: Run `apiglot update` and commit the result. No translation is lost.
+    fix: Run `apiglot sync` and commit the result. No translation is lost.
   catalog-orphaned:
     severity: error
-    message: is no longer used; run `apiglot update` and commit the result
+    message: is no longer used; run `apiglot sync` and commit the result
     trigger: The domain of a catalog no longer exists.
-    fix: Run `apiglot update`. It moves the translations to their new domain or to the archive.
+    fix: Run `apiglot sync`. It moves the translations to their new domain or to the archive.
   locale-unread:
     severity: warning
     trigger: Nothing reads a folder or PO file under `locales/`, such as `pt_BR` when the configured locale is
@@ -111,16 +116,16 @@ Catalogs:
     fix: Move the translations to the configured locale's `LC_MESSAGES` folder, or add the locale to apiglot.yml.
   header-wrong:
     severity: error
-    message: 'the header has {name}: {found}, expected {wanted}; run `apiglot update`'
+    message: 'the header has {name}: {found}, expected {wanted}; run `apiglot sync`'
     trigger: The `Language`, `Content-Type` or `Plural-Forms` header is invalid for the locale.
-    fix: Run `apiglot update`.
+    fix: Run `apiglot sync`.
   message-untranslated:
     severity: notice
     trigger: A message has no translation, or its translation is fuzzy. This never fails a build.
     fix: Translate the message, or review it and remove the fuzzy flag.
   msgid-unknown:
     severity: warning
-    message: this msgid is not in the model{better}; restore it if it was edited, otherwise run `apiglot update`
+    message: this msgid is not in the model{better}; restore it if it was edited, otherwise run `apiglot sync`
     trigger: A translated msgid matches no English text, usually because it was edited in the PO file.
     fix: Restore the msgid. Otherwise `apiglot update` moves the translation to the archive.
   flags-lost:
@@ -130,13 +135,13 @@ Catalogs:
     trigger: Three or more outdated entries of a language are no longer fuzzy, but still have the text that was
       written for the earlier English. Some translation platforms drop the flag. `apiglot update` prints the same
       warning once, and then treats the entries as reviewed.
-    fix: If nobody compared these entries with their new English, restore the files. Otherwise run `apiglot update`.
+    fix: If nobody compared these entries with their new English, restore the files. Otherwise run `apiglot sync`.
   fuzzy-published:
     severity: error
-    message: a committed page shows this fuzzy translation; review it, or run `apiglot generate`
+    message: a committed page shows this fuzzy translation; review it, or run `apiglot sync`
     trigger: A committed page contains a fuzzy translation, other than a draft that the project has chosen to
       publish.
-    fix: Review the translation and remove the fuzzy flag, or run `apiglot generate`.
+    fix: Review the translation and remove the fuzzy flag, or run `apiglot sync`.
   split-unused:
     severity: error
     name: message-context-unused
@@ -150,32 +155,32 @@ Pages:
     fix: Write the markup as the source text does, and put other angle brackets in backticks.
   page-missing:
     severity: error
-    message: is missing; run `apiglot generate` and commit the result
+    message: is missing; run `apiglot sync` and commit the result
     trigger: A generated page or partial is not committed.
-    fix: Run `apiglot generate` and commit the result.
+    fix: Run `apiglot sync` and commit the result.
   page-stale:
     severity: error
-    message: is out of date; run `apiglot generate` and commit the result
+    message: is out of date; run `apiglot sync` and commit the result
     trigger: A generated page was edited, or its model, translations or templates have changed.
-    fix: Move any manual edit to the model or a template, then run `apiglot generate`.
+    fix: Move any manual edit to the model or a template, then run `apiglot sync`.
   page-orphaned:
     severity: error
-    message: is no longer generated; run `apiglot generate` and commit the result
+    message: is no longer generated; run `apiglot sync` and commit the result
     trigger: A generated page describes something that is no longer in the model.
-    fix: Run `apiglot generate` to remove it. Pages that you wrote are kept.
+    fix: Run `apiglot sync` to remove it. Pages that you wrote are kept.
   document-edited:
     severity: error
     message: was edited after it was generated; run `apiglot harvest` on it
     trigger: A translated OpenAPI document or CRD has text that Apiglot did not write. `generate` does not replace it.
-    fix: Run the printed `apiglot harvest` command, then `apiglot generate`. To drop the edit, delete the file instead.
+    fix: Run the printed `apiglot harvest` command, then `apiglot sync`. To drop the edit, delete the file instead.
   page-unlisted:
     severity: error
-    message: is missing from its list of generated files; run `apiglot generate` and commit the hidden `.apiglot-*` lists
+    message: is missing from its list of generated files; run `apiglot sync` and commit the hidden `.apiglot-*` lists
     trigger: >-
       A generated page is not in the `.apiglot-pages` or `.apiglot-export` of its folder, for example after a merge or a run of
       an older release. It could stay published after its kind is removed.
     fix: >-
-      Run `apiglot generate` and commit the lists. If Apiglot cannot tell the page from a copy that you made, it keeps it: delete
+      Run `apiglot sync` and commit the lists. If Apiglot cannot tell the page from a copy that you made, it keeps it: delete
       the page, or remove `generated_by: apiglot` from its front matter.
   template-unused:
     severity: warning
@@ -192,7 +197,7 @@ Links and site settings:
     name: locale-config-mismatch
     trigger: The `mkdocs.<locale>.yml` files, the language switcher or the home pages do not match `locales` in
       apiglot.yml.
-    fix: Run `apiglot update` to add missing files, and remove the settings of locales that you dropped.
+    fix: Run `apiglot sync` to add missing files, and remove the settings of locales that you dropped.
   lines-windows:
     severity: warning
     name: crlf-line-endings

@@ -165,7 +165,7 @@ class LocalePlugin(BasePlugin[NoSettings]):
             more = len(missing) - _LISTED_ANCHORS
             _log.warning(
                 "Doc file '%s' lacks anchors that search and the field tree link to: %s. "
-                "Keep them in your template override, or run `apiglot generate` if the page is out of date.",
+                "Keep them in your template override, or run `apiglot sync` if the page is out of date.",
                 page.file.src_uri,
                 ", ".join(missing[:_LISTED_ANCHORS]) + (f" and {more} more" if more > 0 else ""),
             )

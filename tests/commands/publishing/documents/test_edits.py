@@ -489,7 +489,7 @@ def test_the_advice_after_a_change_of_the_source_language_works(run):
     edit("apiglot.yml", "en, de", "de, en")
     edit("apiglot.yml", "api: en.yaml", "api: de.yaml")
 
-    assert "first run it without --update" in run("import --update", exit_code=3).stderr
+    assert "first run `apiglot import` without --update" in run("import --update", exit_code=3).stderr
     run("import")
     run("harvest --locale en en.yaml --source-pages de.yaml --accept")
     run("generate --replace-harvested")

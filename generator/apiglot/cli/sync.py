@@ -1,0 +1,37 @@
+"""The `apiglot sync` command."""
+
+from __future__ import annotations
+
+import click
+
+from apiglot.cli.context import Run
+from apiglot.cli.importing import print_intake
+from apiglot.output import sanitize_line
+
+
+@click.command()
+@click.pass_obj
+def sync(run: Run) -> None:
+    """Bring the project up to date after any edit.
+
+    Imports the sources if there are any, updates the catalogs, generates the pages and other outputs, and says what
+    each language has left to translate. Run it after you change a source, the model, a template, a PO file or
+    apiglot.yml.
+
+    \b
+    Example:
+      apiglot sync
+    """
+    from apiglot.commands.checking.operations import check_operations
+    from apiglot.commands.importing.tracking import list_missing_sources
+    from apiglot.i18n.checks.suppression import apply_ignores
+
+    project = run.project()
+    intake = project.import_and_update(if_present=True)
+    print_intake(run, project, intake)
+    findings = apply_ignores(check_operations(project), project.config.checks.ignore, {}, ())
+    warnings = [f"{finding.file}:{finding.line}: {finding.advice}" for finding in findings if finding.line]
+    if not intake.imported and (missing := list_missing_sources(project).values()):
+        warnings.append(f"nothing was imported, because {min(missing)} does not exist; restore it, or correct its path")
+    for warning in warnings:
+        click.echo(sanitize_line(f"warning: {warning}"), err=True)

@@ -1,0 +1,119 @@
+"""`apiglot sync` takes a hand-written model to its pages, and no command expands its files."""
+
+import json
+
+import jsonschema
+import pytest
+import yaml
+from apiglot.files.plan import read_tree
+from apiglot.project import Project
+
+from tests.commands.importing.test_model_edits import PAGE, Workspace
+from tests.conftest import ROOT
+from tests.guide_runner import parse_blocks
+from tests.model.short_forms.lamp import LAMP, build_crd
+
+GUIDE = (ROOT / "docs/en/guides/model.md").read_text(encoding="utf-8").partition("## Overlays")[0]
+KUBERNETES, REST = (
+    {block.title: block.text for block in parse_blocks(part) if block.title}
+    for part in GUIDE.split("## Write a REST API")
+)
+pytestmark = pytest.mark.slow
+
+
+@pytest.fixture
+def start(tmp_path, apiglot):
+    def create(files, locales=("en",)):
+        workspace = Workspace(Project.create(tmp_path / "api", locales=locales).root, apiglot)
+        for path, text in files.items():
+            workspace.write(path, text)
+        workspace.run("sync")
+        return workspace
+
+    return create
+
+
+@pytest.mark.parametrize("locales", [("en",), ("en", "uk")])
+def test_one_short_file_gives_a_whole_page(start, locales):
+    lamps, locale = start({PAGE: LAMP}, locales), locales[-1]
+
+    assert f'--8<-- "{locale}/_partials/dryRun.md"' in lamps.read(f"docs/{locale}/reference/light/lamp-v1.md")
+    assert ("not persisted" in lamps.read(f"docs/{locale}/_partials/dryRun.md")) == (locale == "en")
+    assert read_tree(lamps.root / "model", suffixes=(".yaml",)).keys() == {"api.yaml", "light/lamp-v1.yaml"}
+    assert lamps.read(PAGE) == LAMP
+    assert "warning" not in lamps.run("sync")
+    lamps.run("check")
+
+
+@pytest.mark.parametrize("files", [KUBERNETES, REST], ids=["kubernetes", "rest"])
+def test_the_files_of_the_guide_pass_the_checks_and_the_editors_schemas(start, files):
+    files = dict(files)
+    if changes := files.pop(f"In {PAGE}", ""):
+        files[PAGE] = files[PAGE].replace("operations: standard", changes)
+
+    project = start(files)
+
+    assert project.check() == {}
+    for path, text in files.items():
+        name = path.split("/")[1].removesuffix(".yaml")
+        name = {"light": "resource", "definitions": "definition"}.get(name, name)
+        jsonschema.validate(yaml.safe_load(text), json.loads(project.read(f"model/.schema/{name}.json")))
+        assert project.read(path) == text
+
+
+def test_an_import_beside_short_files_keeps_them_short(start):
+    project = start({PAGE: LAMP, **REST})
+    project.write("oven.json", json.dumps(build_crd(yaml.safe_load(LAMP) | {"kind": "Oven", "plural": "ovens"})))
+    paths = {"/shelves": {"get": {"tags": ["Shelves"], "responses": {"204": {"description": "None."}}}}}
+    project.write(
+        "shelves.json", json.dumps({"openapi": "3.0.0", "info": {"title": "S", "version": "1"}, "paths": paths})
+    )
+
+    project.run("import", project.root / "oven.json", project.root / "shelves.json")
+    project.run("sync")
+
+    assert project.read(PAGE) == LAMP
+    assert all(text in project.read("model/discovery.yaml") for text in ("code: 200", "type: Book", "/shelves"))
+    assert project.check() == {}
+
+
+def test_a_recorded_release_adds_only_since_to_a_short_file(start):
+    lamps = start({PAGE: LAMP})
+    lamps.commit()
+    added = "  - {name: age, type: integer}  # Вік 💡\n  - name: hue  # Ours\n    type: string\n"
+    lamps.write(PAGE, LAMP + added)
+
+    report = json.loads(lamps.run("-q", "diff", "HEAD", "--format", "json"))
+    lamps.run("diff", "HEAD", "--record", "1.1")
+
+    assert [change["line"] for change in report["changes"]] == [16, 17]
+    assert lamps.read(PAGE) == LAMP + added.replace("age,", "age, since: '1.1',").replace(
+        "Ours", "Ours\n    since: '1.1'"
+    )
+
+
+@pytest.mark.parametrize(
+    ("old", "new", "warning"),
+    [
+        ("PUT", "PTU", "15: unknown method 'PTU'; did you mean PUT?"),
+        ("PUT", "put", "15: unknown method 'put'; did you mean PUT?"),
+        ("PUT", "PUT\n  action: update", "16: unknown action 'update'; did you mean put?"),
+        ("PUT", "GET\n  action: put", "15: the method GET contradicts the action 'put'"),
+        ("{isbn}", "{isnb}", "16: {isnb} in the path is not a parameter of this operation; did you mean {isbn}?"),
+        ("[isbn]", "[]", "16: {isbn} in the path is not a parameter of this operation; add one"),
+        ("/{isbn}", "", "18: the path has no {isbn}"),
+    ],
+)
+def test_a_mistake_in_a_listed_operation_is_a_warning(start, old, new, warning):
+    books = start(REST)
+    books.edit("model/discovery.yaml", old, new)
+
+    assert f"warning: model/discovery.yaml:{warning}" in books.run("sync")
+    assert "operation-invalid" in books.run("check")
+
+
+def test_a_missing_source_is_named(start):
+    lamps = start({PAGE: LAMP})
+    lamps.write("apiglot.yml", lamps.read("apiglot.yml") + "sources: {ovens: ovens.yaml}\n")
+
+    assert "ovens.yaml does not exist" in lamps.run("sync")
