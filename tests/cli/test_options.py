@@ -74,7 +74,7 @@ def test_help_lists_each_command_once_under_its_task_with_its_whole_summary():
     sections = text.partition("\nOptions:\n")[2].split("\n\n")[1:]
     listed = [re.findall(r"^  (\S+) ", section, re.MULTILINE) for section in sections]
 
-    assert listed[0] == ["init", "import", "update", "build", "serve"]
+    assert listed[0] == ["init", "sync", "serve", "build", "check", "diff"]
     assert sorted(name for names in listed for name in names) == COMMANDS
     assert "..." not in "".join(sections)
     assert sum(len(section.splitlines()[1:]) for section in sections) == len(COMMANDS), "a summary needs two lines"

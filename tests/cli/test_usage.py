@@ -45,6 +45,7 @@ def test_the_commands_are_those_of_the_contract():
         "serve",
         "stats",
         "stubs",
+        "sync",
         "templates",
         "translate",
         "update",
@@ -172,7 +173,7 @@ def test_a_quiet_preview_prints_only_warnings_and_errors(tmp_path: Path):
         process.send_signal(signal.SIGINT)
 
     assert re.match("warning: .*gone.md", warning)
-    assert error.startswith("model: ")
+    assert error.startswith("model/stray.yaml: ")
 
 
 def test_outside_of_a_project_a_command_says_how_to_get_one(tmp_path: Path):

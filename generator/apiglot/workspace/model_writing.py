@@ -69,7 +69,8 @@ def plan_model(project: ProjectState, api: Api, extra: Mapping[str, str | bytes]
         text = _choose_text(old_text, path, old, new, handwritten=handwritten)
         desired[path] = project.model_files[paths[previous]] if text is old_text else text
         listed_keys |= _find_listed_keys(text, new)
-    paths.pop(OPERATION_SETS, None)
+    if not paths.pop(OPERATION_SETS, None):
+        del desired[f"{FOLDER}/{OPERATION_SETS}.json"]
     managed = {path for stem, path in paths.items() if stem in before or not find_comments(project.model_texts[path])}
     # The YAML files were parsed into the model, and their comments are carried over.
     return plan_files(desired, project.model_files, remove=managed, taken_in=project.model_texts)

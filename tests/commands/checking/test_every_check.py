@@ -29,6 +29,7 @@ TESTED_ELSEWHERE = {
     "flags-lost",
     "markup-withheld",
     "model-edited",
+    "operation-invalid",
     "overlay-outdated",
     "source-unchecked",
     "type-undefined",
