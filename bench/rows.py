@@ -11,12 +11,13 @@ from bench import scaled
 from bench.edits import find_edits
 from bench.large_rest import measure_github, measure_opening
 from bench.measure import BenchError, run
-from bench.project import LOCALES, PREVIOUS, PREVIOUS_VERSION, BenchProject, Workspace
+from bench.project import LOCALES, PREVIOUS, PREVIOUS_VERSION, BenchProject, Workspace, copy_repository
 from bench.report import Figure, compare
 from bench.sizes import measure_sizes
 from bench.tags import measure_tag_search
 
 _MIB = 1 << 20
+_MODEL_SENTENCE = "The volume that should be attached."
 _PEER_CONFIG = """site_name: Peer
 theme: {name: material}
 plugins: [search, crd-viewer, macros: {modules: [mkdocs_crd_viewer.macros]}]
@@ -129,6 +130,23 @@ def measure_whole_api(workspace: Workspace, rounds: int) -> Iterator[Figure]:
     ):
         pairs = list(zip(seconds[step], seconds["cold"], strict=True))
         yield compare(f"{name}, relative to a cold build", pairs, target)
+
+
+def measure_model_edit(workspace: Workspace, rounds: int) -> Iterator[Figure]:
+    """Time the build of this repository's site after one sentence of its model changed, against its cold build."""
+    pairs = []
+    for number in range(rounds + 1):
+        project = BenchProject(workspace.folder / f"model-edit-{number}", workspace.apiglot, workspace.log)
+        copy_repository(project.root)
+        cold = project.run("build").cpu_seconds
+        file = project.root / "model/storage/volume-attachment-v1.yaml"
+        text = file.read_text("utf-8")
+        if _MODEL_SENTENCE not in text:
+            raise BenchError(f"{file.name} no longer has {_MODEL_SENTENCE!r}; choose another sentence in bench/rows.py")
+        file.write_text(text.replace(_MODEL_SENTENCE, "The volume to attach."), "utf-8")
+        pairs.append((project.run("build").cpu_seconds, cold))
+    # The first build compiles the templates.
+    yield compare("Build after one sentence of the model changed, relative to a cold build", pairs[1:], 0.5)
 
 
 def measure_whole_api_instructions(workspace: Workspace, _: int) -> Iterator[Figure]:
@@ -282,6 +300,7 @@ ROWS: dict[str, Callable[[Workspace, int], Iterator[Figure]]] = {
     # Before `whole`, which makes only the current project a git repository.
     "whole-instructions": measure_whole_api_instructions,
     "whole": measure_whole_api,
+    "model-edit": measure_model_edit,
     "crds": measure_crds,
     "types": measure_types,
     "operations": measure_operations,

@@ -37,6 +37,10 @@ schemas: true
 WORDS = ("світло", "лампа", "яскраво", "`watts`", "Lamp", "тінь", "ніч", "колір")
 ON_THE_HOME_PAGE = "A lamp gives light."
 MARK = b"<!-- from the previous build -->"
+GUIDES = {
+    "docs/uk/guides/colors.md": "A `Lamp`\n===\n\n## Hue\n\n[Color](../reference/light/lamp-v1.md#Lamp.spec-color)\n",
+    "docs/uk/guides/quote.md": '# Quote\n\n`pretty`\n--8<-- "uk/_partials/pretty.md"\n',
+}
 
 
 def invent(chance):
@@ -140,6 +144,15 @@ def write_guide(project, chance):
     write_files(project, {f"docs/{chance.choice(LOCALES)}/guides/start.md": f"# {invent(chance)}\n"})
 
 
+def break_link_in_guide(project, chance):
+    """Every later build has to repeat the warning."""
+    write_files(project, {"docs/uk/guides/broken.md": f"# Broken\n\n[{invent(chance)}](none.md)\n"})
+
+
+def edit_guide(project, chance):
+    replace_in(project / "docs/uk/guides/colors.md", "## .*", f"## {invent(chance)}")
+
+
 def edit_home_page(project, chance):
     with (project / f"docs/{chance.choice(LOCALES)}/index.md").open("a", encoding="utf-8") as page:
         anchor = chance.choice(("Lamp", "missing"))
@@ -186,6 +199,7 @@ EDITS = (
     *(translate_ui_string, edit_glossary, edit_shared_catalog, edit_model, edit_overlay, toggle_template),
     *(toggle_template, toggle_hidden_kind, edit_site_url, write_guide, edit_home_page, write_page_in_group),
     *(write_page_in_group, delete_generated_page, delete_output, damage_output, damage_cache, change_nothing),
+    *(break_link_in_guide, edit_guide),
 )
 
 
@@ -195,6 +209,7 @@ def project(tmp_path):
     Project.create(folder, locales=LOCALES)
     write_files(folder, {"apiglot.yml": SETTINGS})
     write_catalog(folder / "shared/uk/LC_MESSAGES/light.po", {})
+    write_files(folder, GUIDES)
     opened = Project.load(folder)
     opened.import_sources(ROOT / "tests/specs/lamp.yaml", ROOT / "tests/specs/crd-versions.yaml")
     opened.update_catalogs()
@@ -265,6 +280,7 @@ def test_edited_message_renders_only_its_page(project):
     rendered = {path.removesuffix("index.html") for path, content in pages.items() if not content.endswith(MARK)}
     generated = {path for path in rendered if "/reference/" in path}
     assert {"uk/reference/light/lamp-v1/", "uk/reference/light/print/"} == generated
+    assert {"uk/guides/quote/"} == {path for path in rendered if "/guides/" in path}
 
 
 def mark_published_pages(project):

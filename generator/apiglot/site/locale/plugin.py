@@ -156,7 +156,10 @@ class LocalePlugin(BasePlugin[NoSettings]):
         title = page.meta.get("title")
         if title is not None:
             page.meta["title"] = escape(str(title) if "generated_by" in page.meta else unescape(str(title)))
-        return add_introduction(adapt_snippet_ranges(markdown), page, self.indexes, files, self.translations.ui)
+        markdown = add_introduction(adapt_snippet_ranges(markdown), page, self.indexes, files, self.translations.ui)
+        if self.reuse:
+            self.reuse.skip_written_conversion(page, markdown, config)
+        return markdown
 
     def on_page_content(self, html: str, /, *, page: Page, config: MkDocsConfig, files: Files) -> str:
         """Warn if a generated page lacks an anchor that an index links to, and drop markup that has no effect."""
@@ -190,7 +193,10 @@ class LocalePlugin(BasePlugin[NoSettings]):
         self.env = env
         self.extras.start(env, self.nav, files, self.converter.include)
         for page in self.reuse.select_pages(files, env, self.extras) if self.reuse else ():
-            self.converter.convert(page, files)
+            if page.file.src_uri in self.indexes:
+                self.converter.convert(page, files)
+            else:
+                Page.render(page, config, files)
             page.content = _drop_inert_markup(page.content or "")
         self.accept_forwarded_links(files)
         return env
@@ -216,9 +222,12 @@ class LocalePlugin(BasePlugin[NoSettings]):
     ) -> TemplateContext:
         """Index the page, then add its notices and the theme's variables."""
         index = self.indexes.get(page.file.src_uri)
-        if index and self.reuse and (kept := self.reuse.kept.get(page.file.src_uri)):
-            self.search.add_page(page, index, kept.added_sections)
-            if self.reuse.is_printed(page):
+        if self.reuse and (kept := self.reuse.kept.get(page.file.src_uri)):
+            if index:
+                self.search.add_page(page, index, kept.added_sections)
+            elif kept.search:
+                self.search.pages[page.url] = kept.search
+            if index and self.reuse.is_printed(page):
                 self._add_notices(page, index)
                 self.extras.add_article(page, index)
             return context
@@ -283,7 +292,7 @@ class LocalePlugin(BasePlugin[NoSettings]):
         has_built_in = any(index.coverage and index.coverage.built_in for index in self.indexes.values())
         self.extras.write(config, describe_origin(self.translations.ui, self.attributions, has_built_in=has_built_in))
         if self.reuse:
-            self.reuse.finish(Path(config.site_dir), self.data_files, self.search.added_sections)
+            self.reuse.finish(Path(config.site_dir), self.data_files, self.search)
 
 
 def _drop_inert_markup(html: str) -> str:

@@ -13,7 +13,7 @@ import os
 import posixpath
 import re
 from collections.abc import Callable, Iterable, Iterator, Sequence
-from functools import cache
+from functools import cache, partial
 from pathlib import Path
 from types import SimpleNamespace
 from typing import TYPE_CHECKING, Any
@@ -74,6 +74,11 @@ def create_theme_context(
     MkDocs renders such a template only once per site, under a fixed name. There is a print view for each group.
     """
     return build.get_context(nav, pages, config, base_url=base_url)
+
+
+def replace_conversion(page: Page, convert: Callable[[Page, MkDocsConfig, Files], None]) -> None:
+    """Make MkDocs call `convert` in place of `Page.render`, for a page that it has created itself."""
+    vars(page)["render"] = partial(convert, page)
 
 
 def skip_writing(pages: Iterable[Page], env: jinja2.Environment) -> None:

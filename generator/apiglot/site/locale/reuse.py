@@ -12,24 +12,30 @@ from pathlib import Path
 
 import jinja2
 import msgspec
+from mkdocs.config.defaults import MkDocsConfig
 from mkdocs.structure.files import File, Files
 from mkdocs.structure.pages import Page
+from msgspec.structs import replace
 
 from apiglot.files.plan import is_inner_path
 from apiglot.files.state_folder import CACHE_DIR
 from apiglot.fragments.conversion.page import FastPage, PageConverter
-from apiglot.indexes.records import Indexes, SearchEntry
+from apiglot.indexes.records import Indexes, SearchEntry, SearchPage
 from apiglot.output import format_list
 from apiglot.record import Record
 from apiglot.site.cache import digest, digest_values, read_entry, read_file, walk, write_entry
 from apiglot.site.files import link_file
 from apiglot.site.locale.extras import Extras
+from apiglot.site.locale.home import INTRODUCTION
 from apiglot.site.locale.inputs import LocaleInputs
-from apiglot.site.locale.private_api import skip_writing
+from apiglot.site.locale.private_api import replace_conversion, skip_writing
+from apiglot.site.locale.search import SiteSearch
 from apiglot.site.records import BuiltLocale
 from apiglot.writers.pages.snippets import expand_snippets
 
 _NAMED_INPUTS = 3
+_SHOWS_OTHER_PAGES = frozenset({"groups", "template", INTRODUCTION})
+"""With one of these keys in its front matter, a page can show the content of others."""
 _SITEMAPS = frozenset({"sitemap.xml", "sitemap.xml.gz"})
 """Rewritten or removed once all locales are built."""
 
@@ -44,6 +50,10 @@ class _RenderedPage(Record, frozen=True, kw_only=True):
     """MkDocs' `links_to_anchors`, by the `src_uri` of the target."""
     added_sections: tuple[SearchEntry, ...]
     files: tuple[str, ...]
+    title: str | None = None
+    """Only for a hand-written page, whose title can come from its conversion."""
+    search: SearchPage | None = None
+    """Only for a hand-written page, which is indexed from its HTML."""
 
 
 class _RenderedPages(Record, frozen=True, kw_only=True):
@@ -152,13 +162,17 @@ class PreviousBuild:
         """Remember a finished build, and the encoded indexes that it had, for the next one."""
         if self._inputs.files.were_modified():
             return
+        rendered = self.pages.rendered if self.pages else _RenderedPages()
+        # The next build has to repeat a warning from the conversion of a hand-written page.
+        warned = {finding.page for finding in built.findings}
+        pages = {uri: page for uri, page in rendered.pages.items() if page.title is None or uri not in warned}
         entry = _LastBuild(
             common=self._inputs.common,
             texts=self._inputs.texts,
             indexes=digest(indexes),
             built=built,
             files=self._published.digest_site(site_dir),
-            rendered=self.pages.rendered if self.pages else _RenderedPages(),
+            rendered=replace(rendered, pages=pages),
         )
         write_entry(self._project, self._name, entry)
 
@@ -176,8 +190,9 @@ def _find_obstacle(entry: _LastBuild | None, inputs: LocaleInputs, published: Pa
 class PageReuse:
     """Spares the unchanged pages of one MkDocs build their conversion and their theme.
 
-    MkDocs still reads every page, so the navigation, search and link validation cover the whole locale. Only generated
-    pages that take the fast conversion are reused, because it reads nothing but the page and logs no warning.
+    MkDocs still reads every page, so the navigation, search and link validation cover the whole locale. A generated
+    page is reused if it takes the fast conversion, which reads nothing but the page and logs no warning. A hand-written
+    page is reused if it includes no snippet and had no warning.
 
     Attributes:
         kept: The pages whose files are linked, by `src_uri`. It is known after `select_pages`.
@@ -189,6 +204,7 @@ class PageReuse:
         self._previous = previous
         self._published = published
         self._keys: dict[str, str] = {}
+        self._written_titles: dict[str, str] = {}
         self._unconverted: set[str] = set()
         self._snippets: dict[str, str] = {}
         self._kept_views: dict[str, list[str]] = {}
@@ -204,19 +220,39 @@ class PageReuse:
                 file.page.restore = self._restore
 
     def _restore(self, page: FastPage, files: Files) -> bool:
-        # Any page can list the groups, or choose another template, in its front matter.
-        if not {"generated_by", "title"} <= page.meta.keys() or {"groups", "template"} & page.meta.keys():
+        if not {"generated_by", "title"} <= page.meta.keys() or _SHOWS_OTHER_PAGES & page.meta.keys():
             return False
         src_uri = page.file.src_uri
         markdown, index = page.markdown or "", msgspec.msgpack.encode(self._indexes[src_uri])
         snippets = [self._digest_snippet(line) for line in markdown.split("\n") if "8<-" in line]
-        self._keys[src_uri] = key = digest_values(page.meta, digest(markdown.encode()), snippets, digest(index))
+        return self._take_previous(
+            page, files, digest_values(page.meta, digest(markdown.encode()), snippets, digest(index))
+        )
+
+    def skip_written_conversion(self, page: Page, markdown: str, config: MkDocsConfig) -> None:
+        """Make a hand-written page, which MkDocs has just read, skip its conversion if it is unchanged."""
+        appended = config.mdx_configs.get("pymdownx.snippets", {}).get("auto_append")
+        has_snippets = appended or any(line.lstrip(" \t-").startswith("8<-") for line in markdown.splitlines())
+        is_reference = page.file.src_uri.startswith("reference/") or "generated_by" in page.meta
+        if not (has_snippets or is_reference or page.file.generated_by or _SHOWS_OTHER_PAGES & page.meta.keys()):
+            replace_conversion(page, self._convert_written)
+
+    def _convert_written(self, page: Page, config: MkDocsConfig, files: Files) -> None:
+        if self._take_previous(page, files, digest_values(page.meta, page.markdown)):
+            page.title = self._previous.pages[page.file.src_uri].title
+        else:
+            Page.render(page, config, files)
+        self._written_titles[page.file.src_uri] = str(page.title)
+
+    def _take_previous(self, page: Page, files: Files, key: str) -> bool:
+        src_uri = page.file.src_uri
+        self._keys[src_uri] = key
         previous = self._previous.pages.get(src_uri)
         if previous is None or previous.key != key:
             return False
         page.content = ""
         page.present_anchor_ids = set(previous.anchors)
-        page.links_to_anchors = {files.src_uris[target]: links for target, links in previous.links.items()}
+        page.links_to_anchors = {files.src_uris[target]: dict(links) for target, links in previous.links.items()}
         self._unconverted.add(src_uri)
         return True
 
@@ -233,6 +269,8 @@ class PageReuse:
         """
         self._extras = extras
         self._pages = pages = {file.src_uri: file.page for file in files.documentation_pages() if file.page}
+        # Forwarded links are about to be exempted from validation, but their targets can go by the next build.
+        self._links = {src_uri: _name_targets(page.links_to_anchors or {}) for src_uri, page in pages.items()}
         self._frame = digest_values(*self._describe_frame(pages.values()))
         for src_uri in self._unconverted if self._frame == self._previous.frame else ():
             previous = self._previous.pages[src_uri]
@@ -278,14 +316,14 @@ class PageReuse:
         self,
         site_dir: Path,
         data_files: Mapping[str, Sequence[str]],
-        added_sections: Mapping[str, tuple[SearchEntry, ...]],
+        search: SiteSearch,
     ) -> None:
         """Link the kept print views, and set `rendered`.
 
         Args:
             site_dir: The locale's output directory.
             data_files: The files that were written for each page's field trees and originals.
-            added_sections: The search entries that came from each page's HTML.
+            search: Has the entries that came from each page's HTML.
         """
         print_views = self._extras.print_views | self._kept_views
         for names in self._kept_views.values():
@@ -293,17 +331,24 @@ class PageReuse:
         rendered = dict(self.kept)
         for src_uri in self._keys.keys() - self.kept.keys():
             page = self._pages[src_uri]
-            if src_uri in self._unconverted or (isinstance(page, FastPage) and page.took_fast_route):
-                copies = self._extras.list_copies(page, self._indexes[src_uri])
+            title = self._written_titles.get(src_uri)
+            if (
+                title is not None
+                or src_uri in self._unconverted
+                or (isinstance(page, FastPage) and page.took_fast_route)
+            ):
+                copies = self._extras.list_copies(page, self._indexes.get(src_uri))
                 rendered[src_uri] = _RenderedPage(
                     key=self._keys[src_uri],
                     anchors=frozenset(page.present_anchor_ids or ()),
-                    links=_name_targets(page.links_to_anchors or {}),
-                    added_sections=added_sections.get(src_uri, ()),
+                    links=self._links[src_uri],
+                    added_sections=search.added_sections.get(src_uri, ()),
+                    title=title,
+                    search=None if title is None else search.pages.get(page.url),
                     files=(page.file.dest_uri, *copies, *data_files.get(src_uri, ())),
                 )
         self.rendered = _RenderedPages(frame=self._frame, pages=rendered, print_views=print_views)
 
 
 def _name_targets(links: Mapping[File, dict[str, str]]) -> dict[str, dict[str, str]]:
-    return {target.src_uri: anchors for target, anchors in links.items()}
+    return {target.src_uri: dict(anchors) for target, anchors in links.items()}

@@ -34,7 +34,8 @@ class SiteSearch:
 
     def __init__(self, config: MkDocsConfig) -> None:
         self.enabled = disable_theme_indexing(config.plugins)
-        self._pages: dict[str, SearchPage] = {}
+        self.pages: dict[str, SearchPage] = {}
+        """The pages added so far, by URL."""
         self._warned = False
         self.added_sections: dict[str, tuple[SearchEntry, ...]] = {}
         """The entries that came from the HTML of each generated page, and not from its index."""
@@ -71,7 +72,7 @@ class SiteSearch:
             added = tuple(_index_added_sections(page, index)) if added is None else added
             self.added_sections[page.file.src_uri] = added
             found = replace(index.search, entries=(*index.search.entries, *added))
-        self._pages[page.url] = replace(found, url="" if page.is_homepage else page.url, src_uri=page.file.src_uri)
+        self.pages[page.url] = replace(found, url="" if page.is_homepage else page.url, src_uri=page.file.src_uri)
 
     def install_worker(self, html: str) -> str:
         """Return a page that starts our search worker instead of the theme's."""
@@ -83,7 +84,7 @@ class SiteSearch:
 
     def write(self, site_dir: Path, glossary: Glossary) -> None:
         """Write the index of the pages added so far."""
-        for name, data in build_search_files(self._pages.values(), glossary).items():
+        for name, data in build_search_files(self.pages.values(), glossary).items():
             write_file(site_dir / name, data)
 
 
