@@ -34,7 +34,12 @@ from apiglot.output import sanitize_line
     metavar="PATTERN",
     help="Copy built-in translations in as drafts, and list their lines. Can be repeated.",
 )
-@click.option("--accept", multiple=True, metavar="PATTERN", help="Mark drafts as reviewed. Can be repeated.")
+@click.option(
+    "--accept",
+    multiple=True,
+    metavar="PATTERN",
+    help="Mark drafts as reviewed. A sentence that you corrected keeps its outdated translations. Can be repeated.",
+)
 @click.option("--unverified", is_flag=True, help="With --accept: include proposals whose source text is unknown.")
 @click.option(
     "--doubtful", is_flag=True, help="With --accept: include drafts whose content may differ from the source text."

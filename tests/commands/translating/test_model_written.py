@@ -144,3 +144,12 @@ def test_a_copy_of_the_repository_in_format_6_stays_translated_and_labelled(tmp_
         (total,) = (each.total for each in Project.load(tmp_path).stats().coverage)
         assert (100, 1) == (total.percent, total.reviewed)
         Project.load(tmp_path).update_catalogs()
+
+
+def test_a_translation_that_is_kept_after_a_correction_stays_model_written(kitchen):
+    before, corrected = look_up(kitchen), "A kettle boils the water."
+    edit(kitchen / MODEL, ENGLISH, corrected)
+
+    Project.load(kitchen).update_catalogs(accept=[corrected])
+
+    assert (look_up(kitchen, corrected), count_reviewed(kitchen)) == (before, 0)

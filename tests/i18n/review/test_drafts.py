@@ -118,3 +118,24 @@ def test_a_draft_whose_english_returns_is_still_a_draft(lamps, detour):
         change_colour(lamps, text)
 
     assert read_entries(lamps, "uk")[COLOUR].state == "draft"
+
+
+@pytest.mark.parametrize(("flags", "state"), [((), "translated"), (("fuzzy",), "outdated")])
+def test_accepting_a_corrected_sentence_keeps_its_reviewed_translations(lamps, flags, state):
+    edit_entry(lamps, "uk", COLOUR, msgstr="Колір лампочки.")
+    edit_entry(lamps, "pt-BR", COLOUR, msgstr="A cor da lâmpada.", flags=flags)
+    run(lamps, "import", write_crd(lamps, {**DESCRIPTIONS, "colour": CHANGED}))
+
+    output = run(lamps, "update", "--accept", CHANGED)
+
+    assert "warning" not in output
+    assert "Колір лампочки." in render_page(lamps, "uk")
+    assert read_entries(lamps, "pt-BR")[CHANGED].state == state
+
+
+def test_words_of_several_outdated_messages_keep_none(lamps):
+    edit_entry(lamps, "uk", COLOUR, msgstr="Колір лампочки.")
+    edit_entry(lamps, "uk", WATTS, msgstr="Потужність лампочки.")
+    run(lamps, "import", write_crd(lamps, {**DESCRIPTIONS, "colour": CHANGED, "watts": "The heat of the glass."}))
+
+    assert "uk: skipped 2" in run(lamps, "update", "--accept", "of the glass")

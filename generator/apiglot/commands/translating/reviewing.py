@@ -10,7 +10,7 @@ from apiglot.commands.translating.selectors import Selection
 from apiglot.commands.translating.sentence_search import Passage
 from apiglot.i18n.built_in.labels import load_built_in_labels
 from apiglot.i18n.extraction.texts import ARCHIVE, UI
-from apiglot.i18n.merging.provenance import awaits_approval, is_model_written
+from apiglot.i18n.merging.provenance import awaits_approval, is_model_written, read_provenance
 from apiglot.i18n.po.entries import Catalog, Entry, MessageKey
 from apiglot.i18n.review.built_in_review import copy_built_in
 from apiglot.i18n.review.drafts import HeldDrafts
@@ -111,6 +111,22 @@ def find_held_drafts(project: ProjectState, catalogs: Iterable[Catalog], request
         if (catalog.locale, entry.msgstr) not in stored and message not in requested:
             held[message] = "this run wrote the text, so nobody has read it; review it, and accept it then"
     return held
+
+
+def find_corrected(catalogs: Iterable[Catalog], selection: Selection) -> tuple[Selection, Selection]:
+    """Return the entries of the one outdated message that a sentence selects, and those of them that were published.
+
+    `--accept` publishes the latter again, as after the correction of a typo. With several messages, both are empty.
+    """
+    outdated, published = set(), set()
+    for catalog, entry in _iter_entries(catalogs):
+        message = (catalog.locale, entry.key)
+        if message in selection and entry.state == "outdated":
+            outdated.add(message)
+            provenance = read_provenance(entry)
+            if provenance and provenance.author in {"reviewer", "published-model"}:
+                published.add(message)
+    return (outdated, published) if len({key for _, key in outdated}) == 1 else (set(), set())
 
 
 def find_term_uses(project: ProjectState, catalogs: Iterable[Catalog], selection: Selection) -> Iterator[TermUse]:

@@ -45,6 +45,8 @@ class Selectors:
         self._locales = locales
         self.found_passages: dict[Passage, None] = {}
         """The places of the values so far that were copied text, in order."""
+        self.copied_texts: set[str] = set()
+        """Those values."""
 
     def select_all(self, values: Iterable[str], option: str) -> Selection:
         """Return the entries that any of the values selects, with the errors of `select`."""
@@ -113,6 +115,7 @@ class Selectors:
             advice = f"Copy a few words from the page, or use '{TERM_PREFIX}WORD' for a term or '*' for everything."
             raise ConfigError(f"{quoted} matches no text, {names}. {advice}", where=option)
         self.found_passages.update(dict.fromkeys(found))
+        self.copied_texts.add(value)
         return {(passage.locale, passage.key) for passage in found if not passage.page}
 
     def _list_names(self) -> list[str]:

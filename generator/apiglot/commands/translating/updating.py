@@ -16,6 +16,7 @@ from apiglot.commands.translating.reviewing import (
     TermUse,
     collect_drafts,
     copy_for_review,
+    find_corrected,
     find_held_drafts,
     find_term_uses,
     list_accepted_places,
@@ -204,6 +205,13 @@ def _accept(
         return result, (), ()
     selectors = Selectors(project, result.catalogs, locales)
     selections = {value: selectors.select(value, "--accept") for value in options.accept}
+    still_valid: Selection = set()
+    for text in selectors.copied_texts:
+        outdated, published = find_corrected(result.catalogs, selections[text])
+        if published:
+            # The author of a correction has not read the drafts that have the same sentence.
+            selections[text] = outdated
+            still_valid |= published
     selected = set().union(*selections.values())
 
     catalogs, skipped = accept_drafts(
@@ -213,9 +221,10 @@ def _accept(
         unverified=options.unverified,
         doubtful=options.doubtful,
         held=find_held_drafts(project, result.catalogs, requested),
+        still_valid=still_valid,
     )
     accepted = collect_drafts(result.catalogs) - collect_drafts(catalogs)
-    warnings = () if options.locales else tuple(warn_of_several_languages(selections, accepted))
+    warnings = () if options.locales else tuple(warn_of_several_languages(selections, accepted - still_valid))
     return _replace_catalogs(result, catalogs, "accepted"), skipped, warnings
 
 

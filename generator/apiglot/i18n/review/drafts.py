@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Iterable, Iterator, Mapping
+from collections.abc import Callable, Container, Iterable, Iterator, Mapping
 from functools import partial
 from types import MappingProxyType
 
@@ -12,7 +12,12 @@ from apiglot.i18n.checks.locale import check_translation, learn_length_limits
 from apiglot.i18n.checks.registry import CONTENT_CHECKS
 from apiglot.i18n.extraction.texts import ARCHIVE
 from apiglot.i18n.merging.proposals import proposal_origin
-from apiglot.i18n.merging.provenance import awaits_approval, is_model_written
+from apiglot.i18n.merging.provenance import (
+    awaits_approval,
+    is_model_written,
+    is_unedited_machine_draft,
+    record_model_written,
+)
 from apiglot.i18n.po.entries import DOUBTFUL, Catalog, Entry, MessageKey
 from apiglot.record import Record
 
@@ -66,6 +71,7 @@ def accept_drafts(  # noqa: PLR0913 - each keyword widens or narrows the selecti
     unverified: bool = False,
     doubtful: bool = False,
     held: HeldDrafts = MappingProxyType({}),
+    still_valid: Container[tuple[str, MessageKey]] = (),
 ) -> tuple[tuple[Catalog, ...], tuple[Skipped, ...]]:
     """Mark the selected drafts as reviewed. A draft with an error is never accepted.
 
@@ -76,6 +82,7 @@ def accept_drafts(  # noqa: PLR0913 - each keyword widens or narrows the selecti
         unverified: Also accept proposals whose English original is unknown.
         doubtful: Also accept drafts that are marked as doubtful or have a warning about their content.
         held: The drafts to skip whatever their content.
+        still_valid: The outdated translations to publish again, by locale and message. Model-written ones stay so.
 
     Returns:
         The new catalogs, and the selected fuzzy entries that were skipped.
@@ -89,13 +96,14 @@ def accept_drafts(  # noqa: PLR0913 - each keyword widens or narrows the selecti
             return entry
         locale = catalog.locale
         state = entry.without_notes(DOUBTFUL).state if entry.state == "doubtful" else entry.state
-        if state in acceptable or is_model_written(entry):
+        is_kept = (locale, entry.key) in still_valid
+        if state in acceptable or is_kept or is_model_written(entry):
             reason, detail = _find_objection(entry, contexts[locale], limits[locale], allow_doubts=doubtful)
         else:
             reason, detail = _REASONS[state], ""
         reason = reason or held.get((locale, entry.key), "")
         if not reason:
-            return entry.as_reviewed()
+            return record_model_written(entry) if is_kept and is_unedited_machine_draft(entry) else entry.as_reviewed()
         skipped.append(Skipped(locale=locale, file=catalog.where, msgid=entry.msgid, reason=reason, detail=detail))
         return entry
 
