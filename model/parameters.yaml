@@ -101,54 +101,6 @@ parameters:
     Servers may choose not to support `limit`; they then return all available results. If `watch` is `true`, this parameter is not supported.
 
     The server guarantees that the objects that are returned with `continue` are identical to those that a single list call without a limit returns. Later, continued requests do not include objects that were created, modified or deleted since the first request was issued. This is sometimes called a consistent snapshot. A client that uses `limit` to receive a very large result in smaller chunks can thus be sure to see every object. If objects are updated while a list is retrieved in chunks, the server returns the version that was present when the first list result was calculated.
-- key: name.CSIDriver
-  name: name
-  in: path
-  type: string
-  required: true
-  description: The name of the CSIDriver.
-- key: name.CSINode
-  name: name
-  in: path
-  type: string
-  required: true
-  description: The name of the CSINode.
-- key: name.CSIStorageCapacity
-  name: name
-  in: path
-  type: string
-  required: true
-  description: The name of the CSIStorageCapacity.
-- key: name.FlowSchema
-  name: name
-  in: path
-  type: string
-  required: true
-  description: The name of the FlowSchema.
-- key: name.PriorityLevelConfiguration
-  name: name
-  in: path
-  type: string
-  required: true
-  description: The name of the PriorityLevelConfiguration.
-- key: name.StorageClass
-  name: name
-  in: path
-  type: string
-  required: true
-  description: The name of the StorageClass.
-- key: name.VolumeAttachment
-  name: name
-  in: path
-  type: string
-  required: true
-  description: The name of the VolumeAttachment.
-- key: name.VolumeAttributesClass
-  name: name
-  in: path
-  type: string
-  required: true
-  description: The name of the VolumeAttributesClass.
 - key: namespace
   name: namespace
   in: path

@@ -7,48 +7,29 @@ scope: Cluster
 source: kubernetes
 go_import: k8s.io/api/flowcontrol/v1
 status_subresource: true
+operations: flowcontrol
 definitions:
 - name: io.k8s.api.flowcontrol.v1.FlowSchema
-  kinds:
-  - {group: flowcontrol.apiserver.k8s.io, version: v1, kind: FlowSchema}
   description: |-
     A FlowSchema defines the schema for a group of flows. A flow is a set of inbound API requests that have similar attributes. A pair of strings identifies a flow: a flow distinguisher and the name of the FlowSchema.
   fields:
-  - name: apiVersion
-    type: string
-    description: |-
-      The version of the schema that this representation of the object follows. Servers should convert schemas they recognize to the latest internal form and may refuse values they do not recognize.
-
-      More info: https://git.k8s.io/community/contributors/devel/sig-architecture/api-conventions.md#resources
-  - name: kind
-    type: string
-    description: |-
-      The REST resource that this object stands for, written in CamelCase. Servers may infer it from the endpoint to which a client submits requests. The value cannot be changed.
-
-      More info: https://git.k8s.io/community/contributors/devel/sig-architecture/api-conventions.md#types-kinds
-  - name: metadata
-    type: io.k8s.apimachinery.pkg.apis.meta.v1.ObjectMeta
-    description: |-
-      Standard metadata of the object.
-
-      More info: https://git.k8s.io/community/contributors/devel/sig-architecture/api-conventions.md#metadata
   - name: spec
-    type: io.k8s.api.flowcontrol.v1.FlowSchemaSpec
+    type: FlowSchemaSpec
     description: |-
       The desired behavior of the object.
 
       More info: https://git.k8s.io/community/contributors/devel/sig-architecture/api-conventions.md#spec-and-status
   - name: status
-    type: io.k8s.api.flowcontrol.v1.FlowSchemaStatus
+    type: FlowSchemaStatus
     description: |-
       The current status of the object.
 
       More info: https://git.k8s.io/community/contributors/devel/sig-architecture/api-conventions.md#spec-and-status
-- name: io.k8s.api.flowcontrol.v1.FlowSchemaSpec
+- name: FlowSchemaSpec
   description: The specification of a FlowSchema.
   fields:
   - name: distinguisherMethod
-    type: io.k8s.api.flowcontrol.v1.FlowDistinguisherMethod
+    type: FlowDistinguisherMethod
     description: |-
       How the flow distinguisher is computed for requests that match this FlowSchema. If the field is unset, the distinguisher is disabled and is therefore always the empty string.
   - name: matchingPrecedence
@@ -58,40 +39,40 @@ definitions:
 
       Defaults to 1000.
   - name: priorityLevelConfiguration
-    type: io.k8s.api.flowcontrol.v1.PriorityLevelConfigurationReference
+    type: PriorityLevelConfigurationReference
     required: true
     description: |-
       The PriorityLevelConfiguration that handles matching requests. If it does not exist, the server ignores this FlowSchema and reports it as invalid in its status.
   - name: rules
-    type: '[]io.k8s.api.flowcontrol.v1.PolicyRulesWithSubjects'
+    type: '[]PolicyRulesWithSubjects'
     description: |-
       The rules that decide which requests match this FlowSchema. A request matches if and only if at least one of the rules matches it. If the list is empty, no requests match.
     list_type: atomic
-- name: io.k8s.api.flowcontrol.v1.FlowSchemaStatus
+- name: FlowSchemaStatus
   description: The current state of a FlowSchema.
   fields:
   - name: conditions
-    type: '[]io.k8s.api.flowcontrol.v1.FlowSchemaCondition'
+    type: '[]FlowSchemaCondition'
     description: The conditions that describe the current state of the object.
     list_type: map
     list_map_keys: [type]
     patch_strategy: merge
     patch_merge_key: type
-- name: io.k8s.api.flowcontrol.v1.FlowDistinguisherMethod
+- name: FlowDistinguisherMethod
   description: FlowDistinguisherMethod is the method by which the flow distinguisher is computed.
   fields:
   - name: type
     type: string
     required: true
     description: 'The type of the flow distinguisher method: either `ByUser` or `ByNamespace`.'
-- name: io.k8s.api.flowcontrol.v1.PriorityLevelConfigurationReference
+- name: PriorityLevelConfigurationReference
   description: PriorityLevelConfigurationReference points to the PriorityLevelConfiguration that is used.
   fields:
   - name: name
     type: string
     required: true
     description: The name of the PriorityLevelConfiguration to which this object refers.
-- name: io.k8s.api.flowcontrol.v1.PolicyRulesWithSubjects
+- name: PolicyRulesWithSubjects
   description: |-
     PolicyRulesWithSubjects is a test for requests to an API server. PolicyRulesWithSubjects considers the subject that makes the request, the requested verb, and the resource to be acted upon. A request matches if and only if both of the following are true:
 
@@ -99,21 +80,21 @@ definitions:
     - At least one entry of `resourceRules` or `nonResourceRules` matches the request.
   fields:
   - name: nonResourceRules
-    type: '[]io.k8s.api.flowcontrol.v1.NonResourcePolicyRule'
+    type: '[]NonResourcePolicyRule'
     description: The rules that select requests by their verb and their target non-resource URL.
     list_type: atomic
   - name: resourceRules
-    type: '[]io.k8s.api.flowcontrol.v1.ResourcePolicyRule'
+    type: '[]ResourcePolicyRule'
     description: |-
       The rules that select requests by their verb and their target resource. At least one of the lists `resourceRules` and `nonResourceRules` must be non-empty.
     list_type: atomic
   - name: subjects
-    type: '[]io.k8s.api.flowcontrol.v1.Subject'
+    type: '[]Subject'
     required: true
     description: |-
       The normal users, service accounts and groups that this rule concerns. The list must have at least one entry. A list that includes both user groups `system:authenticated` and `system:unauthenticated` matches every request.
     list_type: atomic
-- name: io.k8s.api.flowcontrol.v1.NonResourcePolicyRule
+- name: NonResourcePolicyRule
   description: |-
     A NonResourcePolicyRule is a test that selects non-resource requests by their verb and their target non-resource URL. A request matches if and only if both of the following are true:
 
@@ -142,7 +123,7 @@ definitions:
     description: |-
       The verbs to match. The list must not be empty. `*` matches every verb; if present, it must be the only entry.
     list_type: set
-- name: io.k8s.api.flowcontrol.v1.ResourcePolicyRule
+- name: ResourcePolicyRule
   description: |-
     A ResourcePolicyRule is a test that selects resource requests by their verb and their target resource. A resource request matches if and only if all of the following are true:
 
@@ -178,7 +159,7 @@ definitions:
     description: |-
       The verbs to match. The list must not be empty. `*` matches every verb; if present, it must be the only entry.
     list_type: set
-- name: io.k8s.api.flowcontrol.v1.Subject
+- name: Subject
   description: |-
     A Subject matches requests by their originator, as the request authentication system identifies it. An originator can be matched in three ways: by user, by group or by service account.
   unions:
@@ -189,19 +170,19 @@ definitions:
     - [user, User]
   fields:
   - name: group
-    type: io.k8s.api.flowcontrol.v1.GroupSubject
+    type: GroupSubject
     description: Matches by the name of a user group.
   - name: kind
     type: string
     required: true
     description: States which of the other fields is non-empty.
   - name: serviceAccount
-    type: io.k8s.api.flowcontrol.v1.ServiceAccountSubject
+    type: ServiceAccountSubject
     description: Matches ServiceAccount objects.
   - name: user
-    type: io.k8s.api.flowcontrol.v1.UserSubject
+    type: UserSubject
     description: Matches by the name of a user.
-- name: io.k8s.api.flowcontrol.v1.GroupSubject
+- name: GroupSubject
   description: GroupSubject holds the details of a subject of the kind `Group`.
   fields:
   - name: name
@@ -209,7 +190,7 @@ definitions:
     required: true
     description: |-
       The user group to match; `*` matches every user group. For some well-known group names, see https://github.com/kubernetes/apiserver/blob/master/pkg/authentication/user/user.go.
-- name: io.k8s.api.flowcontrol.v1.ServiceAccountSubject
+- name: ServiceAccountSubject
   description: ServiceAccountSubject holds the details of a subject of the kind `ServiceAccount`.
   fields:
   - name: name
@@ -220,18 +201,18 @@ definitions:
     type: string
     required: true
     description: The namespace of the ServiceAccount objects to match.
-- name: io.k8s.api.flowcontrol.v1.UserSubject
+- name: UserSubject
   description: UserSubject holds the details of a subject of the kind `User`.
   fields:
   - name: name
     type: string
     required: true
     description: The username to match; `*` matches every username.
-- name: io.k8s.api.flowcontrol.v1.FlowSchemaCondition
+- name: FlowSchemaCondition
   description: A FlowSchemaCondition describes a condition of a FlowSchema.
   fields:
   - name: lastTransitionTime
-    type: io.k8s.apimachinery.pkg.apis.meta.v1.Time
+    type: Time
     description: The last time that the condition changed from one status to another.
   - name: message
     type: string
@@ -251,342 +232,3 @@ definitions:
       The type of the condition.
 
       Every condition must have a type.
-- name: io.k8s.api.flowcontrol.v1.FlowSchemaList
-  kinds:
-  - {group: flowcontrol.apiserver.k8s.io, version: v1, kind: FlowSchemaList}
-  description: A list of FlowSchema objects.
-  fields:
-  - name: apiVersion
-    type: string
-    description: |-
-      The version of the schema that this representation of the object follows. Servers should convert schemas they recognize to the latest internal form and may refuse values they do not recognize.
-
-      More info: https://git.k8s.io/community/contributors/devel/sig-architecture/api-conventions.md#resources
-  - name: items
-    type: '[]io.k8s.api.flowcontrol.v1.FlowSchema'
-    required: true
-    description: The FlowSchema objects in the list.
-  - name: kind
-    type: string
-    description: |-
-      The REST resource that this object stands for, written in CamelCase. Servers may infer it from the endpoint to which a client submits requests. The value cannot be changed.
-
-      More info: https://git.k8s.io/community/contributors/devel/sig-architecture/api-conventions.md#types-kinds
-  - name: metadata
-    type: io.k8s.apimachinery.pkg.apis.meta.v1.ListMeta
-    description: |-
-      Standard metadata of the list.
-
-      More info: https://git.k8s.io/community/contributors/devel/sig-architecture/api-conventions.md#metadata
-operations:
-- id: deleteFlowcontrolApiserverV1CollectionFlowSchema
-  action: deletecollection
-  method: DELETE
-  path: /apis/flowcontrol.apiserver.k8s.io/v1/flowschemas
-  kind: {group: flowcontrol.apiserver.k8s.io, version: v1, kind: FlowSchema}
-  description: Delete a collection of FlowSchema objects.
-  body:
-    type: io.k8s.apimachinery.pkg.apis.meta.v1.DeleteOptions
-  consumes: ['*/*']
-  produces: [application/cbor, application/json, application/vnd.kubernetes.protobuf, application/yaml]
-  parameters:
-  - pretty
-  - continue
-  - dryRun
-  - fieldSelector
-  - gracePeriodSeconds
-  - ignoreStoreReadErrorWithClusterBreakingPotential
-  - labelSelector
-  - limit
-  - orphanDependents
-  - propagationPolicy
-  - resourceVersion
-  - resourceVersionMatch
-  - sendInitialEvents
-  - shardSelector
-  - timeoutSeconds
-  responses:
-  - code: '200'
-    description: OK
-    type: io.k8s.apimachinery.pkg.apis.meta.v1.Status
-  - code: '401'
-    description: Unauthorized
-- id: listFlowcontrolApiserverV1FlowSchema
-  action: list
-  method: GET
-  path: /apis/flowcontrol.apiserver.k8s.io/v1/flowschemas
-  kind: {group: flowcontrol.apiserver.k8s.io, version: v1, kind: FlowSchema}
-  description: List or watch FlowSchema objects.
-  produces:
-  - application/cbor
-  - application/cbor-seq
-  - application/json
-  - application/json;stream=watch
-  - application/vnd.kubernetes.protobuf
-  - application/vnd.kubernetes.protobuf;stream=watch
-  - application/yaml
-  parameters:
-  - pretty
-  - allowWatchBookmarks
-  - continue
-  - fieldSelector
-  - labelSelector
-  - limit
-  - resourceVersion
-  - resourceVersionMatch
-  - sendInitialEvents
-  - shardSelector
-  - timeoutSeconds
-  - watch
-  responses:
-  - code: '200'
-    description: OK
-    type: io.k8s.api.flowcontrol.v1.FlowSchemaList
-  - code: '401'
-    description: Unauthorized
-- id: createFlowcontrolApiserverV1FlowSchema
-  action: post
-  method: POST
-  path: /apis/flowcontrol.apiserver.k8s.io/v1/flowschemas
-  kind: {group: flowcontrol.apiserver.k8s.io, version: v1, kind: FlowSchema}
-  description: Create a FlowSchema.
-  body:
-    type: io.k8s.api.flowcontrol.v1.FlowSchema
-    required: true
-  consumes: ['*/*']
-  produces: [application/cbor, application/json, application/vnd.kubernetes.protobuf, application/yaml]
-  parameters: [pretty, dryRun, fieldManager, fieldValidation]
-  responses:
-  - code: '200'
-    description: OK
-    type: io.k8s.api.flowcontrol.v1.FlowSchema
-  - code: '201'
-    description: Created
-    type: io.k8s.api.flowcontrol.v1.FlowSchema
-  - code: '202'
-    description: Accepted
-    type: io.k8s.api.flowcontrol.v1.FlowSchema
-  - code: '401'
-    description: Unauthorized
-- id: deleteFlowcontrolApiserverV1FlowSchema
-  action: delete
-  method: DELETE
-  path: /apis/flowcontrol.apiserver.k8s.io/v1/flowschemas/{name}
-  kind: {group: flowcontrol.apiserver.k8s.io, version: v1, kind: FlowSchema}
-  description: Delete a FlowSchema.
-  body:
-    type: io.k8s.apimachinery.pkg.apis.meta.v1.DeleteOptions
-  consumes: ['*/*']
-  produces: [application/cbor, application/json, application/vnd.kubernetes.protobuf, application/yaml]
-  parameters:
-  - name.FlowSchema
-  - pretty
-  - dryRun
-  - gracePeriodSeconds
-  - ignoreStoreReadErrorWithClusterBreakingPotential
-  - orphanDependents
-  - propagationPolicy
-  responses:
-  - code: '200'
-    description: OK
-    type: io.k8s.apimachinery.pkg.apis.meta.v1.Status
-  - code: '202'
-    description: Accepted
-    type: io.k8s.apimachinery.pkg.apis.meta.v1.Status
-  - code: '401'
-    description: Unauthorized
-- id: readFlowcontrolApiserverV1FlowSchema
-  action: get
-  method: GET
-  path: /apis/flowcontrol.apiserver.k8s.io/v1/flowschemas/{name}
-  kind: {group: flowcontrol.apiserver.k8s.io, version: v1, kind: FlowSchema}
-  description: Read a FlowSchema.
-  produces: [application/cbor, application/json, application/vnd.kubernetes.protobuf, application/yaml]
-  parameters: [name.FlowSchema, pretty]
-  responses:
-  - code: '200'
-    description: OK
-    type: io.k8s.api.flowcontrol.v1.FlowSchema
-  - code: '401'
-    description: Unauthorized
-- id: patchFlowcontrolApiserverV1FlowSchema
-  action: patch
-  method: PATCH
-  path: /apis/flowcontrol.apiserver.k8s.io/v1/flowschemas/{name}
-  kind: {group: flowcontrol.apiserver.k8s.io, version: v1, kind: FlowSchema}
-  description: Update parts of a FlowSchema.
-  body:
-    type: io.k8s.apimachinery.pkg.apis.meta.v1.Patch
-    required: true
-  consumes:
-  - application/apply-patch+cbor
-  - application/apply-patch+yaml
-  - application/json-patch+json
-  - application/merge-patch+json
-  - application/strategic-merge-patch+json
-  produces: [application/cbor, application/json, application/vnd.kubernetes.protobuf, application/yaml]
-  parameters: [name.FlowSchema, pretty, dryRun, fieldManager.patch, fieldValidation, force]
-  responses:
-  - code: '200'
-    description: OK
-    type: io.k8s.api.flowcontrol.v1.FlowSchema
-  - code: '201'
-    description: Created
-    type: io.k8s.api.flowcontrol.v1.FlowSchema
-  - code: '401'
-    description: Unauthorized
-- id: replaceFlowcontrolApiserverV1FlowSchema
-  action: put
-  method: PUT
-  path: /apis/flowcontrol.apiserver.k8s.io/v1/flowschemas/{name}
-  kind: {group: flowcontrol.apiserver.k8s.io, version: v1, kind: FlowSchema}
-  description: Replace a FlowSchema.
-  body:
-    type: io.k8s.api.flowcontrol.v1.FlowSchema
-    required: true
-  consumes: ['*/*']
-  produces: [application/cbor, application/json, application/vnd.kubernetes.protobuf, application/yaml]
-  parameters: [name.FlowSchema, pretty, dryRun, fieldManager, fieldValidation]
-  responses:
-  - code: '200'
-    description: OK
-    type: io.k8s.api.flowcontrol.v1.FlowSchema
-  - code: '201'
-    description: Created
-    type: io.k8s.api.flowcontrol.v1.FlowSchema
-  - code: '401'
-    description: Unauthorized
-- id: readFlowcontrolApiserverV1FlowSchemaStatus
-  action: get
-  method: GET
-  path: /apis/flowcontrol.apiserver.k8s.io/v1/flowschemas/{name}/status
-  kind: {group: flowcontrol.apiserver.k8s.io, version: v1, kind: FlowSchema}
-  description: Read the status of a FlowSchema.
-  produces: [application/cbor, application/json, application/vnd.kubernetes.protobuf, application/yaml]
-  parameters: [name.FlowSchema, pretty]
-  responses:
-  - code: '200'
-    description: OK
-    type: io.k8s.api.flowcontrol.v1.FlowSchema
-  - code: '401'
-    description: Unauthorized
-- id: patchFlowcontrolApiserverV1FlowSchemaStatus
-  action: patch
-  method: PATCH
-  path: /apis/flowcontrol.apiserver.k8s.io/v1/flowschemas/{name}/status
-  kind: {group: flowcontrol.apiserver.k8s.io, version: v1, kind: FlowSchema}
-  description: Update parts of the status of a FlowSchema.
-  body:
-    type: io.k8s.apimachinery.pkg.apis.meta.v1.Patch
-    required: true
-  consumes:
-  - application/apply-patch+cbor
-  - application/apply-patch+yaml
-  - application/json-patch+json
-  - application/merge-patch+json
-  - application/strategic-merge-patch+json
-  produces: [application/cbor, application/json, application/vnd.kubernetes.protobuf, application/yaml]
-  parameters: [name.FlowSchema, pretty, dryRun, fieldManager.patch, fieldValidation, force]
-  responses:
-  - code: '200'
-    description: OK
-    type: io.k8s.api.flowcontrol.v1.FlowSchema
-  - code: '201'
-    description: Created
-    type: io.k8s.api.flowcontrol.v1.FlowSchema
-  - code: '401'
-    description: Unauthorized
-- id: replaceFlowcontrolApiserverV1FlowSchemaStatus
-  action: put
-  method: PUT
-  path: /apis/flowcontrol.apiserver.k8s.io/v1/flowschemas/{name}/status
-  kind: {group: flowcontrol.apiserver.k8s.io, version: v1, kind: FlowSchema}
-  description: Replace the status of a FlowSchema.
-  body:
-    type: io.k8s.api.flowcontrol.v1.FlowSchema
-    required: true
-  consumes: ['*/*']
-  produces: [application/cbor, application/json, application/vnd.kubernetes.protobuf, application/yaml]
-  parameters: [name.FlowSchema, pretty, dryRun, fieldManager, fieldValidation]
-  responses:
-  - code: '200'
-    description: OK
-    type: io.k8s.api.flowcontrol.v1.FlowSchema
-  - code: '201'
-    description: Created
-    type: io.k8s.api.flowcontrol.v1.FlowSchema
-  - code: '401'
-    description: Unauthorized
-- id: watchFlowcontrolApiserverV1FlowSchemaList
-  action: watchlist
-  method: GET
-  path: /apis/flowcontrol.apiserver.k8s.io/v1/watch/flowschemas
-  kind: {group: flowcontrol.apiserver.k8s.io, version: v1, kind: FlowSchema}
-  description: |-
-    Watch the individual changes to a list of FlowSchema objects.
-
-    Deprecated: use a list operation with the `watch` parameter instead.
-  produces:
-  - application/cbor
-  - application/cbor-seq
-  - application/json
-  - application/json;stream=watch
-  - application/vnd.kubernetes.protobuf
-  - application/vnd.kubernetes.protobuf;stream=watch
-  - application/yaml
-  parameters:
-  - allowWatchBookmarks
-  - continue
-  - fieldSelector
-  - labelSelector
-  - limit
-  - pretty
-  - resourceVersion
-  - resourceVersionMatch
-  - sendInitialEvents
-  - shardSelector
-  - timeoutSeconds
-  - watch
-  responses:
-  - code: '200'
-    description: OK
-    type: io.k8s.apimachinery.pkg.apis.meta.v1.WatchEvent
-  - code: '401'
-    description: Unauthorized
-- id: watchFlowcontrolApiserverV1FlowSchema
-  action: watch
-  method: GET
-  path: /apis/flowcontrol.apiserver.k8s.io/v1/watch/flowschemas/{name}
-  kind: {group: flowcontrol.apiserver.k8s.io, version: v1, kind: FlowSchema}
-  description: |-
-    Watch the changes to a FlowSchema.
-
-    Deprecated: use a list operation with the `watch` parameter instead. Select the single object with the `fieldSelector` parameter.
-  produces:
-  - application/cbor
-  - application/cbor-seq
-  - application/json
-  - application/json;stream=watch
-  - application/vnd.kubernetes.protobuf
-  - application/vnd.kubernetes.protobuf;stream=watch
-  - application/yaml
-  parameters:
-  - name.FlowSchema
-  - allowWatchBookmarks
-  - continue
-  - fieldSelector
-  - labelSelector
-  - limit
-  - pretty
-  - resourceVersion
-  - resourceVersionMatch
-  - sendInitialEvents
-  - shardSelector
-  - timeoutSeconds
-  - watch
-  responses:
-  - code: '200'
-    description: OK
-    type: io.k8s.apimachinery.pkg.apis.meta.v1.WatchEvent
-  - code: '401'
-    description: Unauthorized

@@ -7,43 +7,24 @@ scope: Cluster
 source: kubernetes
 go_import: k8s.io/api/flowcontrol/v1
 status_subresource: true
+operations: flowcontrol
 definitions:
 - name: io.k8s.api.flowcontrol.v1.PriorityLevelConfiguration
-  kinds:
-  - {group: flowcontrol.apiserver.k8s.io, version: v1, kind: PriorityLevelConfiguration}
   description: A PriorityLevelConfiguration is the configuration of a priority level.
   fields:
-  - name: apiVersion
-    type: string
-    description: |-
-      The version of the schema that this representation of the object follows. Servers should convert schemas they recognize to the latest internal form and may refuse values they do not recognize.
-
-      More info: https://git.k8s.io/community/contributors/devel/sig-architecture/api-conventions.md#resources
-  - name: kind
-    type: string
-    description: |-
-      The REST resource that this object stands for, written in CamelCase. Servers may infer it from the endpoint to which a client submits requests. The value cannot be changed.
-
-      More info: https://git.k8s.io/community/contributors/devel/sig-architecture/api-conventions.md#types-kinds
-  - name: metadata
-    type: io.k8s.apimachinery.pkg.apis.meta.v1.ObjectMeta
-    description: |-
-      Standard metadata of the object.
-
-      More info: https://git.k8s.io/community/contributors/devel/sig-architecture/api-conventions.md#metadata
   - name: spec
-    type: io.k8s.api.flowcontrol.v1.PriorityLevelConfigurationSpec
+    type: PriorityLevelConfigurationSpec
     description: |-
       The desired behavior of the object.
 
       More info: https://git.k8s.io/community/contributors/devel/sig-architecture/api-conventions.md#spec-and-status
   - name: status
-    type: io.k8s.api.flowcontrol.v1.PriorityLevelConfigurationStatus
+    type: PriorityLevelConfigurationStatus
     description: |-
       The current status of the object.
 
       More info: https://git.k8s.io/community/contributors/devel/sig-architecture/api-conventions.md#spec-and-status
-- name: io.k8s.api.flowcontrol.v1.PriorityLevelConfigurationSpec
+- name: PriorityLevelConfigurationSpec
   description: The specification of a PriorityLevelConfiguration.
   unions:
   - discriminator: type
@@ -52,11 +33,11 @@ definitions:
     - [limited, Limited]
   fields:
   - name: exempt
-    type: io.k8s.api.flowcontrol.v1.ExemptPriorityLevelConfiguration
+    type: ExemptPriorityLevelConfiguration
     description: |-
       How requests are handled at an exempt priority level. With the type `Limited`, this field MUST be empty. With the type `Exempt`, it MAY be non-empty; if it is empty, the default values of ExemptPriorityLevelConfiguration apply.
   - name: limited
-    type: io.k8s.api.flowcontrol.v1.LimitedPriorityLevelConfiguration
+    type: LimitedPriorityLevelConfiguration
     description: |-
       How requests are handled at a Limited priority level. With the type `Limited`, this field must be non-empty. With any other type, it must be empty.
   - name: type
@@ -69,17 +50,17 @@ definitions:
 
       - `Exempt`: requests of this level have no limit and are therefore never queued. They do not reduce the capacity that is available to other priority levels.
       - `Limited`: requests of this level are subject to limits. Some of the limited capacity of the server is available to this priority level only.
-- name: io.k8s.api.flowcontrol.v1.PriorityLevelConfigurationStatus
+- name: PriorityLevelConfigurationStatus
   description: The current state of a PriorityLevelConfiguration.
   fields:
   - name: conditions
-    type: '[]io.k8s.api.flowcontrol.v1.PriorityLevelConfigurationCondition'
+    type: '[]PriorityLevelConfigurationCondition'
     description: The conditions that describe the current state of the object.
     list_type: map
     list_map_keys: [type]
     patch_strategy: merge
     patch_merge_key: type
-- name: io.k8s.api.flowcontrol.v1.ExemptPriorityLevelConfiguration
+- name: ExemptPriorityLevelConfiguration
   description: |-
     ExemptPriorityLevelConfiguration holds the settings that control how exempt requests are handled. Authorized users can change the values of these fields in the mandatory `exempt` configuration object, but not the rest of its `spec`.
   fields:
@@ -110,7 +91,7 @@ definitions:
       A larger value gives this level a larger nominal concurrency limit, at the cost of all other priority levels.
 
       Defaults to 0.
-- name: io.k8s.api.flowcontrol.v1.LimitedPriorityLevelConfiguration
+- name: LimitedPriorityLevelConfiguration
   description: |-
     LimitedPriorityLevelConfiguration specifies how requests that are subject to limits are handled. LimitedPriorityLevelConfiguration answers two questions:
 
@@ -142,7 +123,7 @@ definitions:
       LendableCL(i) = round( NominalCL(i) * lendablePercent(i)/100.0 )
       ```
   - name: limitResponse
-    type: io.k8s.api.flowcontrol.v1.LimitResponse
+    type: LimitResponse
     description: What to do with requests that cannot be executed immediately.
   - name: nominalConcurrencyShares
     type: integer(int32)
@@ -161,7 +142,7 @@ definitions:
       Defaults to 30.
 
       With the value 0, this priority level can serve as a "jail" that holds some requests.
-- name: io.k8s.api.flowcontrol.v1.LimitResponse
+- name: LimitResponse
   description: LimitResponse defines what to do with requests that cannot be executed immediately.
   unions:
   - discriminator: type
@@ -169,7 +150,7 @@ definitions:
     - [queuing, Queuing]
   fields:
   - name: queuing
-    type: io.k8s.api.flowcontrol.v1.QueuingConfiguration
+    type: QueuingConfiguration
     description: The configuration parameters for queuing. Unless `type` is `Queue`, this field must be empty.
   - name: type
     type: string
@@ -181,7 +162,7 @@ definitions:
 
       - `Queue`: the requests are queued until they can be executed or until a queuing limit is reached.
       - `Reject`: the requests are rejected.
-- name: io.k8s.api.flowcontrol.v1.QueuingConfiguration
+- name: QueuingConfiguration
   description: QueuingConfiguration holds the configuration parameters of queuing.
   fields:
   - name: handSize
@@ -204,11 +185,11 @@ definitions:
       The number of queues of this priority level. Each API server has its own, independent queues. The value must be positive. The value 1 in effect rules out shuffle sharding; the distinguisher method of the associated FlowSchema objects is then irrelevant.
 
       Defaults to 64.
-- name: io.k8s.api.flowcontrol.v1.PriorityLevelConfigurationCondition
+- name: PriorityLevelConfigurationCondition
   description: A PriorityLevelConfigurationCondition describes a condition of a PriorityLevelConfiguration.
   fields:
   - name: lastTransitionTime
-    type: io.k8s.apimachinery.pkg.apis.meta.v1.Time
+    type: Time
     description: The last time that the condition changed from one status to another.
   - name: message
     type: string
@@ -228,342 +209,3 @@ definitions:
       The type of the condition.
 
       Every condition must have a type.
-- name: io.k8s.api.flowcontrol.v1.PriorityLevelConfigurationList
-  kinds:
-  - {group: flowcontrol.apiserver.k8s.io, version: v1, kind: PriorityLevelConfigurationList}
-  description: A list of PriorityLevelConfiguration objects.
-  fields:
-  - name: apiVersion
-    type: string
-    description: |-
-      The version of the schema that this representation of the object follows. Servers should convert schemas they recognize to the latest internal form and may refuse values they do not recognize.
-
-      More info: https://git.k8s.io/community/contributors/devel/sig-architecture/api-conventions.md#resources
-  - name: items
-    type: '[]io.k8s.api.flowcontrol.v1.PriorityLevelConfiguration'
-    required: true
-    description: The PriorityLevelConfiguration objects in the list.
-  - name: kind
-    type: string
-    description: |-
-      The REST resource that this object stands for, written in CamelCase. Servers may infer it from the endpoint to which a client submits requests. The value cannot be changed.
-
-      More info: https://git.k8s.io/community/contributors/devel/sig-architecture/api-conventions.md#types-kinds
-  - name: metadata
-    type: io.k8s.apimachinery.pkg.apis.meta.v1.ListMeta
-    description: |-
-      Standard metadata of the list.
-
-      More info: https://git.k8s.io/community/contributors/devel/sig-architecture/api-conventions.md#metadata
-operations:
-- id: deleteFlowcontrolApiserverV1CollectionPriorityLevelConfiguration
-  action: deletecollection
-  method: DELETE
-  path: /apis/flowcontrol.apiserver.k8s.io/v1/prioritylevelconfigurations
-  kind: {group: flowcontrol.apiserver.k8s.io, version: v1, kind: PriorityLevelConfiguration}
-  description: Delete a collection of PriorityLevelConfiguration objects.
-  body:
-    type: io.k8s.apimachinery.pkg.apis.meta.v1.DeleteOptions
-  consumes: ['*/*']
-  produces: [application/cbor, application/json, application/vnd.kubernetes.protobuf, application/yaml]
-  parameters:
-  - pretty
-  - continue
-  - dryRun
-  - fieldSelector
-  - gracePeriodSeconds
-  - ignoreStoreReadErrorWithClusterBreakingPotential
-  - labelSelector
-  - limit
-  - orphanDependents
-  - propagationPolicy
-  - resourceVersion
-  - resourceVersionMatch
-  - sendInitialEvents
-  - shardSelector
-  - timeoutSeconds
-  responses:
-  - code: '200'
-    description: OK
-    type: io.k8s.apimachinery.pkg.apis.meta.v1.Status
-  - code: '401'
-    description: Unauthorized
-- id: listFlowcontrolApiserverV1PriorityLevelConfiguration
-  action: list
-  method: GET
-  path: /apis/flowcontrol.apiserver.k8s.io/v1/prioritylevelconfigurations
-  kind: {group: flowcontrol.apiserver.k8s.io, version: v1, kind: PriorityLevelConfiguration}
-  description: List or watch PriorityLevelConfiguration objects.
-  produces:
-  - application/cbor
-  - application/cbor-seq
-  - application/json
-  - application/json;stream=watch
-  - application/vnd.kubernetes.protobuf
-  - application/vnd.kubernetes.protobuf;stream=watch
-  - application/yaml
-  parameters:
-  - pretty
-  - allowWatchBookmarks
-  - continue
-  - fieldSelector
-  - labelSelector
-  - limit
-  - resourceVersion
-  - resourceVersionMatch
-  - sendInitialEvents
-  - shardSelector
-  - timeoutSeconds
-  - watch
-  responses:
-  - code: '200'
-    description: OK
-    type: io.k8s.api.flowcontrol.v1.PriorityLevelConfigurationList
-  - code: '401'
-    description: Unauthorized
-- id: createFlowcontrolApiserverV1PriorityLevelConfiguration
-  action: post
-  method: POST
-  path: /apis/flowcontrol.apiserver.k8s.io/v1/prioritylevelconfigurations
-  kind: {group: flowcontrol.apiserver.k8s.io, version: v1, kind: PriorityLevelConfiguration}
-  description: Create a PriorityLevelConfiguration.
-  body:
-    type: io.k8s.api.flowcontrol.v1.PriorityLevelConfiguration
-    required: true
-  consumes: ['*/*']
-  produces: [application/cbor, application/json, application/vnd.kubernetes.protobuf, application/yaml]
-  parameters: [pretty, dryRun, fieldManager, fieldValidation]
-  responses:
-  - code: '200'
-    description: OK
-    type: io.k8s.api.flowcontrol.v1.PriorityLevelConfiguration
-  - code: '201'
-    description: Created
-    type: io.k8s.api.flowcontrol.v1.PriorityLevelConfiguration
-  - code: '202'
-    description: Accepted
-    type: io.k8s.api.flowcontrol.v1.PriorityLevelConfiguration
-  - code: '401'
-    description: Unauthorized
-- id: deleteFlowcontrolApiserverV1PriorityLevelConfiguration
-  action: delete
-  method: DELETE
-  path: /apis/flowcontrol.apiserver.k8s.io/v1/prioritylevelconfigurations/{name}
-  kind: {group: flowcontrol.apiserver.k8s.io, version: v1, kind: PriorityLevelConfiguration}
-  description: Delete a PriorityLevelConfiguration.
-  body:
-    type: io.k8s.apimachinery.pkg.apis.meta.v1.DeleteOptions
-  consumes: ['*/*']
-  produces: [application/cbor, application/json, application/vnd.kubernetes.protobuf, application/yaml]
-  parameters:
-  - name.PriorityLevelConfiguration
-  - pretty
-  - dryRun
-  - gracePeriodSeconds
-  - ignoreStoreReadErrorWithClusterBreakingPotential
-  - orphanDependents
-  - propagationPolicy
-  responses:
-  - code: '200'
-    description: OK
-    type: io.k8s.apimachinery.pkg.apis.meta.v1.Status
-  - code: '202'
-    description: Accepted
-    type: io.k8s.apimachinery.pkg.apis.meta.v1.Status
-  - code: '401'
-    description: Unauthorized
-- id: readFlowcontrolApiserverV1PriorityLevelConfiguration
-  action: get
-  method: GET
-  path: /apis/flowcontrol.apiserver.k8s.io/v1/prioritylevelconfigurations/{name}
-  kind: {group: flowcontrol.apiserver.k8s.io, version: v1, kind: PriorityLevelConfiguration}
-  description: Read a PriorityLevelConfiguration.
-  produces: [application/cbor, application/json, application/vnd.kubernetes.protobuf, application/yaml]
-  parameters: [name.PriorityLevelConfiguration, pretty]
-  responses:
-  - code: '200'
-    description: OK
-    type: io.k8s.api.flowcontrol.v1.PriorityLevelConfiguration
-  - code: '401'
-    description: Unauthorized
-- id: patchFlowcontrolApiserverV1PriorityLevelConfiguration
-  action: patch
-  method: PATCH
-  path: /apis/flowcontrol.apiserver.k8s.io/v1/prioritylevelconfigurations/{name}
-  kind: {group: flowcontrol.apiserver.k8s.io, version: v1, kind: PriorityLevelConfiguration}
-  description: Update parts of a PriorityLevelConfiguration.
-  body:
-    type: io.k8s.apimachinery.pkg.apis.meta.v1.Patch
-    required: true
-  consumes:
-  - application/apply-patch+cbor
-  - application/apply-patch+yaml
-  - application/json-patch+json
-  - application/merge-patch+json
-  - application/strategic-merge-patch+json
-  produces: [application/cbor, application/json, application/vnd.kubernetes.protobuf, application/yaml]
-  parameters: [name.PriorityLevelConfiguration, pretty, dryRun, fieldManager.patch, fieldValidation, force]
-  responses:
-  - code: '200'
-    description: OK
-    type: io.k8s.api.flowcontrol.v1.PriorityLevelConfiguration
-  - code: '201'
-    description: Created
-    type: io.k8s.api.flowcontrol.v1.PriorityLevelConfiguration
-  - code: '401'
-    description: Unauthorized
-- id: replaceFlowcontrolApiserverV1PriorityLevelConfiguration
-  action: put
-  method: PUT
-  path: /apis/flowcontrol.apiserver.k8s.io/v1/prioritylevelconfigurations/{name}
-  kind: {group: flowcontrol.apiserver.k8s.io, version: v1, kind: PriorityLevelConfiguration}
-  description: Replace a PriorityLevelConfiguration.
-  body:
-    type: io.k8s.api.flowcontrol.v1.PriorityLevelConfiguration
-    required: true
-  consumes: ['*/*']
-  produces: [application/cbor, application/json, application/vnd.kubernetes.protobuf, application/yaml]
-  parameters: [name.PriorityLevelConfiguration, pretty, dryRun, fieldManager, fieldValidation]
-  responses:
-  - code: '200'
-    description: OK
-    type: io.k8s.api.flowcontrol.v1.PriorityLevelConfiguration
-  - code: '201'
-    description: Created
-    type: io.k8s.api.flowcontrol.v1.PriorityLevelConfiguration
-  - code: '401'
-    description: Unauthorized
-- id: readFlowcontrolApiserverV1PriorityLevelConfigurationStatus
-  action: get
-  method: GET
-  path: /apis/flowcontrol.apiserver.k8s.io/v1/prioritylevelconfigurations/{name}/status
-  kind: {group: flowcontrol.apiserver.k8s.io, version: v1, kind: PriorityLevelConfiguration}
-  description: Read the status of a PriorityLevelConfiguration.
-  produces: [application/cbor, application/json, application/vnd.kubernetes.protobuf, application/yaml]
-  parameters: [name.PriorityLevelConfiguration, pretty]
-  responses:
-  - code: '200'
-    description: OK
-    type: io.k8s.api.flowcontrol.v1.PriorityLevelConfiguration
-  - code: '401'
-    description: Unauthorized
-- id: patchFlowcontrolApiserverV1PriorityLevelConfigurationStatus
-  action: patch
-  method: PATCH
-  path: /apis/flowcontrol.apiserver.k8s.io/v1/prioritylevelconfigurations/{name}/status
-  kind: {group: flowcontrol.apiserver.k8s.io, version: v1, kind: PriorityLevelConfiguration}
-  description: Update parts of the status of a PriorityLevelConfiguration.
-  body:
-    type: io.k8s.apimachinery.pkg.apis.meta.v1.Patch
-    required: true
-  consumes:
-  - application/apply-patch+cbor
-  - application/apply-patch+yaml
-  - application/json-patch+json
-  - application/merge-patch+json
-  - application/strategic-merge-patch+json
-  produces: [application/cbor, application/json, application/vnd.kubernetes.protobuf, application/yaml]
-  parameters: [name.PriorityLevelConfiguration, pretty, dryRun, fieldManager.patch, fieldValidation, force]
-  responses:
-  - code: '200'
-    description: OK
-    type: io.k8s.api.flowcontrol.v1.PriorityLevelConfiguration
-  - code: '201'
-    description: Created
-    type: io.k8s.api.flowcontrol.v1.PriorityLevelConfiguration
-  - code: '401'
-    description: Unauthorized
-- id: replaceFlowcontrolApiserverV1PriorityLevelConfigurationStatus
-  action: put
-  method: PUT
-  path: /apis/flowcontrol.apiserver.k8s.io/v1/prioritylevelconfigurations/{name}/status
-  kind: {group: flowcontrol.apiserver.k8s.io, version: v1, kind: PriorityLevelConfiguration}
-  description: Replace the status of a PriorityLevelConfiguration.
-  body:
-    type: io.k8s.api.flowcontrol.v1.PriorityLevelConfiguration
-    required: true
-  consumes: ['*/*']
-  produces: [application/cbor, application/json, application/vnd.kubernetes.protobuf, application/yaml]
-  parameters: [name.PriorityLevelConfiguration, pretty, dryRun, fieldManager, fieldValidation]
-  responses:
-  - code: '200'
-    description: OK
-    type: io.k8s.api.flowcontrol.v1.PriorityLevelConfiguration
-  - code: '201'
-    description: Created
-    type: io.k8s.api.flowcontrol.v1.PriorityLevelConfiguration
-  - code: '401'
-    description: Unauthorized
-- id: watchFlowcontrolApiserverV1PriorityLevelConfigurationList
-  action: watchlist
-  method: GET
-  path: /apis/flowcontrol.apiserver.k8s.io/v1/watch/prioritylevelconfigurations
-  kind: {group: flowcontrol.apiserver.k8s.io, version: v1, kind: PriorityLevelConfiguration}
-  description: |-
-    Watch the individual changes to a list of PriorityLevelConfiguration objects.
-
-    Deprecated: use a list operation with the `watch` parameter instead.
-  produces:
-  - application/cbor
-  - application/cbor-seq
-  - application/json
-  - application/json;stream=watch
-  - application/vnd.kubernetes.protobuf
-  - application/vnd.kubernetes.protobuf;stream=watch
-  - application/yaml
-  parameters:
-  - allowWatchBookmarks
-  - continue
-  - fieldSelector
-  - labelSelector
-  - limit
-  - pretty
-  - resourceVersion
-  - resourceVersionMatch
-  - sendInitialEvents
-  - shardSelector
-  - timeoutSeconds
-  - watch
-  responses:
-  - code: '200'
-    description: OK
-    type: io.k8s.apimachinery.pkg.apis.meta.v1.WatchEvent
-  - code: '401'
-    description: Unauthorized
-- id: watchFlowcontrolApiserverV1PriorityLevelConfiguration
-  action: watch
-  method: GET
-  path: /apis/flowcontrol.apiserver.k8s.io/v1/watch/prioritylevelconfigurations/{name}
-  kind: {group: flowcontrol.apiserver.k8s.io, version: v1, kind: PriorityLevelConfiguration}
-  description: |-
-    Watch the changes to a PriorityLevelConfiguration.
-
-    Deprecated: use a list operation with the `watch` parameter instead. Select the single object with the `fieldSelector` parameter.
-  produces:
-  - application/cbor
-  - application/cbor-seq
-  - application/json
-  - application/json;stream=watch
-  - application/vnd.kubernetes.protobuf
-  - application/vnd.kubernetes.protobuf;stream=watch
-  - application/yaml
-  parameters:
-  - name.PriorityLevelConfiguration
-  - allowWatchBookmarks
-  - continue
-  - fieldSelector
-  - labelSelector
-  - limit
-  - pretty
-  - resourceVersion
-  - resourceVersionMatch
-  - sendInitialEvents
-  - shardSelector
-  - timeoutSeconds
-  - watch
-  responses:
-  - code: '200'
-    description: OK
-    type: io.k8s.apimachinery.pkg.apis.meta.v1.WatchEvent
-  - code: '401'
-    description: Unauthorized

@@ -6,10 +6,9 @@ plural: csidrivers
 scope: Cluster
 source: kubernetes
 go_import: k8s.io/api/storage/v1
+operations: storage
 definitions:
 - name: io.k8s.api.storage.v1.CSIDriver
-  kinds:
-  - {group: storage.k8s.io, version: v1, kind: CSIDriver}
   description: |-
     A CSIDriver describes a Container Storage Interface (CSI) volume driver that is deployed on the cluster.
 
@@ -17,20 +16,8 @@ definitions:
 
     CSIDriver objects are not namespaced.
   fields:
-  - name: apiVersion
-    type: string
-    description: |-
-      The version of the schema that this representation of the object follows. Servers should convert schemas they recognize to the latest internal form and may refuse values they do not recognize.
-
-      More info: https://git.k8s.io/community/contributors/devel/sig-architecture/api-conventions.md#resources
-  - name: kind
-    type: string
-    description: |-
-      The REST resource that this object stands for, written in CamelCase. Servers may infer it from the endpoint to which a client submits requests. The value cannot be changed.
-
-      More info: https://git.k8s.io/community/contributors/devel/sig-architecture/api-conventions.md#types-kinds
   - name: metadata
-    type: io.k8s.apimachinery.pkg.apis.meta.v1.ObjectMeta
+    type: ObjectMeta
     description: |-
       Standard metadata of the object.
 
@@ -38,10 +25,10 @@ definitions:
 
       More info: https://git.k8s.io/community/contributors/devel/sig-architecture/api-conventions.md#metadata
   - name: spec
-    type: io.k8s.api.storage.v1.CSIDriverSpec
+    type: CSIDriverSpec
     required: true
     description: The specification of the CSI driver.
-- name: io.k8s.api.storage.v1.CSIDriverSpec
+- name: CSIDriverSpec
   description: The specification of a CSIDriver.
   fields:
   - name: attachRequired
@@ -149,7 +136,7 @@ definitions:
 
       In Kubernetes versions up to and including 1.22 this field was immutable. It is mutable now.
   - name: tokenRequests
-    type: '[]io.k8s.api.storage.v1.TokenRequest'
+    type: '[]TokenRequest'
     description: |-
       The service account tokens that the CSI driver needs for authentication. They are tokens of the pods for which the driver mounts the volume. In the CSI `NodePublishVolume` calls, the kubelet passes the tokens in VolumeContext. The driver should read and verify this VolumeContext:
 
@@ -180,7 +167,7 @@ definitions:
 
       This field is immutable.
     list_type: set
-- name: io.k8s.api.storage.v1.TokenRequest
+- name: TokenRequest
   description: The parameters of a service account token.
   fields:
   - name: audience
@@ -196,281 +183,3 @@ definitions:
       How long the token in TokenRequestSpec is valid, in seconds.
 
       It has the same default as `expirationSeconds` in TokenRequestSpec.
-- name: io.k8s.api.storage.v1.CSIDriverList
-  kinds:
-  - {group: storage.k8s.io, version: v1, kind: CSIDriverList}
-  description: A list of CSIDriver objects.
-  fields:
-  - name: apiVersion
-    type: string
-    description: |-
-      The version of the schema that this representation of the object follows. Servers should convert schemas they recognize to the latest internal form and may refuse values they do not recognize.
-
-      More info: https://git.k8s.io/community/contributors/devel/sig-architecture/api-conventions.md#resources
-  - name: items
-    type: '[]io.k8s.api.storage.v1.CSIDriver'
-    required: true
-    description: The CSIDriver objects in the list.
-  - name: kind
-    type: string
-    description: |-
-      The REST resource that this object stands for, written in CamelCase. Servers may infer it from the endpoint to which a client submits requests. The value cannot be changed.
-
-      More info: https://git.k8s.io/community/contributors/devel/sig-architecture/api-conventions.md#types-kinds
-  - name: metadata
-    type: io.k8s.apimachinery.pkg.apis.meta.v1.ListMeta
-    description: |-
-      Standard metadata of the list.
-
-      More info: https://git.k8s.io/community/contributors/devel/sig-architecture/api-conventions.md#metadata
-operations:
-- id: deleteStorageV1CollectionCSIDriver
-  action: deletecollection
-  method: DELETE
-  path: /apis/storage.k8s.io/v1/csidrivers
-  kind: {group: storage.k8s.io, version: v1, kind: CSIDriver}
-  description: Delete a collection of CSIDriver objects.
-  body:
-    type: io.k8s.apimachinery.pkg.apis.meta.v1.DeleteOptions
-  consumes: ['*/*']
-  produces: [application/cbor, application/json, application/vnd.kubernetes.protobuf, application/yaml]
-  parameters:
-  - pretty
-  - continue
-  - dryRun
-  - fieldSelector
-  - gracePeriodSeconds
-  - ignoreStoreReadErrorWithClusterBreakingPotential
-  - labelSelector
-  - limit
-  - orphanDependents
-  - propagationPolicy
-  - resourceVersion
-  - resourceVersionMatch
-  - sendInitialEvents
-  - shardSelector
-  - timeoutSeconds
-  responses:
-  - code: '200'
-    description: OK
-    type: io.k8s.apimachinery.pkg.apis.meta.v1.Status
-  - code: '401'
-    description: Unauthorized
-- id: listStorageV1CSIDriver
-  action: list
-  method: GET
-  path: /apis/storage.k8s.io/v1/csidrivers
-  kind: {group: storage.k8s.io, version: v1, kind: CSIDriver}
-  description: List or watch CSIDriver objects.
-  produces:
-  - application/cbor
-  - application/cbor-seq
-  - application/json
-  - application/json;stream=watch
-  - application/vnd.kubernetes.protobuf
-  - application/vnd.kubernetes.protobuf;stream=watch
-  - application/yaml
-  parameters:
-  - pretty
-  - allowWatchBookmarks
-  - continue
-  - fieldSelector
-  - labelSelector
-  - limit
-  - resourceVersion
-  - resourceVersionMatch
-  - sendInitialEvents
-  - shardSelector
-  - timeoutSeconds
-  - watch
-  responses:
-  - code: '200'
-    description: OK
-    type: io.k8s.api.storage.v1.CSIDriverList
-  - code: '401'
-    description: Unauthorized
-- id: createStorageV1CSIDriver
-  action: post
-  method: POST
-  path: /apis/storage.k8s.io/v1/csidrivers
-  kind: {group: storage.k8s.io, version: v1, kind: CSIDriver}
-  description: Create a CSIDriver.
-  body:
-    type: io.k8s.api.storage.v1.CSIDriver
-    required: true
-  consumes: ['*/*']
-  produces: [application/cbor, application/json, application/vnd.kubernetes.protobuf, application/yaml]
-  parameters: [pretty, dryRun, fieldManager, fieldValidation]
-  responses:
-  - code: '200'
-    description: OK
-    type: io.k8s.api.storage.v1.CSIDriver
-  - code: '201'
-    description: Created
-    type: io.k8s.api.storage.v1.CSIDriver
-  - code: '202'
-    description: Accepted
-    type: io.k8s.api.storage.v1.CSIDriver
-  - code: '401'
-    description: Unauthorized
-- id: deleteStorageV1CSIDriver
-  action: delete
-  method: DELETE
-  path: /apis/storage.k8s.io/v1/csidrivers/{name}
-  kind: {group: storage.k8s.io, version: v1, kind: CSIDriver}
-  description: Delete a CSIDriver.
-  body:
-    type: io.k8s.apimachinery.pkg.apis.meta.v1.DeleteOptions
-  consumes: ['*/*']
-  produces: [application/cbor, application/json, application/vnd.kubernetes.protobuf, application/yaml]
-  parameters:
-  - name.CSIDriver
-  - pretty
-  - dryRun
-  - gracePeriodSeconds
-  - ignoreStoreReadErrorWithClusterBreakingPotential
-  - orphanDependents
-  - propagationPolicy
-  responses:
-  - code: '200'
-    description: OK
-    type: io.k8s.api.storage.v1.CSIDriver
-  - code: '202'
-    description: Accepted
-    type: io.k8s.api.storage.v1.CSIDriver
-  - code: '401'
-    description: Unauthorized
-- id: readStorageV1CSIDriver
-  action: get
-  method: GET
-  path: /apis/storage.k8s.io/v1/csidrivers/{name}
-  kind: {group: storage.k8s.io, version: v1, kind: CSIDriver}
-  description: Read a CSIDriver.
-  produces: [application/cbor, application/json, application/vnd.kubernetes.protobuf, application/yaml]
-  parameters: [name.CSIDriver, pretty]
-  responses:
-  - code: '200'
-    description: OK
-    type: io.k8s.api.storage.v1.CSIDriver
-  - code: '401'
-    description: Unauthorized
-- id: patchStorageV1CSIDriver
-  action: patch
-  method: PATCH
-  path: /apis/storage.k8s.io/v1/csidrivers/{name}
-  kind: {group: storage.k8s.io, version: v1, kind: CSIDriver}
-  description: Update parts of a CSIDriver.
-  body:
-    type: io.k8s.apimachinery.pkg.apis.meta.v1.Patch
-    required: true
-  consumes:
-  - application/apply-patch+cbor
-  - application/apply-patch+yaml
-  - application/json-patch+json
-  - application/merge-patch+json
-  - application/strategic-merge-patch+json
-  produces: [application/cbor, application/json, application/vnd.kubernetes.protobuf, application/yaml]
-  parameters: [name.CSIDriver, pretty, dryRun, fieldManager.patch, fieldValidation, force]
-  responses:
-  - code: '200'
-    description: OK
-    type: io.k8s.api.storage.v1.CSIDriver
-  - code: '201'
-    description: Created
-    type: io.k8s.api.storage.v1.CSIDriver
-  - code: '401'
-    description: Unauthorized
-- id: replaceStorageV1CSIDriver
-  action: put
-  method: PUT
-  path: /apis/storage.k8s.io/v1/csidrivers/{name}
-  kind: {group: storage.k8s.io, version: v1, kind: CSIDriver}
-  description: Replace a CSIDriver.
-  body:
-    type: io.k8s.api.storage.v1.CSIDriver
-    required: true
-  consumes: ['*/*']
-  produces: [application/cbor, application/json, application/vnd.kubernetes.protobuf, application/yaml]
-  parameters: [name.CSIDriver, pretty, dryRun, fieldManager, fieldValidation]
-  responses:
-  - code: '200'
-    description: OK
-    type: io.k8s.api.storage.v1.CSIDriver
-  - code: '201'
-    description: Created
-    type: io.k8s.api.storage.v1.CSIDriver
-  - code: '401'
-    description: Unauthorized
-- id: watchStorageV1CSIDriverList
-  action: watchlist
-  method: GET
-  path: /apis/storage.k8s.io/v1/watch/csidrivers
-  kind: {group: storage.k8s.io, version: v1, kind: CSIDriver}
-  description: |-
-    Watch the individual changes to a list of CSIDriver objects.
-
-    Deprecated: use a list operation with the `watch` parameter instead.
-  produces:
-  - application/cbor
-  - application/cbor-seq
-  - application/json
-  - application/json;stream=watch
-  - application/vnd.kubernetes.protobuf
-  - application/vnd.kubernetes.protobuf;stream=watch
-  - application/yaml
-  parameters:
-  - allowWatchBookmarks
-  - continue
-  - fieldSelector
-  - labelSelector
-  - limit
-  - pretty
-  - resourceVersion
-  - resourceVersionMatch
-  - sendInitialEvents
-  - shardSelector
-  - timeoutSeconds
-  - watch
-  responses:
-  - code: '200'
-    description: OK
-    type: io.k8s.apimachinery.pkg.apis.meta.v1.WatchEvent
-  - code: '401'
-    description: Unauthorized
-- id: watchStorageV1CSIDriver
-  action: watch
-  method: GET
-  path: /apis/storage.k8s.io/v1/watch/csidrivers/{name}
-  kind: {group: storage.k8s.io, version: v1, kind: CSIDriver}
-  description: |-
-    Watch the changes to a CSIDriver.
-
-    Deprecated: use a list operation with the `watch` parameter instead. Select the single object with the `fieldSelector` parameter.
-  produces:
-  - application/cbor
-  - application/cbor-seq
-  - application/json
-  - application/json;stream=watch
-  - application/vnd.kubernetes.protobuf
-  - application/vnd.kubernetes.protobuf;stream=watch
-  - application/yaml
-  parameters:
-  - name.CSIDriver
-  - allowWatchBookmarks
-  - continue
-  - fieldSelector
-  - labelSelector
-  - limit
-  - pretty
-  - resourceVersion
-  - resourceVersionMatch
-  - sendInitialEvents
-  - shardSelector
-  - timeoutSeconds
-  - watch
-  responses:
-  - code: '200'
-    description: OK
-    type: io.k8s.apimachinery.pkg.apis.meta.v1.WatchEvent
-  - code: '401'
-    description: Unauthorized
