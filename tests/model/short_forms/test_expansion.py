@@ -151,6 +151,8 @@ def test_a_mistake_in_a_set_names_the_authors_line(line, advice):
     [
         ("standard", "standart", ":6.*did you mean standard"),
         ("type: LampSpec", "type: LampSpek", ":11.*did you mean LampSpec"),
+        ("the bulb", "the bulb, in watts", ":14.*quote a text that has a comma"),
+        ("'[]string'", "[]string", ":15.*put the type in quotes"),
         ("integer", "interger", ":14.*did you mean integer"),
         ("name: Lamp\n", "name: Lmap\n", ":8.*must be the kind"),
     ],

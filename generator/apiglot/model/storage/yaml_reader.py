@@ -154,11 +154,14 @@ def _parse_documents(text: str, where: str, rules: _Dialect) -> Iterator[tuple[A
 
 
 def _suggest_fix(text: str, line: int) -> str:
-    """Name an invisible character near a syntax error, if there is one."""
+    """Name an invisible character or an unquoted type near a syntax error, if there is one."""
     for nearby in text.split("\n")[max(0, line - 1) : line + 1]:
         if found := re.search("^ *[\t\xa0]|[:-]\xa0", nearby):
             name = "tab" if found[0].endswith("\t") else "no-break space (U+00A0)"
             return f"replace the {name} with ordinary spaces"
+    for faulty in text.split("\n")[line : line + 1]:
+        if "type: []" in faulty or "type: map[" in faulty:
+            return "put the type in quotes, as in '[]string'"
     return "correct this line or one above it"
 
 

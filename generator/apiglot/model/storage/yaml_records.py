@@ -117,7 +117,9 @@ def _explain_error(message: str, type_: type[Record], data: Any) -> tuple[str, s
     if unknown := _UNKNOWN.match(message):
         key = unknown[1]
         keys = sorted(_keys_at(type_, steps))
-        advice = suggest_name(key, keys) or f"; remove it, or use one of {', '.join(keys)}"
+        is_prose = " " in key or key.endswith(".")
+        advice = suggest_name(key, keys) or ("; inside {...}, quote a text that has a comma" if is_prose else "")
+        advice = advice or f"; remove it, or use one of {', '.join(keys)}"
         return f"{pointer}/{escape_pointer(key)}", f"unknown key {key!r}{advice}"
     if missing := _MISSING.match(message):
         return pointer, f"the key {missing[1]!r} is missing; add it"
