@@ -5,7 +5,7 @@
     schemas/       JSON Schemas for editors
     terminal/      the answers of `apiglot explain`
     markdown.py    Markdown syntax and escaping; plain_text.py does the same for plain text
-    templates.py   the Jinja environment, with template_i18n.py, bytecode.py and sandbox.py
+    templates.py   the Jinja environment, with overrides.py, template_i18n.py, bytecode.py and sandbox.py
 
 Writers loop over badges, constraints and page properties without knowing the individual kinds, so a new kind of fact
 reaches every format. Add a new output to tests/outputs.py, from which every promise about outputs is tested.

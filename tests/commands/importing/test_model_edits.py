@@ -192,7 +192,8 @@ def test_update_leaves_a_handwritten_file_alone_and_check_finds_its_typo(handwri
     handwritten.run("update")
 
     assert handwritten.read(PAGE) == HANDWRITTEN
-    assert ["type-undefined"] == list(found := handwritten.check())
+    assert ["operation-invalid", "type-undefined"] == list(found := handwritten.check())
+    assert "in the path is not a parameter" in found["operation-invalid"]
     assert "Bulp is not defined; did you mean com.example.light.v1.Bulb?" in found["type-undefined"]
     assert '"line": 20' in found["type-undefined"]
 
