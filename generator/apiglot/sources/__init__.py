@@ -6,6 +6,7 @@
     crds/        custom resources
     prose/       the places where a document has prose, for harvesting and translated sources
     assembly.py  builds the pages, with ownership.py, paths.py, packages.py and parameter_keys.py
+    positions.py the file, pointer and line of each part, which `trace_documents` returns
     api_types.py decides whether an API is REST or Kubernetes; all other code reads `Operation.is_rest`
 
 options.py has the settings of an import, and selection.py applies `--only`. Nothing is dropped silently: report.py

@@ -14,6 +14,7 @@ from apiglot.model.api import (
     Api,
     CommonDefinition,
     Definition,
+    Field,
     Operation,
     Parameter,
     Resource,
@@ -29,9 +30,10 @@ from apiglot.sources.ownership import Ownership, assign_pages
 from apiglot.sources.packages import label_pages
 from apiglot.sources.parameter_keys import assign_keys, reuse_hashed_keys
 from apiglot.sources.paths import Uses, group_by_resource, infer_kinds, parse_path
-from apiglot.sources.reading.documents import ParsedDocument, named_schemas
+from apiglot.sources.reading.documents import Document, ParsedDocument, named_schemas
 from apiglot.sources.report import Notes
 from apiglot.sources.schemas.keywords import join_paragraphs, read_selectable_fields
+from apiglot.text.origins import merge_origins
 
 # Groups such as snapshot.storage.k8s.io give names with the same prefix, so only the known repositories count.
 _GO_PACKAGE = re.compile(r"io\.k8s\.((?:api|apimachinery|[a-z-]+\.pkg)\.[a-z0-9.-]+)\Z")
@@ -41,7 +43,7 @@ _SHARED = re.compile(r"io\.k8s\.apimachinery\.pkg\.apis\.(?P<group>[^.]+)\.(?P<v
 class Parts:
     """Collects the contents of the documents in an import."""
 
-    def __init__(self, notes: Notes) -> None:
+    def __init__(self, notes: Notes, *, trace: bool = False) -> None:
         self.sources: dict[str, Source] = {}
         self.definitions: dict[str, Definition] = {}
         self.roots: dict[str, str] = {}
@@ -53,8 +55,11 @@ class Parts:
         self.customs: dict[GroupVersionKind, CustomResource] = {}
         """What CRDs define; the parameters of their operations have the keys that built-in kinds use."""
         self.samples: defaultdict[GroupVersionKind, list[str]] = defaultdict(list)
+        self.traced_files: list[Document] = []
+        """The files that the documents of a traced import reference."""
         self._operation_origins: dict[tuple[str, str], ParsedDocument] = {}
         self._notes = notes
+        self._trace = trace
 
     def add_definitions(self, definitions: tuple[Definition, ...], document: ParsedDocument) -> None:
         """Add a named definition and its inline types. A CRD takes precedence over a server's copy of its schema."""
@@ -68,6 +73,8 @@ class Parts:
                 self.origins[name] = document
                 if name != root:
                     self.roots[name] = root
+            elif self._trace:
+                merge_origins(_index_parts(self.definitions[name]), _index_parts(definition))
             elif definition != self.definitions[name]:
                 self._resolve_conflict(definition, document)
 
@@ -88,7 +95,9 @@ class Parts:
         resource = custom.resource
         if first := self.customs.get(resource.gvk):
             same = replace(resource, source=first.resource.source)
-            if first != custom._replace(resource=same):
+            if self._trace:
+                merge_origins(first.resource, resource)
+            elif first != custom._replace(resource=same):
                 there = self.origins[resource.definitions[0].name].where
                 message = f"{resource.gvk} has a different definition in {there}; import only one of the two"
                 raise SourceConflictError(message, where=document.where, pointer=document.pointer, other=there)
@@ -103,7 +112,9 @@ class Parts:
         key = (found.operation.path, found.operation.method)
         first = self.operations.setdefault(key, found)
         origin = self._operation_origins.setdefault(key, document)
-        if first is not found and (
+        if first is not found and self._trace:
+            merge_origins(first, found)
+        elif first is not found and (
             first.parameters != found.parameters or _as_kubernetes(first.operation) != _as_kubernetes(found.operation)
         ):
             other_document = "" if origin is document else origin.where
@@ -120,6 +131,10 @@ class Parts:
                 f"{document.where} repeats operations of {origin.where} for another server, but they are shown only "
                 f"for {shown[0]}; to keep both, give each API its own project"
             )
+
+
+def _index_parts(definition: Definition) -> tuple[Definition, dict[str, Field]]:
+    return replace(definition, fields=()), {field.name: field for field in definition.fields}
 
 
 def _describe_conflict(first: Operation, second: Operation, other_document: str) -> str:

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import re
-from collections.abc import Iterable, Iterator, Mapping
+from collections.abc import Collection, Iterable, Iterator, Mapping
 from contextlib import contextmanager
 from pathlib import PurePosixPath
 from typing import Any
@@ -16,6 +16,7 @@ from apiglot.kubernetes.stages.release import add_recognized_release, is_too_old
 from apiglot.model.api import Api, Definition, Omission, Source
 from apiglot.model.media_types import SERIALIZATION_KEYWORDS
 from apiglot.model.order import used_types
+from apiglot.model.storage.limits import Limits
 from apiglot.output import format_list
 from apiglot.record import Record
 from apiglot.sources.api_types import find_independent_sources
@@ -26,6 +27,7 @@ from apiglot.sources.crds.olm import read_samples
 from apiglot.sources.openapi.reader import OpenApiReader
 from apiglot.sources.options import ImportOptions, ReadContext
 from apiglot.sources.ownership import is_kind
+from apiglot.sources.positions import Positions
 from apiglot.sources.reading.documents import Document, ParsedDocument, named_schemas, parse_documents
 from apiglot.sources.reading.references import Registry
 from apiglot.sources.report import LeftOut, Notes, left_out_lines
@@ -50,6 +52,8 @@ class ImportResult(Record, frozen=True, kw_only=True):
     """The selectors that match no page."""
     skipped_files: Mapping[str, SourceError | None] = {}
     """The files that have an error or describe no API, by name. The latter have None."""
+    positions: Positions | None = None
+    """Where each part came from, if `ImportOptions.trace` is set."""
 
 
 def import_documents(
@@ -73,7 +77,7 @@ def import_documents(
     for document in files:
         notes.source = document.source
         with _skip_on_error(document, document.name, options, notes):
-            found.extend(parse_documents(document, options.limits, notes))
+            found.extend(parse_documents(document, options.limits, notes, trace=options.trace))
     if not found:
         seen = "".join(f"; left out: {line}" for line in left_out_lines(notes.left_out()))
         raise SourceError(f"nothing to import; expected OpenAPI documents or CRDs{seen}")
@@ -101,7 +105,9 @@ def import_documents(
     first_types = (page.definitions[0] for page in whole.common if page.source not in independent)
     kinds = filter(is_kind, first_types)
     without_api = {each.name for each in files} - {each.file.name for each in found} - notes.referenced_files
+    parameters = {each.operation.request: each.parameters for each in parts.operations.values()}
     return ImportResult(
+        positions=Positions(api, parameters, (*parts.traced_files, *files)) if options.trace else None,
         skipped_files=dict.fromkeys(sorted(without_api)) | notes.errors,
         api=api,
         warnings=tuple(notes.warnings),
@@ -110,6 +116,17 @@ def import_documents(
         unplaced=() if whole.resources else tuple(sorted(kind.short_name for kind in kinds)),
         unmatched=tuple(str(each) for each in selectors if not any(map(each.selects, whole.pages()))),
     )
+
+
+def trace_documents(documents: Collection[Document], limits: Limits) -> Positions:
+    """Import documents for the positions of their parts.
+
+    Raises:
+        SourceError: They cannot be imported.
+    """
+    options = ImportOptions(limits=limits, trace=True)
+    positions = import_documents(documents, options=options).positions if documents else None
+    return positions or Positions(Api(), {}, ())
 
 
 @contextmanager
@@ -126,7 +143,7 @@ def _skip_on_error(file: Document, name: str, options: ImportOptions, notes: Not
 
 def _read_documents(found: list[ParsedDocument], files: Iterable[Document], context: ReadContext) -> Parts:
     """Read all documents. CRDs come first, because they contain more than a server publishes of them."""
-    parts = Parts(context.notes)
+    parts = Parts(context.notes, trace=context.trace)
     for document in found:
         context.notes.source = document.source
         if document.format == "olm":
@@ -186,13 +203,14 @@ def _read_openapi(apis: list[ParsedDocument], files: Iterable[Document], parts: 
             source = _create_source(document)
         schemas = named_schemas(document)
         repeated = {name for name in schemas if name in seen and seen[name] == schemas[name]}
-        seen = schemas | seen
+        seen = {} if context.trace else schemas | seen
         contents = OpenApiReader(document, source, registry, context).read(skip=from_crds | repeated)
         parts.sources[document.source] = contents.source
         for definitions in contents.definitions:
             parts.add_definitions(definitions, document)
         for operation in contents.operations:
             parts.add_operation(operation, document)
+    parts.traced_files = registry.traced_files
     context.notes.retract_files(registry.referenced_files)
 
 

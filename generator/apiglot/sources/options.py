@@ -22,6 +22,8 @@ class ImportOptions(Record, frozen=True, kw_only=True):
     """Remove notes to the API's developers from descriptions (`texts.drop_internal`)."""
     parameters: tuple[Parameter, ...] = ()
     """The parameters that are already in the model. CRDs share them by key."""
+    trace: bool = False
+    """Return the position of each part, in `ImportResult.positions`. Of two parts that conflict, the first stays."""
 
 
 class ReadContext(ImportOptions, frozen=True, kw_only=True):

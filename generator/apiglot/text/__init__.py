@@ -6,6 +6,7 @@
     blocks.py       the block records and their traversal
     inline.py       code spans, links, emphasis and sentence boundaries; urls.py finds the end of a bare URL
     literals.py     where code spans, URLs and fenced blocks are, for the other packages
+    origins.py      strings that know their position in a source
     translated/     reads a translation, and puts it into a description
     inference.py    the status that the prose states, such as a deprecation; defaults.py finds a stated default
 

@@ -4,8 +4,8 @@ model_state.py    the settings, the model and its outline; abridging.py reduces 
 languages.py      the catalogs and the messages of that model
 state.py          `ProjectState`, which combines the two, and which commands take
 documents.py      the Document of one locale
-source_files.py   the files of the sources; source_prose.py and model_places.py find their prose
-place_links.py    gives a source's places the message contexts of the model
+source_files.py   the files of the sources; source_prose.py finds their prose
+text_origins.py   the texts of the model that each place of a source became
 public_prose.py   the prose of the sources without hidden parts, for downloads
 samples.py        the sample manifests of the `examples` setting
 model_writing.py  plans the files of the model folder

@@ -12,11 +12,11 @@ from apiglot.kubernetes.linking import link_copies, link_named_types, load_websi
 from apiglot.kubernetes.schema import is_built_in
 from apiglot.model.api import Api, Definition, Resource
 from apiglot.model.order import is_list, used_types
-from apiglot.model.views.hiding import Visible, apply_hide_rules, strip_request_details, strip_standard_operations
+from apiglot.model.views.hiding import Visible, strip_request_details, strip_standard_operations
 from apiglot.model.views.idioms import resolve_idioms
 from apiglot.model.views.repeats import Subset, merge_repeats
 from apiglot.model.views.retargeting import rewrite_definitions
-from apiglot.model.views.withholding import withhold_requests, withhold_values
+from apiglot.model.views.withholding import Withheld, withhold_hidden
 
 
 def abridge_model(api: Api, config: ConfigFile, edited: Collection[str] = ()) -> Visible:
@@ -35,23 +35,15 @@ def abridge_model(api: Api, config: ConfigFile, edited: Collection[str] = ()) ->
 
     # Types are recognized by their fields, so this comes before any are hidden.
     api, replaced = link_copies(api, linkable, is_pinned) if linkable else (api, {})
-    shown = hide_parts(api, compile_globs(config.hide)) if config.hide else Visible(api=api)
-    api = resolve_idioms(shown.api)
-    shown = replace(shown, api=api if config.operations else strip_request_details(api), replaced=replaced)
-    return _compact(shown, linkable.difference(edited), is_pinned) if is_compact else shown
-
-
-def hide_parts(api: Api, is_hidden: Callable[[str], bool]) -> Visible:
-    """Apply the `hide` setting."""
-    requests = withhold_requests(api, is_hidden)
-    shown = apply_hide_rules(requests.api, is_hidden)
-    if shown.hidden and any(each.is_rest for each in api.discovery):
-        shown = apply_hide_rules(withhold_values(requests.api, shown.hidden), is_hidden)
-    return replace(
-        shown,
-        hidden=tuple(sorted((*shown.hidden, *requests.types))),
-        hidden_requests=(*requests.operations, *requests.parameters),
+    hidden = withhold_hidden(api, compile_globs(config.hide)) if config.hide else Withheld(api=api)
+    api = resolve_idioms(hidden.api)
+    shown = Visible(
+        api=api if config.operations else strip_request_details(api),
+        hidden=tuple(sorted({*hidden.types, *hidden.fields})),
+        hidden_requests=(*hidden.operations, *hidden.parameters),
+        replaced=replaced,
     )
+    return _compact(shown, linkable.difference(edited), is_pinned) if is_compact else shown
 
 
 def _pin_types(config: ConfigFile, edited: Collection[str]) -> Callable[[Definition], bool]:

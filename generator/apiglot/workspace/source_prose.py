@@ -6,29 +6,43 @@ shows all of it, so a project with a `source` output has further messages.
 
 from __future__ import annotations
 
-from collections import Counter
+from collections import Counter, defaultdict
 from collections.abc import Iterable, Iterator, Mapping
 from functools import cached_property
 from typing import NamedTuple
 
+from apiglot.config import compile_globs
 from apiglot.i18n.extraction.contexts import find_context
 from apiglot.i18n.extraction.generated_titles import repeats_field_name, repeats_operation_id, repeats_type_name
 from apiglot.i18n.extraction.messages import ALSO_IN_API, FLAG, OPTIONAL, Message, extract_messages, list_msgids
-from apiglot.i18n.extraction.texts import COMMON, UI, Described, Path, TextPlace, parse_reference
+from apiglot.i18n.extraction.texts import (
+    COMMON,
+    UI,
+    Described,
+    Path,
+    TextPlace,
+    iter_descriptions,
+    iter_parameter_uses,
+    parse_reference,
+)
 from apiglot.i18n.po.entries import Catalog
 from apiglot.model.views.syntax import list_rest_sources, mark_commonmark
+from apiglot.model.views.withholding import Withheld, withhold_hidden, withhold_internal
+from apiglot.sources.importing import trace_documents
+from apiglot.sources.positions import Positions
 from apiglot.sources.prose.files import FileSet
-from apiglot.sources.prose.places import REF, Place, ProseDocument, Trail, is_localized_path
-from apiglot.sources.prose.withholding import InternalParts
+from apiglot.sources.prose.places import DISPLAY_NAME, REF, Place, ProseDocument, Trail, is_localized_path
+from apiglot.sources.prose.withholding import InternalParts, locate_unpublished
 from apiglot.sources.reading.documents import Document
 from apiglot.sources.schemas.keywords import INTERNAL
 from apiglot.text.blocks import iter_texts
 from apiglot.text.commonmark import CommonMark
 from apiglot.text.contexts import add_contexts
 from apiglot.text.description import parse_description
-from apiglot.workspace.model_places import ModelPlaces, index_texts
+from apiglot.text.origins import Origin, get_origins
+from apiglot.workspace.abridging import abridge_model
 from apiglot.workspace.model_state import ModelState
-from apiglot.workspace.place_links import PlaceLinks, Position
+from apiglot.workspace.text_origins import index_paths, index_texts
 
 _PART = "document."
 """The start of the part in the path of a message that only a source has."""
@@ -63,20 +77,31 @@ class SourceProse:
 
     def __init__(self, project: ModelState, files: Iterable[Document]) -> None:
         self._project = project
-        file_set = FileSet(files, project.config.limits)
+        self._files = tuple(files)
+        file_set = FileSet(self._files, project.config.limits)
         self.documents = [ProseDocument(root, file_set, project.config.texts.prose_keys) for root in file_set.roots]
         self._prose: dict[ProseDocument, list[Prose]] = {}
-        self._links: dict[ProseDocument, dict[Position, list[Path]]] = {}
         self._applied: set[Path] = set()
 
     @cached_property
+    def _positions(self) -> Positions:
+        return trace_documents(self._files, self._project.config.limits)
+
+    @cached_property
     def internal_parts(self) -> dict[ProseDocument, InternalParts]:
-        """The parts that an export leaves out, for each document that has the mark `x-internal` anywhere."""
-        found = {}
-        for document in () if self._project.config.show_internal else self.documents:
-            if any(INTERNAL.encode() in file.document.data for file in document.list_files()):
-                found[document] = InternalParts(document, self._project.internal.values)
-        return found
+        """The parts that a copy leaves out, for each document that may have some."""
+        show_internal, hide = self._project.config.show_internal, self._get_hide_rules()
+        affected = [each for each in self.documents if hide or (show_internal is not True and _has_marks(each))]
+        if not affected:
+            return {}
+        internal = withhold_internal(self._positions.api, show=show_internal)
+        hidden = withhold_hidden(internal.api, compile_globs(hide)) if hide else Withheld(api=internal.api)
+        unpublished = locate_unpublished(self._positions, internal, hidden, obeys_marks=show_internal is not True)
+        return {document: InternalParts(document, unpublished) for document in affected}
+
+    def _get_hide_rules(self) -> tuple[str, ...]:
+        """Return no rules: `hide` is about pages, and a translated source is the whole API."""
+        return ()
 
     def list_prose(self, document: ProseDocument) -> list[Prose]:
         """Return every text of a document."""
@@ -85,10 +110,7 @@ class SourceProse:
             places = document.collect_places(internal.is_removed if internal else None)
             found = (self._read(place, document) for place in places)
             texts = [prose for prose in found if prose.english.strip() or prose.place.text.strip()]
-            # The links to the model need all texts of the document.
-            self._prose[document] = texts
-            if self._project.contexts.harvested:
-                self._prose[document] = [self._add_harvested_contexts(prose, document) for prose in texts]
+            self._prose[document] = [self._add_harvested_contexts(prose, document) for prose in texts]
         return self._prose[document]
 
     def locate(self, prose: Prose, document: ProseDocument) -> Path:
@@ -96,31 +118,59 @@ class SourceProse:
         has_siblings = self._document_counts[document.root.file.document.source] > 1
         return prose.build_path((name_document(document),) if has_siblings else ())
 
-    def list_links(self, prose: Prose, document: ProseDocument) -> list[Path]:
+    def list_links(self, prose: Prose) -> list[Path]:
         """Return the texts of the model that a text of a document became."""
-        if document not in self._links:
-            texts = self.list_prose(document)
-            msgids = {(each.place.file, each.place.pointer): list_msgids(each.english) for each in texts}
-            self._links[document] = self._place_links.link(document, msgids)
-        return self._links[document].get((prose.place.file, prose.place.pointer), [])
+        place, msgids = prose.place, set(list_msgids(prose.english))
+        paths = _find_tag_title(place) or self._sort_paths(self._shown_paths.get(place.origin, ()), place)
+        return [path for path in paths if not msgids.isdisjoint(self._msgids.get(path, ()))]
 
-    def locate_in_kind(self, prose: Prose, document: ProseDocument) -> tuple[str, ...]:
+    def locate_in_kind(self, prose: Prose) -> tuple[str, ...]:
         """Return the root type and the steps to the schema that has a CRD's description. Other prose gives `()`."""
-        is_schema = (prose.place.owner.kind, prose.place.key) == ("schema", "description")
-        return self._model_places.locate_in_kind(prose.place.owner.trail, document) if is_schema else ()
+        schema = prose.place.owner
+        if (schema.kind, prose.place.key) != ("schema", "description") or "openAPIV3Schema" not in schema.pointer:
+            return ()
+        start = schema.pointer.index("openAPIV3Schema")
+        kind = self._kinds.get(Origin(schema.file.path, (*schema.pointer[: start - 1], "name")))
+        return tuple(map(str, (kind, *schema.pointer[start + 1 :]))) if kind else ()
+
+    @cached_property
+    def _kinds(self) -> Mapping[Origin, str]:
+        """The root type for the name of each version of a CRD. In an XRD, the composite wins over its claim."""
+        resources = sorted(self._positions.api.resources, key=lambda each: "claim" not in each.categories)
+        return {origin: each.definitions[0].name for each in resources for origin in get_origins(each.version)}
 
     def _add_harvested_contexts(self, prose: Prose, document: ProseDocument) -> Prose:
-        contexts, msgids = self._project.contexts, list_msgids(prose.english)
+        contexts = self._project.contexts
+        msgids = list_msgids(prose.english) if contexts.harvested else ()
         if not contexts.has_harvested(msgids):
             return prose
-        harvested = contexts.list_harvested([self.locate(prose, document), *self.list_links(prose, document)], msgids)
+        harvested = contexts.list_harvested([self.locate(prose, document), *self.list_links(prose)], msgids)
         combined = tuple(context or other for (context, _), other in zip(prose.list_blocks(), harvested, strict=True))
         return prose._replace(contexts=combined if any(combined) else ())
 
     @cached_property
-    def _place_links(self) -> PlaceLinks:
-        whole = mark_commonmark(self._project.api, self._rest_sources)
-        return PlaceLinks(self._model_places, (whole, self._project.visible.api))
+    def _shown_paths(self) -> Mapping[Origin, list[Path]]:
+        project, whole = self._project, self._positions.api
+        public = withhold_internal(whole, show=project.config.show_internal).api
+        shown = abridge_model(public, project.config, project.edited_types).api
+        return index_paths(self._positions, (whole, shown), project.imported, by_use=True)
+
+    @cached_property
+    def _msgids(self) -> Mapping[Path, set[str]]:
+        """The messages at each path of the project's model, which can differ from the sources."""
+        msgids: defaultdict[Path, set[str]] = defaultdict(set)
+        for api in (mark_commonmark(self._project.api, self._rest_sources), self._project.visible.api):
+            for described, path in (*((each, each.path) for each in iter_descriptions(api)), *iter_parameter_uses(api)):
+                msgids[path].update(list_msgids(described.text))
+        return msgids
+
+    def _sort_paths(self, paths: Iterable[Path], place: Place) -> list[Path]:
+        """Return the paths of a place, with the texts that are written there before their copies."""
+        return sorted(paths, key=lambda path: not self._is_written_at(path, place))
+
+    def _is_written_at(self, path: Path, place: Place) -> bool:
+        owner = self._positions.types.get(path.owner)
+        return owner is not None and any(each.contains(place.owner.origin) for each in get_origins(owner.name))
 
     @cached_property
     def _document_counts(self) -> Counter[str]:
@@ -155,7 +205,7 @@ class SourceProse:
         if not splits and not self._corrections:
             return Prose(place, self._mark_syntax(place.text, place, document))
 
-        path = self._find_path(place, document)
+        path = self._find_path(place)
         english = place.text
         if path and path in self._corrections:
             self._applied.add(path)
@@ -176,24 +226,25 @@ class SourceProse:
     def _rest_sources(self) -> frozenset[str]:
         return list_rest_sources(self._project.imported)
 
-    def _find_path(self, place: Place, document: ProseDocument) -> Path | None:
+    def _find_path(self, place: Place) -> Path | None:
         """Return the text of the model that was imported from a place, or that an overlay adds there."""
         text = _squeeze(place.text)
-        paths = self._model_places.find_paths(place, document)
-        if not text:
-            # The description of a part of `allOf` or of a reference would repeat that of the whole.
-            is_part = place.owner.trail[-2:-1] == ("allOf",) or (REF in place.owner.value and len(paths) == 1)
-            return paths[0] if paths and not is_part and not self._imported_texts.get(paths[0]) else None
-        for path in paths:
-            # The import joins some texts, and `drop_internal` shortens them.
+        paths = []
+        for path in _find_tag_title(place) or self._sort_paths(self._stored_paths.get(place.origin, ()), place):
             imported = _squeeze(self._imported_texts.get(path, ""))
-            if imported and (imported.startswith(text) or text.startswith(imported)):
-                return path
-        return self._unique_corrections.get(text)
+            # The import joins some texts, and `drop_internal` shortens them.
+            is_start = text and imported and (imported.startswith(text) or text.startswith(imported))
+            if imported == text or (is_start and place.key == "description"):
+                paths.append(path)
+        if not paths or (place.owner.kind == "path" and not text):
+            return None
+        # A setting for one operation must not change a component that others use too.
+        users = {path.owner for path in paths if path.field == paths[0].field}
+        return None if len(users) > 1 and paths[0].owner.startswith(("operations/", "operations.")) else paths[0]
 
     @cached_property
-    def _model_places(self) -> ModelPlaces:
-        return ModelPlaces(self._project.imported)
+    def _stored_paths(self) -> Mapping[Origin, list[Path]]:
+        return index_paths(self._positions, [self._positions.api], self._project.imported, by_use=False)
 
     @cached_property
     def _imported_texts(self) -> Mapping[Path, str]:
@@ -206,12 +257,23 @@ class SourceProse:
         corrected = index_texts(self._project.api)
         return {path: text for path, text in corrected.items() if text != self._imported_texts.get(path)}
 
-    @cached_property
-    def _unique_corrections(self) -> Mapping[str, Path]:
-        """The corrected texts that occur only once in the model, so that their words tell their place."""
-        counts = Counter(map(_squeeze, self._imported_texts.values()))
-        originals = {_squeeze(self._imported_texts.get(path, "")): path for path in self._corrections}
-        return {text: path for text, path in originals.items() if counts[text] == 1}
+
+def _has_marks(document: ProseDocument) -> bool:
+    return any(INTERNAL.encode() in file.document.data for file in document.list_files())
+
+
+def _find_tag_title(place: Place) -> list[Path]:
+    """Return the path of a tag's title if a place is for one. A tag that is only used has a title too."""
+    match (*(step for step in place.owner.trail if step != REF), place.key):
+        case ("tags", name, key) if key == DISPLAY_NAME:
+            part = f"tag.{name}.title"
+        case ("tags", name, "summary") if DISPLAY_NAME not in place.owner.value:
+            part = f"tag.{name}.title"
+        case (key,) if key.endswith(DISPLAY_NAME):
+            part = f"tag.{place.text}.title"
+        case _:
+            return []
+    return [Path(owner=f"sources/{place.owner.file.document.source}", part=part)]
 
 
 def _index_names(document: ProseDocument) -> dict[Trail, str]:

@@ -87,7 +87,8 @@ def test_operations_and_schemas_are_found_in_a_document(empty):
     lines = (empty / "new.json").read_text().splitlines()
     changes = read_report("old.json", "new.json", "--api-only")["changes"]
 
-    assert {'"get": {', '"weight": {'} == {lines[change["line"] - 1].strip() for change in changes}
+    starts = {"".join(lines[change["line"] - 1 : change["line"] + 1]).replace("\t", "") for change in changes}
+    assert {'{"name": "size",', '"weight": {"type": "integer"'} == starts
 
 
 @pytest.mark.usefixtures("removed")

@@ -67,8 +67,8 @@ class Twins:
         """Return the descriptions in the exported CRDs, by the kind's type and the keys inside its schema."""
         found = {}
         for document, sources in self._read.items():
-            for prose in sources.list_prose(document):
-                if trail := sources.locate_in_kind(prose, document):
+            for prose in sources.list_prose(document) if document.root.kind == "crd" else ():
+                if trail := sources.locate_in_kind(prose):
                     found[trail] = _describe(prose, document, sources)
         return found
 
@@ -77,7 +77,7 @@ class Twins:
         for document, sources in self._read.items():
             for prose in sources.list_prose(document):
                 english, msgids = _describe(prose, document, sources), list_msgids(prose.english)
-                links = [list_spots(path, msgids) for path in sources.list_links(prose, document)]
+                links = [list_spots(path, msgids) for path in sources.list_links(prose)]
                 for index, spot in enumerate(english.list_spots()):
                     context, _ = english.blocks[index]
                     label = _name_place(prose, document)
@@ -118,7 +118,7 @@ class Twins:
                 message = "needs its original; pass it with --source-pages"
                 raise ConfigError(message, where=twin.root.file.document.name) from None
             # Whatever the model still has of the original is found by its text.
-            return original, SourceProse(self._project, ())
+            return original, SourceProse(self._project, [original.root.file.document])
         if twin.root.kind == "crd":
             current = next((each for each in sources.documents if name_document(each) == name_document(twin)), None)
         else:

@@ -51,7 +51,7 @@ class Described(NamedTuple):
 
 def iter_descriptions(api: Api) -> Iterator[Described]:
     """Yield every occurrence of a non-empty text, in page order."""
-    return (described for described in _iter_api_texts(api) if described.text)
+    return (described for described in iter_api_texts(api) if described.text)
 
 
 def find_untrimmed_descriptions(api: Api) -> dict[Path, str]:
@@ -85,7 +85,7 @@ def collect_rest_owners(api: Api) -> set[str]:
 def iter_parameter_use(parameter: Parameter, operation: Operation) -> Iterator[tuple[Described, Path]]:
     """Yield each text of a parameter, with the path that it has in one of the operations that use it."""
     use = Path(owner=f"operations/{operation.id}", part=f"parameter.{parameter.location}.{parameter.name}")
-    for each in _iter_parameter_texts(parameter, _PARAMETERS):
+    for each in iter_parameter_texts(parameter):
         if each.text:
             labelled = each._replace(label=f"{operation.request}, {each.label}")
             yield labelled, _append_part(use, each.path.part) if each.path.part else use
@@ -105,7 +105,8 @@ def is_tag_title(path: Path) -> bool:
     return is_title and path.owner.startswith("sources/")
 
 
-def _iter_api_texts(api: Api) -> Iterator[Described]:
+def iter_api_texts(api: Api) -> Iterator[Described]:
+    """Yield every place for a text, whether or not it has one."""
     places = TextPlaces(api)
     for page in api.pages():
         place = places.of(page)
@@ -115,7 +116,7 @@ def _iter_api_texts(api: Api) -> Iterator[Described]:
         if isinstance(page, Resource):
             yield from _iter_resource_texts(page, place, f"{prefix} {page.kind}")
     for parameter in api.parameters:
-        yield from _iter_parameter_texts(parameter, places.parameters)
+        yield from iter_parameter_texts(parameter)
     for resource in api.resources:
         place = places.of(resource)
         for operation in resource.operations:
@@ -231,8 +232,9 @@ def _append_part(where: Path, part: str) -> Path:
     return Path(owner=where.owner, field=where.field, part=f"{where.part}.{part}" if where.part else part)
 
 
-def _iter_parameter_texts(parameter: Parameter, place: TextPlace) -> Iterator[Described]:
-    where = Path(owner=f"parameters/{parameter.key}")
+def iter_parameter_texts(parameter: Parameter) -> Iterator[Described]:
+    """Yield the texts of a parameter, including the empty ones."""
+    where, place = Path(owner=f"parameters/{parameter.key}"), _PARAMETERS
     label = f"{parameter.location} parameter {parameter.name} ({_type_label(parameter.type)})"
     yield Described(parameter.description, where, place, label)
     is_name = repeats_field_name(parameter.title, parameter.name)

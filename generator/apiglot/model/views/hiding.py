@@ -3,13 +3,14 @@
 from __future__ import annotations
 
 import re
-from collections.abc import Callable, Iterable, Iterator
+from collections.abc import Callable, Iterable, Iterator, Mapping
 from itertools import accumulate, chain
 from typing import TypeVar
 
 import msgspec
 
 from apiglot.model.api import Api, CommonDefinition, Definition, Operation, ReleaseChange, Resource
+from apiglot.model.types import Ref
 from apiglot.model.views.repeats import Subset
 from apiglot.record import Record
 
@@ -37,6 +38,27 @@ def iter_hideable_names(api: Api) -> Iterator[str]:
         yield from (f"{definition.name}.{field.name}" for field in definition.documented_fields)
     for release in api.releases:
         yield from chain.from_iterable(map(_changed_names, release.changes))
+
+
+def list_ancestors(definition: Definition, definitions: Mapping[str, Definition]) -> list[Definition]:
+    """Return the types that a type extends or stands for, the nearest first."""
+    family = [definition]
+    for child in family:
+        for name in (child.type.name, *child.bases) if isinstance(child.type, Ref) else child.bases:
+            if (parent := definitions.get(name)) and all(parent is not each for each in family):
+                family.append(parent)
+    return family[1:]
+
+
+def include_inherited(api: Api, is_hidden: Callable[[str], bool]) -> Callable[[str], bool]:
+    """Extend a predicate to the copies of each hidden field in the types that inherit it."""
+    definitions = {each.name: each for each in api.definitions()}
+    copies: set[str] = set()
+    for heir in definitions.values():
+        for parent in list_ancestors(heir, definitions):
+            names = (field.name for field in parent.documented_fields if is_hidden(f"{parent.name}.{field.name}"))
+            copies.update(f"{heir.name}.{name}" for name in names)
+    return lambda name: name in copies or is_hidden(name)
 
 
 def apply_hide_rules(api: Api, is_hidden: Callable[[str], bool]) -> Visible:

@@ -30,6 +30,7 @@ from apiglot.model.order import used_types
 from apiglot.model.rest import find_rest_pages
 from apiglot.model.types import AnyType, Array, Json, Map, Object, OneOf, Ref, Scalar, Type
 from apiglot.model.views.labels import label_alternatives
+from apiglot.text.origins import copy_origins
 
 _Facts = TypeVar("_Facts", bound=Facts)
 _Value = TypeVar("_Value", Field, Parameter, Definition)
@@ -159,7 +160,7 @@ class _Resolver:
         own, stated = _list_stated(option), _list_stated(facts)
         if "description" in own:
             texts = dict.fromkeys(filter(None, (stated.pop("description", ""), option.description)))
-            own["description"] = "\n\n".join(texts)
+            own["description"] = copy_origins("\n\n".join(texts), facts.description, option.description)
         if any(own[name] != stated[name] for name in own.keys() & stated.keys()):
             return type_, facts
         self._merged.append(option)

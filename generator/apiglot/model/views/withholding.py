@@ -1,6 +1,7 @@
-"""Remove what is marked `x-internal`, and the operations and parameters that `hide` names, from a model.
+"""Decide what is unpublished, because it is marked `x-internal` or `hide` names it, and remove it from a model.
 
-The types, tags and servers that only those parts use go with them.
+The types, tags and servers that only those parts use go with them. Copies of a source follow the same decision; see
+`sources/prose/withholding.py`.
 """
 
 from __future__ import annotations
@@ -8,7 +9,7 @@ from __future__ import annotations
 import re
 from collections.abc import Callable, Iterable, Iterator
 from itertools import chain
-from typing import TypeVar
+from typing import Literal, TypeVar
 
 import msgspec
 from msgspec import UnsetType
@@ -33,13 +34,22 @@ from apiglot.model.api import (
 from apiglot.model.order import used_types
 from apiglot.model.types import AnyType, Array, Json, Map, Object, OneOf, Ref, Type, iter_references
 from apiglot.model.views.hidden_values import ValueFilter
-from apiglot.model.views.hiding import filter_changes, remove_fields
+from apiglot.model.views.hiding import (
+    apply_hide_rules,
+    filter_changes,
+    include_inherited,
+    list_ancestors,
+    remove_fields,
+)
 from apiglot.model.views.retargeting import rewrite_definitions
 from apiglot.record import Record
 
 _Value = TypeVar("_Value", Field, Parameter, Definition)
 _Facts = TypeVar("_Facts", bound=Facts)
 _Payload = TypeVar("_Payload", Body, Response, MediaType)
+
+UNDOCUMENTED = Facts(internal=True)
+"""The `facts` of a public body whose schema is withheld."""
 
 _INLINE = "operations."
 _PARAMETER_LABEL = re.compile(r"(?:^| )(?:query|header|path|cookie) (?=(\S+))(?=([\w-]*))")
@@ -65,35 +75,51 @@ def has_internal_parts(api: Api) -> bool:
     return any(each.internal for each in _iter_markable(api))
 
 
-def withhold_internal(api: Api) -> Withheld:
-    """Return a model without the parts that are marked as internal."""
-    if not has_internal_parts(api):
+def withhold_internal(api: Api, *, show: bool | Literal["used-types"] = False) -> Withheld:
+    """Return a model without the parts that are marked as internal. `show` is the setting `show_internal`."""
+    if show is True or not has_internal_parts(api):
         return Withheld(api=api)
+    if show == "used-types":
+        named = {each.name for each in api.definitions() if not each.heading}
+        used = _reach([""], _list_uses(withhold_internal(_unmark_types(api, named)).api))
+        api = _unmark_types(api, named & used)
     return _Withholder(api, lambda _: False, obeys_marks=True).withhold()
 
 
-def withhold_requests(api: Api, is_hidden: Callable[[str], bool]) -> Withheld:
-    """Return a model without the REST operations and parameters that have a hidden name."""
-    if not any(map(is_hidden, iter_request_names(api))):
-        return Withheld(api=api)
-    return _Withholder(api, is_hidden, obeys_marks=False).withhold()
+def _unmark_types(api: Api, names: set[str]) -> Api:
+    return rewrite_definitions(api, set(), lambda each: replace(each, internal=False) if each.name in names else each)
 
 
-def find_filtered_values(api: Api, names: Iterable[str], *, obeys_marks: bool) -> dict[Json, Json | UnsetType]:
-    """Map each example or default that contains hidden fields to its remainder, or to UNSET if nothing remains.
+def withhold_hidden(api: Api, is_hidden: Callable[[str], bool]) -> Withheld:
+    """Return a model without the parts that `hide` names. Unlike a marked type, a hidden one leaves its users alone."""
+    is_hidden = include_inherited(api, is_hidden)
+    withheld, shown = Withheld(api=api), apply_hide_rules(api, is_hidden)
+    if any(map(is_hidden, iter_request_names(api))) or (shown.hidden and any(each.is_rest for each in api.discovery)):
+        withheld = _Withholder(api, is_hidden, obeys_marks=False, other_names=shown.hidden).withhold()
+        shown = apply_hide_rules(withheld.api, is_hidden)
+    types = {each.name for each in api.definitions()}.intersection(shown.hidden).union(withheld.types)
+    fields = tuple(name for name in shown.hidden if name not in types)
+    return replace(withheld, api=shown.api, types=tuple(sorted(types)), fields=fields)
 
-    Args:
-        api: The model.
-        names: The full names of the hidden types and fields.
-        obeys_marks: Whether the parts that are marked `x-internal` are hidden too.
-    """
-    return _Withholder(api, lambda _: False, obeys_marks=obeys_marks, other_names=names).withhold().values
 
-
-def withhold_values(api: Api, names: Iterable[str]) -> Api:
-    """Return a model whose examples and defaults lack some types and fields, given by full names."""
-    withheld = _Withholder(api, lambda _: False, obeys_marks=False, other_names=names).withhold()
-    return withheld.api if withheld.values else api
+def list_incomplete_operations(whole: Api, public: Api) -> list[str]:
+    """Return the published operations that lost the schema of a body, or a field that their request requires."""
+    required = {
+        each.name: {field.name for field in each.fields if field.required and not field.read_only}
+        for each in whole.definitions()
+    }
+    incomplete = {
+        each.name for each in public.definitions() if required[each.name] - {field.name for field in each.fields}
+    }
+    uses = _list_uses(public)
+    requests = []
+    for operation in public.operations():
+        payloads: list[Body | Response] = [*operation.responses, *filter(None, [operation.body])]
+        facts = [part.facts for each in payloads for part in (each, *each.content)]
+        sent = iter_references(operation.body.type) if operation.body and incomplete else ()
+        if UNDOCUMENTED in facts or not incomplete.isdisjoint(_reach(sent, uses)):
+            requests.append(operation.request)
+    return requests
 
 
 def iter_request_names(api: Api) -> Iterator[str]:
@@ -210,12 +236,8 @@ class _Withholder:
     def _find_internal_fields(self, definition: Definition) -> frozenset[str]:
         """Return the fields that are marked, have an internal type, or are inherited from one."""
         names = {field.name for field in definition.documented_fields if self._is_internal(field.type, field)}
-        ancestors = [definition]
-        for child in ancestors:
-            for name in (child.type.name, *child.bases) if isinstance(child.type, Ref) else child.bases:
-                if (parent := self._definitions.get(name)) and all(parent is not each for each in ancestors):
-                    ancestors.append(parent)
-        inherited = {field.name for each in ancestors[1:] if each.name in self._types for field in each.fields}
+        ancestors = list_ancestors(definition, self._definitions)
+        inherited = {field.name for each in ancestors if each.name in self._types for field in each.fields}
         return frozenset(names | inherited)
 
     def _filter_type(self, type_: Type) -> Type:

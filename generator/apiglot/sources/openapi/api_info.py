@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections import defaultdict
 from collections.abc import Iterator, Mapping
-from itertools import chain, count
+from itertools import chain, count, product
 from typing import Any
 
 from msgspec.structs import replace
@@ -25,6 +25,7 @@ from apiglot.sources.reading.documents import ParsedDocument
 from apiglot.sources.reading.position import Position
 from apiglot.sources.reading.references import Resolver
 from apiglot.sources.schemas.keywords import INTERNAL, join_paragraphs, read_mark
+from apiglot.text.origins import copy_origins, merge_origins
 
 _INFO_KEYS = {"title", "version", "summary", "description", "contact", "license", "termsOfService"}
 _FLOW_KEYS = {"authorizationUrl", "deviceAuthorizationUrl", "tokenUrl", "refreshUrl", "scopes"}
@@ -59,6 +60,9 @@ class InfoReader:
             # Without `schemes`, Swagger means the scheme by which the document was fetched.
             prefixes = [f"{scheme}://" for scheme in _strings(owner.get("schemes"))] or ["//"]
             servers += [Server(url=prefix + host + base) for prefix in (prefixes if host else [""])]
+        for known, server in product(self.source.servers, servers) if self._context.trace else ():
+            if known == server:
+                merge_origins(known, server)
         if servers:
             self.source = replace(self.source, servers=tuple(dict.fromkeys((*self.source.servers, *servers))))
         return tuple(servers)
@@ -89,7 +93,9 @@ class InfoReader:
             self.source,
             title=self.source.title or _string(info, "title"),
             version=self.source.version or _string(info, "version").removeprefix("unversioned"),
-            description=join_paragraphs(self.source.description, "" if text in self.source.description else text),
+            description=join_paragraphs(
+                self.source.description, "" if text and text in self.source.description else text
+            ),
             tags=tuple(tags.values()),
             tag_groups=self._read_tag_groups(tags),
             license=self.source.license or _list_values(info.get("license"), "name", "identifier", "url"),
@@ -170,10 +176,13 @@ class InfoReader:
             if data is not None:
                 scheme = self._read_scheme(name, data, at)
                 # Another document of the source may use the name for a different scheme.
-                candidates = chain([scheme], (replace(scheme, name=f"{name}-{number}") for number in count(2)))
+                candidates = chain(
+                    [scheme], (replace(scheme, name=copy_origins(f"{name}-{number}", name)) for number in count(2))
+                )
                 self._scheme_names[name] = next(
                     each.name for each in candidates if schemes.setdefault(each.name, each) == each
                 )
+                merge_origins(schemes[self._scheme_names[name]], scheme)
         self.source = replace(self.source, security_schemes=tuple(schemes.values()))
 
     def _read_scheme(self, name: str, data: dict[str, Any], at: Position) -> SecurityScheme:
@@ -224,7 +233,7 @@ def _read_entries(data: dict[str, Any], key: str, at: Position) -> Iterator[tupl
 
 
 def _string(data: dict[str, Any], key: str) -> str:
-    return "" if data.get(key) is None else " ".join(str(data[key]).split())
+    return "" if data.get(key) is None else copy_origins(" ".join(str(data[key]).split()), data[key])
 
 
 def _strings(values: Any) -> tuple[str, ...]:

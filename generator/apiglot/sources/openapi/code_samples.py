@@ -9,6 +9,7 @@ from apiglot.sources.options import ReadContext
 from apiglot.sources.reading.position import Position
 from apiglot.sources.reading.references import Resolver
 from apiglot.sources.schemas.keywords import INTERNAL, read_mark
+from apiglot.text.origins import copy_origins
 
 CODE_SAMPLE_KEYS = ("x-codeSamples", "x-code-samples")
 
@@ -41,4 +42,6 @@ def _read_sample(stated: Any, resolver: Resolver) -> CodeSample:
     if not isinstance(code, str) or not code.strip():
         raise ValueError("a code sample needs its code as `source`")
     language, label = (" ".join(str(stated.get(key) or "").split()) for key in ("lang", "label"))
-    return CodeSample(language=language, label=label, code=code.replace("\r\n", "\n").strip("\n"))
+    return CodeSample(
+        language=language, label=copy_origins(label, stated.get("label")), code=code.replace("\r\n", "\n").strip("\n")
+    )

@@ -16,6 +16,7 @@ from apiglot.sources.reading.position import Position
 from apiglot.sources.reading.references import Resolver, Target
 from apiglot.sources.schemas.conversion import Attributes, SchemaPath, SchemaReader
 from apiglot.sources.schemas.keywords import INTERNAL, join_paragraphs, read_mark
+from apiglot.text.origins import copy_origins, merge_origins
 
 INLINE_PREFIX = "operations."
 """The start of the full name of a type that is declared inside an operation."""
@@ -61,6 +62,13 @@ def _only_limits_stream(schema: dict[str, Any], item_schema: Any) -> bool:
     """Return whether the `schema` beside an `itemSchema` only adds facts about the whole list, such as `maxItems`."""
     is_list = schema.get("type", "array") == "array" and schema.get("items", item_schema) == item_schema
     return is_list and schema.keys().isdisjoint({"$ref", *_MAY_NEST} - {"items"})
+
+
+def _add_distinct(schemas: list[Target], new: Target) -> None:
+    if same := next((each for each in schemas if each.value == new.value), None):
+        merge_origins(same.value, new.value)
+    elif new.value is not None:
+        schemas.append(new)
 
 
 class PayloadReader:
@@ -142,7 +150,7 @@ class PayloadReader:
 
     def read_form(self, parameters: list[Target], at: Position, owner: str) -> Body:
         """Return the formData parameters of Swagger 2 as one object, as OpenAPI 3 describes a form."""
-        fields = {each.value["name"]: each.value for each in parameters}
+        fields = {copy_origins(each.value["name"], each.value): each.value for each in parameters}
         required = [name for name, data in fields.items() if at.is_set(data, "required")]
         properties = {
             name: {key: value for key, value in data.items() if key not in _NOT_FORM_SCHEMA}
@@ -171,9 +179,16 @@ class PayloadReader:
         headers = []
         for name, header, here in self._follow_entries(data, "headers", at):
             header_type, own = self._read_value(header, here, f"{label}.headers.{name}")
-            headers.append(Field(name=name, type=header_type, required=here.is_set(header, "required"), **own))
+            headers.append(
+                Field(
+                    name=copy_origins(name, header, name),
+                    type=header_type,
+                    required=here.is_set(header, "required"),
+                    **own,
+                )
+            )
         return Response(
-            code=code,
+            code=copy_origins(code, data, code),
             description=text,
             type=type_,
             facts=facts,
@@ -220,8 +235,7 @@ class PayloadReader:
             if "example" in content:
                 examples.append(Example(media_type=media, value=Json(content["example"], keep_order=True)))
             examples += self._read_examples(content, here, media)
-            if stated[media] is not None and all(stated[media] != each.value for each in schemas):
-                schemas.append(Target(stated[media], here if is_stream else here.child("schema")))
+            _add_distinct(schemas, Target(stated[media], here if is_stream else here.child("schema")))
         types: dict[Type, None] = {}
         texts = [at.read_text(data, "summary") if media_keys is _RESPONSE_KEYS else "", at.read_text(data)]
         facts: Attributes = {}

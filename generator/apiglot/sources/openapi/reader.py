@@ -20,6 +20,7 @@ from apiglot.sources.reading.references import Registry, Resolver, Target
 from apiglot.sources.schemas.conversion import SchemaPath, SchemaReader
 from apiglot.sources.schemas.keywords import INTERNAL, join_paragraphs, read_kinds, read_mark, read_sunset
 from apiglot.sources.schemas.zero_values import ZeroPolicy, is_generated_from_go
+from apiglot.text.origins import copy_origins
 
 METHODS = ("get", "put", "post", "delete", "options", "head", "patch", "trace", "query")
 _HTTP_TOKEN = re.compile(r"[\w!#$%&'*+.^`|~-]+", re.ASCII)
@@ -104,6 +105,7 @@ class OpenApiReader:
         self._payloads = PayloadReader(self._schemas, self._resolver, context)
         self._body_owners: dict[Position, str] = {}
         self._inputs: dict[tuple[str, str], _Input | None] = {}
+        self._input_owners: dict[tuple[str, str], str] = {}
         self._callers: list[_Caller] = []
 
     def read(self, skip: frozenset[str] = frozenset()) -> Contents:
@@ -244,14 +246,16 @@ class OpenApiReader:
         servers, security = ((), ()) if item.webhook else (item.servers, self._info.default_security)
         servers = self._info.read_servers(data, at) or servers
         operation = Operation(
-            id=id_,
+            id=copy_origins(id_, data),
             action=str(data.get("x-kubernetes-action") or ""),
             method=method,
             path=item.path,
             webhook=item.webhook,
             kind=next(iter(at.read(data, "x-kubernetes-group-version-kind", read_kinds) or ()), None),
             summary=summary,
-            description=join_paragraphs("" if text == summary else text, item.description, at.read_link(data)),
+            description=join_paragraphs(
+                "" if summary and text == summary else text, item.description, at.read_link(data)
+            ),
             deprecated=at.is_set(data, "deprecated"),
             internal=item.is_internal or read_mark(data.get(INTERNAL)) or self._info.are_internal(tags),
             sunset=read_sunset(data.get("x-sunset")),
@@ -298,21 +302,25 @@ class OpenApiReader:
         inputs = []
         for stated, here in at.read_items(data, "parameters"):
             key = (here.where, repr(stated))  # Kubernetes repeats the same few parameters thousands of times.
-            if key not in self._inputs or stated.get("in") == "body":
-                self._inputs[key] = self._read_input(self._resolver.follow(stated, here), owner)
+            has_own_texts = self._context.trace and stated.keys() != {"$ref"}
+            if key not in self._inputs or stated.get("in") == "body" or has_own_texts:
+                self._inputs[key] = self._read_input(stated, here, self._input_owners.setdefault(key, owner))
             if found := self._inputs[key]:
+                if self._context.trace and isinstance(found, Parameter):
+                    found = replace(found, name=copy_origins(found.name, found.name, stated))
                 inputs.append(found)
         return inputs
 
-    def _read_input(self, target: Target, owner: str) -> _Input | None:
-        data, at = target
+    def _read_input(self, stated: dict[str, Any], at: Position, owner: str) -> _Input | None:
+        data, at = target = self._resolver.follow(stated, at)
         if data is None:
             return None
         if data.get("in") != "body" and not isinstance(data.get("name"), str):
             raise at.error("a parameter has no name")
         if data.get("in") in ("body", "formData"):
             return target
-        return self._payloads.read_parameter(data, at, owner) or str(data["name"])
+        name = copy_origins(data["name"], data)
+        return self._payloads.read_parameter(data | {"name": name}, at, owner) or name
 
 
 def _is_kind(schema: Any) -> bool:

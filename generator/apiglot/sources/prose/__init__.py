@@ -4,5 +4,5 @@ files.py reads a document with the files that it references. places.py lists whe
 the places of two documents, and rewriting.py replaces values in the text of a file. withholding.py removes internal
 parts, and bundling.py joins the files for a download, with the keys that public_keys.py allows.
 
-Add a new place to places.py, and to workspace/model_places.py if overlays can correct its text.
+Add a new place to places.py. An importer that rewrites its text keeps the position with `copy_origins`.
 """

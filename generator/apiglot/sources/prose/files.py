@@ -20,9 +20,9 @@ from apiglot.sources.crds.xrd import is_xrd
 from apiglot.sources.reading.documents import Document, parse_values
 from apiglot.sources.reading.gate import Gate
 from apiglot.sources.reading.references import unescape_segment
+from apiglot.text import origins
 
-Pointer = tuple[str | int, ...]
-"""The keys and indexes that lead to a value. The first is the number of the document in its file."""
+Pointer = origins.Pointer
 
 _TEXT_SUFFIXES = (".md", ".markdown", ".txt")
 _DATA_SUFFIXES = (".json", ".yaml", ".yml")
@@ -40,7 +40,7 @@ class SourceFile:
 
     def __init__(self, document: Document, limits: Limits, *, yaml_1_2: bool | None = None) -> None:
         self.document = document
-        self.path = document.path or Path(document.name)
+        self.path = document.origin.file
         self.yaml_1_2 = yaml_1_2
         self._limits = limits
 
@@ -142,11 +142,24 @@ class FileSet:
             if file is not root.file and file.path.suffix.lower() not in _DATA_SUFFIXES:
                 continue
             with suppress(SourceError):
-                for path in sorted(set(_iter_referenced_paths(file.values))):
+                for path in sorted({ref.partition("#")[0] for ref in _iter_references(file.values)} - {""}):
                     referenced = self.open(path, file)
                     if referenced and referenced not in files:
                         files.append(referenced)
         return files
+
+    def iter_targets(self, value: Any, start: SourceFile) -> Iterator[Located]:
+        """Yield what the references in a value lead to. That is a whole file unless they point straight into it."""
+        for ref in _iter_references(value):
+            path = ref.partition("#")[0]
+            if (file := self.open(path, start) if path else start) is None:
+                continue
+            target = self.resolve(ref, start) if file.is_data else None
+            if target and target.file is file:
+                yield target
+            else:
+                whole = self.resolve("#", file) if file.is_data else None
+                yield whole or Located(None, file, ())
 
     def open(self, relative: str, start: SourceFile) -> SourceFile | None:
         """Return the file at a path that another one names, or None if it is missing or may not be read."""
@@ -197,7 +210,7 @@ def _is_crd(value: dict[str, Any]) -> bool:
     return has_versions and (value.get("kind") in ("CustomResourceDefinition", None) or is_xrd(value))
 
 
-def _iter_referenced_paths(values: list[Any]) -> Iterator[str]:
+def _iter_references(values: Any) -> Iterator[str]:
     waiting: list[Any] = [values]
     while waiting:
         value = waiting.pop()
@@ -208,6 +221,4 @@ def _iter_referenced_paths(values: list[Any]) -> Iterator[str]:
             refs = [value.get("$ref"), value.get("externalValue")]
             if "propertyName" in value and isinstance(value.get("mapping"), dict):
                 refs += value["mapping"].values()
-            for ref in refs:
-                if isinstance(ref, str) and (path := ref.partition("#")[0]):
-                    yield path
+            yield from (ref for ref in refs if isinstance(ref, str))

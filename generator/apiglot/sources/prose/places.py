@@ -13,6 +13,7 @@ from typing import Any, NamedTuple
 from urllib.parse import unquote
 
 from apiglot.sources.prose.files import FileSet, Located, Pointer, SourceFile, is_openapi
+from apiglot.text.origins import Origin
 from apiglot.text.translated.inserting import Syntax
 
 METHODS = ("get", "put", "post", "delete", "options", "head", "patch", "trace", "query")
@@ -140,6 +141,11 @@ class Node(NamedTuple):
     pointer: Pointer
     trail: Trail
 
+    @property
+    def origin(self) -> Origin:
+        """Its position, as an import records it."""
+        return Origin(self.file.path, self.pointer)
+
 
 class Place(NamedTuple):
     """A key of a source document that holds prose, or could hold a description."""
@@ -151,6 +157,11 @@ class Place(NamedTuple):
     """Empty if the owner could have a description, but has none."""
     file: SourceFile
     pointer: Pointer
+
+    @property
+    def origin(self) -> Origin:
+        """Its position, as an import records it."""
+        return Origin(self.file.path, self.pointer)
 
     @property
     def label(self) -> str:
@@ -192,6 +203,10 @@ class ProseDocument:
     def list_files(self) -> list[SourceFile]:
         """Return its own file, then those that it references."""
         return self._files.list_files(self._located)
+
+    def list_targets(self, value: Any, start: SourceFile) -> list[Located]:
+        """Return what the references in a value of one of its files lead to."""
+        return list(self._files.iter_targets(value, start)) if self.root.kind == "document" else []
 
     def locate(self, ref: str, start: SourceFile) -> Located | None:
         """Return the target of a `$ref` in one of its files, whatever its value is."""

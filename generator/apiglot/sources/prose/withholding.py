@@ -1,19 +1,25 @@
-"""Find the parts of a source document that are marked `x-internal`, and those that only they use."""
+"""Take the unpublished parts out of a source document, with whatever mentions them or serves only them.
+
+The model decides what is unpublished. A mark also counts where the import reads nothing, as in an unused component.
+"""
 
 from __future__ import annotations
 
 import json
 from collections import defaultdict
-from collections.abc import Callable, Iterable, Iterator, Mapping
+from collections.abc import Iterable, Iterator, Mapping, Sequence
 from contextlib import suppress
-from typing import Any
+from typing import Any, NamedTuple
 
 from msgspec import UNSET, UnsetType
 
 from apiglot.model.types import Json
-from apiglot.sources.prose.files import Pointer, SourceFile
+from apiglot.model.views.withholding import Withheld
+from apiglot.sources.positions import Positions
+from apiglot.sources.prose.files import Located, Pointer, SourceFile, is_openapi
 from apiglot.sources.prose.places import LIST, MAP, METHODS, REF, Node, ProseDocument, list_operation_tags
 from apiglot.sources.schemas.keywords import INTERNAL, read_mark
+from apiglot.text.origins import Origin, get_origins
 
 _Key = tuple[SourceFile, Pointer]
 _MARKABLE = frozenset({"path", "operation", "parameter", "body", "response", "schema", "example", "server"})
@@ -22,55 +28,91 @@ _CONDITION = ("if", "then", "else")
 _SECTIONS = (("definitions",), ("parameters",), ("responses",))
 
 
+class Unpublished(NamedTuple):
+    """The model's decision, by position in the sources."""
+
+    parts: set[Origin]
+    """The operations, parameters and fields to remove."""
+    types: set[Origin]
+    """The hidden types. Pages keep a field of such a type, so it loses only its content."""
+    exempt: set[Origin]
+    """The types and security schemes that are published despite a mark."""
+    values: Mapping[Json, Json | UnsetType]
+    """The examples that have unpublished fields, each with its replacement."""
+    obeys_marks: bool
+
+
+def locate_unpublished(positions: Positions, internal: Withheld, hidden: Withheld, *, obeys_marks: bool) -> Unpublished:
+    """Return the positions of what `x-internal`, and then `hide`, removed from a traced model.
+
+    A position stays if a published part has it too, such as a parameter that is hidden in only one of its operations.
+    """
+    types = {each.name: each for each in hidden.api.definitions()}
+    operations = {each.request: each for each in hidden.api.operations()}
+    parameters = {*internal.parameters, *hidden.parameters}
+    kept: list[str] = []
+    removed: list[str] = []
+    for request, operation in positions.operations.items():
+        (kept if request in operations else removed).append(operation.id)
+        for parameter in positions.parameters.get(request, ()) if request in operations else ():
+            (removed if f"{request} {parameter.name}" in parameters else kept).append(parameter.name)
+    for name, definition in types.items():
+        shown = {field.name for field in definition.documented_fields}
+        for field in positions.types[name].documented_fields:
+            (kept if field.name in shown else removed).append(field.name)
+
+    exempt = [name for name in types if positions.types[name].internal]
+    exempt += (scheme.name for source in hidden.api.sources for scheme in source.security_schemes)
+    twice = {old: hidden.values.get(new, new) if isinstance(new, Json) else new for old, new in internal.values.items()}
+    return Unpublished(
+        parts=_locate(removed) - _locate(kept),
+        types=_locate(positions.types[name].name for name in hidden.types) - _locate(types),
+        exempt=_locate(exempt),
+        values=hidden.values | twice,
+        obeys_marks=obeys_marks,
+    )
+
+
+def _locate(names: Iterable[str]) -> set[Origin]:
+    return {origin for name in names for origin in get_origins(name)}
+
+
 class InternalParts:
-    """The changes that take the internal parts out of one document.
+    """The changes that take the unpublished parts out of one document.
 
     Attributes:
         changes: By file, the new value at each pointer. UNSET removes it.
-        unused_files: The files that only internal parts refer to.
+        unused: The objects in referenced files that only unpublished parts use. Another document may need them.
     """
 
-    def __init__(
-        self,
-        document: ProseDocument,
-        values: Mapping[Json, Json | UnsetType],
-        *,
-        is_hidden: Callable[[Node], bool] = lambda _: False,
-        obeys_marks: bool = True,
-    ) -> None:
-        """Find the changes.
-
-        Args:
-            document: The document.
-            values: The examples that have internal fields, each with its replacement.
-            is_hidden: Tells further parts to treat as internal.
-            obeys_marks: Whether `x-internal` counts.
-        """
+    def __init__(self, document: ProseDocument, unpublished: Unpublished) -> None:
         self.changes: defaultdict[SourceFile, dict[Pointer, Any]] = defaultdict(dict)
-        self.unused_files: set[SourceFile] = set()
         self._document = document
-        self._values = values
-        self._is_hidden = is_hidden
-        self._obeys_marks = obeys_marks
+        self._unpublished = unpublished
+        self._values = unpublished.values
         self._verdicts: dict[_Key, bool] = {}
-        nodes = list(document.iter_nodes())
+        nodes = self._reach([document.root], {}, skips_internal=False)
         self._marked_tags = {str(tag.value.get("name")) for tag in nodes if tag.kind == "tag" and self._is_marked(tag)}
         internal = [node for node in nodes if self._is_internal(node)]
-        schemes = [node for node in nodes if node.kind == "security scheme" and self._is_marked(document.resolve(node))]
-        if not (internal or values or schemes or self._marked_tags):
-            return
 
-        entries = {_identify(node): node for node in nodes if _is_entry(node, document)}
+        entries = {_identify(node): node for node in nodes if _is_entry(node)}
         released = {_identify(node) for node in self._reach(internal, entries, skips_internal=False)}
         starts = [document.root, *(node for key, node in entries.items() if key not in released)]
         public = self._reach(starts, entries, skips_internal=True)
         used = {(node.file, node.pointer[:length]) for node in public for length in range(len(node.pointer) + 1)}
         for node in (*internal, *entries.values()):
             if _identify(node) not in used:
-                self.changes[node.file][node.pointer] = UNSET
-        self.unused_files = {node.file for node in nodes} - {node.file for node in public}
+                self.remove(node)
+        for node in (each for each in public if each.kind == "schema"):
+            # An entry that points to another file gives its name to the type there.
+            target = document.follow(node) if _identify(node) in entries else None
+            if node.origin in unpublished.types or (
+                target and target.trail[-1] == REF and target.origin in unpublished.types
+            ):
+                self.remove(node)
+        self.unused = {_identify(node) for node in nodes if node.file is not document.root.file} - used
         self._remove_unused_tags(nodes, public)
-        self._remove_schemes([node for node in schemes if node.trail[-1] != REF], public)
+        self._remove_schemes(public)
         operations = (node for node in internal if node.kind == "operation")
         self._operation_ids = {str(node.value.get("operationId")) for node in operations} - {"None"}
         self._parameter_names = self._name_parameters(internal) - self._name_parameters(public)
@@ -84,7 +126,9 @@ class InternalParts:
     def is_removed(self, file: SourceFile, pointer: Pointer) -> bool:
         """Return whether a value is left out, by itself or with what contains it."""
         changes = self.changes.get(file, {})
-        return file in self.unused_files or any(changes.get(pointer[: end + 1]) is UNSET for end in range(len(pointer)))
+        return (file, pointer) in self.unused or any(
+            changes.get(pointer[: end + 1]) is UNSET for end in range(len(pointer))
+        )
 
     def remove(self, node: Node) -> None:
         """Leave out one more value, but not what refers to it."""
@@ -105,7 +149,8 @@ class InternalParts:
         return names
 
     def _is_marked(self, node: Node) -> bool:
-        return self._obeys_marks and isinstance(node.value, dict) and read_mark(node.value.get(INTERNAL))
+        is_marked = isinstance(node.value, dict) and read_mark(node.value.get(INTERNAL))
+        return is_marked and self._unpublished.obeys_marks and node.origin not in self._unpublished.exempt
 
     def _is_internal(self, node: Node) -> bool:
         key = _identify(node)
@@ -116,10 +161,12 @@ class InternalParts:
 
     def _judge(self, node: Node) -> bool:
         target = self._document.follow(node)
-        if self._is_marked(node) or self._is_hidden(node) or (target and self._is_internal(target)):
+        if self._is_marked(node) or node.origin in self._unpublished.parts or (target and self._is_internal(target)):
             return True
         if tags := list_operation_tags(node):
             return self._marked_tags.issuperset(tags)
+        if node.origin in self._unpublished.exempt:
+            return False
         children = {child.pointer[-1]: child for child in self._document.list_children(node)}
         if node.kind == "path":
             groups = [[child for key, child in children.items() if key in METHODS]]
@@ -153,7 +200,8 @@ class InternalParts:
         match node.kind, node.value:
             case "schema", {"discriminator": {"mapping": dict(mapping)}}:
                 for value, ref in mapping.items():
-                    full = ref if "/" in str(ref) else f"#/components/schemas/{ref}"
+                    is_reference = "/" in str(ref) or str(ref).endswith((".json", ".yaml", ".yml"))
+                    full = ref if is_reference else f"#/components/schemas/{ref}"
                     yield value, self._document.follow(node._replace(value={REF: full}))
 
     def _remove_unused_tags(self, nodes: list[Node], public: list[Node]) -> None:
@@ -169,26 +217,14 @@ class InternalParts:
                 if node.value.get("tags") and (*node.pointer, "tags") in self.changes[node.file]:
                     self.changes[node.file][node.pointer] = UNSET
 
-    def _remove_schemes(self, marked: list[Node], public: list[Node]) -> None:
-        """Remove security schemes and their requirements, but as in the model, no operation's only credential."""
-        root, names = self._document.root, {node.trail[-1] for node in marked}
-        operations = [node for node in public if node.kind == "operation"] if marked else []
-        needed: set[str] = set()
-        for operation in operations:
-            is_inheriting = (
-                "security" not in operation.value
-                and operation.trail[0] == "paths"
-                and "callbacks" not in operation.trail
-            )
-            alternatives = [
-                names.intersection(each) for each in _list_requirements(root if is_inheriting else operation)
-            ]
-            if all(alternatives):
-                needed.update(*alternatives)
-        names -= needed
-        for node in (each for each in marked if each.trail[-1] in names):
-            self.remove(node)
-        for owner in (root, *operations):
+    def _remove_schemes(self, public: list[Node]) -> None:
+        """Remove the marked security schemes and their requirements."""
+        names = set()
+        for node in (each for each in public if each.kind == "security scheme" and each.trail[-1] != REF):
+            if self._is_marked(self._document.resolve(node)) and node.origin not in self._unpublished.exempt:
+                names.add(node.trail[-1])
+                self.remove(node)
+        for owner in (each for each in public if each.kind in ("document", "operation")):
             for index, requirement in enumerate(_list_requirements(owner)):
                 if not names.isdisjoint(requirement):
                     self.changes[owner.file][*owner.pointer, "security", index] = UNSET
@@ -290,6 +326,48 @@ class InternalParts:
                 self.changes[node.file][node.pointer] = apply_changes(target.value, changes, target.pointer)
 
 
+def collect_changes(
+    documents: Sequence[ProseDocument], parts: Mapping[ProseDocument, InternalParts]
+) -> dict[SourceFile, dict[Pointer, Any]]:
+    """Return the files that an export has, each with its changes for `apply_changes`.
+
+    A referenced file with anything unpublished keeps only what the published parts of all documents refer to.
+    """
+    changes: dict[SourceFile, dict[Pointer, Any]] = {file: {} for each in documents for file in each.list_files()}
+    if not parts:
+        return changes
+    for internal in parts.values():
+        for file, own in internal.changes.items():
+            changes[file].update({pointer: value for pointer, value in own.items() if pointer[1:]})
+
+    used: defaultdict[SourceFile, set[Pointer]] = defaultdict(set)
+    for document in documents:
+        waiting = [Located(document.root.file.values, document.root.file, ())]
+        for value, file, pointer in waiting:
+            if pointer not in used[file]:
+                used[file].add(pointer)
+                waiting += document.list_targets(apply_changes(value, changes[file], pointer), file)
+
+    partly_used = {file for internal in parts.values() for file, _ in internal.unused}
+    for file, pointers in used.items():
+        if file.is_data and () not in pointers and (file in partly_used or INTERNAL.encode() in file.document.data):
+            changes[file].update(dict.fromkeys(_iter_unused(file.values[0], (0,), pointers), UNSET))
+    return {file: own for file, own in changes.items() if file in used}
+
+
+def _iter_unused(value: Any, pointer: Pointer, used: set[Pointer]) -> Iterator[Pointer]:
+    """Yield the members of a mapping that no used pointer leads to or through."""
+    if pointer in used or not isinstance(value, dict):
+        return
+    inside = {each for each in used if each[: len(pointer)] == pointer}
+    keys = {each[len(pointer)] for each in inside}
+    for key, inner in value.items():
+        if key in keys:
+            yield from _iter_unused(inner, (*pointer, key), inside)
+        elif not (is_openapi(value) and (key in ("openapi", "swagger", "info") or not inner)):
+            yield *pointer, key
+
+
 def apply_changes(value: Any, changes: Mapping[Pointer, Any], pointer: Pointer = ()) -> Any:
     """Return a copy of `value` with one file's `InternalParts.changes` applied. `pointer` is its place in that file."""
     if pointer in changes:
@@ -324,9 +402,9 @@ def _only_requires(options: Any) -> bool:
     return isinstance(options, list) and all(isinstance(each, dict) and set(each) == {"required"} for each in options)
 
 
-def _is_entry(node: Node, document: ProseDocument) -> bool:
+def _is_entry(node: Node) -> bool:
     """Return whether a node is a named component, which other parts use by reference."""
-    if node.file is not document.root.file or node.kind == "security scheme" or node.kind.startswith(MAP):
+    if node.trail[-1:] == (REF,) or node.kind == "security scheme" or node.kind.startswith(MAP):
         return False
-    section = node.pointer[len(document.root.pointer) : -1]
+    section = tuple(step for step in node.trail[:-1] if step != REF)
     return section in _SECTIONS or section[:-1] == ("components",)

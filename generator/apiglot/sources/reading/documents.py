@@ -22,6 +22,7 @@ from apiglot.sources.crds.olm import find_alm_examples
 from apiglot.sources.crds.xrd import is_xrd
 from apiglot.sources.reading.position import Position
 from apiglot.sources.report import Notes
+from apiglot.text.origins import Origin, trace_value
 
 Format = Literal["openapi-v2", "openapi-v3", "crd", "xrd", "olm"]
 
@@ -70,6 +71,11 @@ class Document(Record, frozen=True, kw_only=True):
     error: SourceError | None = None
     """Why a file that was found has no data, such as a link that leaves the folder."""
 
+    @property
+    def origin(self) -> Origin:
+        """The position of the whole file."""
+        return Origin(self.path or Path(self.name), ())
+
 
 class ParsedDocument(NamedTuple):
     """One document of a known format."""
@@ -104,8 +110,10 @@ def named_schemas(document: ParsedDocument) -> dict[str, Any]:
     )
 
 
-def parse_documents(document: Document, limits: Limits, notes: Notes) -> tuple[ParsedDocument, ...]:
-    """Return the importable documents of a file, in order.
+def parse_documents(
+    document: Document, limits: Limits, notes: Notes, *, trace: bool = False
+) -> tuple[ParsedDocument, ...]:
+    """Return the importable documents of a file, in order. With `trace`, their strings have positions.
 
     Raises:
         SourceError: The file is malformed, exceeds a limit, or contains nothing to import.
@@ -113,6 +121,8 @@ def parse_documents(document: Document, limits: Limits, notes: Notes) -> tuple[P
     where = document.name
     usage = Usage()
     values = parse_values(document, limits, usage)
+    if trace:
+        values = [(trace_value(value, document.origin.child(n)), line) for n, (value, line) in enumerate(values)]
     found: list[ParsedDocument] = []
     others: list[tuple[str, Any]] = []
     for value, line in values:

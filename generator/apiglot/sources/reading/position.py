@@ -3,11 +3,12 @@
 from __future__ import annotations
 
 from collections.abc import Callable
-from typing import Any, NamedTuple
+from typing import Any, NamedTuple, cast
 
 from apiglot.errors import SourceError
 from apiglot.model.storage.yaml_reader import escape_pointer
 from apiglot.sources.schemas.keywords import read_description, read_external_docs, read_flag
+from apiglot.text.origins import get_origins, set_origins
 
 _SHOWN_SEGMENTS = 12
 
@@ -62,8 +63,10 @@ class Position(NamedTuple):
         return [(at.require_mapping(item), at) for item, at in zip(items, positions, strict=True)]
 
     def read_text(self, data: dict[str, Any], key: str = "description") -> str:
-        """Return an optional text, normalized."""
-        return self.read(data, key, read_description) or ""
+        """Return an optional text, normalized. A missing description has the position where it would be."""
+        if key in data:
+            return cast("str", self.read(data, key, read_description))
+        return set_origins("", (each.child(key) for each in get_origins(data))) if key == "description" else ""
 
     def read_link(self, data: dict[str, Any]) -> str:
         """Return `externalDocs` as a sentence, or ""."""

@@ -11,9 +11,11 @@ import re
 from collections import deque
 from collections.abc import Iterable, Iterator
 from itertools import chain, count
-from pathlib import PurePath
+from pathlib import Path, PurePath
 from typing import Any, NamedTuple
 from urllib.parse import unquote
+
+from msgspec.structs import replace
 
 from apiglot.files.plan import relative_path
 from apiglot.model.storage.limits import Usage, suggest_limit
@@ -22,6 +24,7 @@ from apiglot.sources.reading.documents import Document, ParsedDocument, named_sc
 from apiglot.sources.reading.gate import Gate, OutsideRootError
 from apiglot.sources.reading.loose_references import LooseReferences
 from apiglot.sources.reading.position import Position
+from apiglot.text.origins import trace_value
 
 _URL = re.compile(r"[a-z][a-z0-9+.-]*:|[/\\]{2}", re.IGNORECASE)
 _EXTENSION = re.compile(r"(?<=.)\.(?:json|ya?ml)#?\Z")
@@ -67,6 +70,7 @@ class Registry:
             self.declared.update(named_schemas(api))
             self.api_files.add(os.path.normpath(api.file.name))
         self.referenced_files: set[str] = set()
+        self.traced_files: list[Document] = []
         self._owners: dict[str, object] = {}
 
     def claim_name(self, owner: object, *candidates: str) -> str:
@@ -273,7 +277,14 @@ class Resolver:
         if self._size > limits.size:
             message = f"larger than {limits.size:,} bytes with the files that it references; split the API"
             raise self._document.at.error(message + suggest_limit("size"))
-        self._files[file] = target = Target(self._parse(document, Position(file)), Position(file))
+        content = self._parse(document, Position(file))
+        if self._context.trace:
+            if main := self._document.file.path:
+                path = main.parent / relative_path(file, PurePath(self._main).parent)
+                document = replace(document, path=Path(os.path.normpath(path)))
+            content = trace_value(content, document.origin.child(0))
+            self.registry.traced_files.append(document)
+        self._files[file] = target = Target(content, Position(file))
         self.registry.referenced_files.add(document.name)
         for value, at in _walk(target):
             for key in value if at.pointer.endswith("/discriminator/mapping") else ("$ref",):

@@ -9,6 +9,7 @@ from apiglot.model.api import RequiredSet
 from apiglot.model.types import Json
 from apiglot.sources.schemas.keywords import ANNOTATIONS, INTERNAL, RULES, join_paragraphs, read_mark
 from apiglot.sources.schemas.required_sets import read_required_sets
+from apiglot.text.origins import merge_origins
 
 KEYWORDS = ("allOf", "oneOf", "anyOf", "not")
 
@@ -87,7 +88,8 @@ def _is_open(keyword: str, branches: Any) -> bool:
 
 def _complete_options(flat: dict[str, Any], branches: list[dict[str, Any]]) -> tuple[dict[str, Any], ...]:
     shared = {key: flat[key] for key in ("type", "format") if key in flat}
-    return tuple(shared | branch for branch in branches)
+    # The keys of the branch come first, because they tell its position.
+    return tuple(branch | shared | branch for branch in branches)
 
 
 class _Merger:
@@ -115,7 +117,10 @@ class _Merger:
     def _merge(self, key: str, value: Any) -> bool:
         """Merge one keyword, and return whether the flat schema now fully expresses it."""
         old = self.flat.setdefault(key, value)
-        if old is value or Json(old) == Json(value):
+        if old is value:
+            return True
+        if Json(old) == Json(value):
+            merge_origins(old, value)
             return True
         match key, old, value:
             case "$ref", _, _ if not self._structural:
@@ -125,6 +130,7 @@ class _Merger:
             case "required", list(), list():
                 self.flat[key] = [*old, *(name for name in value if name not in old)]
             case "properties", dict(), dict():
+                merge_origins(dict.fromkeys(old), dict.fromkeys(value))
                 both = {name: {"allOf": [old[name], value[name]]} for name in old.keys() & value.keys()}
                 self.flat[key] = old | value | old | ({} if self._structural else both)
                 return not self._structural or all(old[name] == value[name] for name in both)

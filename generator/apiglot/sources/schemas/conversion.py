@@ -37,6 +37,7 @@ from apiglot.sources.schemas.combinations import Combined, flatten_schema
 from apiglot.sources.schemas.dialects import normalize_schema
 from apiglot.sources.schemas.zero_values import ZeroPolicy, is_custom_resource
 from apiglot.text.lines import split_internal_lines
+from apiglot.text.origins import copy_origins
 
 OBJECT_META = "io.k8s.apimachinery.pkg.apis.meta.v1.ObjectMeta"
 
@@ -45,7 +46,7 @@ Attributes = dict[str, Any]
 
 _ANY, _OBJECT, _INT_OR_STRING = AnyType(), Object(), IntOrString()
 _scalar = lru_cache(maxsize=512)(Scalar)
-_ref = lru_cache(maxsize=8192)(Ref)
+_ref = lru_cache(maxsize=8192, typed=True)(Ref)
 
 _APPLIES_TO = {
     "format": SCALARS,
@@ -132,7 +133,12 @@ class SchemaReader:
         nested, self._nested = self._nested, []
         return tuple(sorted(nested, key=lambda definition: definition.heading))
 
+    def _trace(self, path: SchemaPath, schema: Any) -> SchemaPath:
+        """Give the name of a type the position of its schema."""
+        return path._replace(name=copy_origins(path.name, schema)) if self._context.trace else path
+
     def _define(self, schema: Any, path: SchemaPath) -> Definition:
+        path = self._trace(path, schema)
         combined, facts = self._flatten(schema, path)
         schema = combined.schema
         if isinstance(schema.get("properties"), dict) or self._is_object(combined):
@@ -144,6 +150,7 @@ class SchemaReader:
         return Definition(name=path.name, heading=path.heading, type=type_, pattern_fields=patterns, **facts)
 
     def _read_value(self, schema: Any, path: SchemaPath) -> tuple[Type, Attributes]:
+        path = self._trace(path, schema)
         combined, facts = self._flatten(schema, path)
         if self._is_object(combined):
             self._nested.append(self._read_object(combined, path, facts))
@@ -177,7 +184,7 @@ class SchemaReader:
             while label in path.at.read_mapping(schema, "properties"):
                 label += "_"
             type_, facts = self._read_value(stated, path.append(label).descend("patternProperties", pattern))
-            fields.append(Field(name=str(pattern), type=type_, **facts))
+            fields.append(Field(name=pattern, type=type_, **facts))
         return tuple(fields)
 
     def _is_object(self, combined: Combined) -> bool:
@@ -327,7 +334,7 @@ class SchemaReader:
         if declared == "object" or (declared is None and ("properties" in schema or "additionalProperties" in schema)):
             return self._read_map(schema, path, facts)
         if declared in SCALARS:
-            return _scalar(declared, str(schema.get("format") or ""))
+            return _scalar(str(declared), str(schema.get("format") or ""))
         self._keep_keywords(schema, ("type", "format", "items", "required"), facts, path)
         return _ANY
 

@@ -9,7 +9,6 @@ _REWRITTEN = frozenset(
     {"const", "exclusiveMinimum", "exclusiveMaximum", "contentMediaType", "contentEncoding", "x-nullable"}
 )
 _STRUCTURE = {"array": ("items",), "object": ("properties", "required", "additionalProperties")}
-_CONSTANT_TYPES = {str: "string", bool: "boolean"}
 _FORMATS = {("contentEncoding", "base64"): "byte", ("contentMediaType", "application/octet-stream"): "binary"}
 
 
@@ -22,8 +21,8 @@ def normalize_schema(schema: dict[str, Any]) -> dict[str, Any]:
     if "const" in schema:
         schema["enum"] = [schema.pop("const")]
         # A constant number has no certain type: 1 is also valid where another branch says `number`.
-        if type_ is None and (implied := _CONSTANT_TYPES.get(type(schema["enum"][0]))):
-            schema["type"] = implied
+        if type_ is None and isinstance(constant := schema["enum"][0], str | bool):
+            schema["type"] = "string" if isinstance(constant, str) else "boolean"
     if isinstance(schema.get("x-nullable"), bool):
         schema.setdefault("nullable", schema.pop("x-nullable"))
     for (key, value), format_ in _FORMATS.items():

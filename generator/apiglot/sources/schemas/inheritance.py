@@ -13,6 +13,7 @@ from apiglot.errors import SourceError
 from apiglot.model.api import Definition, Field
 from apiglot.model.storage.limits import Limits, suggest_limit
 from apiglot.model.types import AnyType, Json, Ref
+from apiglot.text.origins import copy_origins
 
 _UNSPECIFIED = asdict(Field(name="", type=AnyType()))
 _CUMULATIVE = ("validations", "unions", "required_sets", "other_rules")
@@ -99,4 +100,5 @@ def _refine(inherited: Field, own: Field) -> Field:
         changes["enum"] = shared
     if inherited.pattern and own.pattern and inherited.pattern != own.pattern:
         changes["other_rules"] = (*(base | changes)["other_rules"], Json({"allOf": [{"pattern": inherited.pattern}]}))
+    changes["name"] = copy_origins(own.name, own.name, inherited.name)
     return replace(inherited, **changes)

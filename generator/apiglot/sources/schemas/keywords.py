@@ -10,6 +10,7 @@ from apiglot.model.api import Union, Validation
 from apiglot.model.storage.yaml_reader import parse_scalar_1_1
 from apiglot.model.types import GroupVersionKind, Json
 from apiglot.text.lines import normalize_text
+from apiglot.text.origins import copy_origins
 
 INTERNAL = "x-internal"
 
@@ -63,7 +64,9 @@ def read_description(value: Any) -> str:
         KeywordError: It is not a string.
     """
     text = normalize_text(_text(value)).rstrip()
-    return "\n".join(line.rstrip(" ") for line in text.split("\n")) if " \n" in text else text
+    if " \n" in text:
+        text = "\n".join(line.rstrip(" ") for line in text.split("\n"))
+    return copy_origins(text, value)
 
 
 def read_external_docs(value: Any) -> str:
@@ -209,7 +212,8 @@ RULES = re.compile(r"x-kubernetes-|(?!x-)")
 
 def join_paragraphs(*texts: str | None) -> str:
     """Join texts into one description, without empty and repeated ones."""
-    return "\n\n".join(dict.fromkeys(filter(None, texts)))
+    stated = list(filter(None, texts))
+    return copy_origins("\n\n".join(dict.fromkeys(stated)), *(stated or texts))
 
 
 def find_type_mismatches(schema: dict[str, Any]) -> Iterator[str]:
@@ -222,6 +226,7 @@ def find_type_mismatches(schema: dict[str, Any]) -> Iterator[str]:
     for label, values in (("enum value", schema.get("enum", ())), ("default", [schema.get("default")])):
         for value in values:
             actual = int if isinstance(value, float) and value.is_integer() else type(value)
+            actual = str if isinstance(value, str) else actual
             if value is not None and actual not in _PYTHON_TYPES[type_]:
                 advice = "put it in quotes" if type_ == "string" else "correct the value or the type"
                 yield f"the {label} {Json(value)} is not of type {type_}; {advice}"

@@ -3,18 +3,25 @@
 from __future__ import annotations
 
 from collections.abc import Iterator
-from functools import cache
+from functools import cache, cached_property
+from itertools import chain
+
+from msgspec.structs import replace
 
 from apiglot.changes.change import Change, is_at_or_below
 from apiglot.changes.reports.content import Locator, locate_nothing
 from apiglot.changes.rules import TEXT_RULES
-from apiglot.commands.comparing.api.source_lines import SourceLines
+from apiglot.changes.shared_changes import get_part
 from apiglot.commands.comparing.sides.loading import Side
-from apiglot.model.api import Page, Resource
+from apiglot.errors import SourceError
+from apiglot.model.api import Api, Page, Resource
 from apiglot.model.overlays.overlay import FOLDER as OVERLAYS
 from apiglot.model.paths import Stems
 from apiglot.model.storage.comments import index_entries
-from apiglot.sources import Document
+from apiglot.sources import Document, Limits
+from apiglot.sources.importing import trace_documents
+from apiglot.sources.positions import Positions
+from apiglot.text.origins import Origin, get_origins
 from apiglot.workspace.state import ProjectState, path_in_repository
 
 _EntryPath = tuple[str, ...]
@@ -44,14 +51,14 @@ def create_locator(project: ProjectState | None, revision: Side, base: Side, *, 
 
 
 def _create_source_locator(revision: Side, base: Side, *, from_top: bool) -> Locator:
-    new_lines, old_lines = SourceLines(revision.documents), SourceLines(base.documents)
-    kept_files = {_name_file(revision, document, from_top=from_top) for document in revision.documents}
+    new_lines, old_lines = SourceLines(revision), SourceLines(base)
 
     def locate(change: Change) -> tuple[str, int] | None:
         if place := new_lines.locate(change):
             return _name_file(revision, place[0], from_top=from_top), place[1]
         if place := old_lines.locate(change, is_base=True):
             file = _name_file(base, place[0], from_top=from_top)
+            kept_files = (_name_file(revision, each, from_top=from_top) for each in new_lines.positions.files.values())
             return file, 0 if file in kept_files else place[1]
         return None
 
@@ -63,6 +70,70 @@ def _name_file(side: Side, document: Document, *, from_top: bool) -> str:
     if from_top and tree and document.path and tree.contains(document.path):
         return tree.describe(document.path)
     return document.name
+
+
+class SourceLines:
+    """The lines of one side's sources, which are traced on first use."""
+
+    def __init__(self, side: Side) -> None:
+        self._side = side
+
+    @cached_property
+    def positions(self) -> Positions:
+        """The positions of the side's parts. The faults of a base are in the report already."""
+        limits = self._side.inputs.config.limits if self._side.inputs else Limits()
+        try:
+            return trace_documents([replace(each, found=True) for each in self._side.documents], limits)
+        except SourceError:
+            return Positions(Api(), {}, self._side.documents)
+
+    def locate(self, change: Change, *, is_base: bool = False) -> tuple[Document, int] | None:
+        """Return the place of a change. For a part that this side lacks, return that of its nearest owner."""
+        if change.rule == "operation-removed" and not is_base and change.path in self.positions.operations:
+            return None  # The same path on another server is another operation.
+        for origin in chain(self._iter_in_type(change), self._iter_in_operation(change), self._iter_in_kind(change)):
+            return self.positions.files[origin.file], self.positions.find_line(origin)
+        return None
+
+    def _iter_in_type(self, change: Change) -> Iterator[Origin]:
+        name, field_name = change.type, change.field
+        while name:
+            if definition := self.positions.types.get(name):
+                for field in (each for each in definition.documented_fields if each.name == field_name):
+                    yield from get_origins(field.name)
+                if change.gvk in definition.kinds and not field_name:
+                    yield from self._iter_in_kind(change)
+                yield from get_origins(definition.name)
+            name, _, field_name = name.rpartition(".")
+
+    def _iter_in_operation(self, change: Change) -> Iterator[Origin]:
+        operations, part = self.positions.operations, get_part(change).lower()
+        for operation in filter(None, map(operations.get, change.operations)):
+            parameters = self.positions.parameters.get(operation.request, ())
+            names = {f"{each.location} {each.name}": each.name for each in parameters}
+            for response in operation.responses:
+                names |= {f"response {response.code} header {each.name}": each.name for each in response.headers}
+                names[f"response {response.code}"] = response.code
+            if operation.body and operation.body.content:
+                names["body"] = operation.body.content[0].name
+            for label in sorted(names, key=len, reverse=True):
+                yield from get_origins(names[label]) if is_at_or_below(part, label.lower()) else ()
+            yield from get_origins(operation.id)
+        paths = {request.partition(" ")[2] for request in change.operations}
+        for sibling in (each for each in operations.values() if each.path in paths):
+            yield from (Origin(file, pointer[:-1]) for file, pointer in get_origins(sibling.id))
+
+    def _iter_in_kind(self, change: Change) -> Iterator[Origin]:
+        """Yield the version in a CRD, then the CRD's list of versions, or the whole CRD for a change to its group."""
+        gvk = change.gvk
+        for resource in sorted(self.positions.api.resources, key=lambda each: each.gvk != gvk):
+            for file, pointer in get_origins(resource.version):
+                if pointer[-1] != "name":
+                    continue
+                if gvk and (resource.group, resource.kind) == (gvk.group, gvk.kind):
+                    yield Origin(file, pointer if resource.gvk == gvk else pointer[:-2])
+                elif change.rule.startswith("group-") and resource.group == change.label:
+                    yield Origin(file, pointer[:-4])
 
 
 class ModelLines:

@@ -12,9 +12,9 @@ from apiglot.model.api import Api
 from apiglot.model.overlays.overlay import apply_overlays
 from apiglot.model.types import Json
 from apiglot.sources import Document, ImportOptions, import_documents
-from apiglot.workspace.model_places import index_texts
 from apiglot.workspace.source_prose import SourceProse
 from apiglot.workspace.state import ProjectState
+from apiglot.workspace.text_origins import index_texts
 
 _NOT_FACTS = frozenset({"badges", "description", "label", "links", "summary", "title"})
 """What an overlay may change: texts, which the copy gets too, and additions that only pages have."""
@@ -77,7 +77,7 @@ def _select_source(api: Api, source: str) -> Api:
 def require_only_shown_parts(project: ProjectState, copy: Document, shown: Api) -> None:
     """Import a copy from which parts were removed, and refuse it if it still differs from the pages' model.
 
-    The source and the model do not always correspond. A hidden field may be inherited from a type that shows it.
+    A source can have one place for several parts. A hidden field may be inherited from a type that shows it.
     """
     imported = import_documents([copy], options=ImportOptions(limits=project.config.limits)).api
     known = {part for part, _ in _iter_parts(shown)}

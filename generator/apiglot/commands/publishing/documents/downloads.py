@@ -5,6 +5,7 @@ from __future__ import annotations
 import json
 import re
 from collections.abc import Callable, Collection, Iterable, Iterator
+from contextlib import suppress
 from functools import cached_property, partial
 from itertools import chain, count
 from typing import Any
@@ -37,7 +38,7 @@ class DownloadWriter:
     ) -> None:
         """Take the names of the REST sources, and a function that returns the files of one."""
         self._project = project
-        self._sources = [_SourceCopier(project, name, partial(read_files, name)) for name in names]
+        self._sources = [_SourceCopier(project, name, names, read_files) for name in names]
 
     def render(self, locale: str) -> Downloads:
         """Return the files of a locale, and the reason for each source that has none."""
@@ -70,10 +71,13 @@ class _SourceCopier:
         warnings: The translations that the last copies lack.
     """
 
-    def __init__(self, project: ProjectState, name: str, read_files: Callable[[], Iterable[Document]]) -> None:
+    def __init__(
+        self, project: ProjectState, name: str, names: Collection[str], read_files: Callable[[str], Iterable[Document]]
+    ) -> None:
         self.name = name
         self.warnings: list[str] = []
         self._project = project
+        self._others = [each for each in names if each != name]
         self._read_files = read_files
         self._verified: set[ProseDocument] = set()
 
@@ -81,10 +85,15 @@ class _SourceCopier:
     def _prose(self) -> PublicProse:
         project = self._project
         download_checks.require_no_patches(project, self.name)
-        prose = PublicProse(project, self._read_files())
+        prose = PublicProse(project, self._read_files(self.name), self._iter_other_files())
         if project.overlays:
             download_checks.require_placed_corrections(project, prose, prose.shown.api, self.name)
         return prose
+
+    def _iter_other_files(self) -> Iterator[Document]:
+        for name in self._others:
+            with suppress(ConfigError, SourceError):  # Its own copier reports these.
+                yield from self._read_files(name)
 
     def render(self, locale: str) -> list[tuple[str, bytes]]:
         """Return the original title and the content of each document that has operations to show.

@@ -4,13 +4,12 @@ from __future__ import annotations
 
 import posixpath
 from functools import cached_property
-from typing import Any
 
 from apiglot.commands.publishing.documents.source_translation import SourceTranslation
 from apiglot.fragments.theme_strings import load_attributions
-from apiglot.sources.prose.files import Pointer, SourceFile
+from apiglot.sources.prose.files import SourceFile
 from apiglot.sources.prose.rewriting import Rewriter, apply_edits, is_json, mark_as_generated
-from apiglot.sources.prose.withholding import apply_changes
+from apiglot.sources.prose.withholding import apply_changes, collect_changes
 from apiglot.workspace.languages import Languages
 from apiglot.workspace.state import ProjectState
 
@@ -33,15 +32,8 @@ class SourceRenderer:
         self._project = project
         self._languages = languages
         self._sources = languages.source_prose
-        files: list[SourceFile] = []
-        self.withheld: dict[SourceFile, dict[Pointer, Any]] = {}
-        for document in self._sources.documents:
-            internal = self._sources.internal_parts.get(document)
-            files += (file for file in document.list_files() if not (internal and file in internal.unused_files))
-            for file, changes in internal.changes.items() if internal else ():
-                # A file that is internal as a whole is not among the files.
-                self.withheld.setdefault(file, {}).update({key: each for key, each in changes.items() if key[1:]})
-        self.rewriters = {file: Rewriter(file) for file in files}
+        self.withheld = collect_changes(self._sources.documents, self._sources.internal_parts)
+        self.rewriters = {file: Rewriter(file) for file in self.withheld}
 
     def translate(self, locale: str) -> SourceTranslation:
         """Return the changes that translate all files into a locale."""
