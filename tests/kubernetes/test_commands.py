@@ -101,12 +101,10 @@ def test_an_operation_without_a_kind_is_asked_for_by_its_path():
     assert 'kubectl get --raw "/version/"' == raw_commands(operation("", "GET", "/version/"))[0]
 
 
-def test_a_server_of_its_own_is_asked_without_kubectl():
+def test_a_rest_operation_gets_no_command_for_a_cluster():
     given = msgspec.structs.replace(with_body("", "POST", "/pets"), tag="pets")
 
-    (command,) = raw_commands(given)
-    assert command.startswith('curl -X POST "$APISERVER/pets"')
-    assert "application/json" in command
+    assert () == raw_commands(given)
 
 
 def test_what_a_kubernetes_server_answers_is_asked_for_by_kubectl_whatever_its_tag():

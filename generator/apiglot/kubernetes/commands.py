@@ -100,9 +100,8 @@ def kubectl_verb(operation: Operation, resource: Resource) -> str:
 
 
 def raw_commands(operation: Operation) -> tuple[str, ...]:
-    """Return the commands for an operation that belongs to no kind. A REST API gets only curl."""
-    kubectl = () if operation.is_rest else _kubectl_raw(operation)
-    return (*kubectl, _curl(operation))
+    """Return the commands for an operation that belongs to no kind. Those of a REST API are in `document.rest`."""
+    return () if operation.is_rest else (*_kubectl_raw(operation), _curl(operation))
 
 
 def commands_with_query(operation: Operation, names: list[str]) -> tuple[str, ...]:
@@ -171,9 +170,10 @@ def _kubectl_raw(operation: Operation) -> Iterator[str]:
 
 def _curl(operation: Operation, query: str = "") -> str:
     method = {"GET": "", "HEAD": "--head "}.get(operation.method, f"-X {operation.method} ")
-    words = [f'curl {method}"$APISERVER{_path(operation)}{query}"', '-H "Authorization: Bearer $TOKEN"']
-    if not operation.is_rest:
-        words[-1] += ' --cacert "$CACERT"'
+    words = [
+        f'curl {method}"$APISERVER{_path(operation)}{query}"',
+        '-H "Authorization: Bearer $TOKEN" --cacert "$CACERT"',
+    ]
     if operation.body and operation.method in {"POST", "PUT", "PATCH"}:
         content_type = _content_type(operation)
         name = "patch" if operation.method == "PATCH" else _body_name(operation)

@@ -9,6 +9,7 @@ from collections.abc import Iterator
 from lxml.html import HtmlElement
 
 from apiglot.harvest.html_text import is_html, parse_page
+from apiglot.text.translated.heading_slugs import create_markdown_slug
 
 HEADINGS = ("h1", "h2", "h3", "h4", "h5", "h6")
 PACKAGE = re.compile(r"[a-z0-9][a-z0-9.-]*/v\d\w*")
@@ -54,7 +55,7 @@ def read_heading(heading: HtmlElement, slugs: Counter[str]) -> tuple[str, tuple[
         return title[: custom.start()], (custom[1],)
     if own := heading.get("id"):
         return title, (own,)
-    slug = re.sub(r"[^\w -]", "", title.lower()).replace(" ", "-")
+    slug = create_markdown_slug(title)
     earlier = slugs[slug]
     slugs[slug] += 1
     # MkDocs numbers a repeated heading with `_`. GitHub, Hugo and Docusaurus use `-`.
