@@ -8,6 +8,7 @@ from apiglot.project import Project
 
 from tests.outputs import OUTPUTS
 from tests.rest.pages import OK, describe_api, json_body, ref
+from tests.small_sources import write
 from tests.sources.build import SPECS
 
 MARK = {"x-internal": True}
@@ -174,3 +175,68 @@ def test_a_mark_on_a_code_sample_is_reported_as_having_no_effect(apiglot, tmp_pa
     result = apiglot("--project", project, "import")
 
     assert "x-codeSamples/0: x-internal has no effect here, so this part is published" in result.output
+
+
+def test_a_shared_file_keeps_only_what_public_parts_of_any_document_use(apiglot, tmp_path):
+    def describe(name):
+        return {"responses": {"200": json_body({"$ref": f"common.yaml#/{name}"})}}
+
+    shape = {"properties": {"name": STRING}}
+    files = {
+        "a.yaml": describe_api(
+            {"/a": {"get": describe("A"), "put": MARK | describe("B"), "post": MARK | describe("Z")}}
+        ),
+        "b.yaml": describe_api({"/b": {"get": describe("B")}}),
+        "common.yaml": {"A": shape, "B": shape, "Z": shape, "Unused": MARK | shape},
+    }
+    write(tmp_path / "api", {name: yaml.safe_dump(each) for name, each in files.items()})
+
+    apiglot("generate", tmp_path / "api", "--locale", "de", "--format", "source", "--output", tmp_path / "{locale}")
+
+    assert ["A", "B"] == list(yaml.safe_load((tmp_path / "de/common.yaml").read_text()))
+
+
+WRAPPED = describe_api(
+    {
+        "/plots": {
+            "get": {"responses": {"200": json_body(ref("Page"))}},
+            "post": {"requestBody": json_body(ref("Page")), "responses": OK},
+            "put": {"requestBody": json_body(ref("Plot")), "responses": OK},
+            "patch": {"responses": {"200": json_body(ref("Plot"))}},
+            "delete": MARK | {"responses": {"200": json_body(ref("ZqMarked"))}},
+        }
+    },
+    {
+        "Page": MARK | {"properties": {"cursor": STRING, "zqField": MARK | ref("ZqMarked")}},
+        "Plot": {"required": ["zqKey"], "properties": {"name": STRING, "zqKey": MARK | STRING}},
+        "ZqMarked": SCHEMAS["ZqMarked"],
+    },
+)
+
+
+def test_a_withheld_body_is_not_documented_and_one_warning_names_the_operations(apiglot, tmp_path):
+    project = create_project(tmp_path, WRAPPED)
+
+    (warning,) = re.findall("warning: .*", apiglot("--project", project, "import").output)
+
+    pages = read_pages(project)
+    assert [True, False, False] == [word in pages for word in ("not documented", "any JSON", "cursor")]
+    assert ["GET", "POST", "PUT"] == re.findall(r"(\w+) /plots", warning)
+    assert "show_internal: used-types" in warning
+
+
+def test_optional_internal_parts_give_no_warning(apiglot, project):
+    assert "warning" not in apiglot("--project", project, "import", SPECS / "rest/internal.yaml").output
+
+
+@pytest.mark.slow
+def test_a_setting_publishes_only_the_marked_types_that_public_operations_use(apiglot, tmp_path):
+    project = create_project(tmp_path, WRAPPED, "show_internal: used-types\n")
+
+    apiglot("--project", project, "build")
+    apiglot("--project", project, "generate", "--format", "source", "--output", project / "out/{locale}.yaml")
+
+    copies = [(project / name).read_text() for name in ("site/en/openapi.json", "out/uk.yaml")]
+    for text in (read_pages(project), *copies):
+        assert "cursor" in text
+        assert not SECRET.search(text)

@@ -68,6 +68,8 @@ MAP = NP_("type", "map of {type}")
 INTEGER_OR_STRING = NP_("type", "integer or string")
 # Translators: the type of a field that accepts any value
 ANY_JSON = NP_("type", "any JSON")
+# Translators: in place of the type of a request or response body that the API's authors do not publish
+NOT_DOCUMENTED = NP_("type", "not documented")
 # Translators: a field's type, as JSON Schema and kubectl call it; may stay English
 OBJECT = NP_("type", "object")
 SCALAR_TYPES = {

@@ -146,12 +146,12 @@ class ModelState:
         """Apply the adopted pages and the `texts` and `show_internal` settings to a model."""
         # Models of earlier releases do not name their Kubernetes release, and hidden fields would disguise it.
         api = self.readable(apply_adoption(add_recognized_release(api), self.adoption))
-        return api if self.config.show_internal else withhold_internal(api).api
+        return withhold_internal(api, show=self.config.show_internal).api
 
     @cached_property
     def internal(self) -> Withheld:
         """The parts of the model that no output has, because they are marked `x-internal`."""
-        return Withheld(api=self.api) if self.config.show_internal else withhold_internal(self.api)
+        return withhold_internal(self.api, show=self.config.show_internal)
 
     def visible_of(self, api: Api) -> Visible:
         """Return the part of a model that pages would show with this project's settings."""

@@ -12,7 +12,7 @@ from apiglot.config import ConfigFile
 from apiglot.kubernetes.stages.release import describe_releases
 from apiglot.model.api import Api, Definition, Facts, Page, Resource
 from apiglot.model.paths import operation_stem
-from apiglot.model.views.withholding import withhold_internal
+from apiglot.model.views.withholding import Withheld, has_internal_parts, list_incomplete_operations, withhold_internal
 from apiglot.output import StatusLine, create_warning, format_count, format_list
 from apiglot.sources import ImportResult, left_out_lines
 from apiglot.workspace.state import ProjectState
@@ -31,20 +31,30 @@ def describe_import(
     yield from describe_releases(api, project.config.release, sources)
     yield from map(create_warning, result.warnings)
     yield from map(StatusLine, _describe_effects(project, result, api, sources))
+    if project.config.show_internal is not True and has_internal_parts(result.api):
+        withheld = withhold_internal(result.api, show=project.config.show_internal)
+        yield from map(StatusLine, _describe_internal_parts(result.api, withheld))
+        yield from map(create_warning, _warn_of_incomplete_operations(result.api, withheld.api))
 
 
 def _describe_effects(project: ProjectState, result: ImportResult, api: Api, sources: frozenset[str]) -> Iterator[str]:
     """Yield one line for each thing that an import leaves out, removes, replaces or keeps."""
     yield from (f"left out: {line}" for line in left_out_lines(result.left_out))
-    yield from () if project.config.show_internal else _describe_internal_parts(result.api)
     yield from _describe_removed_kinds(project.imported, api)
     yield from _describe_other_removals(project.imported, api)
     yield from (f"replaced: {line}" for line in describe_takeovers(project.imported, result.api, sources))
     yield from _describe_kept_sources(project.imported, api, sources, project.config)
 
 
-def _describe_internal_parts(api: Api) -> Iterator[str]:
-    withheld = withhold_internal(api)
+def _warn_of_incomplete_operations(whole: Api, public: Api) -> Iterator[str]:
+    if requests := list_incomplete_operations(whole, public):
+        remedy = "remove the mark if clients need that part"
+        if list_incomplete_operations(whole, withhold_internal(whole, show="used-types").api) != requests:
+            remedy = "to publish the marked types that public operations use, set `show_internal: used-types`"
+        yield f"x-internal withholds a body or a required field of {format_list(requests, 10)}; {remedy}"
+
+
+def _describe_internal_parts(api: Api, withheld: Withheld) -> Iterator[str]:
     parts: dict[str, Collection[str]] = {
         "operation": withheld.operations,
         "parameter": withheld.parameters,

@@ -11,20 +11,24 @@ from msgspec.structs import asdict, replace
 from apiglot.document import phrases
 from apiglot.document.anchors import anchor_id
 from apiglot.document.fields.details import build_details
-from apiglot.document.nodes import BodyFields, Details, Entry, Link, ParameterGroup, Phrase, TypeText
+from apiglot.document.nodes import BodyFields, Details, Entry, Link, ParameterGroup, Phrase, TypeText, TypeWord
 from apiglot.document.rest.bodies.choices import find_side, is_success
 from apiglot.document.rest.bodies.samples import BodySamples
 from apiglot.document.rest.body_fields import BodyFieldFinder
 from apiglot.document.rest.sample_entries import CommandWriter, SampleEntries, ShownBody, show_example
 from apiglot.document.structure.operation_titles import response_anchor
 from apiglot.document.structure.sitemap import SiteMap
-from apiglot.document.type_words import abbreviate, count_alternatives
+from apiglot.document.type_words import abbreviate, count_alternatives, join_words
 from apiglot.kubernetes.badges.deciding import BadgeResolver
 from apiglot.model.api import Body, Definition, Example, Facts, Field, Operation, Response
 from apiglot.model.media_types import find_syntax
 from apiglot.model.types import AnyType, Type
+from apiglot.model.views.withholding import is_withheld_body
 from apiglot.text.description import parse_description
 
+_NOT_DOCUMENTED_WORDS = (TypeWord(phrase=phrases.NOT_DOCUMENTED, link=Link(text="")),)
+NOT_DOCUMENTED = TypeText(parts=join_words(_NOT_DOCUMENTED_WORDS), words=_NOT_DOCUMENTED_WORDS)
+"""The type of a body whose schema is withheld."""
 _NO_OWNER = Definition(name="")
 _Format = tuple[Type, Facts | None, tuple[str, ...], bool]
 """A schema of a body, the media types that share it, and whether those are streams."""
@@ -79,7 +83,8 @@ class PayloadGroups:
             if response.facts or (operation.is_rest and (response.type or response.content)):
                 for number, format_ in enumerate(_list_formats(operation, response), 1):
                     # A body with constraints of its own keeps the anchor that it has always had.
-                    sharing[format_, number, response.code if response.facts else ""].append(response)
+                    has_own = response.facts and not is_withheld_body(response.type, response.facts)
+                    sharing[format_, number, response.code if has_own else ""].append(response)
         for (format_, number, _), responses in sharing.items():
             label = _label(phrases.RESPONSE_BODY, phrases.RESPONSES_BODY, responses)
             start = _number(f"{response_anchor(anchor, responses[0])}-body", number)
@@ -107,7 +112,9 @@ class PayloadGroups:
         type_text = abbreviate(self._sitemap.type_text(type_, is_rest=operation.is_rest))
         if operation.is_rest and all(option.targets for option in type_text.options):
             type_text = count_alternatives(type_text)  # They all follow, as tabs or rows.
-        if is_undescribed(type_, media_types):
+        if is_withheld_body(type_, facts):
+            type_text = NOT_DOCUMENTED
+        elif is_undescribed(type_, media_types):
             type_text = TypeText(parts=())
         entry = Entry(anchor=anchor, name="body", type=type_text, details=details)
         return ParameterGroup(label=label, role="body", entries=(entry,), fields=fields)

@@ -29,7 +29,7 @@ from apiglot.document.nodes import (
     WholeText,
 )
 from apiglot.document.rest.operations import RestSections
-from apiglot.document.rest.payloads import is_undescribed
+from apiglot.document.rest.payloads import NOT_DOCUMENTED, is_undescribed
 from apiglot.document.rest.tags import Tags
 from apiglot.document.structure.operation_titles import (
     parameter_anchor,
@@ -46,6 +46,7 @@ from apiglot.kubernetes.rbac import RbacRule, rbac_rule
 from apiglot.model.api import Api, Body, Operation, Parameter, Resource, Response
 from apiglot.model.paths import safe_name
 from apiglot.model.views.boilerplate import trim_operation_description
+from apiglot.model.views.withholding import is_withheld_body
 from apiglot.schema.conversion import Side
 from apiglot.text.blocks import iter_texts, split_first_sentence
 from apiglot.text.description import parse_description
@@ -227,12 +228,13 @@ class OperationSections:
             and is_undescribed(type_, (each.name for each in operation.list_content(response)))
         ):
             type_ = None
+        type_text = self._sitemap.type_text(type_, is_rest=operation.is_rest) if type_ else None
         return ResponseRow(
             anchor=response_anchor(anchor, response),
             code=response.code,
             reason=reason,
             blocks=() if reason else parse_description(response.description).blocks,
-            type=self._sitemap.type_text(type_, is_rest=operation.is_rest) if type_ else None,
+            type=NOT_DOCUMENTED if is_withheld_body(response.type, response.facts) else type_text,
         )
 
 

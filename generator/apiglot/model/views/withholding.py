@@ -48,9 +48,9 @@ _Value = TypeVar("_Value", Field, Parameter, Definition)
 _Facts = TypeVar("_Facts", bound=Facts)
 _Payload = TypeVar("_Payload", Body, Response, MediaType)
 
-UNDOCUMENTED = Facts(internal=True)
-"""The `facts` of a public body whose schema is withheld."""
+ShowInternal = bool | Literal["used-types"]
 
+_UNDOCUMENTED = Facts(internal=True)
 _INLINE = "operations."
 _PARAMETER_LABEL = re.compile(r"(?:^| )(?:query|header|path|cookie) (?=(\S+))(?=([\w-]*))")
 """Finds the name in `GET /plots query filter.size`: all of it, and its first word."""
@@ -75,7 +75,7 @@ def has_internal_parts(api: Api) -> bool:
     return any(each.internal for each in _iter_markable(api))
 
 
-def withhold_internal(api: Api, *, show: bool | Literal["used-types"] = False) -> Withheld:
+def withhold_internal(api: Api, *, show: ShowInternal = False) -> Withheld:
     """Return a model without the parts that are marked as internal. `show` is the setting `show_internal`."""
     if show is True or not has_internal_parts(api):
         return Withheld(api=api)
@@ -102,6 +102,11 @@ def withhold_hidden(api: Api, is_hidden: Callable[[str], bool]) -> Withheld:
     return replace(withheld, api=shown.api, types=tuple(sorted(types)), fields=fields)
 
 
+def is_withheld_body(type_: Type | None, facts: Facts | None) -> bool:
+    """Return whether the schema of a published body was withheld. It then allows anything, but keeps the mark."""
+    return isinstance(type_, AnyType) and facts == _UNDOCUMENTED
+
+
 def list_incomplete_operations(whole: Api, public: Api) -> list[str]:
     """Return the published operations that lost the schema of a body, or a field that their request requires."""
     required = {
@@ -112,12 +117,18 @@ def list_incomplete_operations(whole: Api, public: Api) -> list[str]:
         each.name for each in public.definitions() if required[each.name] - {field.name for field in each.fields}
     }
     uses = _list_uses(public)
+    needs_body = {each.request for each in whole.operations() if each.body and each.body.required}
     requests = []
     for operation in public.operations():
         payloads: list[Body | Response] = [*operation.responses, *filter(None, [operation.body])]
-        facts = [part.facts for each in payloads for part in (each, *each.content)]
+        formats: list[Body | Response | MediaType] = [
+            *payloads,
+            *(media for each in payloads for media in each.content),
+        ]
         sent = iter_references(operation.body.type) if operation.body and incomplete else ()
-        if UNDOCUMENTED in facts or not incomplete.isdisjoint(_reach(sent, uses)):
+        lost_body = any(is_withheld_body(each.type, each.facts) for each in formats)
+        lost_body |= operation.request in needs_body and not operation.body
+        if lost_body or not incomplete.isdisjoint(_reach(sent, uses)):
             requests.append(operation.request)
     return requests
 
@@ -331,7 +342,7 @@ class _Withholder:
                 examples, content = (), tuple(replace(each, xml_root="") for each in content)
             payload = replace(payload, examples=examples, content=content)
         if is_internal:
-            return replace(payload, type=AnyType(), facts=None)
+            return replace(payload, type=AnyType(), facts=_UNDOCUMENTED)
         facts = facts and self._filter_facts(self._values.filter_facts(type_, facts))
         return replace(payload, type=self._filter_type(type_), facts=facts)
 
