@@ -148,7 +148,9 @@ def test_a_type_of_another_shape_under_another_name_is_an_error():
             resource(definition(field("root", name))), common=(common(definition(field("a", type_), name=name)),)
         )
 
-    assert "error" == the_change(model("org.old.Node", "string"), model("org.new.Node", "boolean")).level
+    changes = find_changes(model("org.old.Node", "string"), model("org.new.Node", "boolean"))
+
+    assert ["info", "error"] == [each.level for each in changes if each.level != "hidden"]
 
 
 def test_a_field_that_led_to_a_type_explains_that_the_type_is_gone():

@@ -80,7 +80,7 @@ class Change(Record, frozen=True, kw_only=True):
     adjustment: str = ""
     """The id of the adjustment that replaced the rule's own levels, such as `equivalent`."""
     detail: str = ""
-    """For a replaced type, the most severe difference inside it."""
+    """For a replaced type, the most severe difference inside it, unless each is a change of its own."""
     stage: int = 0
     """0 for stable, 1 for beta, 2 for alpha, plus 1 behind a feature gate."""
     counterexample: Counterexample | None = None
@@ -110,6 +110,12 @@ class Change(Record, frozen=True, kw_only=True):
     """The kind and the page of each of `operations`, if there are several."""
     contents: str = ""
     """For a replaced type, the fingerprint of the differences inside it that may break clients."""
+    differences: tuple[Change, ...] = ()
+    """For a replaced type, the changes inside it. `split_replacement` makes them changes of their own."""
+    replacement: Change | None = None
+    """For the parts of a replaced type, all of them as one change. Its acknowledgement accepts each part."""
+    inner_field: tuple[str, str] | None = None
+    """Inside a replaced type, the revision's definition and the field. `type` and `field` name its user."""
 
     @property
     def fingerprint(self) -> str:

@@ -10,6 +10,7 @@ from apiglot.changes.conversion import compare_conversions
 from apiglot.changes.counterexamples.search import attach_counterexamples
 from apiglot.changes.location import Location
 from apiglot.changes.models import ModelPair
+from apiglot.changes.replacements import split_replacement
 from apiglot.changes.resources import compare_resources
 from apiglot.changes.rest.operations import compare_operations
 from apiglot.changes.rest.unread_parts import may_lack_sunset_dates
@@ -44,7 +45,7 @@ def find_changes(base: Api, revision: Api, *, examples: Iterable[Any] = (), sear
     differences = (change for step in steps for change in step(models))
     if may_lack_sunset_dates(base):
         differences = (change for change in differences if change.rule != "sunset-changed" or change.base)
-    found = hide_implied_changes(differences, models)
+    found = (part for change in hide_implied_changes(differences, models) for part in split_replacement(change))
     yield from sorted(attach_counterexamples(found, models, examples) if search else found, key=change_order)
 
 

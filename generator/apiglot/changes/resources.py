@@ -137,7 +137,8 @@ def _map_storage_versions(index: Index) -> dict[tuple[str, str], str]:
 def _compare_scale(base: Resource, revision: Resource, location: Location) -> Iterator[Change]:
     """Compare the presence and the paths of the scale subresource."""
     old, new = base.scale_subresource, revision.scale_subresource
-    yield location.compare_optional("scale-subresource", _format_scale(old), _format_scale(new))
+    variant = "selector-added" if new and replace(new, label_selector_path="") == old else ""
+    yield location.compare_optional("scale-subresource", _format_scale(old), _format_scale(new), variant=variant)
 
 
 def _format_scale(scale: ScaleSubresource | None) -> str | None:

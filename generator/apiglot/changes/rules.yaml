@@ -179,6 +179,10 @@ rules:
     sentence: The scale subresource changed from {base} to {revision}
     trigger: The scale subresource uses other fields.
     fix: Restore the paths.
+    variants:
+    - id: selector-added
+      levels: [info]
+      trigger: it only gained a `labelSelectorPath`, which autoscalers need
   - id: printer-column-removed
     levels: [warning, info]
     sentence: The column {base} of kubectl get was removed
@@ -300,6 +304,9 @@ rules:
     - id: compatible
       levels: [info]
       trigger: the new type differs only in ways that break nothing
+    - id: replaced
+      levels: [info]
+      trigger: the type was renamed or replaced, and each difference inside it is reported as a change of its own
     - id: widened
       levels: [warning, info]
       affects: responses

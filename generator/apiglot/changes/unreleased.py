@@ -10,6 +10,7 @@ from typing import NamedTuple
 from apiglot.changes.change import Change, is_at_or_below
 from apiglot.changes.diff import find_changes
 from apiglot.changes.models import Index, get_facts, iter_response_parts, iter_used_names
+from apiglot.changes.replacements import join_replacements
 from apiglot.model.api import Api, Definition, Operation
 from apiglot.model.types import iter_references, parse_type
 
@@ -34,7 +35,7 @@ class ReleaseComparison:
     def __init__(self, release: Api, base: Api, revision: Api) -> None:
         self._apis = release, revision
         self._release, self._base, self._revision = Index(release), Index(base), Index(revision)
-        self._since_release = list(find_changes(release, base, search=False))
+        self._since_release = join_replacements(find_changes(release, base, search=False))
         self._kinds = {change.gvk for change in self._select("kind-added")}
         self._versions = {change.gvk for change in self._select("version-added")}
         self._groups = {change.path for change in self._select("group-added")}
@@ -130,7 +131,8 @@ class ReleaseComparison:
     @cached_property
     def _harms(self) -> Sequence[Change]:
         """The differences between the release and the revision that may break clients."""
-        return [change for change in find_changes(*self._apis, search=False) if change.effect != "compatible"]
+        changes = join_replacements(find_changes(*self._apis, search=False))
+        return [change for change in changes if change.effect != "compatible"]
 
     def _may_cause(self, change: Change, harm: Change) -> bool:
         """Return whether a change may be the reason for a difference that breaks the release."""

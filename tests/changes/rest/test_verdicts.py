@@ -149,7 +149,7 @@ def test_a_discriminator_that_format_2_stored_as_a_raw_rule_is_no_change():
 
 
 @pytest.mark.usefixtures("data")
-def test_qdrant_has_no_false_error_and_one_entry_for_its_usage():
+def test_qdrant_has_no_false_error_and_one_entry_for_each_field_that_its_usage_lost():
     old, new = (real.imported(f"rest-large/qdrant-{version}.json").api for version in ("1.15", "1.16"))
 
     errors = [entry for entry in group_entries(find_changes(old, new)) if entry.change.level == "error"]
@@ -160,7 +160,7 @@ def test_qdrant_has_no_false_error_and_one_entry_for_its_usage():
         ("deleted_threshold", 0),
         ("deleted_threshold", 0),
         ("init_from", 0),
-        ("usage", 48),
+        *[("usage", 48)] * 7,
         ("vacuum_min_vector_number", 0),
         ("vectors_count", 0),
     ] == sorted((entry.change.field or entry.change.path, len(entry.also)) for entry in errors)

@@ -73,6 +73,6 @@ def test_a_type_with_a_name_of_its_own_is_another_type():
     named = {"type": "object", "properties": {"plot": {"$ref": "#/definitions/a.b.Plot"}}}
     plot = {"a.b.Plot": {"type": "object", "properties": {"size": {"type": "string"}}}}
 
-    assert [("type-changed", "Garden.plot")] == shown(
+    assert [("type-changed", "Garden.plot"), ("field-added", "Garden.plot.size")] == shown(
         api(v2({"a.b.Garden": plain})), api(v2({"a.b.Garden": named} | plot))
     )

@@ -118,7 +118,7 @@ def test_without_tags_the_gate_is_strict_and_says_why(renamed):
     git(renamed, "tag", "-d", "v1.0.0")
 
     assert STRICT == judge()
-    assert "because no release tag was found" in run_gate()["advice"][0]
+    assert "because no release tag was found. If one release has" in run_gate()["advice"][0]
     assert [("Oven.spec.dor", "info", "main~2")] == judge("--released", "main~2")
 
 

@@ -91,7 +91,7 @@ def test_break_beside_a_moved_prefix_is_found(empty):
     save_api(empty, {"/api/fields": get(schema={"properties": {"size": {"type": "string"}}})})
     write_api(empty, {"/fields": get(schema={"properties": {"area": {"type": "string"}}})}, **serve("/api"))
 
-    assert [("type-changed", "GET /fields")] == list_errors(check_edit())
+    assert [("field-removed", "GET /fields")] == list_errors(check_edit())
 
 
 def test_callback_moves_with_its_operation(empty):

@@ -11,7 +11,7 @@ from collections.abc import Iterator, Sequence
 
 from apiglot.changes.change import Change
 from apiglot.changes.reports.content import Caller, ReleaseCheck, Report, format_location, list_failing_levels
-from apiglot.changes.shared_changes import split_by_operation
+from apiglot.changes.shared_changes import select_operations, split_by_operation
 from apiglot.changes.verdicts.acknowledgements import fingerprint_subtree, format_entry
 from apiglot.output import format_count, format_list, sanitize_value
 
@@ -157,7 +157,10 @@ def _name_group(change: Change) -> str:
 
 def _name_changes(changes: Sequence[Change]) -> Iterator[tuple[str, str]]:
     """Yield the fingerprint and the name of each change. Each of a few operations gets an entry of its own."""
-    for change in changes:
+    # The fingerprint of a replaced type stands for exactly the breaks inside it.
+    for stated in changes:
+        whole = None if stated.effect == "compatible" else stated.replacement
+        change = select_operations(whole, stated.operations) if whole else stated
         for part in split_by_operation(change) if len(change.operations) <= _MAX_OPERATION_ENTRIES else [change]:
             yield part.fingerprint, f"{part.rule} {format_location(part)}"
 

@@ -329,7 +329,7 @@ def _group_key(change: Change, number: int) -> tuple[str, ...]:
         change.detail,
         change.unreleased,
         *map(str, (change.deprecated, change.deprecated_since, change.sunset, change.unstable)),
-        name,
+        *(change.inner_field or (name,)),
         change.base,
         change.revision,
     )

@@ -61,6 +61,7 @@ def _convert_change(change: Change, where: Locator) -> dict[str, Any]:
     del fields["page"]  # `file` identifies the page
     del fields["base_expression"], fields["revision_expression"]  # `base` and `revision` contain them
     del fields["owners"], fields["contents"]  # They only go into fingerprints
+    del fields["differences"], fields["replacement"], fields["inner_field"]  # Each part is listed, with its line
     del fields["is_due"]  # `lowered_from` shows its effect
     if example := change.counterexample:
         manifests = {"manifest": example.manifest.value, "previous": example.previous and example.previous.value}

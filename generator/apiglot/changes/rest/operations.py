@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import math
 from collections import defaultdict
-from collections.abc import Iterator
+from collections.abc import Iterable, Iterator
 from typing import NamedTuple
 
 from msgspec.structs import replace
@@ -51,13 +51,20 @@ def compare_operations(models: ModelPair) -> Iterator[Change]:
     yield from _report_unmatched("operation-added", models.revision, matched=set(new_requests.values()))
 
     encodings = EncodingComparer(models)
-    groups: defaultdict[tuple[object, ...], list[_Occurrence]] = defaultdict(list)
+    occurrences: list[_Occurrence] = []
     for old_request, new_request in sorted(new_requests.items()):
         base, _ = models.base.operations[old_request]
         revision, location = models.revision.operations[new_request]
-        for change in _compare_operation(base, revision, location, models, encodings):
-            groups[_identify_difference(change)].append(_Occurrence(new_request, change))
-    yield from map(_merge_changes, groups.values())
+        changes = _compare_operation(base, revision, location, models, encodings)
+        occurrences += (_Occurrence(new_request, change) for change in changes)
+    yield from _merge_equal_changes(occurrences)
+
+
+def _merge_equal_changes(occurrences: Iterable[_Occurrence]) -> tuple[Change, ...]:
+    groups: defaultdict[tuple[object, ...], list[_Occurrence]] = defaultdict(list)
+    for occurrence in occurrences:
+        groups[_identify_difference(occurrence.change)].append(occurrence)
+    return tuple(map(_merge_changes, groups.values()))
 
 
 def _identify_difference(change: Change) -> tuple[object, ...]:
@@ -81,7 +88,8 @@ def _merge_changes(occurrences: list[_Occurrence]) -> Change:
     if worst.type:  # It is a change to a type, which the operations only led to.
         return worst
     owners = {request: (change.gvk, change.page) for request, change in occurrences}
-    return assign_operations(worst, worst.path.strip(), owners)
+    inside = (_Occurrence(request, each) for request, change in occurrences for each in change.differences)
+    return assign_operations(replace(worst, differences=_merge_equal_changes(inside)), worst.path.strip(), owners)
 
 
 def _compare_operation(
@@ -261,7 +269,7 @@ def _compare_schemas(base: Part, revision: Part, location: Location, models: Mod
     )
     for change in SchemaComparer().compare_values(old_facts, new_facts, location.with_schemas(old, new), rows):
         if is_widened and change.rule == "type-changed" and change.effect != "compatible":
-            yield classify(replace(change, variant="widened"), "request-only")
+            yield classify(replace(change, variant="widened", differences=()), "request-only")
         else:
             yield change
 

@@ -10,6 +10,7 @@ from msgspec.structs import replace
 from apiglot.changes.change import Change, fingerprint_changes, severity_order
 from apiglot.changes.location import Location
 from apiglot.changes.models import ModelPair
+from apiglot.changes.replacements import split_replacement
 from apiglot.changes.rules import TEXT_RULES, classify, format_change
 from apiglot.changes.schemas.constraints import FACTS
 from apiglot.changes.schemas.discriminators import compare_discriminators, map_values
@@ -28,6 +29,8 @@ FIELD: tuple[Comparison, ...] = (
 _IMPLIED_FORMATS = {"integer": "int64", "number": "double", "string": "password"}
 """For each scalar type, the format that allows all of its values."""
 _IGNORED_FACTS: tuple[Comparison, ...] = tuple((attributes, None) for attributes, _ in FACTS)
+_LOST_LIMITS = ("bound-loosened", "enum-removed", "pattern-removed")
+"""A choice has its limits in its alternatives, so it only seems to lose them."""
 _MALFORMED_STRING = "% %"
 """No format that the API server knows accepts this string."""
 
@@ -73,6 +76,7 @@ class SchemaComparer:
 
     def __init__(self) -> None:
         self._seen: dict[object, list[Change]] = {}
+        self._depth = 0
 
     def compare_fields(self, names: Iterable[str], owner: Location) -> Iterator[Change]:
         """Yield the changes to the named fields of an object. A field may exist on one side only."""
@@ -97,7 +101,7 @@ class SchemaComparer:
     ) -> list[Change]:
         """Return the changes to a value's type and constraints.
 
-        A replaced type is one `type-changed`, with the verdict of the most severe difference inside it.
+        A replaced type is one `type-changed`, which holds the differences inside it.
 
         Args:
             base: The old record: `Facts`, or a subclass such as `Field` or `Definition`.
@@ -123,7 +127,12 @@ class SchemaComparer:
         reported = [change for change in written if change in confirmed or change.rule in TEXT_RULES]
 
         unreported = [change for change in structural if change not in reported]
-        return [*reported, *selections, _summarize(location, str(old_type), str(new_type), unreported)]
+        summary = _summarize(location, str(old_type), str(new_type), unreported)
+        if summary.differences and not self._depth:
+            # The remembered differences have the path of the first field with this type.
+            own = [change for change in SchemaComparer().compare_structure(location) if change not in reported]
+            summary = replace(summary, differences=_summarize(location, "", "", own).differences)
+        return [*reported, *selections, summary]
 
     def _compare_selections(self, base: Facts | None, revision: Facts | None, location: Location) -> Iterator[Change]:
         """Yield the changes to the discriminator of a value or its items. A shared definition reports its own."""
@@ -160,6 +169,8 @@ class SchemaComparer:
             *self._compare_types(location),
             *compare_records(old.inline_facts(), new.inline_facts(), location, FACTS),
         ]
+        if location.direction == "request" and _becomes_choice(location):
+            differences = [each for each in differences if each.rule not in _LOST_LIMITS]
         return doubt_unproven_breaks(filter(_is_structural, differences), location)
 
     def _compare_types(self, location: Location) -> list[Change]:
@@ -171,7 +182,9 @@ class SchemaComparer:
         key = (old.declared_type, new.declared_type, location.direction)
         if key not in self._seen:
             self._seen[key] = []  # A recursive type finds this when it reaches itself.
+            self._depth += 1
             self._seen[key] = self._compare_resolved_types(location)
+            self._depth -= 1
         return self._seen[key]
 
     def _compare_resolved_types(self, location: Location) -> list[Change]:
@@ -206,10 +219,13 @@ class SchemaComparer:
         """Compare two choices of types. An old option is kept if some new option accepts its values."""
         old_options = _list_alternatives(location.context.old)
         new_options = _list_alternatives(location.context.new)
+        # The limits of a single value may have moved into its alternative.
+        limited = [location.context.old] if _becomes_choice(location) else []
         matched_old, matched_new = set(), set()
         for old_index, old in enumerate(old_options):
             for new_index, new in enumerate(new_options):
-                if old.declared_type == new.declared_type or self._is_compatible(location.with_schemas(old, new)):
+                fits = (self._is_compatible(location.with_schemas(each, new)) for each in (old, *limited))
+                if old.declared_type == new.declared_type or any(fits):
                     matched_old.add(old_index)
                     matched_new.add(new_index)
         return _describe_relation(
@@ -244,6 +260,11 @@ def _get_written_type(record: Facts | None, node: Node) -> Type:
 
 def _is_structural(change: Change) -> bool:
     return change.level not in ("note", "hidden") and change.variant != "same-shape"
+
+
+def _becomes_choice(location: Location) -> bool:
+    old, new = location.context.old, location.context.new
+    return isinstance(new.type, OneOf) and not isinstance(old.type, OneOf | IntOrString)
 
 
 def _list_alternatives(node: Node) -> list[Node]:
@@ -306,6 +327,23 @@ def _is_own_type(difference: Change, location: Location) -> bool:
     return difference.rule == "type-changed" and difference.path.rstrip("[]") == location.path
 
 
+def _flatten(differences: Iterable[Change], location: Location) -> tuple[Change, ...]:
+    """Return the changes at any depth of a replaced type, each with the definition that has it."""
+    new, seen = location.context.new, set()
+    while isinstance(new.type, Array | Map) and new.type not in seen:
+        seen.add(new.type)
+        new = new.item
+    parts = {}
+    for difference in differences:
+        field = "" if difference.path.rstrip("[]") == location.path else difference.field
+        owners = [name for name in new.names if any(each.name == field for each in new.definitions[name].fields)]
+        owner = next(iter(owners or new.names), "")
+        for part in split_replacement(difference):
+            inner_field = part.inner_field or ((owner, field) if owner else None)
+            parts[part.fingerprint] = replace(part, replacement=None, inner_field=inner_field)
+    return tuple(parts.values())
+
+
 def _summarize(location: Location, base: str, revision: str, differences: list[Change]) -> Change:
     """Return one change for a replaced type, with the verdict of the most severe difference inside it."""
     if not differences:
@@ -315,6 +353,9 @@ def _summarize(location: Location, base: str, revision: str, differences: list[C
     if inside := [each for each in differences if each.effect != "compatible" and not _is_own_type(each, location)]:
         # Without the kind, the fingerprint is the same in every operation that shares the change.
         change = replace(change, contents=fingerprint_changes(replace(each, gvk=None) for each in inside))
+    if not location.context.is_crd:  # Its types have no names.
+        others = (each for each in differences if not (each is worst and _is_own_type(each, location)))
+        change = replace(change, differences=_flatten(others, location))
     if _is_own_type(worst, location):
         return classify(replace(change, variant=worst.variant), worst.adjustment)
 

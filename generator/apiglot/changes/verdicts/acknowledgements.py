@@ -8,6 +8,7 @@ from collections.abc import Collection, Iterable, Iterator, Sequence
 
 from apiglot.changes.change import Change, fingerprint_changes, is_at_or_below, join_fingerprints
 from apiglot.changes.pages import PAGE_RULES
+from apiglot.changes.replacements import join_replacements
 from apiglot.changes.rules import RULE_IDS, TEXT_RULES
 from apiglot.changes.shared_changes import join_split_changes, select_operations, split_by_operation
 from apiglot.errors import ConfigError
@@ -42,12 +43,15 @@ class Ack(Record, frozen=True, kw_only=True):
 def _list_subjects(change: Change) -> set[str]:
     """Return the names that fit no other change. The path of a change to several operations names none of them."""
     subjects = {change.fingerprint, change.group or change.fingerprint}
+    if whole := change.replacement:
+        subjects |= _list_subjects(whole) | _list_subjects(select_operations(whole, change.operations))
     return subjects if change.owners else subjects | {f"{change.rule} {change.path}"}
 
 
 def _list_broad_subjects(change: Change) -> set[str]:
     """Return the names that also fit the same change in other operations, or other changes inside a type."""
-    return {change.former_fingerprint, f"{change.rule} {change.path}"}
+    subjects = {change.former_fingerprint, f"{change.rule} {change.path}"}
+    return subjects | _list_broad_subjects(change.replacement) if change.replacement else subjects
 
 
 def list_subtree(subtree: str, changes: Iterable[Change]) -> list[Change]:
@@ -122,7 +126,7 @@ class _Matcher:
         self._acks = acks
         self._positions = {ack.subject: position for position, ack in enumerate(acks) if not ack.subtree}
         self._spent = {ack.subject for ack in spent}
-        self._joined = join_split_changes(changes)
+        self._joined = join_split_changes(dict.fromkeys(each.replacement or each for each in changes))
         self._subtrees = self._match_subtrees(changes)
 
     def judge(self, change: Change) -> Iterator[Acknowledged | Change]:
@@ -148,7 +152,9 @@ class _Matcher:
         return Acknowledged(change=change, reason=covering[0].reason) if covering else None
 
     def _accept_broadly(self, rest: Change, whole: Change) -> Acknowledged | None:
-        subjects = _list_broad_subjects(whole) | _list_broad_subjects(self._joined.get(whole, whole))
+        subjects = _list_broad_subjects(whole) | _list_broad_subjects(
+            self._joined.get(whole.replacement or whole, whole)
+        )
         covering = self._find_entries(subjects - self._spent)
         if not covering:
             return None
@@ -164,9 +170,9 @@ class _Matcher:
         covering: dict[str, list[Ack]] = {}
         for ack in self._acks:
             members = list_subtree(ack.subtree, changes) if ack.subtree else []
-            fingerprints = {fingerprint_changes(members)}
+            fingerprints = {fingerprint_changes(members), fingerprint_changes(joined := join_replacements(members))}
             if ack.subject not in self._spent:
-                fingerprints.add(join_fingerprints(change.former_fingerprint for change in members))
+                fingerprints.add(join_fingerprints(change.former_fingerprint for change in joined))
             for change in members if ack.fingerprint in fingerprints else ():
                 covering.setdefault(change.fingerprint, []).append(ack)
         return covering

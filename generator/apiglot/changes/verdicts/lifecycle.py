@@ -50,7 +50,7 @@ def date_deprecations(changes: Sequence[Change], releases: Sequence[Release]) ->
     dated = []
     for change in changes:
         # A record does not say which operations shared a change.
-        is_datable = change.deprecated and len(change.operations) <= 1
+        is_datable = change.deprecated and len(change.operations) <= 1 and not change.replacement
         name = since.get(_identify_subject(change), "") if is_datable else ""
         dated.append(replace(change, deprecated_since=name))
     return dated

@@ -30,6 +30,7 @@ from apiglot.workspace.samples import read_samples
 from apiglot.workspace.state import ProjectState
 
 _ACK_LIST = re.compile(rb"""acknowledgements["']?\s*:""")
+_UNKNOWN_KEYS = ("vendor-extension", "operation-keyword", "annotation")
 _OLD_IMPORT = Omission(
     reason="old-import",
     what="servers, security, parameter encodings, response headers, body constraints",
@@ -136,6 +137,7 @@ def _list_not_compared(base: Api, revision: Api, unread: tuple[Omission, ...]) -
     for api, omissions in ((base, old), (revision, new)):
         if api.sources and any(each.is_rest and not each.source for each in api.discovery):
             omissions.add(_OLD_IMPORT)
+    extensions = {each for each in old & new if each.what.startswith("x-") and each.reason in _UNKNOWN_KEYS}
     return tuple(
         NotCompared(
             reason=each.reason,
@@ -143,7 +145,7 @@ def _list_not_compared(base: Api, revision: Api, unread: tuple[Omission, ...]) -
             explanation=each.explanation,
             side="revision" if each not in old else "both" if each in new else "base",
         )
-        for each in sorted(old | new, key=lambda each: (each.reason, each.what, each.explanation))
+        for each in sorted((old | new) - extensions, key=lambda each: (each.reason, each.what, each.explanation))
     )
 
 

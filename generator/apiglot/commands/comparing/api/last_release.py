@@ -119,7 +119,8 @@ class _TagProof:
             raise _IncompleteCloneError("this clone is shallow")
         last = find_last_release(self._git, self._sources, self._now)
         if last is None:
-            raise _IncompleteCloneError("no release tag was found")
+            error = _IncompleteCloneError if self._git.may_lack_tags() else _NoProofError
+            raise error("no release tag was found")
 
         description = f"the last release, {quote_tag(last.name)}"
         unreleased, is_same_api = self._compare_commit(changes, f"refs/tags/{last.name}", description)

@@ -96,7 +96,7 @@ class SourceLines:
         return None
 
     def _iter_in_type(self, change: Change) -> Iterator[Origin]:
-        name, field_name = change.type, change.field
+        name, field_name = change.inner_field or (change.type, change.field)
         while name:
             if definition := self.positions.types.get(name):
                 for field in (each for each in definition.documented_fields if each.name == field_name):

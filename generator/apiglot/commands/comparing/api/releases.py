@@ -3,25 +3,27 @@
 from __future__ import annotations
 
 from collections.abc import Iterable, Iterator
+from functools import partial
 from pathlib import Path
 
 from msgspec.structs import replace
 
 from apiglot.changes.change import Change, change_order
 from apiglot.changes.diff import find_changes
+from apiglot.changes.replacements import join_replacements
 from apiglot.changes.reports.content import Report, extract_changed_sentences, group_sections
 from apiglot.changes.verdicts.policy import apply_policy
 from apiglot.errors import ConfigError
 from apiglot.model.api import Api, Release, ReleaseChange
 from apiglot.model.merging import set_since
 from apiglot.model.views.syntax import list_rest_sources
-from apiglot.model.views.withholding import withhold_internal
+from apiglot.model.views.withholding import ShowInternal, withhold_internal
 from apiglot.text.commonmark.repairs import remove_comments
 
 _ADDED = frozenset({"field-added", "definition-added"})
 
 
-def record_report(api: Api, report: Report, name: str, base: str, *, show_internal: bool) -> Api:
+def record_report(api: Api, report: Report, name: str, base: str, *, show_internal: ShowInternal) -> Api:
     """Return the model with a report's changes as the release `name`, without those to `x-internal` parts.
 
     Pages cannot filter out an internal part once it has left the API, so it is recorded only with `show_internal`. Its
@@ -31,13 +33,14 @@ def record_report(api: Api, report: Report, name: str, base: str, *, show_intern
         ConfigError: The previous release already contains these changes.
     """
     sides = report.marked_sides
-    if sides is None or show_internal:
+    if sides is None or show_internal is True:
         # Readers need to know about an acknowledged change as much as about any other.
         return record_release(api, report.all_changes, name, base)
-    public = find_changes(withhold_internal(sides.base).api, withhold_internal(sides.revision).api)
+    withhold = partial(withhold_internal, show=show_internal)
+    public = find_changes(withhold(sides.base).api, withhold(sides.revision).api)
     recorded = record_release(api, sorted(apply_policy(public, sides.policy), key=change_order), name, base)
     # A part that has just got its mark would appear as removed.
-    newest = withhold_internal(replace(sides.revision, releases=recorded.releases[:1])).api.releases
+    newest = withhold(replace(sides.revision, releases=recorded.releases[:1])).api.releases
     return replace(recorded, releases=newest + recorded.releases[1:])
 
 
@@ -47,7 +50,8 @@ def record_release(api: Api, changes: Iterable[Change], name: str, base: str) ->
     Raises:
         ConfigError: The previous release already contains these changes.
     """
-    changes = tuple(map(_restore_level, changes))
+    # A record names one type and field, which is too little for `hide` to find a change inside a replaced type.
+    changes = tuple(join_replacements(map(_restore_level, changes)))
     if list_rest_sources(api):
         changes = tuple(_remove_comments(changes))
     release = Release(name=name, base=base, changes=tuple(_convert_changes(changes)))
