@@ -87,8 +87,6 @@ class Aligned(NamedTuple):
 
     text: str = ""
     doubt: str = ""
-    is_too_long: bool = False
-    """Whether the doubt is that the description was too long to align."""
 
 
 class _Fragment(NamedTuple):
@@ -285,7 +283,7 @@ def _align_between_pairs(
     for end, translated_end, _ in (*certain, Pair(len(english), len(translated), is_certain=True)):
         run = translated[translated_start:translated_end]
         if len(english) == len(translated) and (start, end) == (translated_start, translated_end):
-            yield from (Aligned(block.text, _TOO_LONG, is_too_long=True) for block in run)
+            yield from (Aligned(block.text, _TOO_LONG) for block in run)
         elif aligned := _align_fragments(english[start:end], run):
             yield from _doubt_around_stray(aligned, run)
         else:

@@ -19,7 +19,7 @@ from apiglot.harvest.api_index import PageText
 from apiglot.harvest.corrections import match_corrections
 from apiglot.harvest.matching import Match, fingerprint
 from apiglot.harvest.outcomes import Harvester
-from apiglot.harvest.pairing import has_same_blocks, match_by_position
+from apiglot.harvest.pairing import has_same_blocks, match_by_position, suggests_shift
 from apiglot.harvest.results import Candidate, Drift, Outcome
 from apiglot.i18n.checks.finding import Context
 from apiglot.i18n.extraction.contexts import Spot, list_spots
@@ -258,15 +258,9 @@ class DocumentHarvester(Harvester):
             return outcome if outcome.is_native else replace(outcome, why=_NOT_EXPORTED, needs_source_output=True)
 
         english = self._full_english[description.path]
-        text, original = copy_syntax(english, description.text), copy_syntax(english, description.english)
-        candidates = list(_verify_exactly(outcome.found, original))
+        candidates = list(_verify_exactly(outcome.found, copy_syntax(english, description.english)))
         if self._syntaxes[description.path] == "commonmark":
             candidates = [self._read_markup(candidate, english) for candidate in candidates]
-        # The same sequence of paragraphs, items and cells leaves nothing to align.
-        if _list_kinds(text) == _list_kinds(original or english):
-            candidates = [
-                replace(each, doubt="", is_too_long=False) if each.is_too_long else each for each in candidates
-            ]
         if self._edits:
             candidates = list(filter(self._edits.is_new, candidates))
         return replace(outcome, found=tuple(candidates))
@@ -334,19 +328,21 @@ class DocumentHarvester(Harvester):
         return "\n\n".join(new) or description.text
 
     def _match_blocks(self, description: PageText, path: MessagePath) -> list[Match]:
-        """Compare an edited text with the one that Apiglot wrote, which has the blocks of its English."""
+        """Pair the blocks of a document by position, or compare an edited text with the one that Apiglot wrote."""
+        english = self._full_english[path]
+        text, original = copy_syntax(english, description.text), copy_syntax(english, description.english)
         if self._is_adopting:
-            current = self._full_english[path]
-            text, original = copy_syntax(current, description.text), copy_syntax(current, description.english)
-            return match_by_position(text, original, current)
+            return match_by_position(text, original, english)
         written = self._written.get(path)
         if not written or not self._edits:
             return super()._match_blocks(description, path)
 
-        english, kinds = self._full_english[path], [block.kind for block in written]
+        kinds = [block.kind for block in written]
         if description.english == english and kinds == _list_kinds(english) != _list_kinds(description.text):
             pairs = zip(split_blocks(english), match_corrections(written, split_blocks(description.text)), strict=True)
             matches = [Match(block.text, each.text, block.text, each.doubt) for block, each in pairs]
+        elif _list_kinds(text) == _list_kinds(original or english) and not suggests_shift(original or english, text):
+            matches = match_by_position(text, original, english)
         else:
             matches = super()._match_blocks(description, path)
 

@@ -36,8 +36,6 @@ class Match(NamedTuple):
     source: str
     """The English that was translated: `english` if it is unchanged, and empty if it is unknown."""
     doubt: str
-    is_too_long: bool = False
-    """Whether the doubt is that the description was too long to align."""
     is_unedited: bool = False
     """Whether it is a block of an edited document that is still as Apiglot wrote it."""
 
@@ -78,17 +76,14 @@ def _combine(english: str, matches: list[Match]) -> Match:
     source = english if all(part.source == part.english for part in parts) else join_sentences(p.source for p in parts)
     doubted = max(parts, key=lambda part: part.doubt)
     translation = join_sentences(part.translation for part in parts)
-    return Match(english, translation, source, doubted.doubt, doubted.is_too_long)
+    return Match(english, translation, source, doubted.doubt)
 
 
 def _match_blocks(current: Sequence[Block], description: str, translation: str, source: str) -> list[Match]:
     translated = _drop_code(split_blocks(_restore_breaks(translation, current)), description, current)
     if not source or _is_unchanged(source, description, current, translation):
         aligned = zip(current, align(current, translated), strict=True)
-        return [
-            Match(block.text, each.text, block.text if source else "", each.doubt, each.is_too_long)
-            for block, each in aligned
-        ]
+        return [Match(block.text, each.text, block.text if source else "", each.doubt) for block, each in aligned]
     # The translation follows the structure of the old English, whose unchanged blocks are still usable.
     previous = _drop_code(split_blocks(source), description, current)
     return list(_carry_over(previous, align(previous, translated), current))
@@ -140,11 +135,11 @@ def _carry_over(previous: Sequence[Block], aligned: Sequence[Aligned], current: 
         is_same = "".join(old_keys[old_start:old_end]) == "".join(new_keys[start:end])
         if old_keys[old_start:old_end] == new_keys[start:end] or (len(old) == len(new) and not is_same):
             for before, each, now in zip(old, texts, new, strict=True):
-                yield Match(now.text, each.text, now.text if is_same else before.text, each.doubt, each.is_too_long)
+                yield Match(now.text, each.text, now.text if is_same else before.text, each.doubt)
             continue
         source = " ".join(block.text for block in old)
         earlier = max(texts, key=lambda each: each.doubt, default=Aligned())
         blocks = [Block(block.kind, each.text) for block, each in zip(old, texts, strict=True) if each.text]
         for now, each in zip(new, align(new, blocks), strict=True):
             doubted = earlier if earlier.doubt else each
-            yield Match(now.text, each.text, now.text if is_same else source, doubted.doubt, doubted.is_too_long)
+            yield Match(now.text, each.text, now.text if is_same else source, doubted.doubt)

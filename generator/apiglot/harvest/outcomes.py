@@ -193,7 +193,7 @@ class Harvester:
                 continue
             message_count += 1
             if match.translation and not self._is_untranslated_block(match):
-                placed = match._replace(doubt=placement_doubt, is_too_long=False) if placement_doubt else match
+                placed = match._replace(doubt=placement_doubt) if placement_doubt else match
                 candidates.append(replace(self._create_candidate(message, placed), spot=spots[block_number - 1]))
 
         untranslated = message_count - len(candidates)
@@ -223,7 +223,6 @@ class Harvester:
         msgstr = match_markup(match.english, match.translation, self._context.names)
         is_from_english = self._context.source.has_english(match.english)
         doubt = match.doubt or (_find_damage(msgstr, match.english) if is_from_english else "")
-        is_too_long = match.is_too_long
 
         shared_message = match_pattern(match.english)
         if shared_message:
@@ -231,21 +230,13 @@ class Harvester:
             with_placeholders = self._insert_names(msgstr, names)
             if with_placeholders is None:
                 doubt = "the name that the placeholder replaces is missing"
-                is_too_long = False
             else:
                 msgstr = with_placeholders
 
         entry = apply_safe_fixes(Entry(msgid=message.msgid, msgstr=msgstr), self._context.locale)
         is_verified = match.source == match.english
         previous = "" if is_verified else match.source
-        return Candidate(
-            key=message.key,
-            msgstr=entry.msgstr,
-            previous=previous,
-            verified=is_verified,
-            doubt=doubt,
-            is_too_long=is_too_long,
-        )
+        return Candidate(key=message.key, msgstr=entry.msgstr, previous=previous, verified=is_verified, doubt=doubt)
 
     def _insert_names(self, translation: str, names: Mapping[str, str]) -> str | None:
         """Replace names with their placeholders. A language can spell the name of a kind in its own script."""

@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 import re
-from collections.abc import Sequence
 
 from apiglot.harvest.alignment import count_sentences, split_blocks
 from apiglot.harvest.matching import Match
@@ -19,8 +18,8 @@ _MAX_STRETCH, _SMOOTHING = 1.6, 20
 
 def has_same_blocks(source: str, translation: str, syntax: Syntax, languages: tuple[str, str]) -> bool:
     """Return whether each block of a translation can be stored for the block of the source at its position."""
-    originals, texts = ([block.text for block in split_blocks(each)] for each in (source, translation))
-    if len(originals) != len(texts) or _suggests_shift(originals, texts):
+    originals, texts = _list_texts(source), _list_texts(translation)
+    if len(originals) != len(texts) or suggests_shift(source, translation):
         return False
     if syntax == "commonmark":
         texts = [unescape_markup(text, source) for text in texts]
@@ -33,8 +32,9 @@ def has_same_blocks(source: str, translation: str, syntax: Syntax, languages: tu
     return renders_alike(exported, insert_whole(source, translation, syntax, languages).text)
 
 
-def _suggests_shift(originals: Sequence[str], texts: Sequence[str]) -> bool:
-    """Return whether a name, a number of sentences or a length is at another position in a translation."""
+def suggests_shift(source: str, translation: str) -> bool:
+    """Return whether a name, a number of sentences or a length is at another position among equally many blocks."""
+    originals, texts = _list_texts(source), _list_texts(translation)
     if len(texts) <= 1:
         return False
     names = [[set(_NAME.findall(text)) for text in side] for side in (originals, texts)]
@@ -51,7 +51,7 @@ def _suggests_shift(originals: Sequence[str], texts: Sequence[str]) -> bool:
 
 def match_by_position(translation: str, original: str, current: str) -> list[Match]:
     """Return a match for each block of `current`. The translation has the blocks of `original`, if that is known."""
-    texts = [block.text for block in split_blocks(translation)]
+    texts = _list_texts(translation)
     old, new = ([("", block.text) for block in split_blocks(each)] for each in (original or current, current))
     if old == new:
         return [Match(key[1], text, original and key[1], "") for key, text in zip(new, texts, strict=True)]
@@ -63,3 +63,7 @@ def match_by_position(translation: str, original: str, current: str) -> list[Mat
         text, source = " ".join(translated[each] for each in earlier), " ".join(msgid for _, msgid in earlier)
         matches.append(Match(key[1], text, source, ""))
     return matches
+
+
+def _list_texts(description: str) -> list[str]:
+    return [block.text for block in split_blocks(description)]

@@ -29,8 +29,6 @@ class Candidate(Record, frozen=True, kw_only=True):
     previous: str = ""
     """The English that it translates, if that is known to differ from the msgid."""
     doubt: str = ""
-    is_too_long: bool = False
-    """Whether the doubt is that the description was too long to align."""
     is_published: bool = False
     """Whether it comes from a team's own document, so that a warning is no doubt."""
 
