@@ -71,6 +71,7 @@ def test_a_payload_is_escaped_and_comes_back(text):
         ('See <a href="/help">it</a>.', 'Siehe <a href="/hilfe">es</a>.'),
         ("Call [upload](POST /uploads).</br>", "Rufe [Upload](POST /uploads) auf.</br>"),
         ("Set it to `off`.", "Nimm<br/><code>off</code>."),
+        ("Use `a.\\<name>` or \\<name>.", "Nimm<br>`a.\\<name>` oder \\<name>."),
         ("## First step", "## 1. Schritt"),
     ],
 )

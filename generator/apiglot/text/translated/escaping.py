@@ -45,6 +45,8 @@ _SWALLOWED = re.compile(r"(?:://|www\.)[^\s<]*[`\\]|~`", re.IGNORECASE)
 _PAIRS = ((r"\*", r"\*"), (r"(?<![^\W_])_", "_"), ("~", "~"), (r"\[", r"[\]`]"))
 """Signs that open something in prose, each with those that could close it inside code."""
 _ESCAPED = re.compile(rf"{_ESCAPE}|{_CODE}|<code>(?P<element>[^<>]*&[^<>]*)</code>|<[A-Za-z][^<>]*>|{_REFERENCE}")
+_PLACEHOLDER = re.compile(r"\\<(?!(?i:script|style)>)\w+>")
+"""An escaped tag that would do nothing even in a renderer that missed the backslash."""
 _IMAGE = re.compile(r"!\[[^\[\]]*\](?:\( *<?(?P<url>(?:[^\s()<>]|\([^\s()]*\))*))?")
 _ENCLOSED = re.compile(r"\([^()<>\[\]`\\]*\)|<[^<>]*>")
 _DEFINED_TARGET = re.compile(r"(?<=\]):(?= *<?([^\s>]*))")
@@ -113,10 +115,12 @@ def _escape_tokens(text: str, source: SourceMarkup, *, trusts_code: bool, is_mar
 def _escape_token(token: re.Match[str], source: SourceMarkup, *, trusts_code: bool) -> tuple[str, int]:
     """Return what to write for a token, or for its first sign, and where to go on reading."""
     typed = token[0]
-    if token["code"] and not trusts_code and _ACTIVE.search(token["code"]):
+    own_code = _PLACEHOLDER.sub(lambda tag: " " if tag[0] in source.text else tag[0], token["code"] or "")
+    if not trusts_code and _ACTIVE.search(own_code):
         return _write_code_element(token["code"], source), token.end()
     if typed == "\\<" and not trusts_code:
-        return _encode("<", source), token.end()
+        tag = _PLACEHOLDER.match(token.string, token.start())
+        return typed if tag and tag[0] in source.text else _encode("<", source), token.end()
     is_harmless = token["escape"] or token["code"] or _is_plain_tag(token)
     if is_harmless or _is_from_source(token, source) or _is_copied(token, source):
         return typed, token.end()
