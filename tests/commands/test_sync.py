@@ -5,6 +5,7 @@ import json
 import jsonschema
 import pytest
 import yaml
+from apiglot.commands.publishing.building import index_project
 from apiglot.files.plan import read_tree
 from apiglot.project import Project
 
@@ -117,3 +118,21 @@ def test_a_missing_source_is_named(start):
     lamps.write("apiglot.yml", lamps.read("apiglot.yml") + "sources: {ovens: ovens.yaml}\n")
 
     assert "ovens.yaml does not exist" in lamps.run("sync")
+
+
+def test_the_shared_query_parameters_have_a_page_while_the_site_shows_them(start):
+    lamps, page = start({PAGE: LAMP}, ("en", "uk")), "reference/query-parameters.md"
+
+    found = {entry.anchor: entry.text for entry in index_project(lamps.root, "uk")[page].search.entries}
+
+    assert {"dryRun", "fieldManager", "fieldManager.patch"} <= found.keys()
+    assert "namespace" not in found
+    assert found["dryRun"] in lamps.read("docs/uk/_partials/dryRun.md")
+    assert all(f'--8<-- "uk/_partials/{name}.md"' in lamps.read(f"docs/uk/{page}") for name in found)
+    assert "(query-parameters.md)" in lamps.read("docs/uk/reference/index.md")
+
+    lamps.edit(PAGE, "standard", "none")
+    lamps.run("sync")
+
+    assert not (lamps.root / "docs/uk" / page).exists()
+    assert "query-parameters" not in lamps.read("docs/uk/reference/index.md")

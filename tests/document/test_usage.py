@@ -20,7 +20,8 @@ def test_text_of_a_partial_belongs_to_the_pages_that_include_it(outline):
     usage = map_usage(outline)
 
     text = next(key for key in usage.texts if key[1].startswith("The name of the actor"))
-    assert {LAMP, OLD_LAMP, TIMER} == usage.partials["fieldManager"] == usage.texts[text]
+    pages = {LAMP, OLD_LAMP, TIMER, "reference/query-parameters.md"}
+    assert pages == usage.partials["fieldManager"] == usage.texts[text]
 
 
 @pytest.mark.parametrize(

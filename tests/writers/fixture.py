@@ -9,6 +9,7 @@ import lxml.html
 import markdown
 from apiglot.document.localize import Locale, localize
 from apiglot.document.structure.outline import build_outline
+from apiglot.document.structure.shared_parameters import PARAMETERS
 from apiglot.i18n.translations import Translations
 from apiglot.model.api import (
     BadgeOverrides,
@@ -291,6 +292,7 @@ def render(document, form, *overrides):
             path: to_plain_markdown(pages[path], path, lambda each: each.select(files[each.path])) for path in paths
         }
     if form != "site":
+        paths = [path for path in paths if path != PARAMETERS]
         return dict(zip(paths, export_files(form, document, "kind", jinja).values(), strict=True))
     files = dict(MkDocsWriter(document, jinja).render_all())
     return {path: _SNIPPET.sub(lambda match: match[1] + files[match[2]].rstrip(), files[path]) for path in paths}

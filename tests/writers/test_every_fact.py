@@ -102,6 +102,7 @@ RESTATED = [
     "KindRow.versions",
     "GroupRow.group",
     "ReferencePage.release",
+    "ReferencePage.parameters",
     "back",
     "belongs",
     "moved",
@@ -232,6 +233,8 @@ def test_every_fact_is_on_its_page(document, form, split):
     for page in document.pages:
         # A Hugo theme lists the pages of a section itself.
         if form == "hugo" and isinstance(page, nodes.GroupPage | nodes.DefinitionsPage | nodes.ReferencePage):
+            continue
+        if form in {"hugo", "markdown"} and isinstance(page, nodes.ParametersPage):  # Only a site has it.
             continue
         shared = tuple(document.details(node) for node in walk(page) if getattr(node, "partial", ""))
         # Exports mark a required field with an asterisk, as kubernetes.io does.

@@ -787,6 +787,20 @@ class ChangesPage(Page, frozen=True, kw_only=True):
     releases: tuple[ReleaseSection, ...] = ()
 
 
+class SharedParameter(Record, frozen=True, kw_only=True):
+    """A query parameter on the page that lists them all."""
+
+    entry: Entry
+    usage: Phrase
+    """The methods of the operations that have it."""
+
+
+class ParametersPage(Page, frozen=True, kw_only=True):
+    """The query parameters that kinds share, sorted by name."""
+
+    parameters: tuple[SharedParameter, ...] = ()
+
+
 class GroupRow(Record, frozen=True, kw_only=True):
     """A group on the index of the reference."""
 
@@ -825,6 +839,8 @@ class ReferencePage(Page, frozen=True, kw_only=True):
     groups: tuple[GroupRow, ...] = ()
     definitions: str = ""
     """src_uri of the index of definitions; empty when there is none."""
+    parameters: str = ""
+    """src_uri of the page of shared query parameters; empty when there is none."""
     discovery: str = ""
     tags: tuple[Link, ...] = ()
     """The pages of other operations that belong to no kind, in the author's order."""

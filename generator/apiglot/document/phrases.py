@@ -401,6 +401,11 @@ REFERENCE_INTRO = N_("All API groups and their kinds.")
 DEFINITIONS_TITLE = N_("Common definitions")
 # Translators: the summary of the page of types that belong to several kinds or to none
 DEFINITIONS_INTRO = N_("Shared and standalone types.")
+# Translators: the title of the page of the parameters after the ? of a URL that many operations have
+PARAMETERS_TITLE = N_("Common query parameters")
+PARAMETERS_INTRO = N_("The query parameters that the operations of this API share.")
+# Translators: the methods, such as GET, of the operations that have a parameter
+HTTP_METHODS = N_("HTTP methods: {methods}")
 # Translators: the title of the page of operations by which clients learn what a server offers
 DISCOVERY_TITLE = N_("Discovery")
 DISCOVERY_INTRO = N_("Server-level operations: API discovery, version and logs.")

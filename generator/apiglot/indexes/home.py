@@ -38,7 +38,7 @@ def build_home(root: ReferencePage, document: Document) -> Home:
         featured=tuple(kinds[src_uri] for src_uri in root.featured),
         groups=tuple(group for group in groups if group.kinds),
         operations=_link_pages(document, *(tag.src_uri for tag in root.tags)),
-        others=_link_pages(document, root.changes, root.definitions, root.discovery),
+        others=_link_pages(document, root.changes, root.definitions, root.parameters, root.discovery),
         apis=apis,
     )
     is_one_api = len(apis) == 1 and not (root.groups or home.other_operations)

@@ -52,6 +52,7 @@ def _iter_entries(
     for uri, title in _iter_definitions([page for page in pages.values() if isinstance(page, DefinitionPage)]):
         yield uri, title
         yield from parts[uri]
+    yield root.parameters, ""
     yield from _iter_tag(root.discovery, pages)
     yield root.changes, ""
 

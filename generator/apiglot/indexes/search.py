@@ -6,6 +6,8 @@ import re
 from collections.abc import Iterable, Iterator
 from functools import lru_cache
 
+from msgspec.structs import replace
+
 from apiglot.document import phrases
 from apiglot.document.localize import Document
 from apiglot.document.nodes import (
@@ -18,6 +20,7 @@ from apiglot.document.nodes import (
     OperationPage,
     OperationSection,
     Page,
+    ParametersPage,
     ResourcePage,
     Section,
     SplitPage,
@@ -70,6 +73,7 @@ def build_search_page(page: Page, document: Document) -> SearchPage:
             *(_index_section(section, page, document) for section in getattr(page, "sections", ())),
             *(_index_topic(topic, document) for topic in getattr(page, "topics", ())),
             *_index_operations(getattr(page, "operations", ()), document),
+            *(_index_shared_parameters(page, document) if isinstance(page, ParametersPage) else ()),
             *(_index_releases(page, document) if isinstance(page, ChangesPage) else ()),
         ),
     )
@@ -194,6 +198,11 @@ def _index_topic(topic: Topic, document: Document) -> SearchEntry:
 
 def _iter_parameters(operation: OperationSection) -> Iterator[Entry]:
     return (entry for group in operation.groups for entry in group.entries)
+
+
+def _index_shared_parameters(page: ParametersPage, document: Document) -> Iterator[SearchEntry]:
+    for parameter in page.parameters:
+        yield replace(_index_entry(parameter.entry, document, is_field=False), kind="heading")
 
 
 def _index_releases(page: ChangesPage, document: Document) -> Iterator[SearchEntry]:

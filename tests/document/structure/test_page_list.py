@@ -39,6 +39,7 @@ def test_every_page_stands_where_its_model_file_says():
         "reference/fruit/tree-v1.md",
         "reference/fruit/tree-v1beta1.md",
         "reference/index.md",
+        "reference/query-parameters.md",
     ]
 
     assert expected == [page.src_uri for page in orchard().pages]

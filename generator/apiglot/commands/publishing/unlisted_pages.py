@@ -26,7 +26,7 @@ from apiglot.workspace.state import ProjectState
 from apiglot.writers.exports.website_layout import website_stem
 from apiglot.writers.pages.forwarding import is_forwarding_page
 
-_FIXED_STEMS = ("changes", "discovery")
+_FIXED_STEMS = ("changes", "discovery", "query-parameters")
 _WEBSITE_STEMS = ("discovery-endpoints", "group-versions")
 _INDEX_NAMES = ("index.md", "_index.md")
 _SUBPAGE_TITLE = re.compile(r"^title: [\"']?\S+ (?P<field>[^\s\"']+)", re.MULTILINE)

@@ -50,6 +50,7 @@ from apiglot.document.structure.manifests import build_example
 from apiglot.document.structure.operations import OperationSections, is_inline, partial_name
 from apiglot.document.structure.redirects import build_redirects, find_former_title_anchor
 from apiglot.document.structure.releases import CHANGES, Releases
+from apiglot.document.structure.shared_parameters import PARAMETERS, build_parameters_page
 from apiglot.document.structure.sitemap import (
     DEFINITIONS,
     DISCOVERY,
@@ -149,7 +150,9 @@ class _OutlineBuilder:
         )
         partials = tuple(sorted(self._build_partials(pages), key=lambda partial: partial.name))
         legend = build_legend((*pages, *partials), is_kubernetes=any(map(is_built_in_kind, self._api.resources)))
-        pages += tuple(self._index_pages(legend))
+        if parameters := build_parameters_page(pages):
+            pages += (parameters,)
+        pages += tuple(self._index_pages(legend, has_parameters=bool(parameters)))
         tags = TagSplitter({partial.name: partial.entry.details for partial in partials}, self._max_page_size)
         pages = tags.split(pages)
         redirects = (*build_redirects(self._api, self._sitemap, (page.src_uri for page in pages)), *tags.redirects)
@@ -326,7 +329,7 @@ class _OutlineBuilder:
                 source=sources.pop() if len(sources) == 1 else "",
             )
 
-    def _index_pages(self, legend: tuple[LegendRow, ...]) -> Iterator[Page]:
+    def _index_pages(self, legend: tuple[LegendRow, ...], *, has_parameters: bool) -> Iterator[Page]:
         """Every index page."""
         groups = tuple(self._group_pages())
         yield from groups
@@ -343,6 +346,7 @@ class _OutlineBuilder:
             intro=phrases.REFERENCE_INTRO,
             groups=tuple(_group_row(page, self._rank(page)[0]) for page in sorted(groups, key=self._rank)),
             definitions=DEFINITIONS if self._api.common else "",
+            parameters=PARAMETERS if has_parameters else "",
             discovery=DISCOVERY if DISCOVERY in others else "",
             tags=self._add_overviews(tags),
             tag_groups=self._group_tags(tags),

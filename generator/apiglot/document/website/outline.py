@@ -11,6 +11,7 @@ from apiglot.config import ConfigFile
 from apiglot.document import phrases
 from apiglot.document.nodes import DefinitionPage, Entry, Outline, Page, ReferencePage, ResourcePage, Section
 from apiglot.document.structure.outline import build_outline
+from apiglot.document.structure.shared_parameters import omit_parameters_page
 from apiglot.document.structure.sitemap import ROOT
 from apiglot.document.structure.splitting import MAX_PAGE_SIZE, estimate_page_size
 from apiglot.document.website.names import find_api_groups, is_built_in_kind, parse_type_name, parse_type_names
@@ -49,7 +50,7 @@ def build_website_outline(  # noqa: PLR0913 - the arguments of `build_outline`
     limit = max((MAX_PAGE_SIZE, *sizes))
     outline = build_outline(moved, settings, max_page_size=limit, whole=whole, subsets=subsets, contexts=contexts)
     descriptions = dict(_find_standard_descriptions(api))
-    pages = [_adapt_page(page, descriptions) for page in outline.pages]
+    pages = [_adapt_page(page, descriptions) for page in omit_parameters_page(outline).pages]
     pages.append(_build_group_versions(api))
     return replace(outline, pages=tuple(sorted(pages, key=lambda page: page.src_uri)))
 

@@ -10,6 +10,7 @@ from jinja2 import Environment
 from apiglot.config import By, FormatName
 from apiglot.document.localize import Document, Locale
 from apiglot.document.nodes import DefinitionsPage, GroupPage, Outline, Page, ReferencePage
+from apiglot.document.structure.shared_parameters import omit_parameters_page
 from apiglot.document.structure.sitemap import ROOT
 from apiglot.document.website.outline import GroupVersionsPage
 from apiglot.i18n.catalogs.attribution import Attribution
@@ -85,7 +86,7 @@ def export_files(  # noqa: PLR0913 - the last two are optional
     """
     format_ = FORMATS[name]
     if locations is None:
-        locations = format_.locate(document.outline, by, {})
+        locations = format_.locate(omit_parameters_page(document.outline), by, {})
     files: dict[str, list[Page]] = {}
     for page in document.pages:
         if page.src_uri in locations:

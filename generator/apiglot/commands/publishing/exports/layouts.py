@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from apiglot.config import Output
 from apiglot.document.nodes import Outline
+from apiglot.document.structure.shared_parameters import omit_parameters_page
 from apiglot.document.structure.twins import complete_kind_pages, copy_shared_specs
 from apiglot.document.website.names import is_built_in_kind
 from apiglot.document.website.outline import build_website_outline
@@ -30,7 +31,7 @@ class ExportLayout(Record, frozen=True, kw_only=True):
 
 def lay_out_export(project: ProjectState, output: Output) -> ExportLayout:
     """Return the pages of an export and their files."""
-    outline, api = project.outline, project.visible.api
+    outline, api = omit_parameters_page(project.outline), project.visible.api
     if output.format != "hugo" or not any(map(is_built_in_kind, api.resources)):
         is_one_file = output.format == "markdown" and output.by == "all"
         outline = outline if is_one_file else copy_shared_specs(outline, api)
