@@ -64,7 +64,16 @@ def test_navigation_lists_groups_then_definitions_then_guides(opened: Opener):
         ).all_inner_texts()
     ]
 
-    expected = ["Home", "API groups", "Flow control", "Storage", "Common definitions", "What changed", "Apiglot manual"]
+    expected = [
+        "Home",
+        "API groups",
+        "Flow control",
+        "Storage",
+        "Common definitions",
+        "Common query parameters",
+        "What changed",
+        "Apiglot manual",
+    ]
     assert expected == list(dict.fromkeys(titles))
 
 

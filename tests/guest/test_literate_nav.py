@@ -6,7 +6,8 @@ import yaml
 from tests.guest.hosts import CRDS, find_with_materialx, read_page, run, write_files
 
 pytestmark = pytest.mark.materialx
-REFERENCE = ["reference/", "reference/lights/"]
+PARAMETERS = "reference/query-parameters/"
+REFERENCE = ["reference/", PARAMETERS, "reference/lights/"]
 KINDS = ["reference/lights/lamp-v1/", "reference/lights/lamp-v1beta1/", "reference/lights/sunset-timer-v1/"]
 GUIDES = ["guides/", "guides/tls/"]
 SUMMARY = "* [Home](index.md)\n* [API](reference/)\n* [Guides](guides/)\n"
@@ -24,7 +25,7 @@ NAV = ["index.md", {"API": "reference/"}, {"Guides": "guides/"}]
             ["index.md", {"Lights": "reference/lights/"}, {"Guides": "guides/"}],
             {},
             ["literate-nav", "section-index"],
-            ["reference/lights/", *KINDS, *GUIDES, "reference/"],
+            ["reference/lights/", *KINDS, *GUIDES, "reference/", PARAMETERS],
         ),
     ],
     ids=["nav", "summary", "implicit", "one group"],

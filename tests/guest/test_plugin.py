@@ -18,7 +18,7 @@ THEME = """<!doctype html><meta charset="utf-8">
 <nav>{% for item in nav recursive %}{{ item.title }}{% if item.children %}({{ loop(item.children) }}){% endif %}
 {%- if not loop.last %}, {% endif %}{% endfor %}</nav>
 <footer>{{ page.next_page.title }}</footer><main>{{ page.content }}</main>"""
-LIGHTS = "Lights(Lights, Lamp, Lamp v1beta1, SunsetTimer)"
+LIGHTS = "Lights(Lights, Lamp, Lamp v1beta1, SunsetTimer), Common query parameters"
 
 
 @pytest.fixture
@@ -51,7 +51,7 @@ def build_site(tmp_path):
         ),
         (
             ["index.md", "api/v1/lights/lamp-v1.md", "faq.md"],
-            "Home, Lamp, FAQ, API reference(API groups, Lights(Lights, Lamp v1beta1, SunsetTimer))",
+            f"Home, Lamp, FAQ, API reference(API groups, {LIGHTS.replace('Lamp, ', '')})",
         ),
     ],
 )

@@ -92,7 +92,7 @@ def iter_pages(document, form: str) -> Iterator[tuple[object, Shown]]:
     assert form in FORMATS
     pages = render(document, form)
     for page in document.pages:
-        if not isinstance(page, INDEX_PAGES):
+        if page.src_uri in pages and not isinstance(page, INDEX_PAGES):
             markdown = pages[page.src_uri]
             yield page, _read_page(markdown) if form == "site" else read_commonmark(markdown)
 

@@ -177,10 +177,10 @@ def test_shared_parameter_is_one_change_on_many_pages(lamps):
     diff = read_diff(lamps)
 
     (passage,) = (each for each in diff["passages"] if each["partial"] == "fieldManager")
-    assert [LAMP, OLD_LAMP, TIMER] == [place["src_uri"] for place in passage["places"]]
+    assert [LAMP, OLD_LAMP, TIMER, "reference/query-parameters.md"] == [place["src_uri"] for place in passage["places"]]
     assert all(each["partial"] for each in diff["passages"])
     assert (
-        "uk fieldManager, fieldManager.patch  (translation; a partial on 3 pages)" in run(lamps, "diff", "HEAD").stdout
+        "uk fieldManager, fieldManager.patch  (translation; a partial on 4 pages)" in run(lamps, "diff", "HEAD").stdout
     )
 
 

@@ -16,6 +16,7 @@ import lxml.html
 import pytest
 import yaml
 from apiglot import Output, Project
+from apiglot.document.structure.shared_parameters import omit_parameters_page
 from apiglot.writers.exports.hugo_layout import name_files, page_url
 
 from tests.data_folder import require_data
@@ -168,7 +169,7 @@ def test_the_group_versions_are_the_english_ones(website):
 def test_the_urls_and_anchors_of_earlier_exports_still_work(website):
     files = name_files(website.project.outline)
     collisions = set()
-    for page in website.project.outline.pages:
+    for page in omit_parameters_page(website.project.outline).pages:
         sections, operations = getattr(page, "sections", ()), getattr(page, "operations", ())
         fields = (field for section in sections for field in section.fields)
         anchors = {node.anchor for node in (*sections, *fields, *operations)}
