@@ -42,6 +42,11 @@ def read_head(folder: Path) -> str:
     return read_git_output(folder, "rev-parse", "--verify", "--quiet", "HEAD").decode().strip()
 
 
+def is_shallow_clone(folder: Path) -> bool:
+    """Return whether a folder is in a clone that lacks earlier commits."""
+    return read_git_output(folder, "rev-parse", "--is-shallow-repository").strip() == b"true"
+
+
 def read_committed_file(file: Path, commit: str) -> bytes:
     """Return the content that a file has in a commit, or nothing if it has none."""
     return read_git_output(file.parent, "cat-file", "blob", f"{commit}:./{file.name}") if commit else b""

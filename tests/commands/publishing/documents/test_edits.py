@@ -591,7 +591,7 @@ def test_the_checksums_of_format_1_still_tell_an_edit_from_a_correction(harbour,
 @pytest.fixture
 def enter_shallow_clone(tmp_path, monkeypatch):
     def enter():
-        shutil.rmtree(".apiglot")
+        shutil.rmtree(".apiglot", ignore_errors=True)
         git(Path(), "init", "-q")
         commit()
         git(Path(), "clone", "-q", "--depth=1", tmp_path.as_uri(), "clone")
@@ -653,4 +653,29 @@ def test_an_edit_of_a_reformatted_document_is_the_only_text_that_is_harvested(ha
     follow_advice(harbour)
 
     assert list_translations() == {"Book a berth": "Liegeplatz buchen", "List the boats": "Boote auflisten"}
+    assert_publishes_correction(harbour)
+
+
+def test_a_committed_edit_is_archived_if_its_translation_was_corrected_too(harbour):
+    publish(harbour, "Liegeplatz mieten")
+    git(Path(), "init", "-q")
+    commit()
+    edit(DOCUMENT, "mieten", "anmieten")
+    commit()
+    translate("Book a berth", "Liegeplatz buchen")
+
+    assert f"it is kept in {ARCHIVE}" in harbour("generate").stderr
+
+    assert "Liegeplatz buchen" in read(DOCUMENT)
+    assert "Liegeplatz anmieten" in read(ARCHIVE)
+
+
+def test_the_advice_in_a_shallow_clone_does_not_accept_a_reverted_document(harbour, enter_shallow_clone):
+    part_from_checksums(harbour, "reverted")
+    enter_shallow_clone()
+
+    fetch, harvest = re.search(r"`git (.*?)`.*`apiglot (.*?)`", harbour("generate", exit_code=3).stderr).groups()
+    git(Path(), *fetch.split())
+    harbour(harvest)
+
     assert_publishes_correction(harbour)

@@ -16,7 +16,7 @@ from apiglot.files.ownership.last_written import name_version
 from apiglot.files.ownership.records import Listing
 from apiglot.files.plan import File, Plan, list_paths, read_files, refuse_to_overwrite, relative_path
 from apiglot.files.state_folder import REPLACED_DIR
-from apiglot.git_process import read_committed_file
+from apiglot.git_process import is_shallow_clone, read_committed_file
 from apiglot.harvest.document_leftovers import Replacement, collect_document_leftovers
 from apiglot.harvest.record import digest_page, read_harvested
 from apiglot.i18n.extraction.texts import ARCHIVE
@@ -171,7 +171,11 @@ class DocumentFolder:
         command = ["apiglot", "harvest", "--locale", locale, relative_path(self._root / name), "--accept"]
         if (place := relative_path(project.root)) != ".":
             command[1:1] = ["--project", place]
-        return f"was edited after it was generated; keep the edit with `{shlex.join(command)}`, or delete the file"
+        remedy = f"keep the edit with `{shlex.join(command)}`, or delete the file"
+        if is_shallow_clone(self._root):
+            # Only the history keeps `harvest` from accepting the translations of an earlier version.
+            return f"was edited or reverted; in a shallow clone, run `git fetch --unshallow` first; {remedy}"
+        return f"was edited after it was generated; {remedy}"
 
     def _has_catalogs(self, locale: str) -> bool:
         return not self._project.reads_sources_directly and locale in self._project.languages.targets

@@ -13,7 +13,7 @@ from apiglot.errors import CatalogError
 from apiglot.files.ownership.last_written import recall_document
 from apiglot.files.ownership.records import Listing
 from apiglot.files.plan import read_files
-from apiglot.git_process import read_committed_file, read_git_output
+from apiglot.git_process import is_shallow_clone, read_committed_file, read_git_output
 from apiglot.i18n.po.files import read_po
 from apiglot.workspace.state import ProjectState
 
@@ -22,7 +22,7 @@ class Evidence(NamedTuple):
     """The passages of a document."""
 
     generated: list[Passage]
-    """Written by Apiglot, or else committed and since replaced by a translation. They need no keeping."""
+    """Written by Apiglot, or else committed in a shallow clone and since retranslated. They need no keeping."""
     edited: list[Passage]
     unproven: list[Passage]
     """Either edited, or from a version whose checksums are missing."""
@@ -63,12 +63,16 @@ def weigh_passages(project: ProjectState, listing: Listing, locale: str, old: by
         if each.checksum not in base and each.checksum not in digest(old)
     }
 
+    # Without history, `former` lacks the translations that were corrected.
+    lacks_history = is_shallow_clone(listing.folder)
+
     evidence = Evidence([], [], [], [])
     for passage in parse(old):
         successor = successors.get((passage.keys, passage.number))
         is_retranslated = bool(base and successor and _squeeze(successor.text) in current)
         is_committed = passage.checksum in digest(committed)
-        if passage.checksum in known or _squeeze(passage.text) in former or (is_committed and is_retranslated):
+        is_former = _squeeze(passage.text) in former or (lacks_history and is_committed and is_retranslated)
+        if passage.checksum in known or is_former:
             evidence.generated.append(passage)
         elif has_own_record and not (is_committed and (successor or not base)):
             evidence.edited.append(passage)
