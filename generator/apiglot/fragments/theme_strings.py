@@ -149,8 +149,10 @@ def describe_origin(translate: Translator, attributions: Iterable[Attribution], 
 
 def _read_ui_catalogs(locale: str, project: Path) -> tuple[Catalogs, Catalogs]:
     """Return the project's UI catalog and glossary, and the built-in ones."""
-    own = read_catalogs(project, Layout(locales=(locale,), folder=_load_settings(project).paths.locales), UI)
-    return own.readable(), read_catalogs(bundled_path(), Layout(locales=(locale,)), UI).readable()
+    built_in = read_catalogs(bundled_path(), Layout(locales=(locale,)), UI).readable()
+    layout = Layout(locales=(locale,), folder=_load_settings(project).paths.locales)
+    own = read_catalogs(project, layout, UI, lambda _: [key for pot in built_in.pots for key in pot.by_key])
+    return own.readable(), built_in
 
 
 def _load_settings(project: Path) -> ConfigFile:

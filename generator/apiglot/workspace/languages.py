@@ -154,7 +154,7 @@ class Languages:
     def catalogs(self) -> Catalogs:
         """The content of the locales folder, migrated in memory if an earlier release wrote it."""
         project = self._project
-        stored = read_catalogs(project.root, self.layout, find_keys=self._find_keys)
+        stored = read_catalogs(project.root, self.layout, find_keys=self.find_keys)
         stored = migrate_repository_copy(stored, project.root / self.layout.folder)
         try:
             migrated = migrate_catalogs(stored, lambda: project.visible.api, project.config.splits)
@@ -163,7 +163,8 @@ class Languages:
             # Whatever needs the model reports this error; the catalogs can be checked without it.
             return stored
 
-    def _find_keys(self, domain: str) -> list[MessageKey]:
+    def find_keys(self, domain: str) -> list[MessageKey]:
+        """Return the messages by which a PO file of a domain is recognized if it has lost Apiglot's header."""
         if domain == UI:
             return [key for pot in shipped_catalogs(self.targets).pots for key in pot.by_key]
         try:

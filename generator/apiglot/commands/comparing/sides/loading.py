@@ -301,7 +301,8 @@ def _load_catalogs(side: Side, inputs: Inputs, current: ProjectState, revision: 
     config = inputs.config
     locales = dict.fromkeys((*current.languages.targets, *list_targets(config)))
     layout = Layout(locales=tuple(locales), folder=config.paths.locales, source=config.source_locale)
-    stored = migrate_repository_copy(read_catalogs(inputs.root, layout), inputs.root / layout.folder)
+    stored = read_catalogs(inputs.root, layout, find_keys=current.languages.find_keys)
+    stored = migrate_repository_copy(stored, inputs.root / layout.folder)
     sound = migrate_catalogs(replace(stored, errors=()), lambda: current.visible_of(side.api).api, config.splits)
     sound = _settle_copies(sound, current.languages)
     if revision is None:
