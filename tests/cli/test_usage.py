@@ -97,12 +97,12 @@ def test_help_of_check_says_which_code_means_what():
 
 @pytest.mark.slow
 @pytest.mark.parametrize("words", [("--help",), ("check", "--help"), ("stats",)])
-def test_a_reader_that_has_gone_ends_the_run_in_silence(words: tuple[str, ...], root: Path):
+def test_a_reader_that_has_gone_ends_the_run_in_silence(words: tuple[str, ...], sample: Path):
     reading, writing = os.pipe()
     os.close(reading)
     done = subprocess.run(
         [sys.executable, "-m", "apiglot", *words],
-        cwd=root,
+        cwd=sample,
         stdout=writing,
         stderr=subprocess.PIPE,
         text=True,
