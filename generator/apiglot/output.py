@@ -134,7 +134,7 @@ def code_span(text: str) -> str:
 def html_code(text: str) -> str:
     """Return text as an HTML code element that is safe inside Markdown tables."""
     # A pipe would end a table cell, a backtick, a star or an underscore begin Markdown inside one.
-    line = html.escape(sanitize_value(text))
+    line = html.escape(sanitize_value(text), quote=False)
     return "<code>" + re.sub(r"[|`*_~\\\[\]@#:]", lambda match: f"&#{ord(match[0])};", line) + "</code>"
 
 
