@@ -205,11 +205,12 @@ class SourceProse:
         if not splits and not self._corrections:
             return Prose(place, self._mark_syntax(place.text, place, document))
 
-        path = self._find_path(place)
+        paths = self._list_paths(place)
+        path = paths[0] if paths and not _is_shared_by_operations(paths) else None
         english = place.text
-        if path and path in self._corrections:
-            self._applied.add(path)
-            english = self._corrections[path]
+        if corrected := self._find_corrected_path(place, paths):
+            english = self._corrections[corrected]
+            self._applied.update(each for each in paths if self._corrections.get(each) == english)
         prose = Prose(place, self._mark_syntax(english, place, document))
         if path is None or not splits:
             return prose
@@ -226,8 +227,8 @@ class SourceProse:
     def _rest_sources(self) -> frozenset[str]:
         return list_rest_sources(self._project.imported)
 
-    def _find_path(self, place: Place) -> Path | None:
-        """Return the text of the model that was imported from a place, or that an overlay adds there."""
+    def _list_paths(self, place: Place) -> list[Path]:
+        """Return the texts of the model that were imported from a place, or that an overlay can add there."""
         text = _squeeze(place.text)
         paths = []
         for path in _find_tag_title(place) or self._sort_paths(self._stored_paths.get(place.origin, ()), place):
@@ -236,11 +237,20 @@ class SourceProse:
             is_start = text and imported and (imported.startswith(text) or text.startswith(imported))
             if imported == text or (is_start and place.key == "description"):
                 paths.append(path)
-        if not paths or (place.owner.kind == "path" and not text):
-            return None
-        # A setting for one operation must not change a component that others use too.
-        users = {path.owner for path in paths if path.field == paths[0].field}
-        return None if len(users) > 1 and paths[0].owner.startswith(("operations/", "operations.")) else paths[0]
+        return [] if place.owner.kind == "path" and not text else paths
+
+    def _find_corrected_path(self, place: Place, paths: list[Path]) -> Path | None:
+        """Return the path whose correction a place takes. That of one use must not change a part that others share."""
+        uses = paths
+        if not _is_shared_by_operations(paths):
+            # Inline items have two paths: as a type, and as a part of their field.
+            own = [*paths[:1], *(path for path in paths if self._is_written_at(path, place))]
+            if corrected := next((path for path in own if path in self._corrections), None):
+                return corrected
+            is_parent_file = REF in place.owner.trail and "allOf" in place.owner.trail
+            uses = [path for path in paths if path not in own] if is_parent_file else []
+        texts = {self._corrections.get(path) for path in uses}
+        return uses[0] if len(texts) == 1 and None not in texts else None
 
     @cached_property
     def _stored_paths(self) -> Mapping[Origin, list[Path]]:
@@ -256,6 +266,15 @@ class SourceProse:
             return {}
         corrected = index_texts(self._project.api)
         return {path: text for path, text in corrected.items() if text != self._imported_texts.get(path)}
+
+
+def _is_shared_by_operations(paths: list[Path]) -> bool:
+    """Return whether the paths of a place are copies in several operations, or in several responses of one."""
+    if not paths or not paths[0].owner.startswith(("operations/", "operations.")):
+        return False
+    users = {path.owner for path in paths if path.field == paths[0].field}
+    codes = {path.part.split(".")[1] for path in paths if path.part.startswith("response.")}
+    return len(users) > 1 or len(codes) > 1
 
 
 def _has_marks(document: ProseDocument) -> bool:

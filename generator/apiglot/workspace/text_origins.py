@@ -61,9 +61,11 @@ def _iter_origins(api: Api) -> Iterator[tuple[Path, Iterable[Origin]]]:
         if not value.description:
             yield path, _locate_description(value.name)
     for path, value in values.items():
-        if isinstance(value.type, Array | Map):
-            key = "items" if isinstance(value.type, Array) else "additionalProperties"
-            yield replace(path, part="items"), _locate_description(value.name, key)
+        type_, keys = value.type, []
+        while isinstance(type_, Array | Map):
+            key, type_ = ("items", type_.items) if isinstance(type_, Array) else ("additionalProperties", type_.values)
+            keys.append(key)
+            yield replace(path, part=".".join(["items"] * len(keys))), _locate_description(value.name, *keys)
     for operation in api.operations():
         for response in (each for each in operation.responses if each.is_reason):
             path = Path(owner=f"operations/{operation.id}", part=f"response.{response.code}")
