@@ -143,15 +143,15 @@ def test_verdicts_equal_those_of_the_single_file_and_name_the_changed_lines(apig
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("seed", range(2))
-def test_no_output_has_a_withheld_word(tmp_path, seed):
-    project = create_project(tmp_path, seed, split_document)
+@pytest.mark.parametrize(("seed", "arrange"), [(0, split_document), (1, split_document), (2, keep_whole)])
+def test_no_output_has_a_withheld_word(tmp_path, seed, arrange):
+    project = create_project(tmp_path, seed, arrange)
     hide = " ".join(describe_shop(seed)[1])
     marked = [word for word in ("zqMargin", "zqCost", "zqDebug", "zqAuditor", "ZqAudit") if word not in hide]
     marked += [] if "PUT" in hide else ["ZqPurge", "zqReason"]
 
     # A document of several files cannot be exported as one.
-    for output in (each for each in OUTPUTS if each.name != "source-file"):
+    for output in (each for each in OUTPUTS if each.name != "source-file" or arrange is keep_whole):
         output.produce(project)
         files = [file for file in output.list_files(project, "uk") if "assets" not in file.parts]
         text = "".join(f"{file.name} {file.read_text(errors='replace')}" for file in files)

@@ -191,7 +191,8 @@ class _Withholder:
             self._types |= new
         self._fields = {name: self._find_internal_fields(each) for name, each in self._definitions.items()}
         self._names = self._types | {f"{owner}.{name}" for owner, names in self._fields.items() for name in names}
-        self._values = ValueFilter(self._definitions, self._names.union(other_names), obeys_marks=obeys_marks)
+        self._unpublished = self._names.union(other_names)
+        self._values = ValueFilter(self._definitions, self._unpublished, obeys_marks=obeys_marks)
 
     def withhold(self) -> Withheld:
         api = self._api
@@ -259,8 +260,14 @@ class _Withholder:
                 return OneOf(tuple(self._filter_type(each) for each in options if not self._is_internal(each)))
         return type_
 
-    def _filter_facts(self, facts: _Facts, fields: frozenset[str] = frozenset()) -> _Facts:
-        """Remove the mentions of hidden types, and of the hidden `fields` of the same object."""
+    def _filter_facts(self, facts: _Facts, *types: Type) -> _Facts:
+        """Remove the mentions of hidden types, and of the hidden fields of the `types` that the facts are about."""
+        fields: set[str] = set()
+        unpublished: set[str] = set()
+        for owner in (each.name for each in types if isinstance(each, Ref) and each.name in self._definitions):
+            fields |= self._fields[owner]
+            names = (field.name for field in self._definitions[owner].documented_fields)
+            unpublished.update(name for name in names if f"{owner}.{name}" in self._unpublished)
         discriminator = facts.discriminator
         if discriminator:
             mapping = tuple(each for each in discriminator.mapping if each[1] not in self._types)
@@ -268,26 +275,23 @@ class _Withholder:
         return replace(
             facts,
             discriminator=discriminator,
-            other_rules=tuple(rule for rule in facts.other_rules if not self._reveals(rule, fields)),
+            other_rules=tuple(rule for rule in facts.other_rules if not self._reveals(rule, fields | unpublished)),
             validations=tuple(each for each in facts.validations if fields.isdisjoint(re.findall(r"\w+", each.rule))),
             items=facts.items and self._filter_facts(facts.items),
         )
 
-    def _reveals(self, rule: Json, fields: frozenset[str]) -> bool:
+    def _reveals(self, rule: Json, fields: set[str]) -> bool:
         is_marked = self._obeys_marks and '"x-internal": true' in rule.text
         names_field = any(Json(name).text in rule.text for name in fields)
         return is_marked or names_field or not self._types.isdisjoint(_RAW_REFERENCE.findall(rule.text))
 
-    def _filter_value(self, value: _Value, fields: frozenset[str] = frozenset()) -> _Value:
-        if isinstance(value.type, Ref):
-            fields |= self._fields.get(value.type.name, frozenset())
-        filtered = self._filter_facts(self._values.filter_facts(value.type, value), fields)
+    def _filter_value(self, value: _Value, *other_types: Type) -> _Value:
+        filtered = self._filter_facts(self._values.filter_facts(value.type, value), value.type, *other_types)
         type_ = Object() if self._is_internal(value.type) else self._filter_type(value.type)
         return replace(filtered, type=type_)
 
     def _filter_definition(self, definition: Definition) -> Definition:
-        hidden = self._fields[definition.name]
-        kept = remove_fields(self._filter_value(definition, hidden), hidden)
+        kept = remove_fields(self._filter_value(definition, Ref(definition.name)), self._fields[definition.name])
         return replace(
             kept,
             bases=tuple(name for name in kept.bases if name not in self._types),
@@ -343,7 +347,7 @@ class _Withholder:
             payload = replace(payload, examples=examples, content=content)
         if is_internal:
             return replace(payload, type=AnyType(), facts=_UNDOCUMENTED)
-        facts = facts and self._filter_facts(self._values.filter_facts(type_, facts))
+        facts = facts and self._filter_facts(self._values.filter_facts(type_, facts), type_)
         return replace(payload, type=self._filter_type(type_), facts=facts)
 
     def _filter_releases(self, api: Api, names: set[str], requests: set[str]) -> Api:

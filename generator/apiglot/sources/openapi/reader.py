@@ -336,7 +336,12 @@ def _with_content(payload: _Payload, media_types: tuple[str, ...]) -> _Payload:
 
 def _sort_parameters(inputs: list[_Input], path: str) -> tuple[Parameter, ...]:
     """Put path parameters first (name, namespace, others). An operation's parameter overrides that of its path."""
-    merged = {(each.location, each.name): each for each in inputs if isinstance(each, Parameter)}.values()
+    by_name: dict[tuple[str, str], Parameter] = {}
+    for each in (each for each in inputs if isinstance(each, Parameter)):
+        key = each.location, each.name
+        overridden = by_name.get(key)
+        by_name[key] = replace(each, name=copy_origins(each.name, each.name, overridden.name)) if overridden else each
+    merged = by_name.values()
     in_path = [parameter for parameter in merged if parameter.location == "path"]
     in_path.sort(key=lambda parameter: (_FIRST.get(parameter.name, len(_FIRST)), path.find(f"{{{parameter.name}}}")))
     return (*in_path, *(parameter for parameter in merged if parameter.location != "path"))

@@ -274,7 +274,7 @@ class InternalParts:
             if isinstance(part.value, dict) and part.pointer[: len(node.pointer)] == node.pointer:
                 self._remove_names(part, "required", hidden)
                 groups = [_CONDITION, *((key,) for key in _RULES)]
-                groups += [(key,) for key in ("oneOf", "anyOf") if _only_requires(part.value.get(key))]
+                groups += [(key,) for key in ("oneOf", "anyOf") if _only_constrains(part.value, key)]
                 for keys in groups:
                     if _names_any([part.value.get(key) for key in keys], hidden):
                         self.changes[part.file].update({(*part.pointer, key): UNSET for key in keys})
@@ -343,8 +343,10 @@ def collect_changes(
     used: defaultdict[SourceFile, set[Pointer]] = defaultdict(set)
     for document in documents:
         waiting = [Located(document.root.file.values, document.root.file, ())]
+        # An extension may still refer to these.
+        unpublished = parts[document].unused if document in parts else ()
         for value, file, pointer in waiting:
-            if pointer not in used[file]:
+            if pointer not in used[file] and (file, pointer) not in unpublished:
                 used[file].add(pointer)
                 waiting += document.list_targets(apply_changes(value, changes[file], pointer), file)
 
@@ -352,7 +354,7 @@ def collect_changes(
     for file, pointers in used.items():
         if file.is_data and () not in pointers and (file in partly_used or INTERNAL.encode() in file.document.data):
             changes[file].update(dict.fromkeys(_iter_unused(file.values[0], (0,), pointers), UNSET))
-    return {file: own for file, own in changes.items() if file in used}
+    return {file: own for file, own in changes.items() if used[file]}
 
 
 def _iter_unused(value: Any, pointer: Pointer, used: set[Pointer]) -> Iterator[Pointer]:
@@ -397,9 +399,18 @@ def _names_any(value: Any, fields: set[str | int]) -> bool:
     return any(Json(name).text in text for name in fields)
 
 
-def _only_requires(options: Any) -> bool:
-    """Return whether alternatives only say which fields must be present."""
-    return isinstance(options, list) and all(isinstance(each, dict) and set(each) == {"required"} for each in options)
+def _only_constrains(schema: dict[str, Any], key: str) -> bool:
+    """Return whether the alternatives of a schema only require or limit fields, and add none of their own."""
+    options, fields = schema.get(key), _name_fields(schema)
+    return isinstance(options, list) and all(
+        isinstance(each, dict) and set(each) <= {"required", "properties"} and _name_fields(each) <= fields
+        for each in options
+    )
+
+
+def _name_fields(schema: dict[str, Any]) -> set[str]:
+    fields = schema.get("properties")
+    return set(fields) if isinstance(fields, dict) else set()
 
 
 def _is_entry(node: Node) -> bool:
