@@ -58,7 +58,7 @@ def merge_after_releases(project, english, releases):
     git(project, "checkout", "-q", "main")
     for fields in releases:
         release(project, fields)
-    assert git(project, "merge", "--no-edit", "--strategy-option=theirs", "translator") == 0
+    assert git(project, "merge", "--squash", "--strategy-option=theirs", "translator") == 0
 
 
 @pytest.mark.parametrize(
@@ -203,7 +203,7 @@ def restore_the_group(project, door):
     commit(project)
 
 
-@pytest.mark.parametrize(("folder", "is_removal_committed"), [("", True), ("docs", False)])
+@pytest.mark.parametrize(("folder", "is_removal_committed"), [("", True), ("docs", True), ("", False)])
 def test_a_translation_stays_with_its_english_when_a_removed_file_returns(tmp_path, folder, is_removal_committed):
     (tmp_path / folder).mkdir(exist_ok=True)
     project = make_project(tmp_path / folder, "en,de", FIRST | {"door": MAY} | LAST)
@@ -213,7 +213,8 @@ def test_a_translation_stays_with_its_english_when_a_removed_file_returns(tmp_pa
         commit(project)
     restore_the_group(project, NEVER)
 
-    assert git(project, "merge", "--no-edit", "--strategy-option=theirs", "translator") == 0
+    git(project, "checkout", "-q", "translator")
+    assert git(project, "rebase", "--strategy-option=theirs", "main") == 0
 
     run(project, "update")
     entry = read_entries(project, "de")[NEVER]
@@ -241,13 +242,21 @@ def move_to_another_group(project):
     commit(project)
 
 
-@pytest.mark.parametrize("is_one_release", [True, False])
-def test_a_translation_stays_with_its_english_when_git_follows_a_renamed_file(tmp_path, is_one_release):
+@pytest.mark.parametrize(("is_one_release", "is_return"), [(True, False), (False, False), (True, True)])
+def test_a_translation_stays_with_its_english_when_git_follows_a_renamed_file(tmp_path, is_one_release, is_return):
     others = {f"gauge{number}": f"Gauge {number} shows the heat{', and shows the heat' * 8}." for number in range(5)}
     project = make_project(tmp_path, "en,de", others | {"door": MAY})
     for english in others.values():
         edit_entry(project, "de", english, msgstr=english.replace("shows the heat", "zeigt die Hitze"))
     git(project, "init", "-qb", "main")
+    if is_return:
+        write_crd(project, others | {"door": NEVER})
+        # The file's last version has the final English. A translator clears each stand-in.
+        move_to_another_group(project)
+        edit_entry(project, "de", NEVER, "heat", msgstr="", flags=(), notes="", references=())
+        commit(project)
+        run(project, "import", write_crd(project, others | {"door": MAY}), "--update")
+        edit_entry(project, "de", MAY, msgstr="", flags=(), notes="")
     commit(project)
     git(project, "checkout", "-qb", "translator")
     file, untranslated = po_file(project, "de"), f'msgid "{MAY}"\nmsgstr ""\n'
@@ -259,41 +268,30 @@ def test_a_translation_stays_with_its_english_when_git_follows_a_renamed_file(tm
         run(project, "import", crd, "--update")
     move_to_another_group(project)
 
-    assert git(project, "merge", "--no-edit", "--strategy-option=theirs", "translator") == 0
+    # After a merge commit, `update` would notice a mixed entry even without a stand-in.
+    assert git(project, "merge", "--squash", "--strategy-option=theirs", "translator") == 0
 
     run(project, "update")
     entry = read_entries(project, "de", "heat")[NEVER]
     assert (entry.state, entry.msgstr) == ("outdated", GERMAN)
 
 
-@pytest.mark.parametrize(
-    ("english", "successor", "is_wrapped", "needs_stand_in"),
-    [
-        (MAY, NEVER, True, True),
-        (MAY, OTHER["dust"], True, True),
-        ("The door may be opened.", NEVER, False, True),
-        (MAY, NEVER, False, False),
-    ],
-    ids=["wrapped", "moved", "short msgid", "long msgid"],
-)
-def test_a_stand_in_is_only_where_git_needs_it_to_see_a_conflict(
-    tmp_path, english, successor, is_wrapped, needs_stand_in
-):
-    project = make_project(tmp_path, "en,de", FIRST | {"door": english} | LAST | {"zzz": OTHER["dust"]})
+@pytest.mark.parametrize("successor", [NEVER, OTHER["dust"]], ids=["new", "moved"])
+@pytest.mark.parametrize("was_translated", [False, True])
+def test_a_stand_in_is_only_where_git_needs_it_to_see_a_conflict(tmp_path, successor, was_translated):
+    kept = FIRST | {"vent": "The vent.", "wall": "The wall."} | LAST
+    project = make_project(tmp_path, "en,de", kept | {"door": MAY, "zzz": OTHER["dust"]})
     file, base, branch = po_file(project, "de"), tmp_path / "base.po", tmp_path / "branch.po"
-    if is_wrapped:
+    for version, german in ((branch, GERMAN), (base, REVERSED if was_translated else "")):
+        edit_entry(project, "de", MAY, msgstr=german)
         save_with_gettext(project)
-    shutil.copy(file, base)
-    edit_entry(project, "de", english, msgstr=GERMAN)
-    save_with_gettext(project)
-    shutil.copy(file, branch)
-    shutil.copy(base, file)
+        shutil.copy(file, version)
 
-    run(project, "import", write_crd(project, FIRST | {"door": successor} | LAST), "--update")
+    run(project, "import", write_crd(project, kept | {"flue": successor}), "--update")
 
-    assert file.read_text("utf-8").count(STAND_IN) == needs_stand_in
+    assert file.read_text("utf-8").count(STAND_IN) == (not was_translated)
     assert git(project, "merge-file", "--stdout", file, base, branch) == 1
-    if needs_stand_in:
+    if not was_translated:
         edit_entry(project, "de", successor, msgstr="", flags=(), notes="")
         save_with_gettext(project)
         assert git(project, "merge-file", file, base, branch) == 0

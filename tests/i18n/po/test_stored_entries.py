@@ -26,8 +26,7 @@ def catalog(*entries, domain="oven", source="en"):
 
 def store(entry, before=None, **options):
     """Return an entry as it is written to a file that had the stored entry `before`."""
-    displacing = {entry.key} - {before.key} if before else ()
-    (stored,) = prepare_entries(catalog(entry, **options), before and catalog(before, **options), displacing).entries
+    (stored,) = prepare_entries(catalog(entry, **options), before and catalog(before, **options)).entries
     return stored
 
 

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import re
 from collections.abc import Sequence
 from pathlib import Path, PurePosixPath
 
@@ -12,6 +13,8 @@ from apiglot.i18n.po.files import read_po
 
 Tree = dict[str, str]
 """The object ID of each PO file, by its path in the project."""
+_REMOVAL = re.compile(r"(\w+) 0+ D\0([^\0]+)")
+"""The object ID and the path of a removed file in the output of `git log --raw -z`."""
 
 
 def list_committed_files(root: Path, commit: str, paths: Sequence[str]) -> Tree:
@@ -23,6 +26,23 @@ def list_committed_files(root: Path, commit: str, paths: Sequence[str]) -> Tree:
         if path.endswith(".po"):
             tree[path] = facts.split()[2]
     return tree
+
+
+def find_last_versions(root: Path, paths: Sequence[str]) -> dict[str, Catalog]:
+    """Return the last committed version of those PO files that the project once had.
+
+    A branch may still have that version, and Git would merge its translations into the new file.
+    """
+    if not paths:
+        return {}
+    blobs = list_committed_files(root, "HEAD", paths)
+    options = ("--format=", "--raw", "-z", "--no-abbrev", "--no-renames", "--no-follow", "--no-show-signature")
+    removals = read_git_output(root, "log", *options, "--relative", "--diff-filter=D", "--", *paths)
+    for blob, path in _REMOVAL.findall(removals.decode(errors="replace")):
+        blobs.setdefault(path, blob)
+
+    catalogs = {path: read_committed_catalog(root, blob, path) for path, blob in blobs.items()}
+    return {path: catalog for path, catalog in catalogs.items() if catalog}
 
 
 def read_committed_catalog(root: Path, blob: str, path: str) -> Catalog | None:

@@ -10,6 +10,7 @@ from msgspec.structs import replace
 
 from apiglot.bundled import bundled_path
 from apiglot.commands.publishing.labels import find_labels, find_unused_labels
+from apiglot.commands.translating.catalog_history import find_last_versions
 from apiglot.commands.translating.mixed_entries import mark_mixed_entries
 from apiglot.commands.translating.reviewing import (
     Place,
@@ -34,6 +35,7 @@ from apiglot.i18n.checks.finding import Context
 from apiglot.i18n.checks.formatting import apply_safe_fixes
 from apiglot.i18n.checks.unread_copies import check_unread_copies
 from apiglot.i18n.extraction.messages import Message
+from apiglot.i18n.extraction.texts import ARCHIVE
 from apiglot.i18n.glossary.tbx import export_tbx
 from apiglot.i18n.merging.merge import Merged, MergeReport, merge_catalogs
 from apiglot.i18n.merging.proposals import with_proposals
@@ -41,6 +43,7 @@ from apiglot.i18n.merging.provenance import carry_record, is_model_written
 from apiglot.i18n.merging.sentence_drafts import add_sentence_drafts, annotate_known_sentences
 from apiglot.i18n.merging.supplied import is_supplied
 from apiglot.i18n.merging.unused_labels import read_unused_labels, set_aside_labels
+from apiglot.i18n.po.displacement import find_former_file
 from apiglot.i18n.po.files import Catalog, Entry, MessageKey, format_po, read_po
 from apiglot.i18n.po.formats import FORMAT, read_format
 from apiglot.i18n.po.updating import differ_only_in_hints, update_po
@@ -319,6 +322,8 @@ def plan_catalogs(project: ProjectState, result: Merged, *, locales: Sequence[st
     desired = {pot.where: format_po(pot).encode() for pot in result.pots}
     _refuse_collisions(project, {catalog.where for catalog in (*result.pots, *result.catalogs)})
     has_same_messages = all(existing.get(path) == content for path, content in desired.items())
+    new_files = (catalog for catalog in result.catalogs if catalog.where not in existing and catalog.domain != ARCHIVE)
+    last_versions = find_last_versions(project.root, [catalog.where for catalog in new_files])
     desired |= {path: existing[path] for path in _find_settled_files(languages, result)}
 
     for locale in languages.targets:
@@ -326,12 +331,22 @@ def plan_catalogs(project: ProjectState, result: Merged, *, locales: Sequence[st
         catalogs = [catalog for catalog in result.catalogs if catalog.locale == locale]
         memory = languages.collect_sentences(locale, catalogs)
         keeps_hints = has_same_messages and bool(locales) and locale not in locales
+        gone = existing.keys() - {catalog.where for catalog in catalogs}
+        removed = [
+            read_po(existing[old.where], old.where, old.domain, locale)
+            for old in languages.catalogs.of(locale)
+            if old.where in gone and old.domain != ARCHIVE
+        ]
         for catalog in catalogs:
             if catalog.where in desired:
                 continue
             annotated = annotate_known_sentences(annotate_inherited(catalog, built_in, shared), memory, built_in)
             before = existing.get(catalog.where)
-            after = update_po(before, annotated)
+            former = None
+            if before is None:
+                # A file that is being renamed is more recent than one that had this name.
+                former = find_former_file(catalog, removed) or last_versions.get(catalog.where)
+            after = update_po(before, annotated, former)
             if keeps_hints and before and before != after and differ_only_in_hints(before, after):
                 after = before
             desired[catalog.where] = after

@@ -12,8 +12,6 @@ content prevent that, and both survive any editor:
 
 from __future__ import annotations
 
-from collections.abc import Container
-
 from msgspec.structs import replace
 
 from apiglot.config import ENGLISH
@@ -21,6 +19,7 @@ from apiglot.i18n.catalogs.english_copies import clear_english_copies
 from apiglot.i18n.extraction.texts import ARCHIVE
 from apiglot.i18n.merging.provenance import end_doubts_if_edited
 from apiglot.i18n.merging.supplied import checksum_text
+from apiglot.i18n.po.displacement import MARKS, trace_displacement
 from apiglot.i18n.po.entries import (
     INCOMPLETE,
     MAYBE_OUTDATED,
@@ -30,13 +29,11 @@ from apiglot.i18n.po.entries import (
     WRITTEN_FOR,
     Catalog,
     Entry,
-    MessageKey,
 )
 from apiglot.i18n.po.formats import read_format
 from apiglot.i18n.po.headers import primary_language, read_source_locale
 
 _CHECKSUM = "msgid-"
-_FORMER_MARKS = ("added-later", "beside-removed")
 _DOTS = ("...", "…")
 """A stand-in of format 6, also after a platform has corrected its typography."""
 _NEUTRAL_NOTES = {
@@ -58,7 +55,7 @@ def interpret_entries(stored: Catalog) -> Catalog:
 def interpret_entry(stored: Entry) -> Entry:
     """Return an entry without its stand-in and its checksum. If its text may be misplaced, it is outdated."""
     checksums = [reference for reference in stored.references if reference.startswith(_CHECKSUM)]
-    files = tuple(reference for reference in stored.references if reference not in (*checksums, *_FORMER_MARKS))
+    files = tuple(reference for reference in stored.references if reference not in (*checksums, *MARKS))
     entry = _reword_notes(replace(stored, references=files), _ENGLISH_NOTES)
     if _is_stand_in(entry):
         return entry.without_text()
@@ -75,17 +72,16 @@ def interpret_entry(stored: Entry) -> Entry:
     return end_doubts_if_edited(entry.without_notes(STAND_IN, MERGE_GUARD)) if entry.notes else entry
 
 
-def prepare_entries(catalog: Catalog, stored: Catalog | None, displacing: Container[MessageKey] = ()) -> Catalog:
+def prepare_entries(catalog: Catalog, stored: Catalog | None) -> Catalog:
     """Return a catalog with the entries to write. This is the reverse of `interpret_entries`.
 
     Args:
         catalog: The new content of a PO file.
-        stored: Its present content as `read_po` returns it, or None for a new file.
-        displacing: The messages that need a stand-in if they are untranslated.
+        stored: Its present content as `read_po` returns it. For a new file, the one that it replaces, or None.
     """
     if catalog.domain != ARCHIVE:
         stored = stored and stored.mapped(lambda old: _reword_notes(old, _ENGLISH_NOTES))
-        catalog = _add_merge_guards(catalog, stored, displacing)
+        catalog = _add_merge_guards(catalog, stored)
     if primary_language(read_source_locale(catalog)) == ENGLISH:
         return catalog
     return catalog.mapped(lambda entry: _reword_notes(entry, _NEUTRAL_NOTES))
@@ -100,10 +96,13 @@ def _reword_notes(entry: Entry, wordings: dict[str, str]) -> Entry:
     return replace(entry, notes=notes[1:])
 
 
-def _add_merge_guards(catalog: Catalog, stored: Catalog | None, displacing: Container[MessageKey]) -> Catalog:
+def _add_merge_guards(catalog: Catalog, stored: Catalog | None) -> Catalog:
     before = stored.by_key if stored else {}
     # Earlier formats had stand-ins in many more places.
     keeps_stand_ins = stored is not None and read_format(stored) == read_format(catalog)
+    if stored and not keeps_stand_ins:
+        stored = stored.mapped(interpret_entry)
+    marks, displacing = trace_displacement(stored, catalog) if stored else ({}, set())
 
     def fill(entry: Entry) -> Entry:
         old = before.get(entry.key, entry)
@@ -113,9 +112,8 @@ def _add_merge_guards(catalog: Catalog, stored: Catalog | None, displacing: Cont
         return replace(entry, msgstr=old.msgstr, plurals=old.plurals) if old.translated and old.has_english else entry
 
     def prepare(entry: Entry) -> Entry:
-        return replace(
-            entry if entry.has_text else fill(entry), references=(*entry.references, _format_checksum(entry))
-        )
+        references = (*entry.references, *sorted(marks.get(entry.key, ())), _format_checksum(entry))
+        return replace(entry if entry.has_text else fill(entry), references=references)
 
     return catalog.mapped(prepare)
 

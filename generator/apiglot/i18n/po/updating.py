@@ -14,8 +14,7 @@ from msgspec.structs import replace
 from apiglot.errors import CatalogError
 from apiglot.i18n.catalogs.folder import PLACEHOLDER_FLAG
 from apiglot.i18n.merging.provenance import awaits_approval
-from apiglot.i18n.po.displacement import find_successors
-from apiglot.i18n.po.entries import AWAITS_REVIEW, Catalog, Entry, MessageKey
+from apiglot.i18n.po.entries import AWAITS_REVIEW, Catalog, Entry
 from apiglot.i18n.po.files import format_entry, format_po, format_string, header_entry, quote, read_po
 from apiglot.i18n.po.formats import read_format
 from apiglot.i18n.po.headers import header_problems
@@ -28,7 +27,7 @@ _STRING = re.compile(r'^(msgctxt|msgid|msgid_plural|msgstr(?:\[\d+\])?) (".*"(?:
 _PIECE = re.compile(r"[^ \n]*(?:\n| +\n?)|[^ \n]+")
 
 
-def update_po(existing: bytes | None, catalog: Catalog) -> bytes:
+def update_po(existing: bytes | None, catalog: Catalog, former: Catalog | None = None) -> bytes:
     """Return the new content of a PO file.
 
     If no message changed, and the file records the current format, that is the existing content. Otherwise the header
@@ -37,14 +36,15 @@ def update_po(existing: bytes | None, catalog: Catalog) -> bytes:
     Args:
         existing: The content of the file, or None if it is new.
         catalog: The messages to write.
+        former: For a new file, the one that it replaces, as `read_po` returns it. Git sees one renamed file.
 
     Raises:
         CatalogError: The existing content cannot be parsed.
     """
     if existing is None:
-        return format_po(prepare_entries(catalog, None)).encode()
+        return format_po(prepare_entries(catalog, former)).encode()
     old = read_po(existing, catalog.where, catalog.domain, catalog.locale)
-    catalog = prepare_entries(catalog, old, _find_displacing(existing, old, catalog))
+    catalog = prepare_entries(catalog, old)
     if existing == format_po(catalog).encode():
         return existing
     entries = (header_entry(catalog), *catalog.entries)
@@ -58,17 +58,6 @@ def update_po(existing: bytes | None, catalog: Catalog) -> bytes:
 
     texts, format_usual = _learn_layout(existing, old)
     return "\n".join(texts.get(_content(each)) or format_entry(each, format_usual) for each in entries).encode()
-
-
-def _find_displacing(existing: bytes, old: Catalog, new: Catalog) -> set[MessageKey]:
-    """Return the successors of the empty entries that an editor can fill without changing one of their lines."""
-    removed = {
-        key for key, entry in old.by_key.items() if key not in new.by_key and not interpret_entry(entry).has_text
-    }
-    if removed and not Wrapping(existing.decode(errors="replace").replace("\r\n", "\n")).is_wrapped:
-        # An editor that wraps the translation also wraps a long msgid, which is a conflict.
-        removed = {key for key in removed if len(_wrap("msgid", key[1])) == 1}
-    return find_successors(old, new, removed) if removed else set()
 
 
 def _learn_layout(
@@ -141,13 +130,13 @@ class Wrapping:
             elif lines != _wrap(match[1], value):
                 self._lines[match[1], value] = lines
                 unwrapped += 1
-        self.is_wrapped = wrapped > unwrapped
+        self._is_wrapped = wrapped > unwrapped
 
     def format_string(self, keyword: str, text: str) -> list[str]:
         """Return the lines that a string has in the file. A new string is wrapped if most of the others are."""
         if lines := self._lines.get((keyword, text)):
             return lines
-        return _wrap(keyword, text) if self.is_wrapped else format_string(keyword, text)
+        return _wrap(keyword, text) if self._is_wrapped else format_string(keyword, text)
 
 
 def _parse_string(quoted: str) -> str:
