@@ -19,10 +19,11 @@ from apiglot.harvest.api_index import PageText
 from apiglot.harvest.corrections import match_corrections
 from apiglot.harvest.matching import Match, fingerprint
 from apiglot.harvest.outcomes import Harvester
+from apiglot.harvest.pages.files import Page
 from apiglot.harvest.pairing import has_same_blocks, match_by_position, suggests_shift
 from apiglot.harvest.results import Candidate, Drift, Outcome
 from apiglot.i18n.checks.finding import Context
-from apiglot.i18n.extraction.contexts import Spot, list_spots
+from apiglot.i18n.extraction.contexts import Spot, format_place, list_spots
 from apiglot.i18n.extraction.messages import FLAG, Message, list_msgids, match_pattern
 from apiglot.i18n.extraction.texts import Path as MessagePath
 from apiglot.i18n.extraction.wholes import create_whole_key, trim_description
@@ -143,7 +144,7 @@ class DocumentHarvester(Harvester):
         self._kinds, self._reviewed = kinds, reviewed
         self._registered: dict[MessagePath | None, English] = {}
         self._messages_by_key = {message.key: message for message in messages}
-        self._is_reading_document = False
+        self._is_reading_document = self._is_replaceable = False
         self._edits: Edits | None = None
         self._headings = HeadingLinks()
         self._syntaxes: dict[MessagePath, Syntax] = {}
@@ -216,9 +217,17 @@ class DocumentHarvester(Harvester):
         self._is_reading_document, self._written = False, {}
         self._pages[-1] = replace(self._pages[-1], missing=tuple(missing), drift=tuple(drift), is_document=True)
 
+    def add_file(self, page: Page) -> None:
+        """Match the texts of a page or a CRD. Those of a CRD that an export can replace are taken as written."""
+        self._is_replaceable = bool(page.digest)
+        self.add_page(page.name, page.texts, page.problem)
+        self._is_replaceable = False
+
     def _register(self, place: Place, english: English, syntax: Syntax) -> MessagePath:
-        """Give a place a path under which the base class finds its English and its messages."""
-        path = MessagePath(owner=place.file.document.name, part=place.label)
+        return self._register_at(MessagePath(owner=place.file.document.name, part=place.label), english, syntax)
+
+    def _register_at(self, path: MessagePath, english: English, syntax: Syntax) -> MessagePath:
+        """Let the base class find the English and the messages of a place under a path, and return that path."""
         self._registered[path] = english
         self._shown_english[path] = self._full_english[path] = english.text
         self._syntaxes[path] = syntax
@@ -250,6 +259,8 @@ class DocumentHarvester(Harvester):
         return [in_source if in_source in known else in_model for in_source, in_model in pairs]
 
     def _match(self, description: PageText, paths_with_same_text: set[MessagePath]) -> Outcome:
+        if self._is_replaceable and description.trail in self._kinds:
+            return self._match_in_kind(description)
         outcome = super()._match(description, paths_with_same_text)
         if not self._is_reading_document or description.path is None:
             return outcome
@@ -264,6 +275,15 @@ class DocumentHarvester(Harvester):
         if self._edits:
             candidates = list(filter(self._edits.is_new, candidates))
         return replace(outcome, found=tuple(candidates))
+
+    def _match_in_kind(self, description: PageText) -> Outcome:
+        """Match a description of a CRD like one of an OpenAPI document."""
+        english = self._kinds[description.trail]
+        path = self._register_at(english.path, english, "plain")
+        self._is_reading_document = True
+        outcome = self._match(replace(description, path=path, trail=()), set())
+        self._is_reading_document = False
+        return replace(outcome, path=format_place(description.path) if description.path else description.label)
 
     def _read_markup(self, candidate: Candidate, english: str) -> Candidate:
         """Undo what an export does to a translation: its escapes, and its links to translated headings."""

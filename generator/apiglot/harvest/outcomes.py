@@ -90,6 +90,9 @@ class Harvester:
             if description.path:
                 paths.add(description.path)
 
+        missing_paths = list(self._find_missing(texts))
+        self._mark_as_seen([*texts, *(PageText(label="", path=path, text="") for path in missing_paths)])
+
         outcomes = []
         for copies in repetitions.values():
             description = copies[0]
@@ -97,8 +100,6 @@ class Harvester:
             candidates = [replace(candidate, page=page, count=len(copies)) for candidate in outcome.found]
             outcomes.append(replace(outcome, found=tuple(candidates)))
 
-        missing_paths = list(self._find_missing(texts))
-        self._mark_as_seen([*texts, *(PageText(label="", path=path, text="") for path in missing_paths)])
         missing = tuple(map(format_place, missing_paths))
         self._pages.append(PageReport(page=page, texts=tuple(outcomes), missing=missing, problem=problem))
 

@@ -5,10 +5,23 @@ from random import Random
 
 import polib
 import pytest
+import yaml
 
 from tests.commands.conftest import git
 from tests.commands.translating import test_harvest_places
-from tests.commands.translating.test_harvest_places import adopt, describe, load, read_export, read_site, save
+from tests.commands.translating.test_harvest_places import (
+    SETTINGS,
+    adopt,
+    describe,
+    describe_crd,
+    harvest,
+    load,
+    read_crd,
+    read_export,
+    read_site,
+    save,
+)
+from tests.small_sources import write
 
 pytestmark = pytest.mark.slow
 run = test_harvest_places.run
@@ -115,6 +128,23 @@ def test_each_place_keeps_its_own_version_also_after_another_language(run):
 
     assert_shown(german)
     assert_shown(french, "fr")
+
+
+def test_a_crd_is_taken_as_written_too(run):
+    english = {"a": SEAT, "b": "Do not open the door.", "c": "The fare."}
+    twin = {"a": GERMAN, "b": "Lassen Sie die Tür zu.", "c": "Der Preis.\n\nFragen beantwortet die Werkstatt."}
+    files = {"en.yaml": yaml.dump(describe_crd(english)), "de.yaml": yaml.dump(describe_crd(twin))}
+    write(Path(), files | {"apiglot.yml": SETTINGS.replace(".json", ".yaml") + "layout: full\n"})
+
+    run("import", harvest("de").replace(".json", ".yaml"), "generate --replace-harvested", "check --only catalogs")
+
+    assert read_crd("de.yaml") == twin
+    assert ["\n\n".join(texts) for name, texts in read_site().items() if name.endswith(".name")] == [*twin.values()]
+
+    changed = {"a": SEAT.replace("more", "less")}
+    write(Path(), {"en.yaml": yaml.dump(describe_crd(english | changed))})
+    run("import --update")
+    assert read_crd("de.yaml") == twin | changed
 
 
 def test_a_warning_is_listed_and_withholds_nothing(run):

@@ -84,7 +84,7 @@ def plan_harvest(  # noqa: PLR0913 - the last three are options of the command
     found = list(load_pages(pages, source_pages, ApiIndex(api), documents=twins.paths))
     loaded = [page for page in found if not _is_skipped(page, project, locale, accept=accept)]
     for page in loaded:
-        harvester.add_page(page.name, page.texts, page.problem)
+        harvester.add_file(page)
     found += twins.generated
     documents = twins.add_to(harvester)
     found, loaded = found + documents, loaded + documents
