@@ -168,3 +168,10 @@ def test_a_whole_description_adds_no_script_image_or_unsafe_link():
     active += " | .//a[contains(substring(@href, 1, 11), 'script:')]"
     assert [each.text for each in insertions if render(each.text).xpath(active)] == []
     assert sum(bool(each.withheld) for each in insertions) < len(texts) / 20
+
+
+def test_a_foreign_image_is_withheld_where_it_cannot_be_escaped():
+    link = "[Plan](https://x.de/plan.png)"
+
+    assert insert_translations("Text.", (link,), "either", ("en", "de")) == (link, ())
+    assert insert_translations("Text.", (f"!{link}",), "either", ("en", "de")) == ("Text.", (0,))

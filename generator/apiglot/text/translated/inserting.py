@@ -14,7 +14,7 @@ from apiglot.text.translated.replacing import list_spellings, replace_texts
 Syntax = Literal["plain", "commonmark", "either"]
 """How renderers read a value. With `either`, some would show an escape, and others would obey markup."""
 
-_TAG_OR_LINK = re.compile(r"<|\][(:]")
+_TAG_OR_LINK = re.compile(r"<|!\[|\][(:]")
 
 
 class Insertion(NamedTuple):
@@ -82,7 +82,7 @@ def _insert_escaped(source: SourceMarkup, texts: tuple[str | None, ...]) -> str 
 
 
 def _insert_as_typed(source: SourceMarkup, texts: tuple[str | None, ...]) -> str | None:
-    """Return the description without escapes, or None if a tag or a link would need one."""
+    """Return the description without escapes, or None if a tag, an image or a link would need one."""
     typed, escaped = replace_texts(source.text, texts), _insert_escaped(source, texts)
     is_harmless = escaped is not None and _TAG_OR_LINK.findall(escaped) == _TAG_OR_LINK.findall(typed)
     return typed if is_harmless else None
