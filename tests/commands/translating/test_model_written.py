@@ -39,6 +39,7 @@ def kitchen(tmp_path):
     catalog = read_po((tmp_path / CATALOG).read_bytes(), CATALOG, "kitchen", "uk")
     translated = catalog.mapped(lambda entry: record_model_written(replace(entry, msgstr=UKRAINIAN)))
     (tmp_path / CATALOG).write_text(format_po(translated), encoding="utf-8")
+    Project.load(tmp_path).update_catalogs()
     git(tmp_path, "init", "-q")
     git(tmp_path, "add", "-A")
     git(tmp_path, "commit", "-qm", "Start")

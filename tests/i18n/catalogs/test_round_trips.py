@@ -7,11 +7,12 @@ from functools import partial
 import polib
 import pytest
 from apiglot import Project
+from apiglot.i18n.merging.provenance import is_model_written, record_model_written
 from apiglot.i18n.po.plurals import plural_forms
 from babel.messages.frontend import CommandLineInterface
 
 from tests.i18n.ferry import BERTH, CHILD_FARE, DECK, FARE, FIELDS, GERMAN, PETS, import_ferry, make_ferry
-from tests.i18n.projects import configure, edit_entry, po_file, run
+from tests.i18n.projects import configure, edit_entry, po_file, read_entries, run
 from tests.small_sources import snapshot
 
 
@@ -121,6 +122,30 @@ def test_any_other_fuzzy_text_without_its_comments_waits_for_a_decision(ferry):
 
     run(ferry, "update", "--accept", "de", "--doubtful")
     assert show(ferry, DECK) == [GERMAN[DECK]]
+
+
+def test_only_a_person_approves_a_model_written_entry(ferry):
+    def list_model_written():
+        catalogs = Project.load(ferry).languages.catalogs.of("de")
+        return {entry.msgid for catalog in catalogs for entry in catalog.entries if is_model_written(entry)}
+
+    entries = read_entries(ferry, "de", "common")
+    for english in (BERTH, DECK, FARE, PETS):
+        edit_entry(ferry, "de", english, "common", notes=record_model_written(entries[english]).notes)
+    run(ferry, "update")
+    edit_entry(ferry, "de", PETS, "common", notes="")
+    run(ferry, "check", "--only", "catalogs")
+    run(ferry, "update")
+
+    sync(ferry, export)
+    assert_settled(ferry)
+    assert list_model_written() == {BERTH, DECK, FARE}
+
+    edit_entry(ferry, "de", BERTH, "common", msgstr=f"Hier: {GERMAN[BERTH]}")
+    run(ferry, "check", "--only", "catalogs")
+    run(ferry, "update", "--accept", DECK)
+    sync(ferry, export)
+    assert list_model_written() == {FARE}
 
 
 def download_after_change(project, fields, tool):

@@ -13,6 +13,7 @@ from apiglot.config import FILE_NAME
 from apiglot.files.ownership import is_generated_page
 from apiglot.files.plan import read_tree
 from apiglot.i18n.catalogs.folder import message_flags
+from apiglot.i18n.catalogs.model_written import MODEL_WRITTEN_FILE
 from apiglot.i18n.catalogs.shared import read_shared_catalogs
 from apiglot.i18n.checks.finding import Context, Finding, create_finding
 from apiglot.i18n.checks.locale import (
@@ -36,7 +37,9 @@ def check_catalogs(project: ProjectState) -> Iterator[Finding]:
     yield from map(report_catalog_error, errors)
     yield from check_locale_folders(project)
     if not errors and project.languages.uses_catalogs:
-        yield from report_drift(plan_update(project).plan, project, "", "catalog")
+        drift = report_drift(plan_update(project).plan, project, "", "catalog")
+        # A translator who corrects or approves an entry need not run an update.
+        yield from (finding for finding in drift if not finding.file.endswith(MODEL_WRITTEN_FILE))
     for context in contexts(project):
         yield from _check_locale(project, context)
     for path in unused_splits(project.readable(project.api), project.config.splits):

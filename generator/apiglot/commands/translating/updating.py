@@ -30,6 +30,7 @@ from apiglot.errors import ApiglotError, CatalogError, ConfigError
 from apiglot.files.plan import Plan, plan_files, read_tree, refuse_to_overwrite
 from apiglot.i18n.built_in.descriptions import read_built_in_catalogs
 from apiglot.i18n.catalogs.folder import Layout, read_catalogs
+from apiglot.i18n.catalogs.model_written import format_model_written, read_model_written
 from apiglot.i18n.catalogs.round_trips import has_same_translations, is_rebuilt_by_tool
 from apiglot.i18n.checks.finding import Context
 from apiglot.i18n.checks.formatting import apply_safe_fixes
@@ -350,6 +351,12 @@ def plan_catalogs(project: ProjectState, result: Merged, *, locales: Sequence[st
             if keeps_hints and before and before != after and differ_only_in_hints(before, after):
                 after = before
             desired[catalog.where] = after
+
+        path = languages.layout.model_written_path(locale)
+        if listing := read_model_written(project.root, path):
+            existing[path] = listing
+        if listing := format_model_written(catalogs):
+            desired[path] = listing
 
     return plan_files(desired, existing, remove=existing, taken_in=existing)
 

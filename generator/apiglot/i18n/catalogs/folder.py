@@ -11,8 +11,9 @@ from pathlib import Path as FilePath
 from apiglot.config import ENGLISH
 from apiglot.errors import CatalogError
 from apiglot.files.plan import is_leftover
+from apiglot.i18n.catalogs.model_written import MODEL_WRITTEN_FILE, read_model_written, restore_model_written
 from apiglot.i18n.catalogs.own_catalogs import CatalogFile, FindKeys, find_copies, select_own_files
-from apiglot.i18n.catalogs.round_trips import interpret_catalogs
+from apiglot.i18n.catalogs.round_trips import interpret_catalogs, is_rebuilt_by_tool
 from apiglot.i18n.extraction.messages import FLAG, Message
 from apiglot.i18n.extraction.texts import ARCHIVE
 from apiglot.i18n.glossary.terms import Glossary, parse_glossary
@@ -87,7 +88,7 @@ def read_catalogs(project: FilePath, layout: Layout, domain: str = "*", find_key
     recognized = select_own_files(files, find_keys)
     copies = find_copies(recognized, find_keys)
     own = [file for file in recognized if file not in copies]
-    readable = [file.parsed for file in own if isinstance(file.parsed, Catalog)]
+    readable = [_restore_authors(file.parsed, project, layout) for file in own if isinstance(file.parsed, Catalog)]
 
     errors = [file.parsed for file in own if isinstance(file.parsed, CatalogError)]
     glossaries = []
@@ -103,6 +104,13 @@ def read_catalogs(project: FilePath, layout: Layout, domain: str = "*", find_key
         foreign=tuple(file.where for file in files if file not in recognized),
         copies=tuple(file.parsed for file in copies if file.locale and isinstance(file.parsed, Catalog)),
     )
+
+
+def _restore_authors(catalog: Catalog, project: FilePath, layout: Layout) -> Catalog:
+    if not catalog.locale or catalog.domain == ARCHIVE:
+        return catalog
+    listing = read_model_written(project, layout.model_written_path(catalog.locale))
+    return restore_model_written(catalog, listing) if listing and is_rebuilt_by_tool(catalog) else catalog
 
 
 def _list_files(folder: FilePath, pattern: str) -> list[FilePath]:
@@ -154,6 +162,10 @@ class Layout(Record, frozen=True, kw_only=True):
     def glossary_path(self, locale: str) -> str:
         """`locales/uk/glossary.csv`."""
         return f"{self.folder}/{locale}/glossary.csv"
+
+    def model_written_path(self, locale: str) -> str:
+        """`locales/uk/model-written.txt`."""
+        return f"{self.folder}/{locale}/{MODEL_WRITTEN_FILE}"
 
     def pot(self, domain: str, messages: Iterable[Message], fields: Header = ()) -> Catalog:
         """Build the POT file of a domain, which lists every path of each message. `fields` extend its header."""

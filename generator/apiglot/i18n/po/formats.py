@@ -13,6 +13,7 @@
    A msgctxt that starts with `as in` comes from `harvest`, and an extracted comment marks the entries of its text.
 7. An entry without the fuzzy flag can record that its text is model-written. A `ui.po` keeps a label whose text equals
    the built-in one. `ui.pot` leaves out the unused built-in labels that no locale translates.
+   `model-written.txt` in the folder of a locale lists its model-written entries.
    No stand-in is `...`.
    A fuzzy entry can have the note `COMMENTS_LOST`.
    A msgctxt that starts with `whole description` marks a description that is one message, in Markdown.
