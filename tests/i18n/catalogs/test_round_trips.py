@@ -180,3 +180,10 @@ def test_an_unusable_catalog_stops_a_command_that_would_show_english(ferry, comm
     po_file(ferry, "de", "common").write_text('msgid "crossing.berth"\nmsgstr "Der Liegeplatz."\n')
 
     assert "common.po: does not have the messages of locales/common.pot" in run(ferry, *command.split(), code=3)
+
+
+@pytest.mark.parametrize("command", ["generate", "update"])
+def test_the_empty_file_of_a_failed_download_stops_a_command(ferry, command):
+    po_file(ferry, "de", "common").write_bytes(b"")
+
+    assert "common.po: is empty" in run(ferry, command, code=3)

@@ -42,6 +42,9 @@ class CatalogFile:
         """The catalog, or why it cannot be read."""
         if isinstance(self.content, OSError):
             return CatalogError(f"cannot be read: {self.content.strerror}; fix that and run again", where=self.where)
+        # gettext writes nothing for a catalog without messages, which these two can be.
+        if self.locale and not self.content and self.domain not in {UI, ARCHIVE}:
+            return CatalogError("is empty; restore it, or delete it to start without translations", where=self.where)
         try:
             catalog = read_po(self.content, self.where, self.domain, self.locale)
             require_known_format(catalog)
