@@ -154,3 +154,19 @@ def test_a_translation_that_is_kept_after_a_correction_stays_model_written(kitch
     Project.load(kitchen).update_catalogs(accept=[corrected])
 
     assert (look_up(kitchen, corrected), count_reviewed(kitchen)) == (before, 0)
+
+
+def test_repeating_the_command_for_a_correction_approves_nothing(kitchen, apiglot):
+    corrected = "A kettle boils the water."
+    edit(kitchen / MODEL, ENGLISH, corrected)
+    apiglot("--project", kitchen, "update", "--accept", corrected)
+    before = (kitchen / CATALOG).read_bytes()
+
+    repeated = apiglot("--project", kitchen, "update", "--accept", corrected)
+
+    assert before == (kitchen / CATALOG).read_bytes()
+    assert "add --locale" in repeated.stderr
+
+    apiglot("--project", kitchen, "update", "--accept", corrected, "--accept", "uk")
+
+    assert 1 == count_reviewed(kitchen)

@@ -113,6 +113,18 @@ def find_held_drafts(project: ProjectState, catalogs: Iterable[Catalog], request
     return held
 
 
+def find_held_model_written(catalogs: Iterable[Catalog], by_sentence: Selection) -> HeldDrafts:
+    """Return the model-written entries that only a sentence selects, each with the reason to leave it.
+
+    Without a locale, a sentence is also the command of an author who corrected a typo and has read no translation.
+    """
+    return {
+        (catalog.locale, entry.key): "model-written and already published; add --locale to mark it as reviewed"
+        for catalog, entry in _iter_entries(catalogs)
+        if (catalog.locale, entry.key) in by_sentence and is_model_written(entry)
+    }
+
+
 def find_corrected(catalogs: Iterable[Catalog], selection: Selection) -> tuple[Selection, Selection]:
     """Return the entries of the one outdated message that a sentence selects, and those of them that were published.
 

@@ -19,6 +19,7 @@ from apiglot.commands.translating.reviewing import (
     copy_for_review,
     find_corrected,
     find_held_drafts,
+    find_held_model_written,
     find_term_uses,
     list_accepted_places,
     list_review_places,
@@ -217,6 +218,10 @@ def _accept(
             selections[text] = outdated
             still_valid |= published
     selected = set().union(*selections.values())
+    held = dict(find_held_drafts(project, result.catalogs, requested))
+    if not options.locales:
+        named = (selections[value] for value in selections.keys() - selectors.copied_texts)
+        held.update(find_held_model_written(result.catalogs, selected.difference(*named)))
 
     catalogs, skipped = accept_drafts(
         result.catalogs,
@@ -224,7 +229,7 @@ def _accept(
         {locale: project.languages.check_context(locale) for locale in locales},
         unverified=options.unverified,
         doubtful=options.doubtful,
-        held=find_held_drafts(project, result.catalogs, requested),
+        held=held,
         still_valid=still_valid,
     )
     accepted = collect_drafts(result.catalogs) - collect_drafts(catalogs)
