@@ -113,8 +113,7 @@ build/eslint/.ready:
 docs: setup ## regenerate the manual's reference pages, the built-in catalogs, and the site's catalogs and pages
 	@$(BIN)/python -m tools.reference_pages
 	@$(BIN)/python -m tools.built_in_catalogs
-	@$(BIN)/apiglot update
-	@$(BIN)/apiglot generate
+	@$(BIN)/apiglot sync
 
 .PHONY: pictures
 pictures: setup ## retake the pictures of the README and the manual; needs Chromium

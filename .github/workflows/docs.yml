@@ -122,7 +122,7 @@ jobs:
             apiglot generate
           fi
           if [ -n "$(git status --porcelain -- '*.pot')" ]; then
-            echo "::warning::Translators do not have the latest messages. Run apiglot import --if-present --update and commit the result."
+            echo "::warning::Translators do not have the latest messages. Run apiglot sync and commit the result. Before 0.7, use apiglot import --if-present --update."
           fi
       - name: Check
         id: check

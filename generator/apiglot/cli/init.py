@@ -68,14 +68,13 @@ def init(
     def print_files(written: Sequence[str], steps: Sequence[str]) -> None:
         for line in (*(f"added {path}" for path in written), *steps):
             run.info(line)
-        name = shlex.quote(str(folder))
+        change_folder = "" if folder.resolve() == Path.cwd() else f"cd {shlex.quote(str(folder))} && "
         if not sources:
-            command = f"apiglot --project {name} import DOCUMENT --update"
-            run.info(f"{format_count(len(written), 'file')} in {folder}; next: {command}")
+            step = f"list `sources` in apiglot.yml or write files in model/, then {change_folder}apiglot sync"
+            run.info(f"{format_count(len(written), 'file')} in {folder}; next: {step}")
         elif no_site:
             run.info(f"next: list an export under `outputs` in {folder / 'apiglot.yml'}, or add the plugin to a site")
         else:
-            change_folder = "" if folder.resolve() == Path.cwd() else f"cd {name} && "
             run.info(f"next: {change_folder}apiglot build")
 
     Project.create(
