@@ -136,3 +136,19 @@ def test_the_shared_query_parameters_have_a_page_while_the_site_shows_them(start
 
     assert not (lamps.root / "docs/uk" / page).exists()
     assert "query-parameters" not in lamps.read("docs/uk/reference/index.md")
+
+
+def test_a_rest_type_keeps_the_order_of_its_fields(start):
+    page = start(REST).read("docs/en/reference/definitions/book.md")
+
+    assert page.index("{#Book-title}") < page.index("{#Book-pages}")
+
+
+def test_a_rest_api_without_a_source_gets_no_notice_about_its_download(start):
+    assert "cannot download" not in start(REST).run("build", "--strict")
+
+
+def test_init_without_a_source_leads_to_sync(tmp_path, apiglot):
+    hint = apiglot("init", tmp_path / "api", "--locales", "en").output.partition("next: ")[2]
+
+    assert hint.endswith("apiglot sync\n")

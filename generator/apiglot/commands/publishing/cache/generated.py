@@ -170,8 +170,10 @@ class GeneratedFiles:
         project = self._project
         if not project.config.download:
             return {}
+        # Hand-written operations have the source "", and no document to download.
         names = self.check_model(
-            "rest-sources", lambda: sorted(list_rest_sources(project.api) & list_rest_sources(project.visible.api))
+            "rest-sources",
+            lambda: sorted((list_rest_sources(project.api) & list_rest_sources(project.visible.api)) - {""}),
         )
         if difference or not names:
             notices = tuple(Downloads.describe_refusal(name, difference) for name in names)
