@@ -23,6 +23,7 @@ def sync(run: Run) -> None:
       apiglot sync
     """
     from apiglot.commands.checking.operations import check_operations
+    from apiglot.commands.checking.source_status import list_release_warnings
     from apiglot.commands.importing.tracking import list_missing_sources
     from apiglot.i18n.checks.suppression import apply_ignores
 
@@ -33,5 +34,8 @@ def sync(run: Run) -> None:
     warnings = [f"{finding.file}:{finding.line}: {finding.advice}" for finding in findings if finding.line]
     if not intake.imported and (missing := list_missing_sources(project).values()):
         warnings.append(f"nothing was imported, because {min(missing)} does not exist; restore it, or correct its path")
+    if not intake.imported:
+        # An import reports the release itself.
+        warnings += list_release_warnings(project)
     for warning in warnings:
         click.echo(sanitize_line(f"warning: {warning}"), err=True)

@@ -75,6 +75,7 @@ def test_with_a_stated_version_an_addition_changes_no_badge_and_gets_none(tmp_pa
     assert "off-by-default" in [badge.name for badge in before[f"{CORE}Lifecycle", "stopSignal"]]
     assert before == list_badges(project)
     assert 0 == count_warnings(project, "generate")
+    assert 0 == count_warnings(project, "sync")
 
 
 def test_a_hand_written_built_in_kind_has_the_release_of_the_model(tmp_path):
@@ -90,10 +91,12 @@ def test_an_edit_that_disguises_the_release_is_reported_until_the_setting_names_
     project = create_project(tmp_path, kubernetes(36))
     remove_version(project)
     assert 0 == count_warnings(project, "generate")
+    assert 0 == count_warnings(project, "sync")
 
     add_field(project)
 
     assert 1 == count_warnings(project, "generate")
+    assert 1 == count_warnings(project, "sync")
     assert 1 == count_warnings(project, "build", "--strict")
     output = run("mkdocs", "build", "--strict", cwd=project)
     assert 1 == output.count(UNKNOWN)
@@ -107,3 +110,4 @@ def test_embedded_types_and_invented_kinds_need_no_release(tmp_path):
     add_kind(project)
 
     assert 0 == count_warnings(project, "generate")
+    assert 0 == count_warnings(project, "sync")
