@@ -240,3 +240,18 @@ def test_a_setting_publishes_only_the_marked_types_that_public_operations_use(ap
     for text in (read_pages(project), *copies):
         assert "cursor" in text
         assert not SECRET.search(text)
+
+
+@pytest.mark.slow
+def test_a_marked_type_that_only_a_hidden_field_uses_stays_unpublished(apiglot, tmp_path):
+    schemas = {"Page": {"properties": {"cursor": STRING, "audit": ref("ZqMarked")}}, "ZqMarked": SCHEMAS["ZqMarked"]}
+    document = describe_api({"/plots": {"get": {"responses": {"200": json_body(ref("Page"))}}}}, schemas)
+    project = create_project(tmp_path, document, "show_internal: used-types\nhide: [Page.audit]\n")
+
+    apiglot("--project", project, "build", "--locale", "en")
+    apiglot("--project", project, "generate", "--format", "source", "--output", project / "out/{locale}.yaml")
+
+    copies = [(project / name).read_text() for name in ("site/en/openapi.json", "out/uk.yaml")]
+    for text in (read_pages(project), *copies):
+        assert "cursor" in text
+        assert not SECRET.search(text)

@@ -10,7 +10,7 @@ from typing import TYPE_CHECKING
 from msgspec.structs import replace
 
 from apiglot.bundled import bundled_path
-from apiglot.config import ConfigFile, load_config
+from apiglot.config import ConfigFile, compile_globs, load_config
 from apiglot.errors import ConfigError
 from apiglot.files.plan import read_tree
 from apiglot.i18n.extraction.contexts import Contexts, parse_harvested_contexts
@@ -146,12 +146,16 @@ class ModelState:
         """Apply the adopted pages and the `texts` and `show_internal` settings to a model."""
         # Models of earlier releases do not name their Kubernetes release, and hidden fields would disguise it.
         api = self.readable(apply_adoption(add_recognized_release(api), self.adoption))
-        return withhold_internal(api, show=self.config.show_internal).api
+        return self.withhold_internal(api).api
+
+    def withhold_internal(self, api: Api) -> Withheld:
+        """Remove from a model what is marked `x-internal`, unless the settings publish it."""
+        return withhold_internal(api, show=self.config.show_internal, is_hidden=compile_globs(self.config.hide))
 
     @cached_property
     def internal(self) -> Withheld:
         """The parts of the model that no output has, because they are marked `x-internal`."""
-        return withhold_internal(self.api, show=self.config.show_internal)
+        return self.withhold_internal(self.api)
 
     def visible_of(self, api: Api) -> Visible:
         """Return the part of a model that pages would show with this project's settings."""

@@ -27,7 +27,7 @@ from apiglot.i18n.extraction.texts import (
 )
 from apiglot.i18n.po.entries import Catalog
 from apiglot.model.views.syntax import list_rest_sources, mark_commonmark
-from apiglot.model.views.withholding import Withheld, withhold_hidden, withhold_internal
+from apiglot.model.views.withholding import Withheld, withhold_hidden
 from apiglot.sources.importing import trace_documents
 from apiglot.sources.positions import Positions
 from apiglot.sources.prose.files import FileSet
@@ -94,7 +94,7 @@ class SourceProse:
         affected = [each for each in self.documents if hide or (show_internal is not True and _has_marks(each))]
         if not affected:
             return {}
-        internal = withhold_internal(self._positions.api, show=show_internal)
+        internal = self._project.withhold_internal(self._positions.api)
         hidden = withhold_hidden(internal.api, compile_globs(hide)) if hide else Withheld(api=internal.api)
         unpublished = locate_unpublished(self._positions, internal, hidden, obeys_marks=show_internal is not True)
         return {document: InternalParts(document, unpublished) for document in affected}
@@ -151,7 +151,7 @@ class SourceProse:
     @cached_property
     def _shown_paths(self) -> Mapping[Origin, list[Path]]:
         project, whole = self._project, self._positions.api
-        public = withhold_internal(whole, show=project.config.show_internal).api
+        public = project.withhold_internal(whole).api
         shown = abridge_model(public, project.config, project.edited_types).api
         return index_paths(self._positions, (whole, shown), project.imported, by_use=True)
 

@@ -32,7 +32,7 @@ def describe_import(
     yield from map(create_warning, result.warnings)
     yield from map(StatusLine, _describe_effects(project, result, api, sources))
     if project.config.show_internal is not True and has_internal_parts(result.api):
-        withheld = withhold_internal(result.api, show=project.config.show_internal)
+        withheld = project.withhold_internal(result.api)
         yield from map(StatusLine, _describe_internal_parts(result.api, withheld))
         yield from map(create_warning, _warn_of_incomplete_operations(result.api, withheld.api))
 

@@ -75,13 +75,19 @@ def has_internal_parts(api: Api) -> bool:
     return any(each.internal for each in _iter_markable(api))
 
 
-def withhold_internal(api: Api, *, show: ShowInternal = False) -> Withheld:
-    """Return a model without the parts that are marked as internal. `show` is the setting `show_internal`."""
+def withhold_internal(
+    api: Api, *, show: ShowInternal = False, is_hidden: Callable[[str], bool] = lambda _: False
+) -> Withheld:
+    """Return a model without the parts that are marked as internal.
+
+    `show` is the setting `show_internal`. With `used-types`, a part that `is_hidden` does not count as a use.
+    """
     if show is True or not has_internal_parts(api):
         return Withheld(api=api)
     if show == "used-types":
         named = {each.name for each in api.definitions() if not each.heading}
-        used = _reach([""], _list_uses(withhold_internal(_unmark_types(api, named)).api))
+        public = withhold_internal(_unmark_types(api, named)).api
+        used = _reach([""], _list_uses(withhold_hidden(public, is_hidden).api))
         api = _unmark_types(api, named & used)
     return _Withholder(api, lambda _: False, obeys_marks=True).withhold()
 
