@@ -175,4 +175,4 @@ def _find_caller() -> Caller:
 def _record(project: Project, report: Report, name: str) -> str:
     """Save the release in the model, and return the message for the user."""
     changes = format_count(len(project.record_release(name, report).changes), "change")
-    return f"recorded {changes} as {name} in {project.config.paths.model}/changes.yaml; next: apiglot generate"
+    return f"recorded {changes} as {name} in {project.config.paths.model}/changes.yaml; next: apiglot sync"

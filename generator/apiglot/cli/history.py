@@ -40,4 +40,4 @@ def history(run: Run, tags: tuple[str, ...], match: str | None) -> None:
         names = ", ".join(result.unchecked)
         print_to_stderr(f"warning: breaking changes of {names} may not be marked, because {explain_library_fault()}")
     count = format_count(len(result.releases), "release")
-    run.info(f"recorded {count} in {project.config.paths.model}/changes.yaml; next: apiglot generate")
+    run.info(f"recorded {count} in {project.config.paths.model}/changes.yaml; next: apiglot sync")

@@ -85,7 +85,7 @@ def test_recording_says_what_was_written_and_comes_next_and_is_no_failure(releas
     result = apiglot("--project", released, "diff", released / "old.json", "--record", "2.0")
 
     assert 0 == result.exit_code
-    assert "recorded 2 changes as 2.0 in model/changes.yaml; next: apiglot generate" == result.stderr.splitlines()[-1]
+    assert "recorded 2 changes as 2.0 in model/changes.yaml; next: apiglot sync" == result.stderr.splitlines()[-1]
 
 
 def test_a_level_that_is_asked_for_is_kept_to_when_recording(released: Path, apiglot: Apiglot):
