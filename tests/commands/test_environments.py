@@ -134,7 +134,7 @@ def test_sources_in_the_repository_are_part_of_the_check(repository: Path, apigl
     document.write_text(document.read_text(encoding="utf-8").replace("colour", "color"), encoding="utf-8")
     result = apiglot("check", "--project", repository, "--only", "model")
     assert 1 == result.exit_code
-    assert "run `apiglot import`" in result.stdout
+    assert "run `apiglot sync`" in result.stdout
 
     document.unlink()
     assert 0 == apiglot("check", "--project", repository).exit_code

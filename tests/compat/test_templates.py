@@ -9,7 +9,7 @@ from pathlib import Path
 import pytest
 from apiglot.bundled import bundled_path
 from apiglot.document.localize import message_id
-from apiglot.document.nodes import Entry, OperationSection, ResponseRow, Section
+from apiglot.document.nodes import Entry, OperationSection, ParametersPage, ResponseRow, Section
 from apiglot.i18n.extraction.messages import extract_ui_messages
 from apiglot.i18n.migrations.template_strings import add_released_wordings
 from apiglot.i18n.po.files import read_po
@@ -46,6 +46,8 @@ def assert_complete(folder, form):
     document = document_of(outline(split=True))
     pages = render(document, form, folder)
     for page in document.pages:
+        if form in {"hugo", "markdown"} and isinstance(page, ParametersPage):  # Only a site has it.
+            continue
         html = to_html(pages[page.src_uri], form)
         text = html.text_content()
         sections = getattr(page, "sections", ())

@@ -143,7 +143,7 @@ def test_only_a_person_approves_a_model_written_entry(ferry):
 
     edit_entry(ferry, "de", BERTH, "common", msgstr=f"Hier: {GERMAN[BERTH]}")
     run(ferry, "check", "--only", "catalogs")
-    run(ferry, "update", "--accept", DECK)
+    run(ferry, "update", "--locale", "de", "--accept", DECK)
     sync(ferry, export)
     assert list_model_written() == {FARE}
 
