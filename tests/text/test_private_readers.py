@@ -33,6 +33,7 @@ ALLOWED = {
         "writers/exports/sphinx.py:_PARTS",
     ),
     "looks for a sign of block syntax, not for the end of a block": (
+        "commands/publishing/documents/checksums.py:_BOUNDARY",
         "document/alerts.py:_NOT_PROSE",
         "harvest/matching.py:_restore_breaks",
     ),
