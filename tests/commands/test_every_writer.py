@@ -53,6 +53,7 @@ INPUTS = {
 WRITERS = {
     "init": ["init new lamp.yaml --locales en,uk --commit-pages"],
     "import": ["import next/lamp.yaml --source lamp --update"],
+    "sync": ["sync"],
     "update": ["update --export-glossary"],
     "diff": [
         "diff lamp.yaml next/lamp.yaml --fail-on none --output html=report.html --output markdown=report.md",
@@ -167,6 +168,8 @@ def test_a_reading_command_writes_only_to_the_cache(project, command):
 
 @pytest.mark.parametrize("command", [command for commands in WRITERS.values() for command in commands])
 def test_a_command_keeps_the_foreign_files_at_its_paths(project, command):
+    if command == "sync":
+        write(project, {"lamp.yaml": INPUTS["next/lamp.yaml"]})
     with serve_chat() as server:
         assert_keeps_foreign_files(project, command.format(url=server.url))
 
