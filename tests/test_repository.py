@@ -16,6 +16,7 @@ from typing import Any
 import pytest
 import yaml
 from apiglot.cli import main
+from markdown import markdown
 
 from tests.commands.conftest import git
 from tests.conftest import EXTENDED
@@ -93,6 +94,20 @@ def test_links_between_documents_lead_to_files():
 
     assert set(DOCUMENTS) <= set(documents)
     assert set() == broken
+
+
+def test_the_changelog_stays_short():
+    assert len(text("CHANGELOG.md").split()) <= 3000, "Keep what a user would notice, and shorten the older releases."
+
+
+def test_the_changelog_links_to_sections_that_exist():
+    links = re.findall(r"\]\(([^)\s#:]+)#([^)]+)\)", text("CHANGELOG.md"))
+    pages = {
+        name: markdown(text(name), extensions=["attr_list", "pymdownx.superfences", "toc"]) for name in dict(links)
+    }
+
+    assert links
+    assert [] == [f"{name}#{anchor}" for name, anchor in links if f'id="{anchor}"' not in pages[name]]
 
 
 def test_the_map_names_each_module():
