@@ -56,9 +56,11 @@ def write_replaced_files(project: Path, copies: Mapping[str, bytes]) -> None:
         return
     folder = locate_state(project, REPLACED_DIR)
     for path, content in {".gitignore": b"*\n", **copies}.items():
-        (folder / path).parent.mkdir(parents=True, exist_ok=True)
-        with suppress(FileExistsError), (folder / path).open("xb") as file:
-            file.write(content)
+        copy = folder / path
+        copy.parent.mkdir(parents=True, exist_ok=True)
+        # A full disk or a killed run may have cut an earlier copy short.
+        if not copy.is_file() or copy.stat().st_size < len(content):
+            copy.write_bytes(content)
 
 
 def create_cache_folder(project: Path) -> None:

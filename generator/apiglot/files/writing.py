@@ -53,7 +53,8 @@ def apply_plan(plan: Plan, root: Path, folder: str = "", *, project: Path | None
     with locate_errors_in(folder):
         _check_targets(plan, top)
         plan = require_proof(plan, top)
-        keep_other_versions(plan, project or root, top)
+    keep_other_versions(plan, project or root, top)
+    with locate_errors_in(folder):
         _apply(plan, top)
         remember_documents(plan, root, top)
 

@@ -13,12 +13,16 @@ import msgspec
 
 from apiglot.config import FILE_NAME
 from apiglot.errors import OutputError
-from apiglot.files.plan import Plan, relative_path
+from apiglot.files.plan import Plan, convert_os_error, relative_path
 from apiglot.files.state_folder import CACHE_DIR, locate_state, write_cache_file, write_replaced_files
 
 
 def keep_other_versions(plan: Plan, project: Path, top: Path) -> None:
-    """Copy the outputs that a plan replaces or removes in the folder `top`, unless they are as last written."""
+    """Copy the outputs that a plan replaces or removes in the folder `top`, unless they are as last written.
+
+    Raises:
+        OutputError: A copy cannot be written, so the plan must not be applied.
+    """
     if not plan.outputs or not (project / FILE_NAME).is_file():
         return
     name = _name_cache_file("written", project, top)
@@ -34,8 +38,11 @@ def keep_other_versions(plan: Plan, project: Path, top: Path) -> None:
             inner_path = relative_path(top / path, project.resolve()).replace("../", "").replace(":", "").lstrip("/")
             copies[name_version(inner_path, content)] = content
         written[path] = [_compute_checksum(new[path])] if path in new else []
-    with suppress(OSError, OutputError, UnicodeError):
+    try:
         write_replaced_files(project, copies)
+    except OSError as error:
+        raise convert_os_error(error, project) from None
+    with suppress(OSError, OutputError, UnicodeError):
         write_cache_file(project, name, msgspec.msgpack.encode(written))
 
 

@@ -1,0 +1,62 @@
+"""An edited page is replaced only after its copy is in the state folder."""
+
+import shutil
+
+import pytest
+
+from tests.security.hostile import done, run
+from tests.small_sources import snapshot
+
+
+@pytest.fixture
+def project(tmp_path, root):
+    done("init", tmp_path, root / "tests/specs/lamp.yaml", "--locales", "en")
+    done("--project", tmp_path, "generate")
+    return tmp_path
+
+
+def edit_page(project):
+    page = project / "docs/en/reference/light/lamp-v1.md"
+    page.write_bytes(page.read_bytes() + b"\nMy words.\n")
+    return page.read_bytes()
+
+
+@pytest.mark.parametrize("obstacle", ["file", "link"])
+def test_an_edited_page_stays_if_its_copy_cannot_be_written(project, obstacle):
+    folder = project / ".apiglot/replaced"
+    if obstacle == "file":
+        folder.touch()
+    else:
+        folder.symlink_to("elsewhere")
+    edit_page(project)
+    before = snapshot(project / "docs")
+
+    result = run("--project", project, "generate")
+
+    assert result.exit_code == 3
+    (line,) = result.stderr.splitlines()
+    assert " .apiglot/replaced: " in f" {line}"
+    assert snapshot(project / "docs") == before
+
+
+def test_a_copy_that_was_cut_short_is_written_again(project):
+    edited = edit_page(project)
+    done("--project", project, "generate")
+    (copy,) = project.glob(".apiglot/replaced/**/lamp-v1.md.*")
+    copy.write_bytes(edited[:10])
+    edit_page(project)
+
+    done("--project", project, "generate")
+
+    assert copy.read_bytes() == edited
+
+
+def test_an_unwritable_cache_stops_nothing(project):
+    shutil.rmtree(project / ".apiglot/cache")
+    (project / ".apiglot/cache").touch()
+    edited = edit_page(project)
+
+    done("--project", project, "generate")
+
+    assert edited in snapshot(project / ".apiglot/replaced").values()
+    assert edited not in snapshot(project / "docs").values()
