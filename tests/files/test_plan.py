@@ -19,6 +19,7 @@ from hypothesis import given
 from hypothesis import strategies as st
 
 from tests.model.apis import unhurried
+from tests.unprivileged import run_python_unprivileged
 
 PAGE = b"---\ngenerated_by: apiglot\n---\n# Pod\n"
 
@@ -204,12 +205,13 @@ def test_a_folder_where_a_file_must_be_is_refused(tmp_path: Path):
     assert ["a"] == [path.name for path in tmp_path.iterdir()]
 
 
-@pytest.mark.skipif(not hasattr(os, "geteuid") or os.geteuid() == 0, reason="root may write everywhere")
-def test_an_unwritable_folder_is_refused_before_anything_is_written(tmp_path: Path):
+def test_an_unwritable_folder_is_refused_before_anything_is_written(tmp_path: Path, root: Path, monkeypatch):
     write(tmp_path, {"a/b": "1"})
     (tmp_path / "a").chmod(0o555)
+    monkeypatch.chdir(root)
+    script = f"from {__name__} import *; print(refusal({{'a/b': '2', 'c': '1'}}, Path({str(tmp_path)!r})))"
 
-    assert "a: cannot be written; check the permissions" == refusal({"a/b": "2", "c": "1"}, tmp_path)
+    assert "a: cannot be written; check the permissions\n" == run_python_unprivileged("-c", script).stdout
     assert not (tmp_path / "c").exists()
 
 

@@ -23,6 +23,7 @@ from apiglot.files.locking import lock_project
 from apiglot.workspace.state import ProjectState
 
 from tests.security.hostile import done, run
+from tests.unprivileged import run_python_unprivileged
 
 pytestmark = pytest.mark.slow
 ROUNDS = 3 * int(os.environ.get("APIGLOT_FUZZ", "1"))
@@ -223,9 +224,8 @@ def test_full_disk_in_a_build_is_an_error_and_leaves_the_former_site(project: Pa
     assert former == sorted(path.relative_to(project) for path in (project / "site").rglob("*"))
 
 
-@pytest.mark.skipif(os.geteuid() == 0, reason="nothing is read-only for root")
 @pytest.mark.parametrize(
-    ("step", "folder"), [("import", "model"), ("update", "locales"), ("generate", "docs/en/reference")]
+    ("step", "folder"), [("import", "model"), ("update", "locales"), ("generate", "docs/en/reference/fault")]
 )
 def test_read_only_folder_is_an_error_before_anything_is_written(project: Path, step: str, folder: str):
     for earlier in STEPS[: STEPS.index(step)]:
@@ -234,8 +234,8 @@ def test_read_only_folder_is_an_error_before_anything_is_written(project: Path, 
     place = project / folder
     place.chmod(stat.S_IRUSR | stat.S_IXUSR)
     try:
-        result = run(*_words(project, step))
-        assert 3 == result.exit_code
+        result = run_python_unprivileged("-m", "apiglot", *_words(project, step))
+        assert 3 == result.returncode
         assert before == contents(project)
     finally:
         place.chmod(0o755)

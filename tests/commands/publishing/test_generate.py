@@ -13,6 +13,7 @@ import pytest
 from apiglot.files.plan import read_tree
 
 from tests.commands.conftest import Apiglot
+from tests.unprivileged import run_python_unprivileged
 
 
 def pages(project: Path) -> dict[str, bytes]:
@@ -156,17 +157,17 @@ def test_a_broken_template_is_named_with_its_line(imported: Path, apiglot: Apigl
     assert before == pages(imported)
 
 
-@pytest.mark.skipif(os.geteuid() == 0, reason="root may write everywhere")
-def test_an_unwritable_folder_is_named(imported: Path, apiglot: Apiglot):
+def test_an_unwritable_folder_is_named(imported: Path):
     folder = page(imported).parent
     page(imported).unlink()
     folder.chmod(0o500)
     try:
-        result = apiglot("--project", imported, "generate")
+        result = run_python_unprivileged("-m", "apiglot", "--project", imported, "generate")
     finally:
         folder.chmod(0o700)
 
-    assert 3 == result.exit_code
+    assert 3 == result.returncode
+    assert f"{folder.relative_to(imported)}: cannot be written" in result.stderr
 
 
 @pytest.mark.slow
