@@ -25,17 +25,21 @@ def find_data_folder() -> Path:
 DATA = find_data_folder()
 
 
-def find_missing_downloads(folder: Path, manifest: Path = MANIFEST) -> list[str]:
-    """Return the files that `make data` has yet to download. A folder that it did not fill lacks none."""
+def find_missing_downloads(folder: Path, manifest: Path = MANIFEST, *, optional: bool = False) -> list[str]:
+    """Return the required, or the optional, files that `make data` lacks. A folder that it did not fill lacks none."""
     if not (folder / RECORD).exists():
         return []
-    return [file.name for file in read_manifest(manifest) if not (folder / file.name).is_file()]
+    names = [file.name for file in read_manifest(manifest) if file.optional == optional]
+    return [name for name in names if not (folder / name).is_file()]
 
 
 def require_data(name: str) -> Path:
-    """Return a file or folder of the test data, or skip the test."""
+    """Return a file or a whole folder of the test data, or skip the test."""
     path = DATA / name
-    if path.exists():
+    is_partial = path.is_dir() and any(
+        Path(missing).is_relative_to(name) for missing in find_missing_downloads(DATA, optional=True)
+    )
+    if path.exists() and not is_partial:
         return path
     if any(Path(file.name).is_relative_to(name) for file in read_manifest()):
         pytest.skip(f"{NO_DATA}: {name} is not in {DATA}; run `make data`")

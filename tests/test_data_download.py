@@ -29,8 +29,9 @@ class Handler(BaseHTTPRequestHandler):
         faults = self.server.faults.get(name)
         fault = faults.pop(0) if faults else None
         content = self.server.files.get(name)
-        self.send_response(404 if content is None else 429 if fault == "busy" else 200)
-        self.send_header("Retry-After", "0")
+        self.send_response(404 if content is None else 429 if fault in {"busy", "throttled"} else 200)
+        if fault != "throttled":
+            self.send_header("Retry-After", "0")
         self.send_header("Content-Length", str(len(content or b"")))
         self.end_headers()
         self.wfile.write(content[:3] if fault else content or b"")
@@ -54,8 +55,8 @@ class Upstream(ThreadingHTTPServer):
         self.arguments = ["--server", url, "--folder", str(self.folder), "--manifest", str(self.manifest)]
         self.write_manifest()
 
-    def write_manifest(self):
-        lines = ["[[source]]", 'repository = "acme/api"', f'commit = "{COMMIT}"', "files = ["]
+    def write_manifest(self, *keys):
+        lines = ["[[source]]", 'repository = "acme/api"', f'commit = "{COMMIT}"', *keys, "files = ["]
         for name, content in self.files.items():
             checksum = hashlib.sha256(content).hexdigest()
             lines.append(f"{{ name = '{name}', path = 'upstream/{name}', sha256 = '{checksum}' }},")
@@ -107,8 +108,37 @@ def test_a_passing_fault_is_tried_again(upstream, fault):
     assert upstream.read_folder() == FILES
 
 
+def test_a_rate_limit_without_a_stated_end_is_waited_out_for_minutes(upstream, monkeypatch):
+    waits = []
+    monkeypatch.setattr("time.sleep", waits.append)
+    upstream.faults[KETTLE] = ["throttled"] * 8
+
+    assert upstream.download() == 0
+    assert upstream.read_folder() == FILES
+    assert waits == sorted(waits)
+    assert sum(waits) > 5 * 60
+
+
+def test_an_optional_source_may_disappear(upstream, capsys):
+    upstream.write_manifest("optional = true")
+    upstream.files = {}
+
+    assert upstream.download() == 0
+    assert upstream.requested == [KETTLE]
+    assert "will be skipped" in capsys.readouterr().out
+    assert find_missing_downloads(upstream.folder, upstream.manifest) == []
+    assert find_missing_downloads(upstream.folder, upstream.manifest, optional=True) == [KETTLE, MENU]
+
+
+def test_an_optional_file_with_other_content_still_fails(upstream):
+    upstream.write_manifest("optional = true")
+    upstream.files[KETTLE] = b"kind: Other\n"
+
+    assert upstream.download() == 1
+
+
 def test_a_server_that_keeps_refusing_ends_the_run(upstream, capsys):
-    upstream.faults[KETTLE] = ["busy"] * 3
+    upstream.faults[KETTLE] = ["busy"] * 20
 
     assert upstream.download() == 1
     assert "HTTP 429; run `make data` again" in capsys.readouterr().err

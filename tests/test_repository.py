@@ -210,6 +210,15 @@ def test_the_workflow_has_a_job_for_each_part_of_ci():
     assert list(list_ci_parts()) == job["strategy"]["matrix"]["part"]
 
 
+def test_the_parts_get_the_whole_history_and_one_download_of_the_data():
+    workflow = text(".github/workflows/ci.yml")
+    jobs = yaml.safe_load(workflow)["jobs"]
+
+    assert 0 == jobs["part"]["steps"][0]["with"]["fetch-depth"]
+    assert 1 == workflow.count("make data")
+    assert "make data" in [step.get("run") for step in jobs[jobs["part"]["needs"]]["steps"]]
+
+
 def test_the_required_check_needs_the_doc_diff_of_the_reusable_workflow():
     jobs = yaml.safe_load(text(".github/workflows/ci.yml"))["jobs"]
 

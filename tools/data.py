@@ -28,9 +28,10 @@ RECORD = ".downloaded"
 
 _SERVER = "https://raw.githubusercontent.com"
 _PARTIAL = ".partial-"
-_ATTEMPTS = 3
 _TIMEOUT = 60
-_LONGEST_WAIT = 60
+_WAITS = (1, 5, 15, 30, 60, 120, 180, 180)
+"""The seconds before each further attempt. GitHub limits anonymous downloads, often without saying for how long."""
+_GONE = (HTTPStatus.NOT_FOUND, HTTPStatus.GONE, HTTPStatus.UNAVAILABLE_FOR_LEGAL_REASONS)
 _INTERRUPTED = 130
 
 
@@ -38,8 +39,12 @@ class ServerError(DataError):
     """The server is unreachable or refuses to serve, so the other files would fail too."""
 
 
+class GoneError(DataError):
+    """The server does not have the file."""
+
+
 def download_all(files: Sequence[DataFile], folder: Path, server: str) -> list[DataError]:
-    """Make the folder match the manifest, and return a failure for each file that could not be had.
+    """Make the folder match the manifest, and return a failure for each needed file that could not be had.
 
     Raises:
         ServerError: The server gave no answer in several attempts.
@@ -54,7 +59,10 @@ def download_all(files: Sequence[DataFile], folder: Path, server: str) -> list[D
     _write_whole(folder, RECORD, "".join(f"{name}\n" for name in sorted(owned)).encode())
 
     failures = []
+    gone_commits: set[str] = set()
     for number, file in enumerate(missing, start=1):
+        if file.optional and file.commit in gone_commits:
+            continue
         print(f"[{number}/{len(missing)}] {file.name}", flush=True)
         if file.name not in owned:
             failures.append(DataError(f"{folder / file.name}: is not a download and has other content; move it away"))
@@ -64,7 +72,11 @@ def download_all(files: Sequence[DataFile], folder: Path, server: str) -> list[D
         except ServerError:
             raise
         except DataError as error:
-            failures.append(error)
+            if file.optional and isinstance(error, GoneError):
+                gone_commits.add(file.commit)
+                print(f"{file.repository} no longer has {file.path}; the tests of this source will be skipped.")
+            else:
+                failures.append(error)
     return failures
 
 
@@ -106,21 +118,22 @@ def _fetch_verified(file: DataFile, server: str) -> bytes:
 
 def _fetch(url: str) -> bytes:
     """Return the body of a URL. A broken connection, a rate limit or a fault of the server is tried again."""
-    for attempt in range(1, _ATTEMPTS + 1):
-        wait = attempt - 1
+    for usual_wait in (*_WAITS, None):
+        retry_after = ""
         try:
             with urllib.request.urlopen(url, timeout=_TIMEOUT) as response:  # noqa: S310 - `main` checks the scheme
                 return bytes(response.read())
         except urllib.error.HTTPError as error:
             error.close()
-            if error.code in {HTTPStatus.NOT_FOUND, HTTPStatus.GONE}:
-                raise DataError(f"{url}: not found; check its repository, commit and path in the manifest") from None
+            if error.code in _GONE:
+                raise GoneError(f"{url}: not found; check its repository, commit and path in the manifest") from None
             reason = f"HTTP {error.code}"
-            if (seconds := error.headers.get("Retry-After", "")).isdecimal():
-                wait = min(int(seconds), _LONGEST_WAIT)
+            retry_after = error.headers.get("Retry-After", "")
         except (OSError, http.client.HTTPException) as error:
             reason = str(getattr(error, "reason", error))
-        if attempt < _ATTEMPTS:
+        if usual_wait is not None:
+            wait = min(int(retry_after), max(_WAITS)) if retry_after.isdecimal() else usual_wait
+            print(f"{reason}; trying again in {wait} s", flush=True)
             time.sleep(wait)
     raise ServerError(f"{url}: {reason}; run `make data` again to resume")
 

@@ -37,6 +37,8 @@ class DataFile:
     path: str
     """Its path in the repository."""
     sha256: str
+    optional: bool
+    """Whether the download succeeds without this file, once it has disappeared."""
 
 
 def read_manifest(manifest: Path = MANIFEST) -> list[DataFile]:
@@ -68,4 +70,4 @@ def _parse_entry(entry: dict[str, Any], manifest: Path) -> DataFile:
         value = entry.get(key)
         if not isinstance(value, str) or not re.fullmatch(pattern, value):
             raise DataError(f"{manifest}: `{key}` of {entry.get('name', entry.get('path'))!r} must be {form}")
-    return DataFile(**{key: entry[key] for key in _FORMS})
+    return DataFile(**{key: entry[key] for key in _FORMS}, optional=entry.get("optional") is True)

@@ -48,9 +48,42 @@ jobs:
         with:
           persist-credentials: false
       - run: make test-all ARGS=tests/test_site.py WORKERS=0
-  part:
+  # GitHub limits anonymous downloads, so one job gets the test data for all parts.
+  download:
     needs: scope
     if: needs.scope.outputs.changed != 'content'
+    runs-on: ubuntu-24.04
+    timeout-minutes: 45
+    permissions:
+      contents: read
+    steps:
+      - uses: actions/checkout@de0fac2e4500dabe0009e67214ff5f5447ce83dd # v6.0.2
+        with:
+          persist-credentials: false
+      - uses: actions/cache/restore@27d5ce7f107fe9357f9df03efb73ab90386fccae # v5.0.5
+        id: cache
+        with:
+          path: build/data
+          key: data-${{ hashFiles('tools/data.toml') }}
+          # After a failed run or a change to the manifest, only the missing files are downloaded.
+          restore-keys: data-
+      - run: make data
+        id: download
+        timeout-minutes: 40
+      - uses: actions/cache/save@27d5ce7f107fe9357f9df03efb73ab90386fccae # v5.0.5
+        if: ${{ !cancelled() && steps.cache.outputs.cache-hit != 'true' }}
+        with:
+          path: build/data
+          key: ${{ steps.download.outcome == 'success' && steps.cache.outputs.cache-primary-key || format('data-partial-{0}-{1}', github.run_id, github.run_attempt) }}
+      - uses: actions/upload-artifact@b7c566a772e6b6bfb58ed0dc250532a479d7789f # v6.0.0
+        with:
+          name: test-data
+          path: build/data
+          include-hidden-files: true
+          overwrite: true
+          retention-days: 7
+  part:
+    needs: download
     name: ${{ matrix.part }}
     strategy:
       fail-fast: false
@@ -65,24 +98,22 @@ jobs:
       - uses: actions/checkout@de0fac2e4500dabe0009e67214ff5f5447ce83dd # v6.0.2
         with:
           persist-credentials: false
+          # The upgrade tests run earlier releases.
+          fetch-depth: 0
       - uses: actions/setup-python@a309ff8b426b58ec0e2a45f0f869d46889d02405 # v6.2.0
         with:
           python-version: "3.11"
-      - uses: actions/cache@27d5ce7f107fe9357f9df03efb73ab90386fccae # v5.0.5
+      - uses: actions/download-artifact@37930b1c2abaa49bbe596cd826c3c89aef350131 # v7.0.0
         if: matrix.part != 'lint'
         with:
+          name: test-data
           path: build/data
-          key: data-${{ hashFiles('tools/data.toml') }}
-          # After a change to the manifest, only the new files are downloaded.
-          restore-keys: data-
-      - run: make data
-        if: matrix.part != 'lint'
       - run: bash .ci/run "$PART"
         env:
           PART: ${{ matrix.part }}
   # One check for branch protection to require, whatever the parts are called.
   test:
-    needs: [docs, scope, site, part]
+    needs: [docs, scope, site, download, part]
     if: always()
     runs-on: ubuntu-24.04
     timeout-minutes: 5

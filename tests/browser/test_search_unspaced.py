@@ -14,6 +14,7 @@ from playwright.sync_api import expect
 from tests.browser.chromium import serving
 from tests.browser.search_worker import ask_worker
 from tests.commands.conftest import apiglot  # noqa: F401 - a shared fixture
+from tests.data_folder import require_data
 from tests.i18n.projects import edit_entry
 from tests.rest.pages import OK, describe_api, json_body
 
@@ -215,7 +216,7 @@ def test_kubernetes_in_the_chinese_of_kubernetes_io(apiglot, data, tmp_path):  #
     assert apiglot("init", tmp_path, "--locales", "en,zh-CN").exit_code == 0
     for command in (
         ("import", data / "openapi/kubernetes-1.35-swagger.json", "--update"),
-        ("harvest", "--locale", "zh-CN", data / "website/zh-cn", "--accept"),
+        ("harvest", "--locale", "zh-CN", require_data("website/zh-cn"), "--accept"),
         ("build", "--locale", "zh-CN"),
     ):
         assert apiglot("--project", tmp_path, *command).exit_code == 0

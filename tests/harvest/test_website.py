@@ -36,11 +36,12 @@ def find_description(release, path):
     ("pages", "state", "target"),
     [("uk", "draft", 92), ("zh-cn", "draft", 85), ("print-view-flowcontrol-uk.txt", "unverified", 90)],
 )
-def test_most_unchanged_words_are_taken(data, releases, api, pages, state, target):  # noqa: PLR0913, PLR0917
+def test_most_unchanged_words_are_taken(releases, api, pages, state, target):
     locale = "zh-cn" if pages == "zh-cn" else "uk"
     context, extracted = Context(locale=locale, names=collect_api_names(api)), extract_api_messages(api)
     harvester = Harvester(api, extracted, context)
-    for page in load_pages([require_data(f"website/{pages}")], [data / "website/en"] * (pages == "uk"), ApiIndex(api)):
+    english_pages = [require_data("website/en")] if pages == "uk" else []
+    for page in load_pages([require_data(f"website/{pages}")], english_pages, ApiIndex(api)):
         harvester.add_page(page.name, page.texts, page.problem)
     reports = harvester.finish()
     candidates = rank_candidates(reports)

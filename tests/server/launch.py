@@ -27,8 +27,8 @@ ALL_GATES = "AllAlpha=true,AllBeta=true"
 
 
 def search_path() -> str:
-    """PATH, followed by the directory into which .ci/run installs the programs."""
-    return os.pathsep.join((os.environ.get("PATH", os.defpath), str(ROOT / "build/kubernetes/bin")))
+    """The programs of .ci/run come before PATH, which may have a kubectl too new for their server."""
+    return os.pathsep.join((str(ROOT / "build/kubernetes/bin"), os.environ.get("PATH", os.defpath)))
 
 
 def missing_programs() -> list[str]:

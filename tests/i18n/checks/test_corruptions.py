@@ -17,6 +17,7 @@ from apiglot.text.blocks import iter_translatable
 from apiglot.text.description import parse_description
 from msgspec.structs import replace
 
+from tests.data_folder import require_data
 from tests.i18n.checks.corruptions import CORRUPTIONS, Target, exchange_numbers
 from tests.i18n.projects import invoke, run
 
@@ -29,7 +30,8 @@ def harvest_website(data, folder, locales, locale):
     """Return Kubernetes 1.35 with the pages of kubernetes.io in one locale as drafts."""
     invoke("init", folder, "--locales", locales)
     run(folder, "import", data / "openapi/kubernetes-1.35-swagger.json")
-    run(folder, "harvest", "--locale", locale, data / "website" / locale, "--source-pages", data / "website/en")
+    pages, english_pages = require_data(f"website/{locale}"), require_data("website/en")
+    run(folder, "harvest", "--locale", locale, pages, "--source-pages", english_pages)
     return Project.load(folder).languages
 
 

@@ -9,6 +9,7 @@ import polib
 import pytest
 from apiglot.bundled import bundled_path
 
+from tests.data_folder import require_data
 from tests.guide_runner import Reader, blocks
 from tests.small_sources import LAMP, snapshot, write
 
@@ -275,7 +276,7 @@ def test_the_schema_of_a_custom_resource_has_the_notice_for_its_built_in_metadat
 def test_the_guide_leads_from_hand_edited_pages_to_an_export_in_four_commands(data, tmp_path):
     folder = "docs/reference/kubernetes-api"
     for locale in ("en", "uk"):
-        source = data / "website" / locale / "cluster-resources"
+        source = require_data(f"website/{locale}/cluster-resources")
         target = tmp_path / "website/content" / locale / folder / source.name
         shutil.copytree(source, target, copy_function=shutil.copyfile)
         target.chmod(0o755)
