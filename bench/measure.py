@@ -7,7 +7,6 @@ import re
 import shutil
 import subprocess
 import sys
-import time
 from collections.abc import Iterator, Sequence
 from pathlib import Path
 from tempfile import TemporaryDirectory
@@ -28,7 +27,6 @@ class Run(msgspec.Struct, frozen=True, kw_only=True):
 
     cpu_seconds: float
     """Summed over all processes. Other load on the machine affects it less than wall time."""
-    wall_seconds: float
     peak_bytes: int
     """The memory of the largest process."""
 
@@ -42,7 +40,6 @@ def run(command: Sequence[str], folder: Path, log: Path, *, exit_code: int = 0) 
     with log.open("a", encoding="utf-8") as output:
         output.write(f"$ {' '.join(command)}\n")
         output.flush()
-        start = time.monotonic()
         process = subprocess.Popen(command, cwd=folder, stdout=output, stderr=subprocess.STDOUT)
         _, status, usage = os.wait4(process.pid, 0)
     process.returncode = os.waitstatus_to_exitcode(status)
@@ -50,7 +47,6 @@ def run(command: Sequence[str], folder: Path, log: Path, *, exit_code: int = 0) 
         raise _describe_failure(command, process.returncode, log)
     return Run(
         cpu_seconds=usage.ru_utime + usage.ru_stime,
-        wall_seconds=time.monotonic() - start,
         # Linux counts in KiB, macOS in bytes.
         peak_bytes=usage.ru_maxrss * (1 if sys.platform == "darwin" else _KIB),
     )

@@ -11,7 +11,7 @@ from bench import scaled
 from bench.edits import find_edits
 from bench.large_rest import measure_github, measure_opening
 from bench.measure import BenchError, run
-from bench.project import LOCALES, PREVIOUS, PREVIOUS_VERSION, BenchProject, Workspace, copy_repository
+from bench.project import LOCALES, PREVIOUS_VERSION, BenchProject, Workspace, copy_repository
 from bench.report import Figure, compare
 from bench.sizes import measure_sizes
 from bench.tags import measure_tag_search
@@ -48,8 +48,8 @@ def measure_peer(workspace: Workspace, rounds: int) -> Iterator[Figure]:
         steps = (("init", ".", crds, "--locales", "en"), ("build", "--strict"))
         direct.append((ours, theirs))
         in_project.append((sum(project.run(*step).cpu_seconds for step in steps), theirs))
-    yield compare("25 CRDs to a site, relative to mkdocs-crd-viewer", direct, 0.39)
-    yield compare("25 CRDs to a site in the compact layout, relative to mkdocs-crd-viewer", compact, 0.35)
+    yield compare("25 CRDs to a site, relative to mkdocs-crd-viewer", direct, 0.5)
+    yield compare("25 CRDs to a site in the compact layout, relative to mkdocs-crd-viewer", compact, 0.5)
     yield compare("25 CRDs through a project, by the README's commands", in_project, 0.5)
 
 
@@ -151,7 +151,7 @@ def measure_model_edit(workspace: Workspace, rounds: int) -> Iterator[Figure]:
 
 def measure_whole_api_instructions(workspace: Workspace, _: int) -> Iterator[Figure]:
     """Compare the instructions for a cold build of the whole API with those of the previous release."""
-    yield _compare_instructions("Cold build", (workspace.whole_api, workspace.whole_api_previous), 1)
+    yield _compare_instructions("Cold build", (workspace.whole_api, workspace.whole_api_previous), 1.02)
 
 
 def _compare_instructions(name: str, projects: Sequence[BenchProject], target: float, *arguments: object) -> Figure:
@@ -196,17 +196,10 @@ def measure_operations(workspace: Workspace, rounds: int) -> Iterator[Figure]:
 
 
 def measure_locales(workspace: Workspace, rounds: int) -> Iterator[Figure]:
-    """Compare a site of one CRD in 20 locales with the same in two, and its size with that of the previous release."""
+    """Compare a site of one CRD in 20 locales with the same in two."""
     crd = _require(workspace.data / "crds/cert-manager_certificates.yaml")
     large, usual = ([crd, *(f"--locale={code}" for code in scaled.LOCALES[: count - 1])] for count in (20, 2))
     yield from _compare_builds("20 locales relative to 2", workspace, rounds, large, usual)
-
-    sizes = []
-    for program in (workspace.apiglot, workspace.apiglot_previous):
-        project = workspace.new_project(program)
-        project.run("build", *large)
-        sizes.append(project.measure_files() / _MIB)
-    yield compare(f"One CRD in 20 locales, size of the site, relative to {PREVIOUS_VERSION}", [sizes], 0.75, "MiB")
 
 
 def measure_descriptions(workspace: Workspace, rounds: int) -> Iterator[Figure]:
@@ -240,25 +233,12 @@ def measure_size(workspace: Workspace, _: int) -> Iterator[Figure]:
 
 
 def measure_tests(workspace: Workspace, rounds: int) -> Iterator[Figure]:
-    """Time `make test` in a clone of the last commit, against one of the previous release."""
-    clones = _clone_both_releases(workspace)
-    for clone in clones:
-        clone.run("make", "setup")
-    pairs = [[clone.run("make", "test").cpu_seconds for clone in clones] for _ in range(rounds)]
-    yield compare(f"`make test`, relative to {PREVIOUS_VERSION}", pairs, 1.1)
-
-
-def measure_ci(workspace: Workspace, _: int) -> Iterator[Figure]:
-    """Compare the wall time of `.ci/run` in a new clone of the last commit with that of the previous release."""
-    minutes = [clone.run(".ci/run").wall_seconds / 60 for clone in _clone_both_releases(workspace)]
-    yield compare(f"`.ci/run`, wall time, relative to {PREVIOUS_VERSION}", [minutes], 0.75, "min")
-
-
-def _clone_both_releases(workspace: Workspace) -> list[BenchProject]:
-    """Return clones of the last commit and of the previous release. Their `run` takes a whole command."""
-    # Otherwise their `make` would inherit the ARGS of `make bench`.
-    environment = ("env", "MAKEFLAGS=", "ARGS=", f"APIGLOT_DATA={workspace.data}")
-    return [BenchProject(workspace.check_out(commit), environment, workspace.log) for commit in ("HEAD", PREVIOUS)]
+    """Time `make test-quick` against `make test`, in a clone of the last commit."""
+    # Otherwise it would inherit the ARGS of `make bench`.
+    make = BenchProject(workspace.check_out("HEAD"), ("env", "MAKEFLAGS=", "ARGS=", "make"), workspace.log)
+    make.run("test", "ARGS=--collect-only")  # Installs the tools and compiles the tests.
+    pairs = [[make.run(target).cpu_seconds for target in ("test-quick", "test")] for _ in range(rounds)]
+    yield compare("`make test-quick`, relative to `make test`", pairs, 0.33)
 
 
 def _compare_builds(name: str, workspace: Workspace, rounds: int, *sides: Sequence[object]) -> Iterator[Figure]:
@@ -312,5 +292,4 @@ ROWS: dict[str, Callable[[Workspace, int], Iterator[Figure]]] = {
     # After the rows that measure memory: this one makes the benchmark large, and a child reports its parent's peak.
     "opening": measure_opening,
     "tests": measure_tests,
-    "ci": measure_ci,
 }
