@@ -5,6 +5,9 @@ from __future__ import annotations
 from typing import Any
 
 import pytest
+from apiglot.model.api import Facts, Operation, Parameter
+from apiglot.model.types import Array, Object
+from apiglot.sources.parameter_keys import assign_keys
 
 from tests.sources.build import api, v2
 
@@ -70,6 +73,35 @@ def test_a_hash_is_that_of_earlier_releases(sunset: dict[str, str]):
     found = keys({f"/{number}": {"get": [parameter]} for number, parameter in enumerate(parameters)})
 
     assert {"Usual.": "a", "Text.": "a.fa5bdc", "List.": "a.c6510a"} == found
+
+
+class LaterFacts(Facts, frozen=True, kw_only=True):
+    new_keyword: bool = False
+
+
+class LaterParameter(Parameter, frozen=True, kw_only=True):
+    new_keyword: bool = False
+
+
+@pytest.mark.parametrize(
+    ("before", "after"),
+    [
+        ({}, {}),
+        ({}, {"new_keyword": True}),
+        ({}, {"items": LaterFacts(new_keyword=True)}),
+        ({"items": Facts(title="A")}, {"items": LaterFacts(title="A", new_keyword=True)}),
+    ],
+    ids=["unused", "on the parameter", "alone on its items", "with others on its items"],
+)
+def test_a_new_schema_keyword_renames_no_parameter(before: dict[str, Any], after: dict[str, Any]):
+    def assign(record: type[Parameter], facts: dict[str, Any]) -> dict[str, str]:
+        found = []
+        for text in ("one", "two"):
+            parameter = record(key="", name="a", location="query", type=Array(Object()), description=text, **facts)
+            found.append((Operation(id=text, method="GET", path=f"/{text}"), (parameter,), None))
+        return {parameter.description: key for parameter, key in assign_keys(found).items()}
+
+    assert assign(Parameter, before) == assign(LaterParameter, after)
 
 
 def test_the_name_of_an_object_has_a_key_of_its_kind():

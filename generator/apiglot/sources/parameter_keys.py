@@ -128,14 +128,21 @@ def _encode(value: object) -> str:
     return value.text if isinstance(value, Json) else str(value)
 
 
+_HASHED_FACTS = (
+    "title", "description", "default", "example", "examples", "enum", "values", "go_type", "nullable", "read_only",
+    "deprecated", "minimum", "exclusive_minimum", "maximum", "exclusive_maximum", "multiple_of", "min_length",
+    "max_length", "pattern", "min_items", "max_items", "unique_items", "min_properties", "max_properties", "list_type",
+    "list_map_keys", "map_type", "patch_strategy", "patch_merge_key", "preserve_unknown_fields", "embedded_resource",
+    "validations", "unions", "required_sets", "discriminator", "any_of", "other_rules", "badges", "items",
+)  # fmt: skip
+_HASH_INPUT = (*_HASHED_FACTS, "key", "name", "location", "type", "required", "style", "explode", "allow_reserved")
+"""The attributes of format 3. Never extend or reorder them: hashes are part of keys, which overlays and pages use."""
 _SINCE_FORMAT_2 = frozenset({"badges", "examples", "style", "explode"})
-"""Attributes that count toward a hash only when set. Hashes are part of keys, which overlays and partials use."""
+"""Attributes that count toward a hash only when set."""
 
 
 def _hashed_attributes(parameter: Parameter) -> dict[str, object]:
-    attributes = msgspec.structs.asdict(parameter)
-    # What formats 4 and 6 added must not change a hash.
-    del attributes["xml"], attributes["sunset"], attributes["internal"]
+    attributes = {name: getattr(parameter, name) for name in _HASH_INPUT}
     attributes["items"] = _remove_later_facts(parameter.items)
     attributes["examples"] = tuple(sorted(parameter.examples, key=lambda example: example.name))
     return {
@@ -146,7 +153,9 @@ def _hashed_attributes(parameter: Parameter) -> dict[str, object]:
 def _remove_later_facts(items: Facts | None) -> Facts | None:
     if items is None:
         return None
-    plain = msgspec.structs.replace(items, xml=None, sunset="", internal=False, items=_remove_later_facts(items.items))
+    attributes = {name: getattr(items, name) for name in _HASHED_FACTS}
+    attributes["items"] = _remove_later_facts(items.items)
+    plain = Facts(**attributes)
     return None if plain == Facts() and plain != items else plain
 
 
