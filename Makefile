@@ -54,10 +54,13 @@ diff: $(VENV)/.runtime ## show the doc-diff of your work against BASE=main, as i
 	@$(BIN)/apiglot diff "$(BASE)..." --ack .github/acknowledgements.yml --output html=build/diff.html $(ARGS)
 
 # These start many processes, which should share compiled files.
-site serve diff check docs test test-extended test-all bench: export PYTHONDONTWRITEBYTECODE :=
+site serve diff check docs test test-quick test-extended test-all bench: export PYTHONDONTWRITEBYTECODE :=
 
 test: setup ## run the tests that need only Python; select some with ARGS="tests/i18n -k merge"
 	@$(PYTEST) -m "not extended" $(ARGS)
+
+test-quick: setup ## run those of them that need no project on disk
+	@$(PYTEST) -m "not extended and not disk" $(ARGS)
 
 test-extended: setup ## run the rest: browser, API server, real documents and long property tests
 	@$(PYTEST) -m extended $(ARGS)
@@ -91,8 +94,6 @@ lowest: build/lowest/.ready ## install the lowest allowed dependencies, for the 
 
 .PHONY: materialx
 materialx: build/materialx/.ready ## install MaterialX and three MkDocs plugins, for the tests that are marked `materialx`
-
-test-quick: test ## an alias of make test
 
 fuzz: setup ## run the security property tests with ROUNDS times as many cases as in CI
 	@APIGLOT_FUZZ=$(ROUNDS) $(BIN)/python -m pytest tests/security $(ARGS)

@@ -56,6 +56,8 @@ def pytest_collection_modifyitems(config: pytest.Config, items: list[pytest.Item
             item.add_marker("server")
         if "data" in getattr(item, "fixturenames", ()):
             item.add_marker("data")
+        if "tmp_path_factory" in getattr(item, "fixturenames", ()):  # `tmp_path`, `once` and `sample` request it.
+            item.add_marker("disk")
         if getattr(getattr(item, "obj", None), "is_hypothesis_test", False):
             item.add_marker("fuzz")
         if BUILT & {*getattr(item, "fixturenames", ())}:
