@@ -25,6 +25,7 @@ paths: {site: ../public}
 release: "1.2"
 repo_url: https://github.com/example/lamps
 schemas: true
+servers: [https://api.example.com/v1, https://sandbox.example.com/v1]
 site: false
 source_root: ..
 sources: {lamps: ../config/crd}

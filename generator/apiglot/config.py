@@ -281,6 +281,9 @@ class ConfigFile(Record, frozen=True, kw_only=True):
     """Publish JSON Schemas with each locale, for editors and manifest validation."""
     download: bool = True
     """Offer the OpenAPI document of a REST API for download in each language, without the parts that pages omit."""
+    servers: tuple[str, ...] | dict[str, tuple[str, ...]] = ()
+    """The base URLs of a REST API, which replace the document's on pages, in the download and in the console. For
+    several APIs, map the name of each source to its URLs. An operation on a separate server keeps it."""
     source_root: str = ""
     """The directory that a `$ref` or a symbolic link must stay inside. Default: the directory of the source."""
     strict: bool = False
@@ -345,6 +348,11 @@ class ConfigFile(Record, frozen=True, kw_only=True):
                 message = f"has no locale {code!r}; add it to `locales`, or choose one of {', '.join(known)}"
                 raise ConfigError(message, where=FILE_NAME)
         return tuple(code for code in known if not codes or code in codes)
+
+    def get_servers(self, source: str) -> tuple[str, ...]:
+        """Return the URLs that replace the servers of a source, without a final slash."""
+        urls = self.servers.get(source, ()) if isinstance(self.servers, dict) else self.servers
+        return tuple(dict.fromkeys(url.rstrip("/") for url in urls))
 
     @property
     def definition_links(self) -> dict[str, str]:
@@ -439,6 +447,7 @@ def _validate_config(config: ConfigFile) -> Iterator[tuple[str, str]]:
         if not path:
             yield f"/sources/{escape_pointer(name)}", "the path of the source is empty"
     yield from _validate_urls(config)
+    yield from _validate_servers(config.servers, "/servers")
     for name in Limits.__struct_fields__:
         if getattr(config.limits, name) < 1:
             yield f"/limits/{name}", "must be 1 or more"
@@ -502,6 +511,17 @@ def _validate_urls(config: ConfigFile) -> Iterator[tuple[str, str]]:
         yield "/edit_uri", "has no {path}; add this placeholder for the path of the file"
     if config.translate_uri and not re.search(r"\{(?:path|text|domain)\}", config.translate_uri):
         yield "/translate_uri", "must contain one of the placeholders {path}, {domain} and {text}"
+
+
+def _validate_servers(servers: tuple[str, ...] | dict[str, tuple[str, ...]], pointer: str) -> Iterator[tuple[str, str]]:
+    if isinstance(servers, dict):
+        for source, urls in servers.items():
+            yield from _validate_servers(urls, f"{pointer}/{escape_pointer(source)}")
+        return
+    for index, url in enumerate(servers):
+        if not re.fullmatch(r"https?://([\w.-]+|\[[0-9a-fA-F:]+\])(:\d{1,5})?(/[^\s?#{}]*)?", url):
+            message = "must be a base URL such as https://api.example.com/v1, without credentials, variables or a query"
+            yield f"{pointer}/{index}", message
 
 
 def _validate_locales(codes: tuple[str, ...]) -> Iterator[tuple[str, str]]:

@@ -34,6 +34,7 @@ def is_form(media_type: str) -> bool:
     return find_syntax(media_type) in ("form", "multipart")
 
 
-def rank_media_type(media_type: str) -> tuple[bool, int, int]:
-    """A sort key by which JSON comes first, then forms, and a wildcard last."""
-    return "*" in media_type, _PREFERENCE.index(find_syntax(media_type)), len(media_type)
+def rank_media_type(media_type: str) -> tuple[bool, int, bool, int]:
+    """A sort key by which `application/json` comes first, then other JSON, then forms, and a wildcard last."""
+    is_standard = media_type.partition(";")[0].strip().lower() == "application/json"
+    return "*" in media_type, _PREFERENCE.index(find_syntax(media_type)), not is_standard, len(media_type)

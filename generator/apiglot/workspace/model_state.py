@@ -10,7 +10,7 @@ from typing import TYPE_CHECKING
 from msgspec.structs import replace
 
 from apiglot.bundled import bundled_path
-from apiglot.config import ConfigFile, compile_globs, load_config
+from apiglot.config import FILE_NAME, ConfigFile, compile_globs, load_config
 from apiglot.errors import ConfigError
 from apiglot.files.plan import read_tree
 from apiglot.i18n.extraction.contexts import Contexts, parse_harvested_contexts
@@ -22,6 +22,7 @@ from apiglot.model.storage.files import load_model
 from apiglot.model.views.boilerplate import strip_internal_texts
 from apiglot.model.views.hiding import Visible
 from apiglot.model.views.idioms import resolve_idioms
+from apiglot.model.views.servers import list_callable_sources, resolve_servers
 from apiglot.model.views.syntax import list_rest_sources, mark_commonmark
 from apiglot.model.views.withholding import Withheld, withhold_internal
 from apiglot.workspace.abridging import abridge_model
@@ -143,10 +144,10 @@ class ModelState:
         return strip_internal_texts(api) if self.config.texts.drop_internal else api
 
     def complete(self, api: Api) -> Api:
-        """Apply the adopted pages and the `texts` and `show_internal` settings to a model."""
+        """Apply the adopted pages and the `texts`, `servers` and `show_internal` settings to a model."""
         # Models of earlier releases do not name their Kubernetes release, and hidden fields would disguise it.
         api = self.readable(apply_adoption(add_recognized_release(api), self.adoption))
-        return self.withhold_internal(api).api
+        return self.withhold_internal(resolve_servers(api, self.config.get_servers)).api
 
     def withhold_internal(self, api: Api) -> Withheld:
         """Remove from a model what is marked `x-internal`, unless the settings publish it."""
@@ -184,9 +185,17 @@ class ModelState:
         from apiglot.document.structure.outline import build_outline  # noqa: PLC0415
         from apiglot.kubernetes.examples.samples import add_samples  # noqa: PLC0415
 
+        self._require_server_sources()
         shown = self.visible
         api = add_samples(shown.api, self.samples)
         return build_outline(api, self.config, whole=self.whole, subsets=shown.subsets, contexts=self.contexts)
+
+    def _require_server_sources(self) -> None:
+        """Refuse a misspelled key of `servers`, which would leave the wrong server on the pages."""
+        if isinstance(self.config.servers, dict) and (known := list_callable_sources(self.api)):
+            for name in sorted(self.config.servers.keys() - {*known, *self.config.sources}):
+                message = f"`servers` names the unknown source {name!r}; choose from {', '.join(known)}"
+                raise ConfigError(message, where=FILE_NAME)
 
     @cached_property
     def forwarding_pages(self) -> tuple[ForwardingPage, ...]:

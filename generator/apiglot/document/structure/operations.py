@@ -147,6 +147,9 @@ class OperationSections:
         side: Side = "response" if operation.webhook else "request"
         for location, label in _GROUPS.items():
             rows = [row for row in parameters if row.location == location]
+            if location == "path" and operation.is_rest:
+                # The model has Kubernetes' order, in which `name` leads.
+                rows.sort(key=lambda row: operation.path.find(f"{{{row.name}}}"))
             if rows and operation.is_rest:
                 entries = tuple(self._build_rest_parameter(row, parameter_anchor(anchor, row)) for row in rows)
                 nested = (self._rest.fields.find_in_parameter(row, side, parameter_anchor(anchor, row)) for row in rows)

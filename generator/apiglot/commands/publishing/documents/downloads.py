@@ -13,11 +13,13 @@ from typing import Any
 import msgspec
 
 from apiglot.commands.publishing.documents import download_checks
+from apiglot.commands.publishing.documents.download_servers import replace_servers
 from apiglot.commands.publishing.documents.source_translation import SourceTranslation
 from apiglot.document.rest.overview import locate_overviews
 from apiglot.document.structure.sitemap import INDEX
 from apiglot.errors import ConfigError, SourceError
 from apiglot.fragments.theme_strings import load_attributions
+from apiglot.model.api import Operation
 from apiglot.site.records import Download, Downloads
 from apiglot.sources import Document
 from apiglot.sources.prose.bundling import Bundler
@@ -90,6 +92,11 @@ class _SourceCopier:
             download_checks.require_placed_corrections(project, prose, prose.shown.api, self.name)
         return prose
 
+    @cached_property
+    def _operations(self) -> list[Operation]:
+        """The operations that readers can call, as pages show them."""
+        return [each for each in self._project.visible.api.discovery if each.source == self.name and not each.webhook]
+
     def _iter_other_files(self) -> Iterator[Document]:
         for name in self._others:
             with suppress(ConfigError, SourceError):  # Its own copier reports these.
@@ -119,6 +126,8 @@ class _SourceCopier:
             withheld = prose.internal_parts.get(document)
             bundle = Bundler(document, edits, withheld, rewrite_prose).bundle()
             if any(bundle.get(key) for key in _OPERATIONS):
+                if urls := project.config.get_servers(self.name):
+                    replace_servers(bundle, urls, self._operations)
                 content = _encode(bundle, self.name)
                 if withheld and document not in self._verified:
                     copy = Document(name="openapi.json", source=self.name, data=content)

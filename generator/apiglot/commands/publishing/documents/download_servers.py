@@ -1,0 +1,68 @@
+"""Give a download the servers that the pages name."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Iterator
+from typing import Any
+from urllib.parse import urlsplit
+
+from apiglot.model.api import Operation
+from apiglot.model.views.servers import add_scheme
+from apiglot.sources.openapi.reader import METHODS
+
+JsonObject = dict[str, Any]
+
+
+def replace_servers(bundle: JsonObject, urls: tuple[str, ...], shown: Iterable[Operation]) -> None:
+    """Apply the `servers` setting to the copy of a document.
+
+    Args:
+        bundle: The copy, which is changed.
+        urls: The value of the setting.
+        shown: The operations on the pages. The servers that they have kept stay in the copy too.
+    """
+    kept = {frozenset(operation.servers) for operation in shown if operation.servers not in (urls, ())}
+    owners = [bundle]
+    for _, item in iter_paths(bundle):
+        owners += [item, *list_operations(item).values()]
+
+    if "swagger" in bundle:
+        if frozenset(index_servers(bundle)) not in kept:
+            for owner in owners:
+                owner.pop("schemes", None)
+            first = urlsplit(urls[0])  # Swagger has room for one host.
+            bundle.update(host=first.netloc, basePath=first.path or "/", schemes=[first.scheme])
+        return
+
+    declared: dict[str, JsonObject] = {}
+    for owner in reversed(owners):
+        declared |= {url.rstrip("/"): server for url, server in index_servers(owner).items()}
+    for owner in owners:
+        if (owner is bundle or owner.get("servers")) and frozenset(index_servers(owner)) not in kept:
+            owner["servers"] = [declared.get(url, {}) | {"url": url} for url in urls]
+
+
+def index_servers(owner: JsonObject) -> dict[str, JsonObject]:
+    """Return the server objects of a document, path or operation by their complete URL, also for Swagger."""
+    servers = owner.get("servers") or []
+    if owner.get("host"):
+        address = f"//{owner['host']}{owner.get('basePath') or ''}".rstrip("/")
+        schemes = owner["schemes"] if isinstance(owner.get("schemes"), list) else []
+        servers = [{"url": f"{scheme}:{address}"} for scheme in schemes] or [{"url": address}]
+    return {add_scheme(str(server.get("url") or "/").strip()): server for server in servers}
+
+
+def iter_paths(bundle: JsonObject) -> Iterator[tuple[str, JsonObject]]:
+    """Yield each path with its item, and with the shared item that it refers to."""
+    shared = bundle.get("components", {}).get("pathItems", {})
+    for path, item in (bundle.get("paths") or {}).items():
+        if isinstance(item, dict):
+            yield path, item
+            if target := shared.get(str(item.get("$ref", "")).rpartition("/")[2]):
+                yield path, target
+
+
+def list_operations(item: JsonObject) -> dict[str, JsonObject]:
+    """Return the operations of a path by their method, as it is sent."""
+    operations = {method.upper(): item.get(method) for method in METHODS} | (item.get("additionalOperations") or {})
+    return {method: operation for method, operation in operations.items() if isinstance(operation, dict)}
