@@ -1,4 +1,13 @@
-"""Follow a guide in a test: run its commands, write its files and compare its outputs, in order."""
+"""Follow a guide in a test: run its commands, write its files and compare its outputs, in order.
+
+    sh                  commands that must succeed
+    console             commands after `$ `, each with its output. One may fail only if `$ echo $?` follows
+    diff title="PATH"   an edit of the first place in that file that matches
+    ... title="PATH"    the content of a file; apiglot.yml is appended to
+    anything else       the output of the last commands
+
+In an output, `...` stands for any text within a line or, on a line of its own, for any lines.
+"""
 
 from __future__ import annotations
 
@@ -17,6 +26,7 @@ _BLOCK = re.compile(
     re.MULTILINE | re.DOTALL,
 )
 _SNIPPET = re.compile(r'--8<-- "(.*)"\n')
+_PROMPT = re.compile(r"^\$ (?!echo \$\?)", re.MULTILINE)
 _KUBECTL = """#!/bin/sh
 case "$*" in
   "get crd "*) cat "$SPECS/greenhouse.yaml" ;;
@@ -56,6 +66,17 @@ def _expand_snippets(text: str) -> str:
     return _SNIPPET.sub(lambda match: (ROOT / "docs" / match[1]).read_text(encoding="utf-8"), text)
 
 
+def matches_output(shown: str, printed: str) -> bool:
+    """Return whether an output is the one that a guide shows, apart from the parts that `...` leaves out."""
+    pattern = ""
+    for line in shown.splitlines():
+        if line == "...":
+            pattern += r"(?:.*\n)*?"
+        else:
+            pattern += ".*".join(map(re.escape, line.split("..."))) + r"\n"
+    return re.fullmatch(pattern, printed) is not None
+
+
 class Reader:
     """A shell session with Apiglot and a stand-in for kubectl on its PATH."""
 
@@ -69,20 +90,33 @@ class Reader:
         installed = os.environ.get("APIGLOT_BIN") or str(Path(sys.executable).parent)
         path = os.pathsep.join((str(programs), installed, os.environ["PATH"]))
         self._environment = os.environ | {"PATH": path, "SPECS": str(ROOT / "tests" / "specs")}
+        self._environment["PYTHONUNBUFFERED"] = "1"  # keeps stdout and stderr in a terminal's order
         self._output = ""
+        self._has_repository = False
 
     def follow(self, block: Block) -> None:
-        """Run an `sh` block, write a titled block to its file, or compare any other with the last output."""
+        """Do what a block tells its reader to do."""
         if block.language == "sh":
             self.run(block.text)
+        elif block.language == "console":
+            self._replay(block.text)
+        elif block.language == "diff":
+            self._edit(block)
         elif block.title:
             self._write(block)
         else:
-            assert block.text == self._output
+            self._compare(block.text)
 
-    def run(self, commands: str) -> None:
-        """Run commands in the directory where the previous ones ended. Any failure fails the test."""
-        script = f"set -eu\n{commands}\npwd >&3\n"
+    def commit(self) -> None:
+        """Commit everything, after creating a repository in the current folder the first time."""
+        if not self._has_repository:
+            self.run("git init -q -b main")
+            self._has_repository = True
+        self.run("git add --all; git -c user.name=A -c user.email=a@example.org commit -q --allow-empty -m Work")
+
+    def run(self, commands: str, exit_code: int = 0) -> None:
+        """Run commands in the directory where the previous ones ended, until one fails."""
+        script = f"set -eu\ntrap 'pwd >&3' EXIT\n{commands}\n"
         where, written = os.pipe()
         done = subprocess.run(
             ["bash", "-c", f"exec 3>&{written}\n{script}"],
@@ -90,10 +124,31 @@ class Reader:
             stdout=subprocess.PIPE, stderr=subprocess.STDOUT,
         )  # fmt: skip
         os.close(written)
-        assert 0 == done.returncode, f"{commands}{done.stdout}"
+        assert exit_code == done.returncode, f"{commands}\n{done.stdout}"
         self._output = done.stdout
         with os.fdopen(where) as answer:
             self.folder = Path(answer.read().strip())
+
+    def _replay(self, session: str) -> None:
+        before, *steps = _PROMPT.split(session)
+        assert not before, f"a console block must start with a command: {before}"
+        for step in steps:
+            command, _, rest = step.partition("\n")
+            shown, _, exit_code = rest.partition("$ echo $?\n")
+            self.run(command, int(exit_code or 0))
+            self._compare(shown)
+
+    def _compare(self, shown: str) -> None:
+        assert matches_output(shown, self._output), f"The guide shows:\n{shown}\nThe command printed:\n{self._output}"
+
+    def _edit(self, block: Block) -> None:
+        lines = block.text.splitlines(keepends=True)
+        old = "".join(line[1:] for line in lines if not line.startswith("+"))
+        new = "".join(line[1:] for line in lines if not line.startswith("-"))
+        path = self.folder / block.title
+        content = path.read_text(encoding="utf-8")
+        assert old in content, f"{block.title} does not have:\n{old}"
+        path.write_text(content.replace(old, new, 1), encoding="utf-8")
 
     def _write(self, block: Block) -> None:
         path = self.folder / block.title

@@ -6,11 +6,12 @@ import re
 import shlex
 import shutil
 import subprocess
+import sys
 from pathlib import Path
 
 import pytest
 
-from tests.guide_runner import ROOT, Block, Reader, parse_blocks
+from tests.guide_runner import ROOT, Block, Reader, parse_blocks, read_blocks
 
 GUIDES = ROOT / "docs/en/guides"
 README = (ROOT / "README.md").read_text(encoding="utf-8")
@@ -36,6 +37,12 @@ def read_job(command: str) -> list[Block]:
     pytest.fail(f"no code block of the README has `{command}`")
 
 
+def read_inline_command(start: str) -> str:
+    """Return the code span of the README that starts with these words."""
+    (command,) = re.findall(rf"`({start} .*?)`", README)
+    return command
+
+
 def translate(project: Path, msgid: str, msgstr: str) -> None:
     """Fill in a German entry, as a translator does in a text editor."""
     empty = f'msgid "{msgid}"\nmsgstr ""'
@@ -55,6 +62,7 @@ def reader(tmp_path: Path) -> Reader:
 def test_make_accepts_the_commands_that_install_and_test():
     lines = [line for block in parse_blocks(README) for line in block.text.splitlines()]
     commands = [shlex.split(line, comments=True) for line in lines if line.startswith("make ")]
+    commands += [span.split() for span in re.findall(r"`(make .*?)`", README)]
 
     assert ["make", "test"] in commands
     for command in commands:
@@ -62,8 +70,30 @@ def test_make_accepts_the_commands_that_install_and_test():
 
 
 @pytest.mark.slow
+def test_the_edits_of_the_reference_give_the_doc_diff_that_is_shown(sample: Path, tmp_path: Path):
+    """The README invites edits of this repository's site, so use the built-in model and a release's templates."""
+    project = shutil.copytree(sample, tmp_path / "clone", ignore=shutil.ignore_patterns("templates", ".apiglot"))
+    shutil.copytree(ROOT / "tests/compat/released_templates/f880c3cf", project / "templates")
+    with (project / "templates/resource.md.j2").open("a", encoding="utf-8") as template:
+        template.write("\n\n{% block footer %}{% endblock %}\n")
+    shutil.copy(ROOT / "Makefile", project)
+    make = f"make --no-print-directory --old-file=.venv/.runtime BIN={Path(sys.executable).parent} BASE=main ARGS="
+    reader = Reader(project)
+    reader.follow(Block("yaml", ".github/acknowledgements.yml", "acknowledgements:\n"))
+    reader.commit()
+
+    for block in read_job("make diff"):
+        reader.follow(block._replace(text=block.text.replace("$ make", f"$ MAKEFLAGS= {make}")))
+
+    assert "오브젝트만 나열한다" in (project / "docs/ko/_partials/labelSelector.md").read_text(encoding="utf-8")
+    assert "Ask the API team." in (project / "locales/ko/LC_MESSAGES/ui.po").read_text(encoding="utf-8")
+    assert "Whether new volumes are encrypted." in (project / "build/diff.html").read_text(encoding="utf-8")
+
+
+@pytest.mark.slow
 def test_the_downloaded_document_is_built_in_three_languages(tmp_path: Path):
-    download, build = read_job("apiglot build swagger.json")[0].text.splitlines()
+    (recipe,) = (block for block in read_blocks(GUIDES / "building.md") if "swagger.json" in block.text)
+    download, build = recipe.text.splitlines()
     shutil.copy(ROOT / "tests/specs/one-kind.json", tmp_path / download.rpartition("/")[2])
 
     Reader(tmp_path).run(build)
@@ -91,45 +121,22 @@ def test_a_translated_description_reaches_the_site(reader: Reader, source: str, 
 
 @pytest.mark.slow
 def test_a_site_is_built_without_a_project(reader: Reader):
-    for block in read_job("apiglot build crds/"):
-        reader.follow(block)
+    reader.run(read_inline_command("apiglot build"))
 
     assert 'id="Greenhouse.spec-climate"' in (reader.folder / "out/en" / GREENHOUSE).read_text(encoding="utf-8")
 
 
 @pytest.mark.slow
-def test_the_plugin_adds_the_kind_and_the_directive_embeds_the_field(reader: Reader):
-    for block in read_job("mkdocs build"):
-        reader.follow(block)
-    site = reader.folder / "site"
-
-    assert 'id="Greenhouse.spec-climate"' in (site / GREENHOUSE).read_text(encoding="utf-8")
-    assert 'id="Greenhouse.spec.climate-heating"' in (site / "index.html").read_text(encoding="utf-8")
-
-
-@pytest.mark.slow
 def test_the_diff_fails_on_a_removed_field(reader: Reader):
-    (diff,) = read_job("apiglot diff")
+    diff = read_inline_command("apiglot diff")
     crds = reader.folder / "crds/greenhouse.yaml"
-    reader.run("git init -q -b main; git add crds; git -c user.name=A -c user.email=a@example.org commit -qm Start")
-    reader.follow(diff)
+    reader.commit()
+    reader.run(diff)
 
     crds.write_text(crds.read_text(encoding="utf-8").replace(" notes:\n", " remarks:\n"), encoding="utf-8")
 
     with pytest.raises(AssertionError, match=r"Breaking: Greenhouse\.spec\.notes was removed"):
-        reader.follow(diff)
-
-
-@pytest.mark.slow
-def test_a_translated_description_reaches_the_openapi_document(reader: Reader):
-    blocks = read_job("--no-site")
-    for block in blocks:
-        reader.follow(block)
-
-    translate(reader.folder, "Returns every lamp in the house.", "Gibt jede Lampe im Haus aus.")
-    reader.follow(blocks[-1])
-
-    assert "Gibt jede Lampe im Haus aus." in (reader.folder / "openapi.de.yaml").read_text(encoding="utf-8")
+        reader.run(diff)
 
 
 def list_figures(row: str) -> set[tuple[float, str]]:
