@@ -5,7 +5,8 @@ import subprocess
 
 import pytest
 from apiglot.document.rest.bodies.samples import BodySamples
-from apiglot.document.rest.curl import CurlCommand
+from apiglot.document.rest.curl import format_command
+from apiglot.document.rest.request_builder import RequestBuilder
 
 from tests.sources.build import api, document, spec
 
@@ -15,7 +16,7 @@ pytestmark = pytest.mark.skipif(not shutil.which("sh"), reason="needs a POSIX sh
 def expand(operation, path="/a", **top):
     model = api(document({"openapi": "3.1.0", "paths": {path: {"post": operation}}, **top}))
     samples = BodySamples({each.name: each for each in model.definitions()})
-    command = CurlCommand(model.discovery[0], model.sources[0], samples).build(model.parameters)
+    command = format_command(RequestBuilder(model.discovery[0], model.parameters, model.sources[0], samples).build())
     script = f'APISERVER=HOST; ID=7; curl() {{ printf "%s\\n" "$@"; }}\n{command}'
     return subprocess.run(["sh", "-c", script], capture_output=True, text=True, check=True).stdout.splitlines()[2:]
 
@@ -64,7 +65,9 @@ def build_commands(source):
     model = api(source)
     samples, parameters = BodySamples({each.name: each for each in model.definitions()}), model.parameters
     return {
-        each.path: CurlCommand(each, model.sources[0], samples).build(p for p in parameters if p.key in each.parameters)
+        each.path: format_command(
+            RequestBuilder(each, (p for p in parameters if p.key in each.parameters), model.sources[0], samples).build()
+        )
         for each in model.discovery
     }
 

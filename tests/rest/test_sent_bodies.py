@@ -6,7 +6,8 @@ from collections import Counter
 
 import pytest
 from apiglot.document.rest.bodies.samples import BodySamples
-from apiglot.document.rest.curl import CurlCommand
+from apiglot.document.rest.curl import format_command
+from apiglot.document.rest.request_builder import RequestBuilder
 from apiglot.model.views.idioms import resolve_idioms
 from apiglot.sources import Document
 from msgspec.structs import replace
@@ -17,7 +18,7 @@ from tests.rest.receiver import FILE_CONTENT, parse_body, receive
 from tests.rest.test_bodies import STRING, requiring
 from tests.sources.build import SPECS, api, document
 
-pytestmark = pytest.mark.skipif(not (shutil.which("curl") and shutil.which("sh")), reason="needs curl and a shell")
+pytestmark = pytest.mark.skipif(not (shutil.which("curl") and shutil.which("bash")), reason="needs curl and a shell")
 
 FORM, MULTIPART = "application/x-www-form-urlencoded", "multipart/form-data"
 FILE = {"type": "string", "format": "binary"}
@@ -36,9 +37,9 @@ def send_every_choice(source, receiver):
     parameters = {parameter.key: parameter for parameter in model.parameters}
     for stated in (each for each in model.discovery if not each.webhook):
         operation = replace(stated, servers=(receiver.url,))
-        commands = CurlCommand(operation, model.sources[0], samples)
+        builder = RequestBuilder(operation, map(parameters.get, operation.parameters), model.sources[0], samples)
         for sample in samples.list_choices(operation, operation.body).samples if operation.body else [None]:
-            command = commands.build([parameters[key] for key in operation.parameters], sample)
+            command = format_command(builder.build(sample))
             form_values = [(part.name, part.text) for part in sample.parts] if sample else ()
             yield operation, sample, receiver.run(command, form_values)
 

@@ -30,6 +30,7 @@ ATTRIBUTES = frozenset(
     data-copied data-type-label data-failed data-method data-more data-example data-manifest data-path-badges
     data-path-notes data-schema data-value data-minimal data-conditional data-described
     data-alternatives data-body data-draft data-headers data-media data-none
+    data-anonymous data-connection data-credential data-generated data-invalid data-other data-request data-server
     data-comma data-original data-originals data-search-exclude
     """.split(),  # noqa: SIM905 - a hundred quotes would hide the words
 )

@@ -4,6 +4,7 @@
 translates that tree into the Document of one locale. Writers and indexes read the Document and add no facts.
 
     nodes.py       the records of pages, sections, fields and operations
+    requests.py    the record of an HTTP request, from which samples are printed
     phrases.py     the UI strings; type_words.py spells types with them
     structure/     which pages exist, and what is on each
     fields/        the content of a type's section and of its fields

@@ -352,7 +352,7 @@ class Document:
         """Return the attributes of a node that offer choices by their authors' titles, translated."""
         if isinstance(node, (Entry, Section)) and node.type and node.type.options:
             return {"type": self._translate_options(node.type)}
-        if isinstance(node, OperationSection) and (connection := node.connection):
+        if isinstance(node, (OperationSection, Topic)) and (connection := node.connection):
             servers = (replace(each, title=self._name_alternative(each.source_title)) for each in connection.servers)
             return {"connection": replace(connection, servers=tuple(servers))}
         return {}

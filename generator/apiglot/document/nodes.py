@@ -14,6 +14,7 @@ from typing import Literal
 from msgspec.structs import replace
 
 from apiglot.compat.template_nodes import with_released_attributes
+from apiglot.document.requests import Pieces, Request, RequestBody
 from apiglot.kubernetes.examples.requirements import FieldRequirements
 from apiglot.model.api import Link as WebLink
 from apiglot.model.types import GroupVersionKind
@@ -258,6 +259,8 @@ class Sample(Entry, frozen=True, kw_only=True):
     """The body itself, which is also the last block of `details`."""
     command: str = ""
     """The curl command that sends it."""
+    sent: RequestBody | None = None
+    """The body as that command sends it."""
     file_name: str = ""
     """The file from which the command reads the body, if the command does not contain it."""
     is_default: bool = False
@@ -397,6 +400,21 @@ class Topic(Record, frozen=True, kw_only=True):
     entries: tuple[Entry, ...]
     alternative: str = ""
     """The English title of the alternative whose fields it lists. In a Document, `title` has its translation."""
+    connection: Connection | None = None
+    """The choices for the commands of its entries, on a page that continues an operation."""
+    variables: tuple[str, ...] = ()
+    """The anchors of the entries that are variables of the server before them."""
+
+    @property
+    def nested(self) -> list[tuple[Entry, list[Entry]]]:
+        """Each entry that is not a server's variable, with its variables."""
+        nested: list[tuple[Entry, list[Entry]]] = []
+        for entry in self.entries:
+            if entry.anchor in self.variables:
+                nested[-1][1].append(entry)
+            else:
+                nested.append((entry, []))
+        return nested
 
 
 class Setup(Record, frozen=True, kw_only=True):
@@ -420,8 +438,10 @@ class CodeSample(Record, frozen=True, kw_only=True):
 class ServerChoice(Record, frozen=True, kw_only=True):
     """A server to which the commands of an operation can go."""
 
+    pieces: Pieces
+    """The start of the URL."""
     url: str
-    """The start of the URL, as a command has it."""
+    """The same, as a curl command has it."""
     title: str = ""
     """The author's description as plain text, if it is short. It is translated."""
     source_title: str = ""
@@ -433,19 +453,28 @@ class CredentialChoice(Record, frozen=True, kw_only=True):
 
     schemes: tuple[str, ...]
     """The names of its security schemes; empty if the request has no credentials."""
+    request: Request
+    """The request with these credentials, without its server and body."""
     target: str
-    """The rest of the URL, whose query may have a key."""
+    """Its path and query, as a curl command has them."""
     options: tuple[str, ...]
     """The options that precede those of the body."""
 
 
 class Connection(Record, frozen=True, kw_only=True):
-    """The servers and credentials that a reader can choose for an operation's commands, the defaults first."""
+    """The servers, credentials and bodies that a reader can choose for an operation's samples, the defaults first."""
 
     program: str
     """The words before the URL."""
     servers: tuple[ServerChoice, ...]
     credentials: tuple[CredentialChoice, ...]
+    source: str = ""
+    """The name of the API's source, under which the browser remembers a typed server."""
+    bodies: tuple[RequestBody, ...] = ()
+    accepted: tuple[str, ...] = ()
+    """The media types that the `Accept` header can have."""
+    languages: tuple[str, ...] = ()
+    """The language of each of the author's code samples."""
 
 
 @with_released_attributes
@@ -480,7 +509,9 @@ class OperationSection(Record, frozen=True, kw_only=True):
     commands: tuple[str, ...] = ()
     """The request as shell commands: kubectl, where it can make it, and curl."""
     connection: Connection | None = None
-    """None unless the commands of a REST operation can have several servers or credentials."""
+    """None unless it is a REST operation with a command."""
+    base_url: Phrase | None = None
+    """The fact that lists the servers of that command."""
     code_samples: tuple[CodeSample, ...] = ()
     notes: tuple[Phrase, ...] = ()
     """Cautions about the commands."""

@@ -46,6 +46,7 @@ _SCHEME = re.compile(r"[A-Za-z][A-Za-z0-9+.-]*:")
 _UNSAFE_URI = re.compile(r"[\x00-\x20\x7f<>\"`\\^{|}]")
 _ENTITY = re.compile(r"&(#?\w+)(;|$)")
 _LAST_AMPERSAND = re.compile(r"&(?=#?\w+$)")
+_PERCENT_ENCODED = [f"%{code:02X}" if chr(code) in string.punctuation else chr(code) for code in range(128)]
 _PLAIN_VALUE = re.compile(r"[A-Za-z0-9_.:/-]+")
 _PLAIN_YAML = re.compile(r"[A-Za-z][A-Za-z0-9_ .-]*(?<! )")
 
@@ -221,7 +222,7 @@ def attr(id: str = "", classes: Iterable[str] = (), **values: str) -> str:  # no
 
 def encode_punctuation(text: str) -> str:
     """Percent-encode ASCII punctuation. Markdown reads links and HTML in an attribute list before it reads the list."""
-    return "".join(f"%{ord(character):02X}" if character in string.punctuation else character for character in text)
+    return text.translate(_PERCENT_ENCODED).replace("  ", " %20")  # An attribute would lose repeated spaces.
 
 
 def front_matter(values: Mapping[str, str]) -> str:

@@ -18,6 +18,7 @@ _HIGHLIGHTED_AS = {
     "nodejs": "javascript",
 }
 """Common values of `lang` that highlighters know by another name."""
+_SAME_LANGUAGE = {"js": "javascript", "py": "python", "python3": "python", "bash": "sh", "shell": "sh"}
 
 
 def list_code_samples(operation: Operation) -> tuple[CodeSample, ...]:
@@ -28,3 +29,9 @@ def list_code_samples(operation: Operation) -> tuple[CodeSample, ...]:
         code = CodeBlock(text=normalize_text(sample.code).strip("\n"), language=_HIGHLIGHTED_AS.get(name, name))
         samples.append(CodeSample(label=parse_description(sample.label).blocks, language=sample.language, code=code))
     return tuple(samples)
+
+
+def name_language(sample: CodeSample) -> str:
+    """Return the name under which a reader's choice of a sample is remembered, such as `curl`, `python` or `go`."""
+    name = _SAME_LANGUAGE.get(sample.code.language, sample.code.language)
+    return "curl" if name == "sh" and "curl" in sample.code.text.split() else name

@@ -1,15 +1,18 @@
-"""List the servers and credentials among which a reader can choose for the commands of an operation."""
+"""List the servers, credentials and bodies among which a reader can choose for the samples of an operation."""
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterable, Iterator
 from itertools import product
 from math import prod
 
-from apiglot.document.nodes import Connection, CredentialChoice, ServerChoice
-from apiglot.document.rest.curl import CurlCommand
+from apiglot.document.nodes import Connection, CredentialChoice, Entry, OperationSection, Sample, ServerChoice
+from apiglot.document.requests import Pieces, Request, RequestBody
+from apiglot.document.rest import curl
+from apiglot.document.rest.code_samples import name_language
+from apiglot.document.rest.request_builder import RequestBuilder, clean_header
 from apiglot.document.type_words import read_short_title
-from apiglot.model.api import Parameter, Server
+from apiglot.model.api import Server
 from apiglot.text.blocks import Paragraph
 from apiglot.text.contexts import add_contexts
 from apiglot.text.description import parse_description
@@ -18,32 +21,60 @@ _MAX_COMBINATIONS = 64
 """If the variables of a server have more combinations of values, each choice changes only one of them."""
 
 
-def find_connection(command: CurlCommand, parameters: Sequence[Parameter]) -> Connection | None:
-    """Return the choices for the commands of an operation, or None if they all give the same command."""
-    credentials = tuple(_list_credentials(command, parameters))
-    servers = tuple(_list_servers(command))
-    if len({(each.target, each.options) for each in credentials}) == 1:
+def build_connection(builder: RequestBuilder, request: Request, section: OperationSection, source: str) -> Connection:
+    """Return the choices for the samples of an operation, given the request that its page starts with."""
+    credentials = tuple(_list_credentials(builder))
+    if len({each.request for each in credentials}) == 1:
         credentials = credentials[:1]
-    if len(servers) == len(credentials) == 1:
-        return None
-    return Connection(program=command.program, servers=servers, credentials=credentials)
+    bodies = (request.body, *list_bodies(section.samples)) if request.body else ()
+    return Connection(
+        source=source,
+        program=curl.format_program(request),
+        servers=tuple(_list_servers(builder, request.path)),
+        credentials=credentials,
+        bodies=tuple(dict.fromkeys(bodies)),
+        accepted=_list_accepted(request, section),
+        languages=tuple(map(name_language, section.code_samples)),
+    )
 
 
-def _list_credentials(command: CurlCommand, parameters: Sequence[Parameter]) -> Iterator[CredentialChoice]:
-    for way in command.list_ways():
-        target, options = command.build_start(parameters, way)
-        yield CredentialChoice(schemes=tuple(scheme.name for scheme in way), target=target, options=options)
+def list_bodies(entries: Iterable[Entry]) -> tuple[RequestBody, ...]:
+    """Return the distinct bodies that the commands of some samples send."""
+    return tuple(dict.fromkeys(each.sent for each in entries if isinstance(each, Sample) and each.sent))
 
 
-def _list_servers(command: CurlCommand) -> Iterator[ServerChoice]:
+def _list_accepted(request: Request, section: OperationSection) -> tuple[str, ...]:
+    """Return the media types of the responses, if the request asks for one of them."""
+    asked = dict(request.headers).get("Accept")
+    if asked is None:
+        return ()
+    names: list[str] = []
+    for group in section.groups:
+        if group.of_response and group.role == "examples":
+            names += (clean_header(entry.type.parts[0].text) for entry in group.entries)
+    return tuple(dict.fromkeys(names)) if asked[0] in names else ()
+
+
+def _list_credentials(builder: RequestBuilder) -> Iterator[CredentialChoice]:
+    for way, request in builder.by_way.items():
+        yield CredentialChoice(
+            schemes=tuple(scheme.name for scheme in way),
+            request=request,
+            target=curl.format_target(request),
+            options=tuple(curl.list_options(request)),
+        )
+
+
+def _list_servers(builder: RequestBuilder, path: Pieces) -> Iterator[ServerChoice]:
     seen = set()
-    for server in command.list_servers():
+    for server in builder.list_servers():
         title = _read_title(server)
         for values in _list_values(server):
-            url = command.format_server(server.url, values)
-            if url not in seen:
-                seen.add(url)
-                yield ServerChoice(url=url, title=read_short_title(title), source_title=title)
+            pieces = builder.fill_server(server.url, values)
+            if pieces not in seen:
+                seen.add(pieces)
+                url = curl.format_server(pieces, path)
+                yield ServerChoice(pieces=pieces, url=url, title=read_short_title(title), source_title=title)
 
 
 def _list_values(server: Server) -> list[dict[str, str]]:

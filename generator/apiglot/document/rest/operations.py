@@ -3,28 +3,27 @@
 from __future__ import annotations
 
 from collections.abc import Iterator
-from functools import partial
 
 from msgspec.structs import replace
 
 from apiglot.document import phrases
 from apiglot.document.fields.sections import TypeSections
-from apiglot.document.nodes import Connection, Details, Link, OperationSection, ParameterGroup, Phrase
+from apiglot.document.nodes import Details, Link, OperationSection, ParameterGroup, Phrase
 from apiglot.document.rest.bodies.samples import BodySamples
 from apiglot.document.rest.bodies.value_examples import ValueExamples
 from apiglot.document.rest.body_fields import BodyFieldFinder
 from apiglot.document.rest.callbacks import CallbackFacts
 from apiglot.document.rest.code_samples import list_code_samples
-from apiglot.document.rest.connections import find_connection
-from apiglot.document.rest.curl import CurlCommand
+from apiglot.document.rest.connections import build_connection
+from apiglot.document.rest.curl import format_command
 from apiglot.document.rest.overview import locate_overviews, scheme_anchor
 from apiglot.document.rest.payloads import PayloadGroups
-from apiglot.document.rest.sample_entries import CommandWriter
+from apiglot.document.rest.request_builder import RequestBuilder
 from apiglot.document.rest.summaries import add_summary
 from apiglot.document.structure.sitemap import SiteMap
 from apiglot.kubernetes.badges.deciding import BadgeResolver
 from apiglot.kubernetes.commands import commands_with_query
-from apiglot.model.api import Api, Body, Operation, Parameter, Response
+from apiglot.model.api import Api, Body, Operation, Response
 
 
 class RestSections:
@@ -44,25 +43,35 @@ class RestSections:
     def complete(self, section: OperationSection, operation: Operation) -> OperationSection:
         """Return a section with the operation's summary, bodies, headers and samples, and its REST command."""
         parameters = [self._parameters[key] for key in operation.parameters]
-        write_command = self._create_command_writer(operation, parameters)
-        if groups := tuple(self._payloads.build(operation, section.anchor, write_command)):
+        builder = None
+        if operation.is_rest and not operation.webhook:
+            builder = RequestBuilder(operation, parameters, self._sources.get(operation.source), self._samples)
+        if groups := tuple(self._payloads.build(operation, section.anchor, builder.build if builder else None)):
             section = replace(section, groups=section.groups + groups)
         section = add_summary(section, operation.summary)
         if not operation.is_rest:
             query = [each.name for each in parameters if each.required and each.location == "query"]
             return replace(section, commands=commands_with_query(operation, query)) if query else section
         security = tuple(self._describe_security(operation))
-        command = next((sample.command for sample in section.samples if sample.is_default), "") or write_command(None)
-        return replace(
+        section = replace(
             section,
             groups=tuple(self._label_headers(group, operation) for group in section.groups),
             facts=(*self._list_facts(operation), *security),
             security=security,
-            commands=(command,) if command else (),
-            connection=self._find_connection(operation, parameters) if command else None,
             code_samples=list_code_samples(operation),
             notes=(),
+            commands=(),
             setup=None,
+        )
+        if builder is None:
+            return section
+        request = builder.build()
+        command = next((sample.command for sample in section.samples if sample.is_default), "")
+        return replace(
+            section,
+            commands=(command or format_command(request),),
+            connection=build_connection(builder, request, section, operation.source),
+            base_url=next((fact for fact in section.facts if fact.msgid == phrases.BASE_URL.msgid), None),
         )
 
     def describe_payload(self, payload: Body | Response) -> Details:
@@ -79,14 +88,6 @@ class RestSections:
             for entry in group.entries
         )
         return replace(group, entries=tuple(entries))
-
-    def _create_command_writer(self, operation: Operation, parameters: list[Parameter]) -> CommandWriter:
-        if operation.webhook or not operation.is_rest:
-            return lambda _: ""
-        return partial(CurlCommand(operation, self._sources.get(operation.source), self._samples).build, parameters)
-
-    def _find_connection(self, operation: Operation, parameters: list[Parameter]) -> Connection | None:
-        return find_connection(CurlCommand(operation, self._sources.get(operation.source), self._samples), parameters)
 
     def _list_facts(self, operation: Operation) -> Iterator[Phrase]:
         cause = self._callbacks.describe_cause(operation)

@@ -8,6 +8,7 @@ from msgspec.structs import replace
 
 from apiglot.document.nodes import (
     BodyFields,
+    Connection,
     Entry,
     Link,
     MovedTypes,
@@ -17,7 +18,9 @@ from apiglot.document.nodes import (
     Sample,
     Topic,
 )
-from apiglot.document.rest.page_sizes import SizeEstimator
+from apiglot.document.requests import RequestBody
+from apiglot.document.rest.connections import list_bodies
+from apiglot.document.rest.page_sizes import SizeEstimator, measure_body
 from apiglot.text.blocks import CodeBlock
 
 _LINK = 70
@@ -48,7 +51,11 @@ def divide_operation(
     anchors = {entry.anchor for topic in moved for entry in topic.entries}
     groups = (_remove_entries(group, anchors) for group in operation.groups)
     kept = replace(operation, groups=tuple(group for group in groups if group.entries or group.fields))
-    return kept, _fill_pages(moved, sizes, limit)
+    if connection := operation.connection:
+        # Without its samples, the page still has the first command.
+        first = (body for body in connection.bodies[:1] if measure_body(body) < limit // 2)
+        kept = replace(kept, connection=replace(connection, bodies=list_bodies(kept.samples) or tuple(first)))
+    return kept, _fill_pages(moved, connection, sizes, limit)
 
 
 def link_topics(pages: Iterable[Page]) -> tuple[MovedTypes, ...]:
@@ -107,25 +114,38 @@ def _remove_entries(group: ParameterGroup, anchors: set[str]) -> ParameterGroup:
     return replace(group, entries=entries, fields=tuple(fields))
 
 
-def _fill_pages(topics: Iterable[Topic], sizes: SizeEstimator, limit: int) -> list[tuple[Topic, ...]]:
+def _fill_pages(
+    topics: Iterable[Topic], connection: Connection | None, sizes: SizeEstimator, limit: int
+) -> list[tuple[Topic, ...]]:
     """Spread lists over as few pages as possible. A long one goes on under the same title."""
-    pages: list[list[tuple[Topic, list[Entry]]]] = []
+    pages: list[list[tuple[Topic, list[Entry], list[RequestBody]]]] = []
     room = 0
     for topic in topics:
         for original in topic.entries:
             entry = _show_in_list(original, sizes, limit)
             size = sizes.measure_entries([entry])
+            bodies = list_bodies([original])
+            with_bodies = size + sum(map(measure_body, bodies))
+            if with_bodies <= limit:
+                size = with_bodies
+            else:
+                bodies = ()  # A sample that fills a page has only its curl command.
             if size > room:
                 pages.append([])
                 room = limit
             if not pages[-1] or pages[-1][-1][0] is not topic:
-                pages[-1].append((topic, []))
+                pages[-1].append((topic, [], []))
             pages[-1][-1][1].append(entry)
+            pages[-1][-1][2].extend(bodies)
             room -= size
-    return [
-        tuple(replace(topic, anchor=_name_topic(entries[0]), entries=tuple(entries)) for topic, entries in page)
-        for page in pages
-    ]
+    return [tuple(_continue_topic(*each, connection) for each in page) for page in pages]
+
+
+def _continue_topic(
+    topic: Topic, entries: list[Entry], bodies: list[RequestBody], connection: Connection | None
+) -> Topic:
+    own = replace(connection, bodies=tuple(bodies), languages=()) if connection and bodies else None
+    return replace(topic, anchor=_name_topic(entries[0]), entries=tuple(entries), connection=own)
 
 
 def _show_in_list(entry: Entry, sizes: SizeEstimator, limit: int) -> Entry:

@@ -59,7 +59,7 @@ def build_overviews(api: Api) -> Iterator[DiscoveryPage]:
     pages = locate_overviews(api)
     for source in (each for each in api.sources if each.name in pages):
         topics = (
-            Topic(anchor="Servers", title=phrases.SERVERS, entries=tuple(_list_servers(source))),
+            _describe_servers(source),
             Topic(
                 anchor="Authentication",
                 title=phrases.AUTHENTICATION,
@@ -109,15 +109,17 @@ def _list_properties(source: Source) -> Iterator[Property]:
             yield Property(id=name, label=label, values=tuple(values))
 
 
-def _list_servers(source: Source) -> Iterator[Entry]:
+def _describe_servers(source: Source) -> Topic:
+    entries, variables = [], []
     for number, server in enumerate(source.servers, 1):
-        yield _entry(f"server-{number}", server.url, "", server.description)
+        entries.append(_entry(f"server-{number}", server.url, "", server.description))
         for each in server.variables:
             facts = [phrases.DEFAULT.filled(value=each.default)] if each.default else []
             facts += [phrases.VALID_VALUES.filled(values=each.enum)] if each.enum else []
-            yield _entry(
-                f"server-{number}-{anchor_id(each.name)}", f"{{{each.name}}}", "string", each.description, facts
-            )
+            anchor = f"server-{number}-{anchor_id(each.name)}"
+            entries.append(_entry(anchor, f"{{{each.name}}}", "string", each.description, facts))
+            variables.append(anchor)
+    return Topic(anchor="Servers", title=phrases.SERVERS, entries=tuple(entries), variables=tuple(variables))
 
 
 def _describe_scheme(scheme: SecurityScheme) -> Entry:

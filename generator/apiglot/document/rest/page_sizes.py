@@ -6,8 +6,12 @@ its pages in the same way.
 
 from __future__ import annotations
 
+import json
 import re
+import string
 from collections.abc import Iterable, Mapping
+
+from msgspec import to_builtins
 
 from apiglot.document.nodes import (
     Connection,
@@ -19,6 +23,8 @@ from apiglot.document.nodes import (
     Phrase,
     Sample,
 )
+from apiglot.document.requests import RequestBody
+from apiglot.document.rest.curl import list_body_options
 from apiglot.text.blocks import Block, CodeBlock, Divider, EnumTable, Fold, ListBlock, Paragraph, Quote, unwrap
 
 _OPERATION, _GROUP, _ENTRY, _SAMPLE, _RESPONSE = 1_500, 300, 150, 500, 250
@@ -27,6 +33,7 @@ _HIGHLIGHTED = re.compile(r'"(?:[^"\\\n]|\\.)*"|[\w.-]+|[^\s\w"]+')
 """Roughly the pieces of code that get an element each."""
 _ESCAPED = {'"': 5, "'": 4, "&": 4, "<": 3, ">": 3}
 """The bytes that a character gains in HTML."""
+_NO_PUNCTUATION = str.maketrans("", "", string.punctuation)
 
 
 class SizeEstimator:
@@ -69,15 +76,25 @@ class SizeEstimator:
             for link in (*entry.type.parts, *entry.responses):
                 size += len(link.text) + (_LINK + len(link.src_uri) + len(link.anchor) if link.anchor else 0)
             if isinstance(entry, Sample):
-                size += _SAMPLE + (_measure_code(entry.command) if entry.command else 0)
+                size += _SAMPLE + (_measure_code(entry.command) if entry.command else 0) + measure_body(entry.sent)
         return size
 
 
 def _measure_connection(connection: Connection) -> int:
-    """Return the size of the choices as percent-encoded JSON."""
-    texts = [each.url + 3 * each.title for each in connection.servers]
-    texts += ("".join((*each.schemes, each.target, *each.options)) for each in connection.credentials)
-    return _GROUP + sum(_TEXT + 2 * len(text) for text in texts)
+    """Return the size of the choices as percent-encoded JSON. Each body counts as part of its sample."""
+    texts = [2 * each.url + 3 * each.title for each in connection.servers]
+    texts += (2 * "".join((*each.schemes, each.target, *each.options)) for each in connection.credentials)
+    return _GROUP + sum(_TEXT + 2 * len(text) for text in (*texts, *connection.accepted))
+
+
+def measure_body(body: RequestBody | None) -> int:
+    """Return the size of a body as percent-encoded JSON, with the options of curl."""
+    if body is None:
+        return 0
+    data = json.dumps(to_builtins(body))
+    size = len(data) + 2 * (len(data) - len(data.translate(_NO_PUNCTUATION)) + data.count("  "))
+    is_repeated = not body.text or body.text not in "".join(list_body_options(body))
+    return _TEXT + size * (2 if is_repeated else 1)
 
 
 def _measure_details(details: Details) -> int:

@@ -15,7 +15,7 @@ from apiglot.document.nodes import BodyFields, Details, Entry, Link, ParameterGr
 from apiglot.document.rest.bodies.choices import find_side, is_success
 from apiglot.document.rest.bodies.samples import BodySamples
 from apiglot.document.rest.body_fields import BodyFieldFinder
-from apiglot.document.rest.sample_entries import CommandWriter, SampleEntries, ShownBody, show_example
+from apiglot.document.rest.sample_entries import RequestFactory, SampleEntries, ShownBody, show_example
 from apiglot.document.structure.operation_titles import response_anchor
 from apiglot.document.structure.sitemap import SiteMap
 from apiglot.document.type_words import abbreviate, count_alternatives, join_words
@@ -43,7 +43,7 @@ class PayloadGroups:
         self._fields = fields
         self._samples = samples
 
-    def build(self, operation: Operation, anchor: str, write_command: CommandWriter) -> Iterator[ParameterGroup]:
+    def build(self, operation: Operation, anchor: str, build_request: RequestFactory) -> Iterator[ParameterGroup]:
         """Yield the groups of the request, then those of the responses.
 
         A Kubernetes operation gets only what its kind's page lacks: headers, examples and constraints on a response.
@@ -51,7 +51,7 @@ class PayloadGroups:
         if body := operation.body:
             if operation.is_rest:
                 yield from self._build_request(operation, body, f"{anchor}-body")
-            yield from self._build_request_samples(operation, body, f"{anchor}-body", write_command)
+            yield from self._build_request_samples(operation, body, f"{anchor}-body", build_request)
         yield from self._build_response_bodies(operation, anchor)
         yield from self._build_headers(operation, anchor)
         yield from self._build_response_samples(operation, anchor)
@@ -151,9 +151,9 @@ class PayloadGroups:
     # Samples
 
     def _build_request_samples(
-        self, operation: Operation, body: Body, anchor: str, write_command: CommandWriter
+        self, operation: Operation, body: Body, anchor: str, build_request: RequestFactory
     ) -> Iterator[ParameterGroup]:
-        if entries := self._list_samples(operation, body, anchor, write_command):
+        if entries := self._list_samples(operation, body, anchor, build_request):
             yield ParameterGroup(
                 label=phrases.REQUEST_EXAMPLES,
                 title=phrases.REQUEST_BODY,
@@ -172,7 +172,7 @@ class PayloadGroups:
         has_open = False
         for responses in sharing.values():
             first = responses[0]
-            if entries := self._list_samples(operation, first, response_anchor(anchor, first), lambda _: ""):
+            if entries := self._list_samples(operation, first, response_anchor(anchor, first), None):
                 is_open = not has_open and is_success(first, operation)
                 has_open |= is_open
                 yield ParameterGroup(
@@ -186,7 +186,7 @@ class PayloadGroups:
                 )
 
     def _list_samples(
-        self, operation: Operation, payload: Body | Response, anchor: str, write_command: CommandWriter
+        self, operation: Operation, payload: Body | Response, anchor: str, build_request: RequestFactory
     ) -> tuple[Entry, ...]:
         examples = _list_examples(operation, payload)
         if not operation.is_rest:
@@ -195,7 +195,7 @@ class PayloadGroups:
             ShownBody(media_types=media_types, alternatives=self._fields.list_alternatives(type_, facts))
             for type_, facts, media_types, _ in _list_formats(operation, payload)
         ]
-        entries = SampleEntries(anchor, bodies, examples, write_command)
+        entries = SampleEntries(anchor, bodies, examples, build_request)
         is_result = isinstance(payload, Response) and is_success(payload, operation) and not operation.webhook
         is_negotiated = is_result and bool(self._samples.find_accepted_type(operation))
         return entries.build(self._samples.list_choices(operation, payload), has_every_format=is_negotiated)

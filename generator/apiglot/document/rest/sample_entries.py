@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import re
 from collections.abc import Callable, Sequence
 
 from msgspec import UNSET
@@ -12,9 +11,11 @@ from apiglot.document import phrases
 from apiglot.document.anchors import claim_anchor
 from apiglot.document.fields.details import example_blocks
 from apiglot.document.nodes import Details, Entry, Link, Sample, TypeText
+from apiglot.document.requests import Request
 from apiglot.document.rest.bodies.choices import BodySample, Choices
 from apiglot.document.rest.bodies.labels import list_labels
 from apiglot.document.rest.body_fields import Alternative
+from apiglot.document.rest.curl import format_command
 from apiglot.model.api import Example
 from apiglot.model.media_types import find_syntax
 from apiglot.record import Record
@@ -22,10 +23,8 @@ from apiglot.text.blocks import Block, CodeBlock
 from apiglot.text.description import parse_description
 from apiglot.text.lines import normalize_text
 
-CommandWriter = Callable[[BodySample | None], str]
-"""Returns the command that sends a sample, or "" if the reader does not send it."""
-
-_BODY_FILE = re.compile(r"^ +--data-binary @(body[\w.]*)", re.MULTILINE)
+RequestFactory = Callable[[BodySample], Request] | None
+"""Returns the request that sends a sample. None if the reader does not send the body."""
 
 
 class ShownBody(Record, frozen=True, kw_only=True):
@@ -50,13 +49,13 @@ class SampleEntries:
     """Builds the entries for the samples of one request or response."""
 
     def __init__(
-        self, anchor: str, bodies: Sequence[ShownBody], examples: Sequence[Example], write_command: CommandWriter
+        self, anchor: str, bodies: Sequence[ShownBody], examples: Sequence[Example], build_request: RequestFactory
     ) -> None:
         """Take the anchor of the body, its schemas, and the author's examples in the order of their anchors."""
         self._anchor = anchor
         self._bodies = bodies
         self._unshown = dict(enumerate(examples, 1))
-        self._write_command = write_command
+        self._build_request = build_request
         self._taken: set[str] = set()
 
     def build(self, choices: Choices, *, has_every_format: bool = False) -> tuple[Sample, ...]:
@@ -97,8 +96,8 @@ class SampleEntries:
         text = normalize_text(sample.text).strip("\n")
         code = CodeBlock(text=text, language=sample.language) if text.strip() else None
 
-        command = self._write_command(sample)
-        body_file = _BODY_FILE.search(command)
+        request = self._build_request(sample) if self._build_request else None
+        sent = request.body if request else None
         return Sample(
             anchor="",
             name=named.name or "example",
@@ -108,8 +107,9 @@ class SampleEntries:
             body=body,
             option=alternative.number if alternative else 0,
             code=code,
-            command=command,
-            file_name=body_file[1] if body_file else "",
+            command=format_command(request) if request else "",
+            sent=sent,
+            file_name=sent.file if sent else "",
             is_default=is_default,
             is_wrong=bool(sample.problem),
         )

@@ -2,6 +2,7 @@
 
     template_context.py  the `md` object that templates call; released_layouts.py keeps its former methods
     common_helpers.py    the part of `md` that the translation status page shares
+    connection_data.py   the requests of a REST operation, as JSON for the browser
     marks.py             marks the language and state of each text
     plain_markdown.py    the plain copy of a page
     snippets.py          the folder of the partials, and the lines that include them

@@ -5,7 +5,6 @@ Its public methods are a stable interface, documented in the guide to templates.
 
 from __future__ import annotations
 
-import json
 import posixpath
 import re
 from collections.abc import Callable, Iterable, Iterator
@@ -77,6 +76,7 @@ from apiglot.text.translated.direction import RIGHT_TO_LEFT_LETTER, is_right_to_
 from apiglot.text.translated.punctuation import join_parts
 from apiglot.writers import markdown
 from apiglot.writers.pages.common_helpers import format_attributes, format_heading
+from apiglot.writers.pages.connection_data import encode_connection
 from apiglot.writers.pages.marks import TemplateMarks
 from apiglot.writers.pages.released_layouts import ReleasedLayouts
 from apiglot.writers.template_i18n import unescaped
@@ -290,13 +290,8 @@ class PageMarkdown(ReleasedLayouts):
 
     @staticmethod
     def connection_json(connection: Connection) -> str:
-        """Return the servers and credentials of an operation's commands as JSON, to pass to `labels`."""
-        data = {
-            "program": connection.program,
-            "servers": [(each.url, each.title) for each in connection.servers],
-            "credentials": [(each.schemes, each.target, each.options) for each in connection.credentials],
-        }
-        return json.dumps(data, separators=(",", ":"))
+        """Return the requests of an operation's samples as JSON, to pass to `labels`."""
+        return encode_connection(connection)
 
     @staticmethod
     def _emphasize(name: str) -> str:

@@ -1,4 +1,4 @@
-"""Name the shell variables of a curl command, so that no two inputs share one."""
+"""Name the environment variables of a request, so that no two inputs share one."""
 
 from __future__ import annotations
 
@@ -6,6 +6,7 @@ import re
 from collections.abc import Sequence
 from itertools import chain, count
 
+from apiglot.document.requests import Variable
 from apiglot.model.api import SecurityScheme
 
 _ALREADY_SET = frozenset(
@@ -15,11 +16,11 @@ _ALREADY_SET = frozenset(
 """Usually set already, so a command would silently send the wrong value."""
 
 
-class ShellVariables:
-    """The variables of one command.
+class VariableNames:
+    """The variables of one operation.
 
-    The variables of every credential of the API are reserved, even if this command uses none: a reader who has set
-    `$TOKEN` for another command must not send it as the path parameter `token`.
+    The variables of every credential of the API are reserved, even if this operation uses none: a reader who has set
+    `$TOKEN` for another operation must not send it as the path parameter `token`.
     """
 
     def __init__(self, schemes: Sequence[SecurityScheme]) -> None:
@@ -31,18 +32,14 @@ class ShellVariables:
             if scheme.type == "apiKey":
                 self.name(scheme.location, scheme.parameter)
 
-    def name(self, location: str, name: str) -> str:
+    def name(self, location: str, name: str) -> Variable:
         """Return the variable for an input: `$ID`, or `$QUERY_ID` if another input has that one."""
         if (location, name) not in self._names:
             word, qualified = _to_identifier(name), _to_identifier(f"{location} {name}")
             candidates = chain((word, qualified), (f"{qualified}_{number}" for number in count(2)))
             self._names[location, name] = free = next(each for each in candidates if each not in self._taken)
             self._taken.add(free)
-        return f"${self._names[location, name]}"
-
-    def name_in_braces(self, location: str, name: str) -> str:
-        """Return the variable as `${ID}`, which other text can follow."""
-        return f"${{{self.name(location, name)[1:]}}}"
+        return Variable(self._names[location, name])
 
 
 def _to_identifier(name: str) -> str:

@@ -1,0 +1,63 @@
+"""The record of an HTTP request, from which the samples of a REST operation are printed.
+
+It has no syntax of any programming language. rest/request_builder.py fills it in, and rest/curl.py prints the command.
+A page also carries it as JSON, from which templates/theme/assets/operations/ prints Python and JavaScript.
+"""
+
+from __future__ import annotations
+
+from typing import Literal
+
+from apiglot.record import Record
+
+
+class Variable(Record, frozen=True, array_like=True):
+    """An environment variable that the reader sets. In JSON, it is a list: `["TOKEN"]`."""
+
+    name: str
+
+
+Pieces = tuple[str | Variable, ...]
+"""A value that is joined from literals and variables."""
+Pair = tuple[str, Pieces]
+"""A name and its value."""
+
+
+class FormPart(Record, frozen=True, kw_only=True):
+    """One part of a multipart body."""
+
+    name: str | Variable
+    value: str | Variable
+    content_type: str = ""
+    is_file: bool = False
+    """Whether the value is the path of a file to upload. It is then a variable."""
+
+
+class RequestBody(Record, frozen=True, kw_only=True):
+    """The content of a request: `fields`, `parts`, a `file`, or else `text`."""
+
+    content_type: str = ""
+    """Empty for an ordinary form, whose type the client adds."""
+    text: str = ""
+    is_json: bool = False
+    file: str = ""
+    """The name of the reader's file that has the body."""
+    fields: tuple[Pair, ...] = ()
+    """The fields of a URL-encoded form. Their literals are percent-encoded."""
+    parts: tuple[FormPart, ...] = ()
+
+
+class Request(Record, frozen=True, kw_only=True):
+    """One call of an operation. The literals of its URL and cookies are percent-encoded."""
+
+    method: str
+    server: Pieces = ()
+    path: Pieces
+    query: tuple[Pair, ...] = ()
+    headers: tuple[Pair, ...] = ()
+    cookies: tuple[Pair, ...] = ()
+    login: tuple[Literal["basic", "digest"], Variable, Variable] | None = None
+    """The scheme, user and password of HTTP authentication."""
+    certificate: tuple[Variable, Variable] | None = None
+    """The paths of a client certificate and its key."""
+    body: RequestBody | None = None

@@ -1,0 +1,37 @@
+"""Write the requests of a REST operation as JSON for assets/operations/requests.js.
+
+Each choice has its part of the request record, and its part of the curl command. A project's copy of the connection.js
+of 0.6.0 reads `program`, and all but the last item of each server and credential.
+"""
+
+from __future__ import annotations
+
+import json
+
+from msgspec import to_builtins
+
+from apiglot.document.nodes import Connection
+from apiglot.document.requests import RequestBody
+from apiglot.document.rest.curl import format_header, list_body_options
+
+_TEXT_SLOT = "\0"
+"""Stands for the text of a body in an option, so that the data has it only once. No command contains a NUL."""
+
+
+def encode_connection(connection: Connection) -> str:
+    """Return the choices for the samples of an operation as JSON, in ASCII."""
+    data = {
+        "source": connection.source,
+        "program": connection.program,
+        "servers": [(each.url, each.title, each.pieces) for each in connection.servers],
+        "credentials": [(each.schemes, each.target, each.options, each.request) for each in connection.credentials],
+        "bodies": [(_list_options(body), body) for body in connection.bodies],
+        "accepted": [(name, format_header("Accept", (name,))) for name in connection.accepted],
+        "languages": connection.languages,
+    }
+    return json.dumps(to_builtins({key: value for key, value in data.items() if value}), separators=(",", ":"))
+
+
+def _list_options(body: RequestBody) -> list[str]:
+    *others, last = list_body_options(body)
+    return [*others, last.replace(body.text, _TEXT_SLOT, 1) if body.text else last]
