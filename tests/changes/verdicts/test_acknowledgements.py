@@ -146,3 +146,14 @@ def test_a_subtree_acknowledges_nothing_once_it_has_another_change():
 @pytest.mark.parametrize("other", [replace(ADDED, rule="description-changed"), replace(ADDED, cause="0a1b2c3d4e5f")])
 def test_a_text_or_an_implied_change_does_not_void_the_entry_of_a_subtree(other: Change):
     assert (other,) == apply_acknowledgements([REMOVED, other], acknowledge_subtree("a.B", REMOVED)).remaining
+
+
+def test_an_entry_that_names_no_operations_accepts_nothing_once_the_base_has_it():
+    owners = dict.fromkeys(["GET /a", "GET /b"], (None, ""))
+    shared = assign_operations(Change(rule="response-removed", level="error", base="200"), "", owners)
+    broad = (Ack(fingerprint=shared.former_fingerprint, reason="Known."),)
+    exact = (Ack(fingerprint=shared.fingerprint, reason="Known."),)
+
+    assert () == apply_acknowledgements([shared], broad).remaining
+    assert (shared,) == apply_acknowledgements([shared], broad, spent=broad).remaining
+    assert () == apply_acknowledgements([shared], exact, spent=exact).remaining

@@ -70,10 +70,14 @@ def test_a_hidden_change_stays_hidden():
         ({"embedded": "PodSpec"}, {"embedded": "error"}, ("error", None)),
         ({"embedded": "PodSpec", "stage": 2}, {}, ("info", None)),
         ({"embedded": "PodSpec", "unreleased": "v1.0"}, {}, ("info", "error")),
+        ({"is_due": True}, {}, ("error", None)),
+        ({"is_due": True}, {"deprecated": "warning"}, ("warning", "error")),
+        ({"is_due": True, "stage": 2}, {"deprecated": "warning"}, ("info", None)),
+        ({"deprecated": True}, {"deprecated": "warning"}, ("error", None)),
     ],
     ids=str,
 )
-def test_an_unreleased_or_embedded_change_is_lowered_and_never_raised(facts, settings, expected):
+def test_an_unreleased_embedded_or_announced_change_is_lowered_and_never_raised(facts, settings, expected):
     judged = judge(change(**facts), **settings)
 
     assert (judged.level, judged.lowered_from) == expected

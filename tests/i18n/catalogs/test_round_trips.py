@@ -7,7 +7,10 @@ from functools import partial
 import polib
 import pytest
 from apiglot import Project
+from apiglot.i18n.catalogs.round_trips import interpret_catalogs
 from apiglot.i18n.merging.provenance import is_model_written, record_model_written
+from apiglot.i18n.po.entries import Catalog, Entry
+from apiglot.i18n.po.formats import FORMAT_HEADER
 from apiglot.i18n.po.plurals import plural_forms
 from babel.messages.frontend import CommandLineInterface
 
@@ -187,3 +190,19 @@ def test_the_empty_file_of_a_failed_download_stops_a_command(ferry, command):
     po_file(ferry, "de", "common").write_bytes(b"")
 
     assert "common.po: is empty" in run(ferry, command, code=3)
+
+
+@pytest.mark.parametrize(
+    ("mark", "expected"),
+    [(Entry.as_reviewed, "Die Tür."), (Entry.as_fuzzy, ""), (record_model_written, "")],
+    ids=["reviewed", "draft", "model-written"],
+)
+def test_only_a_reviewed_text_from_the_archive_fills_an_export_after_a_cosmetic_change(mark, expected):
+    entries = (Entry(msgid="The door."),)
+    pot = Catalog(domain="house", header=(FORMAT_HEADER,), entries=entries)
+    exported = Catalog(domain="house", locale="de", entries=entries)
+    archive = Catalog(domain="archive", locale="de", entries=(mark(Entry(msgid="the door.", msgstr="Die Tür.")),))
+
+    restored, _ = interpret_catalogs([pot, exported, archive])
+
+    assert [entry.msgstr for entry in restored.entries] == [expected]

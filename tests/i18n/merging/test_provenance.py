@@ -6,10 +6,12 @@ import polib
 import pytest
 from apiglot.i18n.merging.proposals import add_proposal, proposal_note
 from apiglot.i18n.merging.provenance import (
+    is_model_written,
     is_unedited_machine_draft,
     mark_outdated,
     read_provenance,
     record_machine_draft,
+    record_model_written,
     restore_original,
 )
 from apiglot.i18n.po.entries import DRAFT, WRITTEN_FOR, Entry
@@ -258,3 +260,11 @@ def test_a_text_that_was_confirmed_for_its_new_english_is_not_taken_back_to_the_
     confirmed = replace(entry(outdated, LOCKED), flags=())
 
     assert restore_original(confirmed) == confirmed
+
+
+def test_a_model_written_text_is_still_model_written_when_its_english_returns():
+    state = edit(translated(started(door(OPEN)), {OPEN: GERMAN_OPEN}), OPEN, record_model_written)
+
+    reverted = updated(drop_archive(updated(state, door(LOCKED))), door(OPEN))
+
+    assert is_model_written(entry(reverted, OPEN))

@@ -131,6 +131,21 @@ def test_the_texts_are_those_of_the_locale():
     assert PseudoTranslations().text("The name.")[0] == shown["description"]
 
 
+@pytest.mark.parametrize(
+    ("type_", "limit", "allowed", "refused"),
+    [
+        ("integer", "minimum", 0, -1),
+        ("integer", "maximum", 0, 1),
+        ("string", "max_length", "", "a"),
+    ],
+)
+def test_zero_is_a_limit(type_: str, limit: str, allowed: Any, refused: Any):
+    schema = schema_of(definition("g.v1.Thing", field("size", type_, **{limit: 0})))
+
+    assert [] == errors(schema, size=allowed)
+    assert 1 == len(errors(schema, size=refused))
+
+
 def test_values_have_their_meanings():
     text = 'Possible enum values:\n - `"Keep"` it stays.\n - `"Drop"` it goes.'
     policy = field("policy", enum=(Json("Drop"), Json("Keep")), description=text)

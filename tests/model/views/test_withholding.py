@@ -1,0 +1,126 @@
+"""An internal or hidden part leaves no trace in the published model, and takes no public part with it."""
+
+import pytest
+from apiglot.model.api import Example
+from apiglot.model.types import Json, Ref
+from apiglot.model.views.hidden_values import ValueFilter
+from apiglot.model.views.withholding import withhold_hidden, withhold_internal
+
+from tests.sources.build import api, definition, v3
+
+TEXT = {"type": "string"}
+INTERNAL = {"x-internal": True}
+
+
+def ref(name):
+    return {"$ref": f"#/components/schemas/{name}"}
+
+
+def record(**fields):
+    return {"type": "object", "properties": fields}
+
+
+def get(name, **more):
+    response = {"description": "OK", "content": {"application/json": {"schema": ref(name)}}}
+    return {"get": {"responses": {"200": response}, **more}}
+
+
+def shop(**schemas):
+    """Import an API whose only operation returns an Order."""
+    return api(v3(schemas, {"/order": get("Order")}))
+
+
+def list_fields(model, name="Order"):
+    return [field.name for field in definition(model, name).fields]
+
+
+def list_types(model):
+    return {each.name for each in model.definitions()}
+
+
+def test_the_fields_of_an_internal_type_are_withheld_from_the_types_that_inherit_them():
+    model = shop(Order={"allOf": [ref("Audit"), record(id=TEXT)]}, Audit=record(margin=TEXT) | INTERNAL)
+
+    withheld = withhold_internal(model)
+
+    assert list_fields(withheld.api) == ["id"]
+    assert withheld.fields == ("Order.margin",)
+
+
+def test_a_named_list_of_an_internal_type_is_internal_too():
+    model = shop(
+        Order=record(id=TEXT, trail=ref("Trail")),
+        Trail={"type": "array", "items": ref("Audit")},
+        Audit=record(margin=TEXT) | INTERNAL,
+    )
+
+    public = withhold_internal(model).api
+
+    assert list_fields(public) == ["id"]
+    assert list_types(public) == {"Order"}
+
+
+def test_a_choice_loses_only_its_internal_alternative():
+    mapping = {"card": ref("Card")["$ref"], "voucher": ref("Voucher")["$ref"]}
+    model = shop(
+        Order=record(payment=ref("Payment")),
+        Payment={"oneOf": [ref("Card"), ref("Voucher")], "discriminator": {"propertyName": "by", "mapping": mapping}},
+        Card=record(by=TEXT),
+        Voucher=record(by=TEXT) | INTERNAL,
+    )
+
+    public = withhold_internal(model).api
+
+    assert list_types(public) == {"Order", "Payment", "Card"}
+    assert definition(public, "Payment").discriminator.mapping == (("card", "Card"),)
+    assert "voucher" not in repr(public).lower()
+
+
+def test_an_internal_operation_takes_only_the_types_that_nothing_public_uses():
+    schemas = {"Order": record(total=ref("Money")), "Audit": record(margin=ref("Money")), "Money": record(sum=TEXT)}
+    model = api(v3(schemas, {"/order": get("Order"), "/audit": get("Audit", **INTERNAL)}))
+
+    assert list_types(withhold_internal(model).api) == {"Order", "Money"}
+
+
+def test_used_types_publishes_only_the_internal_types_that_a_public_operation_uses():
+    model = shop(Order=record(id=TEXT) | INTERNAL, Audit=record(margin=TEXT) | INTERNAL)
+
+    assert list_types(withhold_internal(model, show="used-types").api) == {"Order"}
+
+
+@pytest.mark.parametrize(
+    ("security", "shown"),
+    [
+        ([{"staff": []}, {"customer": []}], {"customer"}),
+        ([{"staff": []}], {"customer", "staff"}),
+        ([{"staff": [], "customer": []}], {"customer", "staff"}),
+    ],
+    ids=["either", "only the internal one", "both"],
+)
+def test_an_internal_credential_is_shown_only_if_an_operation_cannot_do_without_it(security, shown):
+    bearer = {"type": "http", "scheme": "bearer"}
+    schemes = {"customer": bearer, "staff": bearer | INTERNAL}
+    model = api(v3({"Order": record(id=TEXT)}, {"/order": get("Order", security=security)}, securitySchemes=schemes))
+
+    (source,) = withhold_internal(model).api.sources
+
+    assert {scheme.name for scheme in source.security_schemes} == shown
+
+
+@pytest.mark.parametrize("keyword", ["default", "example"])
+def test_a_hidden_field_is_removed_from_the_values_of_its_type(keyword):
+    model = shop(Order=record(id=TEXT, margin=TEXT) | {keyword: {"id": "a", "margin": "9%"}})
+
+    public = withhold_hidden(model, lambda name: name == "Order.margin").api
+
+    assert getattr(definition(public, "Order"), keyword).value == {"id": "a"}
+
+
+def test_an_example_keeps_its_serialized_form_only_if_it_has_no_hidden_field():
+    order = definition(shop(Order=record(id=TEXT, margin=TEXT)), "Order")
+    values = ValueFilter({"Order": order}, {"Order.margin"}, obeys_marks=False)
+    plain = Example(name="plain", value=Json({"id": "a"}), serialized="id=a")
+    full = Example(name="full", value=Json({"id": "a", "margin": "9"}), serialized="id=a&margin=9")
+
+    assert values.filter_examples(Ref("Order"), (plain, full)) == (plain, Example(name="full", value=plain.value))
