@@ -2,7 +2,7 @@
 
 The kind comes first, then the types of its fields (Spec, Status), then the types below each of those, breadth first.
 Unreferenced types and the kind's list come last. Everything below Spec precedes everything below Status: after
-Container, a reader wants its ports.
+Container, a reader wants its ports. The outline sorts the sections of a custom kind again, depth first.
 """
 
 from __future__ import annotations

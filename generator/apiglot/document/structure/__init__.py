@@ -2,6 +2,7 @@
 
 sitemap.py     the path of each page and the anchor of each type
 splitting.py   divides a very large kind into subpages; twins.py copies a shared spec to the page of each kind
+section_order.py  sorts the sections of a custom kind depth first
 header.py      the top of a kind's page; manifests.py adds its example
 operations.py  the sections of operations; operation_titles.py names and orders them
 shared_parameters.py  the page of the query parameters that kinds share

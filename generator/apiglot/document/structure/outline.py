@@ -50,6 +50,7 @@ from apiglot.document.structure.manifests import build_example
 from apiglot.document.structure.operations import OperationSections, is_inline, partial_name
 from apiglot.document.structure.redirects import build_redirects, find_former_title_anchor
 from apiglot.document.structure.releases import CHANGES, Releases
+from apiglot.document.structure.section_order import sort_sections
 from apiglot.document.structure.shared_parameters import PARAMETERS, build_parameters_page
 from apiglot.document.structure.sitemap import (
     DEFINITIONS,
@@ -216,7 +217,7 @@ class _OutlineBuilder:
             canonical="" if resource is family[0] else versions[0].src_uri,
             further=resource.links,
             changes=self._releases.of_kind(resource.definitions[0].name),
-            sections=sections,
+            sections=sort_sections(sections, self._definitions),
             path_facts=tuple(self._types.path_facts(resource)),
             example=build_example(resource, self._definitions, self._sitemap, self._whole),
             operations=self._operations.build(resource),
@@ -226,6 +227,7 @@ class _OutlineBuilder:
         """Yield a page with links to the types of its parts, and then the subpage of each part."""
         yield replace(page, moved=tuple(self._link_moved_types(page, part) for part in parts))
         for part in parts:
+            sections = self._types.build(part.definitions)
             yield SplitPage(
                 src_uri=_locate_part(page, part),
                 template="split.md.j2",
@@ -233,7 +235,7 @@ class _OutlineBuilder:
                 kind=Link(text=page.title, src_uri=page.src_uri),
                 summary=phrases.SPLIT_SUMMARY.filled(field=part.title, kind=page.title),
                 back=phrases.SPLIT_BACK,
-                sections=self._types.build(part.definitions),
+                sections=sort_sections(sections, self._definitions) if isinstance(page, ResourcePage) else sections,
                 moved=tuple(self._link_moved_types(page, inner) for inner in parts if inner.is_below(part)),
             )
 

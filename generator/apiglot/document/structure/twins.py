@@ -22,6 +22,7 @@ from apiglot.document.nodes import (
     ResourcePage,
     Section,
 )
+from apiglot.document.structure.section_order import sort_sections
 from apiglot.document.structure.splitting import MAX_PAGE_SIZE
 from apiglot.document.traversal import BLOCK_TYPES
 from apiglot.kubernetes.schema import is_built_in
@@ -48,6 +49,7 @@ def copy_shared_specs(outline: Outline, api: Api) -> Outline:
         for section in getattr(page, "sections", ())
     }
     shared = _find_shared_types(api)
+    definitions = {each.name: each for each in api.definitions()}
     pages: list[Page] = []
     first_copies: dict[_Place, str] = {}
     for page in outline.pages:
@@ -55,7 +57,7 @@ def copy_shared_specs(outline: Outline, api: Api) -> Outline:
         if isinstance(page, ResourcePage) and names:
             copy, moved = _add_sections(page, [places[name] for name in names])
             first_copies = moved | first_copies
-            pages.append(copy)
+            pages.append(replace(copy, sections=sort_sections(copy.sections, definitions)))
         else:
             pages.append(page)
     if not first_copies:
@@ -63,11 +65,10 @@ def copy_shared_specs(outline: Outline, api: Api) -> Outline:
     return replace(outline, pages=_remove_copied_pages(pages, first_copies) if outline.is_compact else tuple(pages))
 
 
-def complete_kind_pages(outline: Outline, api: Api, *, copies_types: bool) -> Outline:
+def complete_kind_pages(outline: Outline, api: Api) -> Outline:
     """Return an outline in which each custom kind's page has the types of its own API, depth first.
 
     The copied types keep their own pages, whose URLs may be published. A page stops growing at the size ceiling.
-    Without `copies_types`, the sections are only sorted.
     """
     custom = {each.name: each for each in api.definitions() if not is_built_in(each.name)}
     places = {
@@ -78,19 +79,19 @@ def complete_kind_pages(outline: Outline, api: Api, *, copies_types: bool) -> Ou
     kinds = {name for name, each in custom.items() if is_kind(each)}
 
     def complete(page: ResourcePage) -> ResourcePage:
-        kind, own = page.sections[0].definition, {each.definition for each in page.sections}
+        own = {each.definition for each in page.sections}
         specs = [entry.target for entry in page.sections[0].fields if entry.name == "spec" and entry.target in custom]
         size = sum(_estimate_size(custom[name]) for name in own if name in custom)
         missing = []
         # A page that is split has reached the ceiling already.
-        for name in () if page.moved or not copies_types else claim_reachable(specs, custom, {*kinds, *specs}):
+        for name in () if page.moved else claim_reachable(specs, custom, {*kinds, *specs}):
             if name not in own and name in places:
                 size += _estimate_size(custom[name])
                 if size > MAX_PAGE_SIZE:
                     break
                 missing.append(places[name])
         page = _add_sections(page, missing)[0] if missing else page
-        return replace(page, sections=_sort_depth_first(page.sections, custom[kind], custom))
+        return replace(page, sections=sort_sections(page.sections, custom))
 
     pages = (
         complete(page) if isinstance(page, ResourcePage) and page.sections[0].definition in custom else page
@@ -101,22 +102,6 @@ def complete_kind_pages(outline: Outline, api: Api, *, copies_types: bool) -> Ou
 
 def _estimate_size(definition: Definition) -> int:
     return sum(_ROW_SIZE + len(each.description.encode()) for each in (definition, *definition.fields))
-
-
-def _sort_depth_first(
-    sections: tuple[Section, ...], kind: Definition, definitions: Mapping[str, Definition]
-) -> tuple[Section, ...]:
-    """Put each section after the first one that uses it, and the spec first. Unused sections stay at the end."""
-    remaining = {section.definition: section for section in sections}
-    ordered = [remaining.pop(kind.name)]
-    specs = [entry.target for entry in ordered[0].fields if entry.name == "spec"]
-    stack = [*specs, *used_types(kind)][::-1]
-    while stack:
-        name = stack.pop()
-        if name in remaining:
-            ordered.append(remaining.pop(name))
-            stack += reversed(used_types(definitions[name])) if name in definitions else ()
-    return (*ordered, *remaining.values())
 
 
 def _find_shared_types(api: Api) -> dict[str, list[str]]:
