@@ -47,12 +47,11 @@ def find_parameter_types(definitions: Iterable[Definition]) -> dict[str, dict[st
 def choose_sample_parameters(parameters: Definition) -> list[str]:
     """Return the parameters to show in the example of a resource that requires none.
 
-    They are `name` and each parameter that has a `<parameter>Ref` beside it, or else the first plain parameter.
+    They are `name` and each parameter that has a `<parameter>Ref` beside it.
     """
     names = {field.name for field in parameters.fields}
     plain = [field.name for field in parameters.fields if _is_plain(field)]
-    identifying = [name for name in plain if name == "name" or f"{name}Ref" in names]
-    return identifying or plain[:1]
+    return [name for name in plain if name == "name" or f"{name}Ref" in names]
 
 
 def _is_plain(field: Field) -> bool:

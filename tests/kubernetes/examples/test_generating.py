@@ -57,7 +57,7 @@ def test_only_what_has_to_be_there_is_there():
     assert ["z"] == list(parsed(*spec(field("a", "integer", default=Json(1)), field("z", required=True)))["spec"])
 
 
-@pytest.mark.parametrize("kind", [(definition("g.v1.Tree"),), spec(field("a")), spec()])
+@pytest.mark.parametrize("kind", [(definition("g.v1.Tree"),), spec(field("paused", "boolean")), spec()])
 def test_a_kind_that_asks_for_nothing_has_a_minimal_manifest(kind: tuple[Definition, ...]):
     manifest = parsed(*kind)
 
@@ -96,7 +96,7 @@ def test_a_value_is_the_default_then_the_first_of_the_enum_then_a_placeholder(ex
         (1, "int-or-string"),
         ([FREE], "[]string"),
         ([[1]], "[][]integer"),
-        ({}, "map[string]string"),
+        ({"example": FREE}, "map[string]string"),
         ({}, "any"),
         (FREE, "oneOf(string, integer)"),
         ({}, "other.v1.Gone"),

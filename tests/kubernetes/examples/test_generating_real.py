@@ -96,3 +96,30 @@ def test_nearly_every_kind_has_an_example():
     shown = [resource for relative in CRDS for resource, _ in examples(relative)]
 
     assert len(shown) >= 0.95 * len(kinds)
+
+
+def has_value(value: Any) -> bool:
+    if isinstance(value, dict):
+        value = list(value.values())
+    return any(map(has_value, value)) if isinstance(value, list) else True
+
+
+def test_nearly_every_spec_with_fields_shows_a_value(data: Path):
+    shown = {}
+    for folder in ("crds", "cnpg/crds", "bench/external-secrets"):
+        for path in sorted((data / folder).glob("*.yaml")):
+            relative = f"{folder}/{path.name}"
+            specs = {(each.kind, each.version): manifest.get("spec", {}) for each, manifest in examples(relative)}
+            for key in _list_kinds_with_spec_fields(path):
+                shown[relative, *key] = has_value(specs.get(key, {}))
+
+    assert len(shown) >= 70
+    assert sum(shown.values()) >= 0.95 * len(shown), [key for key in shown if not shown[key]]
+
+
+def _list_kinds_with_spec_fields(path: Path) -> Iterator[tuple[str, str]]:
+    for crd in _documents(path):
+        for version in crd["spec"]["versions"]:
+            spec = version["schema"]["openAPIV3Schema"]["properties"].get("spec", {})
+            if version["served"] and spec.get("properties"):
+                yield crd["spec"]["names"]["kind"], version["name"]

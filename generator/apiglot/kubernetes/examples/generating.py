@@ -1,16 +1,29 @@
-"""Generate a small manifest from a schema: the required fields, and those for which the author gave an example."""
+"""Generate a small manifest from a schema: the required fields, and those for which the author gave an example.
+
+A spec that would have no value gets a few of its main fields.
+"""
 
 from __future__ import annotations
 
-from collections.abc import Collection, Iterator, Mapping
+from collections.abc import Callable, Collection, Iterator, Mapping
+from functools import partial
 from itertools import chain, combinations, islice, product
 from string import ascii_letters, digits
 from typing import Any
 
 from msgspec import UNSET
 
+from apiglot.kubernetes.badges.defaults import infer_default
 from apiglot.kubernetes.cel.syntax import parse_literal, tokenize
 from apiglot.kubernetes.crossplane import choose_sample_parameters, find_parameter_types
+from apiglot.kubernetes.examples.main_fields import (
+    FieldRanking,
+    is_discouraged,
+    is_poor_value,
+    is_reference,
+    is_risky,
+    may_be_union,
+)
 from apiglot.kubernetes.examples.manifest_yaml import PLACEHOLDER, Commented, format_manifest, strip_comments
 from apiglot.kubernetes.schema import NO_FACTS
 from apiglot.kubernetes.validation.metadata import is_custom_resource
@@ -32,6 +45,9 @@ _MAX_LENGTH = 256
 _MAX_DEPTH = 16
 _MAX_ATTEMPTS = 5_000
 """How many values to try for one manifest. Together, these limits keep a hostile schema from stalling a build."""
+_MAIN_FIELDS = 3
+"""How many optional fields a spec gets. Each level below it gets one fewer, but at least one."""
+_MAX_FIELD_LINES = 10
 _ZERO_VALUES = frozenset({'""', "0", "{}", "[]"})
 _WELL_KNOWN_STRINGS = {"Quantity": "1", "Time": "2026-01-31T12:00:00Z", "MicroTime": "2026-01-31T12:00:00.000000Z"}
 
@@ -42,12 +58,11 @@ def generate_example(resource: Resource, definitions: Mapping[str, Definition]) 
     The result is empty if no such manifest is found. Values that are derived from a pattern or a length mean nothing
     to a reader, so they are the last resort.
     """
-    validator = Validator(definitions)
     for derives_strings, free_text in product((False, True), (PLACEHOLDER, _NAME)):
-        for manifest in _Generator(definitions, free_text, derives_strings=derives_strings).manifests(resource):
-            result = validator.validate(resource, strip_comments(manifest))
-            if result.is_valid and not result.unknown_fields:
-                return format_manifest(manifest)
+        generator = _Generator(resource, definitions, free_text, derives_strings=derives_strings)
+        for manifest in generator.manifests():
+            if generator.is_valid(manifest):
+                return format_manifest(generator.fill_spec(manifest))
     return ""
 
 
@@ -63,7 +78,11 @@ def manifest_header(resource: Resource) -> dict[str, Any]:
 class _Generator:
     """Searches for valid values. `parents` always names the definitions above a value, to end recursion."""
 
-    def __init__(self, definitions: Mapping[str, Definition], free_text: str, *, derives_strings: bool) -> None:
+    def __init__(
+        self, resource: Resource, definitions: Mapping[str, Definition], free_text: str, *, derives_strings: bool
+    ) -> None:
+        self._resource = resource
+        self._ranking = FieldRanking(resource, definitions)
         self._derives_strings = derives_strings
         self._definitions = definitions
         self._validator = Validator(definitions)
@@ -72,14 +91,83 @@ class _Generator:
         self._examples_below: dict[str, bool] = {}
         self._parameter_types: Mapping[str, Collection[str]] = {}
 
-    def manifests(self, resource: Resource) -> Iterator[dict[str, Any]]:
-        kind = resource.definitions[0]
+    def manifests(self) -> Iterator[dict[str, Any]]:
+        kind = self._resource.definitions[0]
         self._parameter_types = find_parameter_types(filter(None, map(self._definitions.get, used_types(kind))))
-        header = manifest_header(resource)
+        header = manifest_header(self._resource)
         names = list(islice(_iter_allowed_names(kind), _MAX_NAMES)) if "metadata" in header else []
         for manifest in self._objects(kind, (kind.name,), header):
             yield manifest
             yield from (manifest | {"metadata": {"name": name}} for name in names)
+
+    def is_valid(self, manifest: dict[str, Any]) -> bool:
+        result = self._validator.validate(self._resource, strip_comments(manifest))
+        return result.is_valid and not result.unknown_fields
+
+    def _accepts(self, type_: Type, facts: Facts, value: Any) -> bool:
+        self._attempts += 1
+        result = self._validator.validate_value(type_, facts, strip_comments(value))
+        return result.is_valid and not result.unknown_fields
+
+    def fill_spec(self, manifest: dict[str, Any]) -> dict[str, Any]:
+        """Return a valid manifest with a few main fields in its spec, unless that has a value already."""
+        kind, spec = self._resource.definitions[0], manifest.get("spec")
+        type_ = next((field.type for field in kind.fields if field.name == "spec"), None)
+        owner = self._definitions.get(type_.name) if isinstance(type_, Ref) else None
+        if owner is None or not isinstance(spec, dict) or _list_scalars(spec):
+            return manifest
+
+        def accepts(candidate: dict[str, Any]) -> bool:
+            return self.is_valid(manifest | {"spec": candidate})
+
+        return manifest | {"spec": self._add_main_fields(owner, spec, (kind.name,), _MAIN_FIELDS, accepts)}
+
+    def _add_main_fields(
+        self,
+        owner: Definition,
+        value: dict[str, Any],
+        parents: tuple[str, ...],
+        count: int,
+        accepts: Callable[[dict[str, Any]], bool],
+    ) -> dict[str, Any]:
+        """Return an object with values in up to `count` fields. A field that `accepts` refuses is passed over."""
+        added = 0
+        for field in self._ranking.rank_fields(owner):
+            if added == count or (added and self._ranking.is_minor(field)):
+                break
+            # Deeper down, an object is often an alternative to its neighbours, like `s3` beside `azure`.
+            if added and isinstance(field.type, Ref) and (count < _MAIN_FIELDS or may_be_union(owner)):
+                continue
+
+            # A required object holds the actual settings, as Crossplane's `forProvider` does.
+            is_wrapper = field.required and not is_reference(field)
+            inner_count = 1 if is_reference(field) else max(count - 1, 1)
+            sample = self._sample(field.type, field, (*parents, owner.name), count if is_wrapper else inner_count)
+            if _is_instructive(sample) and accepts(value | {field.name: sample}):
+                value = value | {field.name: sample}
+                added += 1
+                if is_wrapper:
+                    break
+        return value
+
+    def _sample(self, type_: Type, facts: Facts, parents: tuple[str, ...], count: int) -> Any:
+        """Return a value in which even an object without required fields has up to `count`, or UNSET."""
+        stated = infer_default(facts, self._definitions) if isinstance(facts, Field) else None
+        if stated and stated.value and facts.default is UNSET:
+            return stated.value
+        value = self._value(type_, facts, parents)
+        if value is UNSET or _list_scalars(value):
+            return value
+        match type_:
+            case Ref(name) if name in self._definitions and isinstance(value, dict):
+                return self._add_main_fields(
+                    self._definitions[name], value, parents, count, partial(self._accepts, type_, facts)
+                )
+            case Array(items):
+                return [self._sample(items, facts.items or NO_FACTS, parents, count)]
+            case Map(values):
+                return {_NAME: self._sample(values, facts.items or NO_FACTS, parents, count)}
+        return value
 
     def _value(self, type_: Type, facts: Facts, parents: tuple[str, ...]) -> Any:
         """Return the first valid candidate, or UNSET."""
@@ -88,9 +176,7 @@ class _Generator:
     def _iter_values(self, type_: Type, facts: Facts, parents: tuple[str, ...]) -> Iterator[Any]:
         if self._attempts < _MAX_ATTEMPTS and len(parents) < _MAX_DEPTH:
             for candidate in chain(_stated_values(facts), self._candidates(type_, facts, parents)):
-                self._attempts += 1
-                result = self._validator.validate_value(type_, facts, strip_comments(candidate))
-                if result.is_valid and not result.unknown_fields:
+                if self._accepts(type_, facts, candidate):
                     yield candidate
 
     def _list_distinct_items(self, items: Type, facts: Facts, parents: tuple[str, ...], count: int) -> list[Any]:
@@ -128,7 +214,8 @@ class _Generator:
             case OneOf(options):
                 yield from chain.from_iterable(self._candidates(option, facts, parents) for option in options)
             case Scalar("boolean"):
-                yield from (Commented(value, "boolean") for value in (True, False))
+                is_on = not (isinstance(facts, Field) and is_risky(facts.name))
+                yield from (Commented(value, "boolean") for value in (is_on, not is_on))
             case Scalar("string", format_):
                 yield from (SAMPLES.get(format_, self._free_text), *COMMON_STRINGS)
                 if self._derives_strings:
@@ -241,7 +328,7 @@ def _stated_values(facts: Facts) -> Iterator[Any]:
         yield facts.example.value
     if facts.default is not UNSET and facts.default.text not in _ZERO_VALUES:
         yield facts.default.value
-    yield from (each.value for each in facts.enum)
+    yield from sorted((each.value for each in facts.enum), key=is_poor_value)
 
 
 def _field_sets(owner: Definition, needed: Collection[str]) -> Iterator[tuple[str, ...]]:
@@ -250,16 +337,24 @@ def _field_sets(owner: Definition, needed: Collection[str]) -> Iterator[tuple[st
     base = [*required, *(field.name for field in owner.fields if field.name == "spec")]
     choices = [choice.members for choice in owner.required_sets if choice.rule in {"exactly-one", "at-least-one"}]
     choices += [tuple((name,) for name, _ in union.fields) for union in owner.unions if union.discriminator in required]
-    optional = [field.name for field in sorted(owner.fields, key=_is_discouraged) if field.name not in base]
+    optional = [field.name for field in sorted(owner.fields, key=is_discouraged) if field.name not in base]
     for extra in chain(((),), zip(optional), combinations(optional, 2)):
         for chosen in product(*choices):
             yield tuple(dict.fromkeys((*base, *chain.from_iterable(chosen), *extra)))
 
 
-def _is_discouraged(field: Field) -> bool:
-    """The result only orders the search, so a mere mention in the description is enough."""
-    description = field.description.lower()
-    return field.deprecated or "deprecated" in description or " alpha" in description
+def _list_scalars(value: Any) -> list[Any]:
+    if isinstance(value, dict):
+        value = list(value.values())
+    return list(chain.from_iterable(map(_list_scalars, value))) if isinstance(value, list) else [value]
+
+
+def _is_instructive(sample: Any) -> bool:
+    """Return whether the sample of an optional field is complete, short and safe to apply."""
+    scalars = _list_scalars(sample)
+    if not scalars or UNSET in scalars or any(map(is_poor_value, scalars)):
+        return False
+    return len(format_manifest(sample).splitlines()) <= _MAX_FIELD_LINES
 
 
 def _discriminators(owner: Definition, candidate: Mapping[str, Any]) -> Iterator[tuple[str, str]]:
