@@ -178,3 +178,13 @@ def test_header_fields_are_described_and_no_label_is_left_empty(opened: Opener):
     for name in ("apiVersion", "kind", "metadata"):
         assert shown.locator(f"[id='csi-node-v1--CSINode-{name}'] + dd").inner_text().strip()
     assert [False] == list({each.is_visible() for each in shown.locator(".more.secondary > summary").all()})
+
+
+@pytest.mark.parametrize("path", [RESOURCE, PRINT])
+def test_paper_keeps_the_notice_about_model_written_translations(opened: Opener, path: str):
+    shown = opened().open(f"ko/{path}")
+
+    shown.emulate_media(media="print")
+
+    assert shown.locator(".notice", has_text="모델").first.is_visible()
+    assert 0 == shown.locator(".notice > a:visible").count()

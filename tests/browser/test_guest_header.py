@@ -1,0 +1,43 @@
+"""The properties below an embedded title fit the host's article."""
+
+import pytest
+
+from tests.browser.chromium import serving
+from tests.guest.hosts import MATERIAL, ROOT, Host, build_host
+
+OLD_VERSIONS = """\
+  - {name: v1beta1, served: true, deprecated: true, storage: false, schema: {openAPIV3Schema: {type: object}}}
+  - {name: v1alpha1, served: false, storage: false, schema: {openAPIV3Schema: {type: object}}}
+"""
+BROKEN_WORDS = """(list) => {
+  const texts = document.createTreeWalker(list, NodeFilter.SHOW_TEXT), range = new Range(), broken = [];
+  while (texts.nextNode()) for (const word of texts.currentNode.data.matchAll(/[\\p{L}\\d]+/gu)) {
+    range.setStart(texts.currentNode, word.index);
+    range.setEnd(texts.currentNode, word.index + word[0].length);
+    const boxes = range.getClientRects();
+    if (boxes.length > 1 || boxes[0]?.right > list.getBoundingClientRect().right + 1) broken.push(word[0]);
+  }
+  return broken;
+}"""
+
+
+@pytest.fixture(params=["mkdocs-uk", "mkdocs-de", "zensical-uk", "zensical-de"])
+def page(request, once, tabs):
+    program, language = request.param.split("-")
+    theme = MATERIAL if program == "mkdocs" else {"font": False}
+    host = Host(
+        program=program,
+        config={"theme": theme | {"language": language}, "markdown_extensions": []},
+        files={"crds/ferry.yaml": (ROOT / "tests/specs/ferry.yaml").read_text() + OLD_VERSIONS},
+    )
+    site = once(f"header-{request.param}", lambda root: build_host(host, root))[1]
+    with serving(site) as address, tabs.lent(address) as tab:
+        tab.page.route(lambda url: not url.startswith(address), lambda route: route.abort())
+        yield tab.open("reference/harbour/ferry-v1/")
+
+
+def test_the_words_of_the_header_stay_whole(page):
+    for width in (360, 1920, 1366):
+        page.set_viewport_size({"width": width, "height": 800})
+
+        assert page.locator(".apiglot > dl").first.evaluate(BROKEN_WORDS) == [], width
