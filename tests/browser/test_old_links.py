@@ -31,8 +31,8 @@ def tab(request, once, tabs):
     [
         (f"#{OLD_ANCHOR}", f"{LAMP}#Lamp.spec.tls"),
         (f"#{OLD_ANCHOR.replace('/', '%2f')}", f"{LAMP}#Lamp.spec.tls"),
-        ("#unknown", "reference/"),
-        ("", "reference/"),
+        ("#unknown", LAMP),
+        ("", LAMP),
     ],
 )
 def test_the_old_url_forwards(tab, anchor, target):

@@ -148,8 +148,8 @@ def test_messages_name_the_teams_own_files_and_only_the_outermost_hidden_type(tm
     assert "apiglot.yml" not in output
 
 
-def test_a_page_without_a_kind_leaves_the_others_unadopted(tmp_path: Path):
-    write(tmp_path, {"docs/a.md": "## Kiln\n", "docs/b.md": "## Install\n"})
+def test_a_missing_page_leaves_the_others_unadopted(tmp_path: Path):
+    write(tmp_path, {"docs/a.md": "## Kiln\n"})
 
     assert 3 == invoke("adopt docs/a.md docs/b.md crds").exit_code
     assert not Path("apiglot-adopted.yaml").exists()

@@ -2,7 +2,16 @@
 
 import pytest
 
-from tests.guest.hosts import HOSTS, OLD_ANCHOR, adopt_old_page, built_site_with_old_page, read_page, run
+from tests.guest.hosts import (
+    HOSTS,
+    OLD_ANCHOR,
+    adopt_old_page,
+    built_site_with_old_page,
+    read_page,
+    run,
+    write_files,
+    write_host,
+)
 
 pytestmark = pytest.mark.slow
 
@@ -48,3 +57,24 @@ def test_an_old_page_at_the_url_of_the_reference_needs_another_path(tmp_path):
     result = run(tmp_path, "mkdocs", "build", check=False)
 
     assert "reference.md: the adopted page has the same URL as a page of the reference; set the" in result.stderr
+
+
+@pytest.mark.parametrize("name", ["bare", "zensical", "export"])
+def test_a_link_into_a_hand_written_page_passes_a_strict_build(name, tmp_path):
+    host = HOSTS.get(name, HOSTS["bare"])
+    write_host(host, tmp_path, guest=name != "export")
+    old = {"docs/old.md": "# Lamp\n\n## Wiring\n\n## Cleaning\n", "docs/all.md": "# All\n\n## Terms\n"}
+    write_files(tmp_path, old | {"docs/index.md": "[Wiring](old.md#wiring), [terms](all.md#terms)\n"})
+    run(tmp_path, "apiglot", "adopt", *old, "crds")
+    for page in old:
+        (tmp_path / page).unlink()
+    if name == "zensical":
+        run(tmp_path, "apiglot", "stubs")
+    elif name == "export":
+        run(tmp_path, "apiglot", "generate", "crds", "--format", "markdown", "--output", "docs/reference")
+
+    run(tmp_path, host.program, "build", "--strict", "-f", "mkdocs.yml")
+
+    marks = read_page(tmp_path / "site", "old").xpath("//a[@data-apiglot-forward]")
+    assert [mark.get("id") for mark in marks] == [None, "lamp", "wiring"]
+    assert {mark.getnext().get("href") for mark in marks} == {"../reference/lights/lamp-v1/"}

@@ -17,7 +17,6 @@ if TYPE_CHECKING:
     from apiglot.config import LayoutName
 
 _ANCHORS_NAMED = 5
-_PAGE_SUFFIXES = frozenset({".md", ".markdown", ".mdx", ".rst", ".html", ".htm"})
 
 
 @click.command()
@@ -46,17 +45,18 @@ def adopt(
     project's model, with the CRDs of a site that embeds the reference, or with SOURCE. The result is one YAML file for
     you to edit and commit. Builds and exports then forward each anchor of the old page to its new place.
 
-    Any other page whose headings or path name a kind is forwarded to that kind. You can name several pages.
+    Any other page is forwarded to the kind in its headings or path, or else to the index. You can name several pages.
 
     \b
     Example:
       apiglot adopt docs/api/spec.md
       apiglot adopt old.md crds/ --path api/spec.md
     """
+    from apiglot.commands.importing.old_pages import PAGE_SUFFIXES
     from apiglot.guest.reference import load_reference
     from apiglot.guest.site_config import SiteConfig, find_site_config
 
-    pages = [page, *(Path(each) for each in sources if Path(each).suffix.lower() in _PAGE_SUFFIXES)]
+    pages = [page, *(Path(each) for each in sources if Path(each).suffix.lower() in PAGE_SUFFIXES)]
     sources = tuple(each for each in sources if Path(each) not in pages[1:])
     if path and len(pages) > 1:
         raise click.UsageError("--path names one page. Leave it out, or adopt each page separately.")
@@ -75,17 +75,28 @@ def adopt(
         paths = dict.fromkeys(pages, path)
     with project.writing():
         results = [project.adopt(each, path=old_path) for each, old_path in paths.items()]
-    for result in results:
-        _print_result(run, result)
+    for old_page, result in zip(paths, results, strict=True):
+        _print_result(run, old_page, result)
 
 
-def _print_result(run: Run, result: Adopted) -> None:
+def _print_result(run: Run, page: Path, result: Adopted) -> None:
     from apiglot.files.plan import relative_path
 
     _print_unmatched(result.unmatched)
     if not run.quiet:
         folder = relative_path(result.file.parent)
         print_plan(result.plan, "" if folder == "." else folder)
+    if result.matched + result.superseded:
+        _print_matches(run, result)
+    else:
+        advice = f"to keep the page, remove {result.path} from {relative_path(result.file)}"
+        click.echo(sanitize_line(f"warning: {page} names no kind, so it is forwarded to the index; {advice}"), err=True)
+    for file in result.blocking:
+        run.info(f"next: move or delete {relative_path(file)}, which the forwarding page replaces")
+    run.info(f"next: build or export the reference, and {result.path} will forward the old anchors")
+
+
+def _print_matches(run: Run, result: Adopted) -> None:
     total = result.matched + result.superseded + len(result.unmatched)
     descriptions = format_count(result.descriptions, "enum description")
     run.info(f"matched {result.matched} of {format_count(total, 'type')}, with {descriptions}")
@@ -96,9 +107,6 @@ def _print_result(run: Run, result: Adopted) -> None:
     if result.lost_comments:
         types = f"{format_count(len(result.lost_comments), 'type')}: {', '.join(result.lost_comments)}"
         run.info(f"the CRDs lack the comments on {types}; to keep one, move it to the field that has the type")
-    for file in result.blocking:
-        run.info(f"next: move or delete {relative_path(file)}, which the forwarding page replaces")
-    run.info(f"next: build or export the reference, and {result.path} will forward the old anchors")
 
 
 def _print_unmatched(unmatched: tuple[Unmatched, ...]) -> None:

@@ -13,7 +13,7 @@ from msgspec.structs import replace
 from apiglot.commands.publishing.corrections import create_corrections
 from apiglot.commands.publishing.coverage import create_link_finder
 from apiglot.document.nodes import DefinitionPage, ResourcePage
-from apiglot.document.structure.forwarding import refuse_shared_urls
+from apiglot.document.structure.forwarding import select_needed_pages
 from apiglot.document.structure.sitemap import folder_uri
 from apiglot.fragments.notices import Notices
 from apiglot.fragments.originals import embed_originals, render_switch
@@ -132,8 +132,8 @@ class Renderer:
         """
         pages = self._forwarding_pages if settings.pages else ()
         taken = (settings.host_uri(page.src_uri) for page in self.document.outline.pages)
-        refuse_shared_urls(pages, taken, "set the plugin's `path` to another directory")
-        return {page.src_uri: render_forwarding_page(page, self._jinja, settings.host_uri) for page in pages}
+        needed = select_needed_pages(pages, taken, "set the plugin's `path` to another directory")
+        return {page.src_uri: render_forwarding_page(page, self._jinja, settings.host_uri) for page in needed}
 
     def _add_originals(self, html: str, excerpt: Excerpt, placement: Placement, *, has_tree: bool) -> str:
         """Add the originals of a fragment's translations, including those of the types that its tree can reach."""

@@ -364,7 +364,8 @@ class Project(ProjectState):
         """Take the anchors, Go type names and enum descriptions of an old API page, like `apiglot adopt`.
 
         Args:
-            page: The output of crd-ref-docs, gen-crd-api-reference-docs, genref or crdoc, or a page that names a kind.
+            page: The output of crd-ref-docs, gen-crd-api-reference-docs, genref or crdoc. Any other page is forwarded
+                to the kind that it names, or else to the index.
             path: Its path in the old site, such as `api/spec.md`. Default: its path in the docs folder.
 
         Returns:

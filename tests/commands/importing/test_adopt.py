@@ -208,8 +208,6 @@ def test_the_old_page_is_never_overwritten(lamps, apiglot):
     ("text", "arguments", "message"),
     [
         (None, (), "old.md: no such file"),
-        ("", (), "old.md: has no Go types"),
-        ("# Guide\n\n## Install\n", (), "old.md: has no Go types"),
         ("## other.example.org/v1\n\n#### Lamp\n", (), "import the CRDs of other.example.org/v1 first"),
         (f"## {PACKAGE}\n\n#### Lamp\n", ("--path", "../api.md"), "'../api.md' is not the path of a page"),
     ],

@@ -2,8 +2,12 @@
 
 from __future__ import annotations
 
+import re
 from collections.abc import Iterator
+from contextlib import suppress
+from itertools import chain
 from pathlib import Path
+from urllib.parse import unquote
 
 import msgspec
 
@@ -65,7 +69,7 @@ def plan_adoption(project: ProjectState, page: Path, path: str = "") -> Adopted:
         path: Its path in the docs folder of the old site. Default: derived from the file's location.
 
     Raises:
-        ApiglotError: The page is unreadable or has no kind of the model, or the project's file is invalid.
+        ApiglotError: The page is unreadable or describes another API, or the project's file is invalid.
     """
     old = match_old_page(page, project.api)
     path = path.removeprefix("./") or _derive_path(page, project)
@@ -76,8 +80,12 @@ def plan_adoption(project: ProjectState, page: Path, path: str = "") -> Adopted:
         targets |= dict.fromkeys(filter(ANCHOR.fullmatch, forward.anchors), forward.target)
     new = Adoption(format=FORMAT, types=old.types, pages={path: targets})
     anchors = _sort_anchors(old.forwards, new, project)
+    if old.redundant_anchors:
+        # Site generators validate the links between their own pages, so those anchors must exist.
+        unneeded = old.redundant_anchors - _find_linked_anchors(page, path, project)
+        targets = {anchor: target for anchor, target in targets.items() if anchor not in unneeded}
     return Adopted(
-        plan=_plan_file(project, new),
+        plan=_plan_file(project, msgspec.structs.replace(new, pages={path: targets})),
         file=project.adoption_file,
         path=path,
         blocking=tuple(_find_blocking_files(project, path)),
@@ -91,6 +99,23 @@ def plan_adoption(project: ProjectState, page: Path, path: str = "") -> Adopted:
         external_anchors=tuple(anchors["external"]),
         lost_comments=old.lost_comments,
     )
+
+
+def _find_linked_anchors(page: Path, path: str, project: ProjectState) -> set[str]:
+    """Return the anchors that follow the name of an old page in the Markdown files of its docs folder."""
+    file = page.resolve().with_suffix(".md")
+    parts = Path(path).parts
+    is_in_place = file.parts[-len(parts) :] == parts
+    docs = file.parents[len(parts) - 1] if is_in_place else find_docs_folder(file.parent, project)
+
+    # A link to an index page can end with its folder.
+    names = "|".join(map(re.escape, (Path(path).stem, file.parent.name)))
+    link = re.compile(rf"(?:{names})(?:\.\w+|/)?#([^\s)>\"']+)")
+    anchors: set[str] = set()
+    for other in chain(docs.rglob("*.md"), docs.rglob("*.mdx")):
+        with suppress(OSError):  # The site cannot publish such a file either.
+            anchors.update(map(unquote, link.findall(other.read_text(encoding="utf-8", errors="replace"))))
+    return anchors
 
 
 def _sort_anchors(forwards: tuple[Forward, ...], new: Adoption, project: ProjectState) -> dict[str, list[str]]:

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import re
 from collections.abc import Iterator, Mapping
-from itertools import pairwise
+from itertools import chain, pairwise
 from pathlib import Path
 from string import punctuation
 
@@ -21,9 +21,8 @@ from apiglot.model.types import GroupVersionKind, version_priority
 from apiglot.record import Record
 
 _Matches = Mapping[str, list[Match]]
-_UNKNOWN_LAYOUT = (
-    "has no Go types or CRDs, and no heading, file name or folder that names a kind; pass a kind's old page"
-)
+PAGE_SUFFIXES = frozenset({".md", ".markdown", ".mdx", ".rst", ".html", ".htm"})
+_NOT_A_PAGE = "names no kind, and is not Markdown, reStructuredText or HTML; pass the old page first"
 _WORD = re.compile(r"[A-Za-z0-9]+")
 
 
@@ -57,13 +56,15 @@ class MatchedPage(Record, frozen=True, kw_only=True):
     unmatched: tuple[Unmatched, ...]
     lost_comments: tuple[str, ...] = ()
     """The names of the matched Go types whose comment the model lacks, wholly or in part."""
+    redundant_anchors: frozenset[str] = frozenset()
+    """The anchors that need no entry, because an unknown anchor leads to the same place."""
 
 
 def match_old_page(page: Path, api: Api) -> MatchedPage:
     """Read a page in any of the known layouts, and match it with a model.
 
     Raises:
-        SourceError: The page is unreadable, or has no kind of the model.
+        SourceError: The page is unreadable, or describes another API.
     """
     if not page.is_file():
         raise SourceError("no such file; pass the page that the other generator wrote", where=str(page))
@@ -76,16 +77,19 @@ def match_old_page(page: Path, api: Api) -> MatchedPage:
         packages = [go_type.package for go_type in old.types]
         result = _match_go_page(old, api)
     if not packages:
-        if text.strip() and (coarse := _match_named_kinds(text, page, api)):
-            return coarse
-        raise SourceError(problem if problem and not text else _UNKNOWN_LAYOUT, where=str(page))
+        if problem and not text:
+            raise SourceError(problem, where=str(page))
+        result = _match_named_kinds(text, page, api)
+        if not result.matched and page.suffix.lower() not in PAGE_SUFFIXES:
+            raise SourceError(_NOT_A_PAGE, where=str(page))
+        return result
     if not result.matched + result.superseded:
         names = ", ".join(dict.fromkeys(packages))
         raise SourceError(f"the model has none of its kinds; import the CRDs of {names} first", where=str(page))
     return result
 
 
-def _match_named_kinds(text: str, page: Path, api: Api) -> MatchedPage | None:
+def _match_named_kinds(text: str, page: Path, api: Api) -> MatchedPage:
     """Match a page of any layout. Each anchor leads to the kind that the last heading, or else the path, names."""
     kinds = _choose_versions(text, page, api)
     headings = list(iter_headings(parse_old_page(_mark_underlined_titles(text))))
@@ -107,13 +111,27 @@ def _match_named_kinds(text: str, page: Path, api: Api) -> MatchedPage | None:
         if any(map(ANCHOR.fullmatch, anchors)):
             target = str(FieldPath(kind=current)) if current else INDEX
             forwards.append(Forward(anchors=anchors, target=target, is_exact=bool(named and words[0] == named.kind)))
-    if current is None:
-        return None
 
     # The adoption file knows the subject of a page only from its anchors.
-    if all(forward.target == INDEX for forward in forwards):
+    if current and all(forward.target == INDEX for forward in forwards):
         forwards.append(Forward(anchors=(current.kind.lower(),), target=str(FieldPath(kind=current)), is_exact=True))
-    return MatchedPage(types={}, forwards=tuple(forwards), matched=len(found), superseded=0, unmatched=())
+    return MatchedPage(
+        types={},
+        forwards=tuple(forwards),
+        matched=len(found),
+        superseded=0,
+        unmatched=(),
+        redundant_anchors=_find_redundant_anchors(forwards),
+    )
+
+
+def _find_redundant_anchors(forwards: list[Forward]) -> frozenset[str]:
+    """Return all anchors but the one that records the page's kind. A page with several kinds needs them all."""
+    to_kinds = [forward for forward in forwards if forward.target != INDEX]
+    if len({forward.target for forward in to_kinds}) > 1:
+        return frozenset()
+    anchors = frozenset(chain.from_iterable(forward.anchors for forward in forwards))
+    return anchors.difference(to_kinds[0].anchors) if to_kinds else anchors
 
 
 def _find_kind_in_name(name: str, kinds: Mapping[str, GroupVersionKind]) -> GroupVersionKind | None:

@@ -16,7 +16,7 @@ from apiglot.commands.publishing.unlisted_pages import (
 )
 from apiglot.config import Output
 from apiglot.document.localize import Document, localize
-from apiglot.document.structure.forwarding import refuse_shared_urls
+from apiglot.document.structure.forwarding import select_needed_pages
 from apiglot.document.structure.sitemap import ROOT
 from apiglot.errors import ConfigError
 from apiglot.files.ownership import is_generated_page, plan_output
@@ -208,9 +208,9 @@ def _render_forwarding_pages(project: ProjectState, locale: str) -> dict[str, st
     if not project.adoption.pages:
         return {}
     taken = (page.src_uri for page in project.outline.pages)
-    refuse_shared_urls(project.forwarding_pages, taken, f"rename it under `pages` in {project.adoption_name}")
+    pages = select_needed_pages(project.forwarding_pages, taken, f"rename it under `pages` in {project.adoption_name}")
     jinja = create_environment(project.template_folders, project.languages.translations(locale))
-    return {f"{locale}/{page.src_uri}": render_forwarding_page(page, jinja) for page in project.forwarding_pages}
+    return {f"{locale}/{page.src_uri}": render_forwarding_page(page, jinja) for page in pages}
 
 
 def _select(files: Mapping[str, str], folder: str) -> dict[str, str]:

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import posixpath
-from collections.abc import Iterable, Mapping
+from collections.abc import Iterable, Iterator, Mapping
 
 from msgspec.structs import replace
 
@@ -32,6 +32,11 @@ class ForwardingPage(Record, frozen=True, kw_only=True):
     """The `src_uri` of the only kind or group that the old page described, or else of the index."""
     approximate: tuple[str, ...] = ()
     """The old anchors that lead to a parent, because no page shows their field."""
+
+    @property
+    def has_anchors(self) -> bool:
+        """Whether it forwards more than its URL. If not, a page of the reference can take that URL."""
+        return bool(self.links or self.missing)
 
 
 class _Place(Record, frozen=True):
@@ -136,11 +141,17 @@ class _SectionFinder:
         return src_uri, by_page.get(src_uri)
 
 
-def refuse_shared_urls(pages: Iterable[ForwardingPage], taken: Iterable[str], advice: str) -> None:
-    """Raise a ConfigError if an old page has the URL of one of the pages in `taken`."""
+def select_needed_pages(pages: Iterable[ForwardingPage], taken: Iterable[str], advice: str) -> Iterator[ForwardingPage]:
+    """Yield the old pages whose URL is not that of a page in `taken`.
+
+    Raises:
+        ConfigError: One of the others has anchors, which would be lost.
+    """
     urls = set(map(folder_uri, taken))
     for page in pages:
-        if folder_uri(page.src_uri) in urls:
+        if folder_uri(page.src_uri) not in urls:
+            yield page
+        elif page.has_anchors:
             raise ConfigError(
                 f"the adopted page has the same URL as a page of the reference; {advice}", where=page.src_uri
             )

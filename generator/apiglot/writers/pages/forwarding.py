@@ -9,7 +9,6 @@ from urllib.parse import quote
 from jinja2 import Environment
 
 from apiglot.document.structure.forwarding import ForwardingPage
-from apiglot.document.structure.sitemap import INDEX
 from apiglot.files.ownership import is_generated_page
 from apiglot.model.storage.yaml_writer import format_scalar
 from apiglot.writers.markdown import safe_uri
@@ -37,7 +36,7 @@ def render_forwarding_page(page: ForwardingPage, jinja: Environment, relocate: C
         jinja,
         "forwarding.md.j2",
         page.src_uri,
-        index=href(INDEX),
+        index=href(page.subject),
         links=links,
         missing=page.missing,
         yaml=format_scalar,

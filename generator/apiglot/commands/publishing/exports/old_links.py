@@ -35,12 +35,14 @@ class _OldLinks:
         self._output = output
         self.docs = find_docs_folder(folder, project)
         self._locations = move_locations(layout.locations, folder.resolve().relative_to(self.docs).as_posix())
-        self.pages = build_forwarding_pages(project.adoption, project.visible, layout.outline, project.config)
+        files = (location.file.replace("_index.md", "index.md") for location in self._locations.values())
+        self._urls = set(map(folder_uri, files))
+        pages = build_forwarding_pages(project.adoption, project.visible, layout.outline, project.config)
+        self.pages = [page for page in pages if page.has_anchors or folder_uri(page.src_uri) not in self._urls]
 
     def find_obstacle(self, page: ForwardingPage) -> str:
         """Return why a page cannot be forwarded, with the remedy, or "" if it can."""
-        files = (location.file.replace("_index.md", "index.md") for location in self._locations.values())
-        if folder_uri(page.src_uri) in map(folder_uri, files):
+        if folder_uri(page.src_uri) in self._urls:
             return "a page of the export has the same URL; export to another folder"
         content = read_files(self.docs, [page.src_uri]).get(page.src_uri)
         if content is not None and not is_forwarding_page(content):
