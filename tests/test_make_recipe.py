@@ -18,13 +18,14 @@ from tests.guide_runner import ROOT, Reader, blocks
 # `make lowest` installs uv.
 pytestmark = pytest.mark.lowest
 
-RECIPE = {block.title: block for block in blocks("ci-recipes") if block.language == "make"}
-START = next(block.text for block in blocks("ci-recipes") if "make manifests apiglot" in block.text)
+RECIPE = {block.title: block for block in blocks("ci-recipes") if block.title}
+START = next(block.text for block in blocks("ci-recipes") if "make api-docs verify" in block.text)
 OPERATOR = """\
 all: manifests
 manifests:
-\tmkdir -p config/crd/bases && cp types.yaml config/crd/bases/greenhouse.yaml
+\tmkdir -p config/crd/bases && cp types.yaml config/crd/bases/ferry.yaml
 """
+SAMPLE = "apiVersion: harbour.example.org/v1\nkind: Ferry\nmetadata: {name: one}\nspec: {seats: 40}\n"
 FARM = '''\
 from fastapi import FastAPI
 
@@ -71,34 +72,45 @@ def reader(wheel, tmp_path, monkeypatch):
     return reader
 
 
-def check_that_a_change_fails_until_it_is_imported(reader, source, old, new):
+def check_that_a_change_fails_until_it_is_exported(reader, source, old, new):
     source.write_text(source.read_text("utf-8").replace(old, new), "utf-8")
 
-    with pytest.raises(AssertionError, match="source-changed"):
+    with pytest.raises(AssertionError, match="out of date"):
         reader.run("make verify")
     reader.run("make api-docs verify")
 
-    assert any(new in path.read_text("utf-8") for path in reader.folder.glob("docs/api/locales/*.pot"))
+    assert any(new in path.read_text("utf-8") for path in reader.folder.glob("docs/api/**/*.md"))
 
 
 def test_the_reference_of_an_operator_is_generated_and_verified(reader):
     (reader.folder / "Makefile").write_text(OPERATOR)
-    types = shutil.copy(ROOT / "docs/en/guides/greenhouse.yaml", reader.folder / "types.yaml")
+    types = shutil.copy(ROOT / "tests/specs/ferry.yaml", reader.folder / "types.yaml")
+    sample = reader.folder / "config/samples/ferry.yaml"
+    sample.parent.mkdir(parents=True)
+    sample.write_text(SAMPLE)
+    reader.follow(RECIPE["api-docs.yml"])
 
     reader.run(START)
 
     assert (reader.folder / "bin/apiglot").resolve().is_relative_to(reader.folder / "bin")
-    check_that_a_change_fails_until_it_is_imported(reader, types, "How many robots", "How many gnomes")
+    check_that_a_change_fails_until_it_is_exported(reader, types, "The car deck", "The lorry deck")
+    assert SAMPLE in (reader.folder / "docs/api/harbour/ferry-v1.md").read_text("utf-8")
+
+    sample.write_text(SAMPLE.replace("seats", "seat"))
+    reader.run("make api-docs")
+    with pytest.raises(AssertionError, match=r"config/samples/ferry\.yaml:4"):
+        reader.run("make verify")
 
 
 def test_the_reference_of_a_fastapi_application_is_generated_and_verified(reader):
     (reader.folder / "farm").mkdir()
     (reader.folder / "farm/main.py").write_text(FARM)
     reader.follow(RECIPE["Makefile"])
+    (reader.folder / "api-docs.yml").write_text("strict: true\n")
 
-    reader.run(START.replace("config/crd/bases", "openapi.json"))
+    reader.run(START)
 
-    check_that_a_change_fails_until_it_is_imported(
+    check_that_a_change_fails_until_it_is_exported(
         reader, reader.folder / "farm/main.py", "every barn", "each red barn"
     )
 

@@ -287,7 +287,7 @@ class ConfigFile(Record, frozen=True, kw_only=True):
     source_root: str = ""
     """The directory that a `$ref` or a symbolic link must stay inside. Default: the directory of the source."""
     strict: bool = False
-    """Fail an import on input that would otherwise be skipped with a notice."""
+    """Fail an import on input that would otherwise be skipped with a notice, and `generate --check` on a warning."""
     limits: Limits = Limits()
     checks: Checks = Checks()
     diff: Diff = msgspec.field(default_factory=Diff)

@@ -11,7 +11,7 @@ import click
 from apiglot.cli.context import Run, layout_option, settings_option, source_locale_option, warn_of_no_effect
 from apiglot.cli.exit_codes import FINDINGS
 from apiglot.cli.printing import print_plan, summarize_plan
-from apiglot.output import format_list, sanitize_line
+from apiglot.output import format_count, format_list, sanitize_line
 
 if TYPE_CHECKING:
     from collections.abc import Iterable, Sequence
@@ -58,7 +58,11 @@ class _Generate(click.Command):
 @click.option(
     "--replace-harvested", is_flag=True, help="Let the export replace the hand-edited pages that were harvested."
 )
-@click.option("--check", is_flag=True, help="Write nothing; exit with 1 if a file is out of date.")
+@click.option(
+    "--check",
+    is_flag=True,
+    help="Write nothing; exit with 1 if a file is out of date or, with the `strict` setting, on a warning.",
+)
 @settings_option
 @source_locale_option
 @layout_option
@@ -109,7 +113,7 @@ def generate(
         raise click.UsageError(f"--replace-harvested needs --format and --output, or `outputs` in {FILE_NAME}")
     plans = project.generate(locales=chosen, output=output, replace_harvested=replace_harvested, dry_run=check).items()
     if check:
-        _report_stale_files(run, {relative_path(place) if sources else place: plan for place, plan in plans})
+        _check_plans(run, project, dict(plans), output)
         return
     for place, plan in plans:
         name = relative_path(place) if sources else place
@@ -134,23 +138,57 @@ def _require_export(sources: tuple[str, ...], form: FormatName | None, folder: s
         raise click.UsageError("SOURCE needs an export, such as --format markdown --output docs/api")
 
 
-def _report_stale_files(run: Run, plans: dict[str, Plan]) -> None:
-    """Name each file that the plans would change, by its folder, and exit with 1 if there is one."""
-    for folder, plan in plans.items():
+def _check_plans(run: Run, project: Project, plans: dict[str, Plan], output: Output | None) -> None:
+    """Print the stale files and the warnings. Exit with 1 for a stale file or, if strict, for a warning."""
+    from apiglot.files.plan import relative_path
+
+    warnings = _count_import_warnings(project) + _print_model_warnings(project)
+    for place, plan in plans.items():
+        name = relative_path(place) if project.reads_sources_directly else place
         for path in sorted((*(file.path for file in (*plan.added, *plan.changed)), *plan.removed)):
-            click.echo(sanitize_line(f"{folder}/{path}: out of date; run this command without --check"))
+            click.echo(sanitize_line(f"{name}/{path}: out of date; run this command without --check"))
         for path, remedy in plan.edited:
-            click.echo(sanitize_line(f"{folder}/{path}: {remedy}"))
-    if any(plan or plan.edited for plan in plans.values()):
+            click.echo(sanitize_line(f"{name}/{path}: {remedy}"))
+        # These warnings describe the folder as it is once the plan is applied.
+        if not plan and (output or place != project.config.paths.docs):
+            warnings += report_hand_edited(run, project.root / place, name, plan)
+
+    outputs = (output,) if output else project.config.outputs
+    if _has_pages(project, outputs, with_site=not output):
+        root = Path() if project.reads_sources_directly else project.root
+        warnings += _print_page_warnings(run, project, root, outputs)
+
+    fails_strictly = project.config.strict and warnings > 0
+    if fails_strictly:
+        click.echo(f"The check failed with {format_count(warnings, 'warning')}, because `strict` is set.", err=True)
+    if fails_strictly or any(plan or plan.edited for plan in plans.values()):
         click.get_current_context().exit(FINDINGS)
     run.info("The generated files are up to date.")
 
 
-def _print_model_warnings(project: Project) -> None:
-    from apiglot.commands.checking.source_status import list_model_warnings
+def _count_import_warnings(project: Project) -> int:
+    """Count the warnings that reading SOURCE has printed. As in a strict build, those about the release pass."""
+    from apiglot.kubernetes.stages.release import describe_releases
+    from apiglot.project import MemoryProject
 
-    for warning in list_model_warnings(project):
+    if not isinstance(project, MemoryProject):
+        return 0
+    sources = frozenset(source.name for source in project.imported.sources)
+    about_release = set(describe_releases(project.imported, project.config.release, sources))
+    return sum(line.is_warning and line not in about_release for line in project.status_lines)
+
+
+def _print_model_warnings(project: Project) -> int:
+    """Print the warnings about a project's model, and count those that are not about its Kubernetes release."""
+    from apiglot.commands.checking.source_status import list_model_warnings, list_release_warnings
+
+    return _print_warnings(list_model_warnings(project)) - len(list_release_warnings(project))
+
+
+def _print_warnings(warnings: Sequence[str]) -> int:
+    for warning in warnings:
         click.echo(sanitize_line(f"warning: {warning}"), err=True)
+    return len(warnings)
 
 
 def _combine_with_single_file(by: By | None) -> By:
@@ -188,56 +226,60 @@ def _require_own_folders(output: Output | None, locales: tuple[str, ...]) -> Non
         raise click.UsageError(f"each language needs its own {noun}; {advice}")
 
 
-def report_hand_edited(run: Run, folder: Path, name: str, plan: Plan) -> None:
-    """List every hand-edited page that an export replaced, and warn of the reference pages that remain beside it."""
+def report_hand_edited(run: Run, folder: Path, name: str, plan: Plan) -> int:
+    """List the hand-edited pages that an export replaced, warn of those that remain, and count the warnings."""
     from apiglot.commands.publishing.exports.hand_edited import find_reference_pages, list_replaced
     from apiglot.files.ownership import read_record
 
     for file in (*plan.added, *plan.changed):
         if file.path.endswith(".po"):
             run.info(f"{name}/{file.path} now has the text of the replaced files that no other catalog has")
-    for warning in plan.warnings:
-        click.echo(sanitize_line(f"warning: {warning}"), err=True)
+    count = _print_warnings(plan.warnings)
     if read_record(folder, "source") is not None:  # Translated sources have no marker, and are no pages.
-        return
+        return count
     for action, path in () if run.quiet else list_replaced(plan):
         click.echo(sanitize_line(f"{action} the hand-edited {name}/{path}"))
     if remaining := find_reference_pages(folder):
         advice = "delete those of removed kinds; harvest the others and use --replace-harvested"
         warning = f"{name} still has hand-edited reference pages ({format_list(remaining, _PAGES_NAMED)}); {advice}"
-        click.echo(sanitize_line(f"warning: {warning}"), err=True)
+        count += _print_warnings([warning])
+    return count
 
 
 def print_generation_notices(
     run: Run, project: Project, root: Path, outputs: tuple[Output, ...], *, with_site: bool = True
 ) -> None:
     """Print the warnings about exports and examples, and what the settings hide. `outputs` are relative to `root`."""
-    if {output.format for output in outputs} == {"source"} and not (with_site and project.config.site):
-        return  # All of these are about pages.
+    if _has_pages(project, outputs, with_site=with_site):
+        _print_hidden(run, project)
+        _print_page_warnings(run, project, root, outputs)
 
-    from msgspec.structs import replace
 
-    from apiglot.commands.checking.examples import check_examples
-    from apiglot.commands.checking.rest_examples import CHECK, format_warning, list_warnings
-    from apiglot.commands.checking.settings import find_unused_hide_rules
+def _has_pages(project: Project, outputs: tuple[Output, ...], *, with_site: bool) -> bool:
+    return {output.format for output in outputs} != {"source"} or (with_site and project.config.site)
+
+
+def _print_page_warnings(run: Run, project: Project, root: Path, outputs: tuple[Output, ...]) -> int:
+    """Print and count the warnings about exports, settings and examples. A notice names a limit of Apiglot's checks."""
+    from apiglot.commands.checking.generation import check_settings_and_examples
+    from apiglot.commands.checking.rest_examples import CHECK, format_warning
     from apiglot.commands.publishing.exports.old_links import find_unforwarded_pages
     from apiglot.commands.publishing.generating import find_misplaced_exports
-    from apiglot.files.plan import relative_path
+    from apiglot.config import FILE_NAME
 
-    for warning in (*find_misplaced_exports(root, outputs), *find_unforwarded_pages(project, root, outputs)):
-        click.echo(sanitize_line(f"warning: {warning}"), err=True)
-    _print_hidden(run, project)
-    for line in find_unused_hide_rules(project) if project.config.hide else ():
-        run.info(line)
-    findings = list(check_examples(project))
-    for finding in findings:
-        if finding.check != CHECK:
-            # Without a project, a sample's path is relative to a temporary folder.
-            is_outside = project.reads_sources_directly and finding.file.startswith("../")
-            file = relative_path(project.root.resolve() / finding.file) if is_outside else finding.file
-            click.echo(sanitize_line(f"warning: {format_warning(replace(finding, file=file))}"))
-    # A finding has no file in a run without a project.
-    print_wrong_examples(list_warnings(project, findings), has_project=all(finding.file for finding in findings))
+    count = _print_warnings([*find_misplaced_exports(root, outputs), *find_unforwarded_pages(project, root, outputs)])
+    mismatches = []
+    for finding in check_settings_and_examples(project, run.file_names.get(FILE_NAME, "")):
+        if finding.check == CHECK:
+            mismatches.append(format_warning(finding))
+        elif finding.severity == "notice":
+            run.info(f"notice: {format_warning(finding)}")
+        else:
+            is_about_setting = finding.check in {"hide-unused", "setting-unused"}
+            click.echo(sanitize_line(f"warning: {format_warning(finding)}"), err=is_about_setting)
+            count += 1
+    print_wrong_examples(mismatches, has_project=not project.reads_sources_directly)
+    return count + len(mismatches)
 
 
 def _print_hidden(run: Run, project: Project) -> None:

@@ -8,6 +8,7 @@ from difflib import get_close_matches
 from apiglot.commands.checking.rest_examples import check_rest_examples
 from apiglot.config import FILE_NAME
 from apiglot.errors import SourceError
+from apiglot.files.plan import relative_path
 from apiglot.i18n.checks.finding import Finding, create_finding
 from apiglot.kubernetes.examples.choosing import source_examples
 from apiglot.kubernetes.examples.manifest_yaml import parse_manifest
@@ -77,8 +78,9 @@ def _check_sample_files(project: ProjectState, validator: Validator) -> Iterator
     known = {(each.gvk.api_version, each.kind): each for each in project.whole.resources}
     for entry, samples in files.by_entry.items():
         if not files.errors and known.keys().isdisjoint((sample.api_version, sample.kind) for sample in samples):
+            name = relative_path(entry) if project.reads_sources_directly else entry
             yield create_finding(
-                "example-unused", "apiglot.yml", f"examples: {entry} has no manifest of this API", line=1
+                "example-unused", "apiglot.yml", f"examples: {name} has no manifest of this API", line=1
             )
     for sample in files.samples:
         key = (sample.api_version, sample.kind)
@@ -102,7 +104,7 @@ def _check_imported(resource: Resource, file: str, validator: Validator) -> Iter
     """An invalid example in a source is only a warning, since the source may belong to someone else."""
     for _, text in source_examples(resource):
         for problem in _find_problems(text, resource, validator):
-            yield _finding(problem, "imported example", file, 1, check="example-unused")
+            yield _finding(problem, f"{resource.kind}: imported example", file, 1, check="example-unused")
 
 
 def _find_problems(text: str, resource: Resource, validator: Validator) -> tuple[Problem, ...]:

@@ -59,8 +59,9 @@ def list_warnings(project: ProjectState, findings: Sequence[Finding]) -> list[st
 
 
 def format_warning(finding: Finding) -> str:
-    """Return a finding about an example as one line, with its place if it has one."""
-    return f"{finding.file}:{finding.line}: {finding.advice}" if finding.file else finding.advice
+    """Return a finding as one line, with its place if it has one."""
+    place = f"{finding.file}:{finding.line}" if finding.line else finding.file
+    return f"{place}: {finding.advice}" if finding.file else finding.advice
 
 
 def _read_model_file(project: ProjectState, stem: str) -> tuple[str, list[str]]:

@@ -1,0 +1,32 @@
+"""The checks of settings and examples that `generate` runs. Without a project, they take the place of `check`."""
+
+from __future__ import annotations
+
+from msgspec.structs import replace
+
+from apiglot.commands.checking.examples import check_examples
+from apiglot.commands.checking.settings import find_unused_settings
+from apiglot.config import FILE_NAME
+from apiglot.files.plan import relative_path
+from apiglot.i18n.checks.finding import Finding, create_finding
+from apiglot.i18n.checks.suppression import apply_ignores
+from apiglot.workspace.state import ProjectState
+
+
+def check_settings_and_examples(project: ProjectState, settings_file: str) -> list[Finding]:
+    """Return the findings that `checks.ignore` does not suppress. `settings_file` is the name to report."""
+    findings = [create_finding(check, FILE_NAME, advice) for check, advice in find_unused_settings(project)]
+    findings += check_examples(project)
+    if project.reads_sources_directly:
+        findings = [replace(each, file=_name_file(each.file, project, settings_file)) for each in findings]
+    remaining = set(apply_ignores(findings, project.config.checks.ignore, {}, ()))
+    return [finding for finding in findings if finding in remaining]
+
+
+def _name_file(file: str, project: ProjectState, settings_file: str) -> str:
+    """Return the user's name for a path that is relative to a temporary project, or "" for a file of its model."""
+    if file == FILE_NAME:
+        return settings_file
+    if not file or file.startswith(f"{project.config.paths.model}/"):
+        return ""
+    return relative_path(project.root.resolve() / file)
