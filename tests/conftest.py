@@ -131,7 +131,7 @@ def sample(once: Once) -> Path:
     return once("sample", write_sample_project)[0]
 
 
-@pytest.fixture
+@pytest.fixture(scope="session")
 def all_labels() -> None:
     """Skip a test that expects complete built-in labels while a new one lags. `make release-check` fails meanwhile."""
     if any(map(list_missing_labels, LOCALES)):

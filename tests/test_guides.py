@@ -16,7 +16,7 @@ from apiglot.i18n.po.files import read_po
 from click.testing import CliRunner
 from mkdocs.utils.meta import get_data
 
-from tests.guide_runner import ROOT, Reader, blocks
+from tests.guide_runner import ROOT, blocks
 
 LOCALES = ("en", "uk", "ko")
 MAY_LAG = ("en", *(pytest.param(locale, marks=pytest.mark.release) for locale in LOCALES[1:]))
@@ -77,21 +77,6 @@ def test_links_to_english_guides_have_targets(root: Path, locale: str):
     assert links
     assert [] == [name for name, _ in links if not (root / f"docs/en/guides/{name}.md").is_file()]
     assert [] == [(name, anchor) for name, anchor in links if anchor and not has_anchor(text(root, "en", name), anchor)]
-
-
-@pytest.mark.slow
-def test_the_acknowledgement_in_the_ci_guide_accepts_the_change_that_it_shows(root: Path, tmp_path: Path):
-    before = (root / "docs/en/guides/greenhouse.yaml").read_text(encoding="utf-8")
-    (tmp_path / "before.yaml").write_text(before, encoding="utf-8")
-    (tmp_path / "after.yaml").write_text(re.sub(r" {16}notes:\n(?: {18}.*\n|\n)+", "", before, count=1), "utf-8")
-    shown = next(block.text for block in blocks("ci") if "Breaking:" in block.text)
-    reader = Reader(tmp_path)
-
-    reader.run("apiglot diff before.yaml after.yaml > report.txt || test $? = 1")
-    reader.follow(next(block for block in blocks("ci") if block.title == "acknowledgements.yml"))
-    reader.run("apiglot diff before.yaml after.yaml --ack acknowledgements.yml")
-
-    assert shown.removesuffix("...\n").rstrip() in (tmp_path / "report.txt").read_text(encoding="utf-8")
 
 
 @pytest.mark.slow

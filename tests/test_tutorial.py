@@ -8,7 +8,7 @@ import pytest
 
 from tests.guide_runner import ROOT, Reader, blocks
 
-pytestmark = pytest.mark.slow
+pytestmark = [pytest.mark.slow, pytest.mark.usefixtures("all_labels")]
 
 GUIDE = "tutorial"
 LOCALES = ("en", "uk", "ko")

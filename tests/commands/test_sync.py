@@ -16,7 +16,7 @@ from tests.model.short_forms.lamp import LAMP, build_crd
 
 GUIDE = (ROOT / "docs/en/guides/model.md").read_text(encoding="utf-8").partition("## Overlays")[0]
 KUBERNETES, REST = (
-    {block.title: block.text for block in parse_blocks(part) if block.title}
+    {block.title: block.text for block in parse_blocks(part) if block.language == "yaml"}
     for part in GUIDE.split("## Write a REST API")
 )
 pytestmark = pytest.mark.slow

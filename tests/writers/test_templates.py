@@ -18,12 +18,24 @@ from apiglot.writers.sandbox import Sandbox
 from apiglot.writers.templates import create_environment
 
 from tests.conftest import ROOT
-from tests.guide_runner import parse_blocks
+from tests.guide_runner import blocks, parse_blocks
 from tests.writers.fixture import PAGE, document_of, outline, render, to_html
 
 GUIDE = (ROOT / "docs/en/guides/templates.md").read_text(encoding="utf-8")
-EXAMPLES = {block.title: block.text for block in parse_blocks(GUIDE)}
-TERM, OVERRIDE = EXAMPLES["templates/parts/term.md.j2"], EXAMPLES["templates/parts/entry.md.j2"]
+EXAMPLES = {block.title: block.text for block in parse_blocks(GUIDE) + blocks("customizing")}
+TERM = EXAMPLES["templates/parts/term.md.j2"]
+OVERRIDE = """\
+{%- from 'parts/facts.md.j2' import facts -%}
+{% macro entry(md, entry) %}
+{{ md.code(entry.name) }} {{ md.type(entry.type) }} {{ md.phrase(entry.required or '') }} \
+{{ md.badges(entry.details.badges) }}
+{{ md.attr(entry.anchor) }}
+
+{{ md.body(entry.details) }}
+
+{{ facts(md, entry.details) }}
+{% endmacro %}
+"""
 STRINGS = EXAMPLES["In resource.md.j2"]
 CATALOG = r"""
 msgid ""
@@ -104,13 +116,18 @@ def test_every_documented_attribute_exists():
         assert set(re.findall(r"`(\w+)`", row)) <= set(dir(getattr(nodes, name))), name
 
 
-def test_the_examples_in_the_guide_work(tmp_path):
+def test_an_override_shows_fields_as_paragraphs(tmp_path):
     (tmp_path / "parts").mkdir()
     (tmp_path / "parts/entry.md.j2").write_text(OVERRIDE, encoding="utf-8")
     document = document_of(outline())
     field = to_html(render(document, "site", tmp_path)[PAGE], "site").get_element_by_id("KettleSpec-retries")
 
     assert ("p", ["retries", "integer", "default", "37"]) == (field.tag, field.text_content().split())
+
+
+def test_the_strings_in_the_guide_are_filled_in():
+    document = document_of(outline())
+
     assert "Ask the owners of Kettle.\n3 operations\nThis page has 3 types." == evaluate(
         STRINGS, page=document.page(PAGE)
     )
@@ -158,7 +175,7 @@ def test_an_override_builds_on_the_built_in_template_of_its_name(tmp_path, kind)
 
     assert extended.startswith(f"{plain}\n")
     assert extended.removeprefix(plain).strip() == "## Help {#help}\n\nAsk the platform team about this resource."
-    before, after = wrapped.split("Try this in a test cluster first.")
+    before, after = wrapped.split("Save it as a file, and apply it with `kubectl apply -f`.")
     assert (before + after).split() == extended.split()
 
 

@@ -126,9 +126,9 @@ The page diff has [three rules of its own](page-diff.md#policy).
 """
 _DIRECTIONS = {
     "both": "",
-    "requests": " In a REST API, this is harmless in responses.",
-    "responses": " In a REST API, this is breaking in responses and harmless in requests.",
-    "strict-readers": " In a REST API, this may break clients in responses and is harmless in requests.",
+    "requests": " Harmless in REST responses.",
+    "responses": " Breaks REST responses, not requests.",
+    "strict-readers": " May break REST responses, not requests.",
 }
 _PARTS_OF_REQUESTS = ("parameter-", "security-", "body-")
 """The prefixes of the rules about things that no response has."""

@@ -308,7 +308,7 @@ def test_the_model_in_the_guide_builds(empty, root):
     for path, text in files.items():
         empty.write(path, text)
 
-    for command in re.findall(r"^apiglot (.*)", guide, re.MULTILINE):
+    for command in re.findall(r"^\$ apiglot (.*)", guide, re.MULTILINE):
         empty.run(*command.split())
 
     assert (files, {}) == ({path: empty.read(path) for path in files}, empty.check())
