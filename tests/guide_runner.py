@@ -27,13 +27,6 @@ _BLOCK = re.compile(
 )
 _SNIPPET = re.compile(r'--8<-- "(.*)"\n')
 _PROMPT = re.compile(r"^\$ (?!echo \$\?)", re.MULTILINE)
-_KUBECTL = """#!/bin/sh
-case "$*" in
-  "get crd "*) cat "$SPECS/greenhouse.yaml" ;;
-  "get --raw "*) cat "$SPECS/one-kind.json" ;;
-  *) echo "unknown: $*" >&2; exit 1 ;;
-esac
-"""
 
 
 class Block(NamedTuple):
@@ -78,18 +71,14 @@ def matches_output(shown: str, printed: str) -> bool:
 
 
 class Reader:
-    """A shell session with Apiglot and a stand-in for kubectl on its PATH."""
+    """A shell session with Apiglot on its PATH."""
 
     def __init__(self, folder: Path) -> None:
         self.folder = folder
-        programs = folder / ".bin"
-        programs.mkdir()
-        (programs / "kubectl").write_text(_KUBECTL)
-        (programs / "kubectl").chmod(0o755)
         # The release workflow names the environment of the wheel that it is about to publish.
         installed = os.environ.get("APIGLOT_BIN") or str(Path(sys.executable).parent)
-        path = os.pathsep.join((str(programs), installed, os.environ["PATH"]))
-        self._environment = os.environ | {"PATH": path, "SPECS": str(ROOT / "tests" / "specs")}
+        path = os.pathsep.join((installed, os.environ["PATH"]))
+        self._environment = os.environ | {"PATH": path}
         self._environment["PYTHONUNBUFFERED"] = "1"  # keeps stdout and stderr in a terminal's order
         self._output = ""
         self._has_repository = False
