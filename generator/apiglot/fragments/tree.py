@@ -35,8 +35,11 @@ EXAMPLE_SCRIPT = "assets/example.js"
 EXAMPLE_MODULES = ("assets/example/rules.js", "assets/example/fragment.js")
 """The build puts these at the start of EXAMPLE_SCRIPT, which also runs beside a project's own TREE_SCRIPT."""
 OPERATIONS_SCRIPT = "assets/operations.js"
-_OPERATIONS_NAMES = ("controls", "folding", "accept", "connection", "panel", "exchange", "rail", "main")
-OPERATIONS_MODULES = tuple(f"assets/operations/{name}.js" for name in _OPERATIONS_NAMES)
+_OPERATIONS_NAMES = (
+    "controls folding literals python javascript requests highlight preferences server accept connection "
+    "panel continued exchange rail main"
+)
+OPERATIONS_MODULES = tuple(f"assets/operations/{name}.js" for name in _OPERATIONS_NAMES.split())
 """The parts of OPERATIONS_SCRIPT, in the same way."""
 SCRIPTS = ("assets/content.js", *OPERATIONS_MODULES, *TREE_MODULES, *EXAMPLE_MODULES, EXAMPLE_SCRIPT)
 """These assets work in any theme, and affect only elements of the class `apiglot`."""

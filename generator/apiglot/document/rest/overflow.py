@@ -54,7 +54,9 @@ def divide_operation(
     if connection := operation.connection:
         # Without its samples, the page still has the first command.
         first = (body for body in connection.bodies[:1] if measure_body(body) < limit // 2)
-        kept = replace(kept, connection=replace(connection, bodies=list_bodies(kept.samples) or tuple(first)))
+        bodies = list_bodies(kept.samples) or tuple(first)
+        is_complete = bool(bodies) or not connection.bodies
+        kept = replace(kept, connection=replace(connection, bodies=bodies) if is_complete else None)
     return kept, _fill_pages(moved, connection, sizes, limit)
 
 

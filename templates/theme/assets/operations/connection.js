@@ -1,137 +1,77 @@
-// The menus for the server and the credentials of an operation's commands. A choice applies to every operation that
-// offers it, and the browser remembers it.
-//
-// The title of the panel has the parts from which the first lines of a command are joined: see `Connection` in
-// document/nodes.py. Changing those lines sends the event `apiglot:commands` from the panel.
+// Shows the commands of a panel in the reader's language, with the reader's server and credentials.
 "use strict";
 {
-  const { Menu, element } = window.apiglotOperations;
-  const KEY = "apiglot.connection.1";
-  const MAX_REMEMBERED = 20;
-  const LINE_BREAK = " \\\n  ";
-  const connections = new Set();
-  /** The URLs of servers and the names of credentials that the reader has chosen, the latest first. */
-  let preferred = load() ?? { servers: [], credentials: [] };
+  const { Menu, ServerControls, element, highlight, preferences, printSample, readChoices } = window.apiglotOperations;
+  /** The panels of a continued operation share their labels, which are then read once. */
+  const choicesByLabels = new WeakMap();
 
-  // Storage can be blocked.
-  function load() {
-    try {
-      const { servers, credentials } = JSON.parse(localStorage.getItem(KEY));
-      return { servers: [...servers], credentials: [...credentials] };
-    } catch {
-      return null;
+  /** Returns the choices of a panel, with the command that the build printed for each body, the longest first. */
+  function findChoices(labels) {
+    if (!choicesByLabels.has(labels)) {
+      const choices = readChoices(labels.connection);
+      const printed = (choices.bodies.length ? choices.bodies : [null]).map((body) => ({ body, text: printSample(choices, "curl", { body }) }));
+      choicesByLabels.set(labels, { ...choices, printed: printed.sort((one, other) => other.text.length - one.text.length) });
     }
+    return choicesByLabels.get(labels);
   }
 
-  function prefer(kind, key) {
-    preferred[kind] = [...new Set([key, ...preferred[kind]])].slice(0, MAX_REMEMBERED);
-    try {
-      localStorage.setItem(KEY, JSON.stringify(preferred));
-    } catch {
-      // The choice lasts until the next page.
-    }
-    updateAll();
-  }
-
-  function updateAll() {
-    for (const connection of connections) {
-      if (connection.panel.isConnected) connection.update();
-      else connections.delete(connection);
-    }
-  }
-
-  /** Returns the choice that the reader made last, or else the first. */
-  function findPreferred(kind, choices) {
-    const matches = preferred[kind].map((key) => choices.find((choice) => choice.key === key));
-    return matches.find(Boolean) ?? choices[0];
-  }
-
-  /** Returns the nodes of a command, with the classes that the highlighter gives its strings and variables. */
-  function highlight(text) {
-    return text.split(/('[^']*'|"(?:\\.|[^"\\])*"|\\\n)/).flatMap((token, index) => {
-      if (index % 2 === 0) return [token];
-      if (token.startsWith("\\")) return [element("span", "se", token)];
-      if (token.startsWith("'")) return [element("span", "s1", token)];
-      return token.split(/((?<!\\)\$(?:\w+|\{\w+\}))/).map((part, at) => element("span", at % 2 ? "nv" : "s2", part));
-    });
-  }
-
-  /** Replaces the first lines of a command. The backslash that continues the last of them stays. */
-  function replaceLines(code, count, text) {
-    const old = code.textContent.split(LINE_BREAK).slice(0, count).join(LINE_BREAK).trimEnd();
-    const walker = document.createTreeWalker(code, NodeFilter.SHOW_TEXT);
-    let left = old.length;
-    while (walker.nextNode() && left > walker.currentNode.length) left -= walker.currentNode.length;
-    const range = new Range();
-    range.setStart(code, 0);
-    range.setEnd(walker.currentNode, left);
-    range.deleteContents();
-    code.prepend(...highlight(text));
+  /** Returns the body that a code block sends, or null for other code. An override of a template may add a `suffix`. */
+  function matchCommand(code, labels) {
+    const shown = code.textContent;
+    const found = findChoices(labels).printed.find(({ text }) => shown.startsWith(text));
+    return found ? { code, body: found.body, suffix: shown.slice(found.text.length) } : null;
   }
 
   /** The commands of one panel, and their menus. */
   class Connection {
-    #program;
-    #servers;
-    #credentials;
-    #serverMenu;
-    #credentialMenu;
+    #panel;
+    #choices;
     #commands;
-    /** The first lines that the commands have now. */
-    #lines;
+    #chosen;
 
-    constructor(panel, labels) {
-      const { program, servers, credentials } = JSON.parse(labels.connection);
-      this.panel = panel;
-      this.#program = program;
-      this.#servers = servers.map(([url, title]) => ({ key: url, label: title ? `${title} · ${url}` : url }));
-      this.#credentials = credentials.map(([schemes, target, options]) => {
-        const key = schemes.join(" + ");
-        return { key, label: key || labels.anonymous, target, options };
+    constructor(panel, labels, commands) {
+      const choices = findChoices(labels);
+      this.#panel = panel;
+      this.#choices = choices;
+      this.#commands = commands;
+      this.#chosen = { language: "curl", server: choices.servers[0], credential: choices.credentials[0] };
+      const servers = new ServerControls(choices, labels);
+      const credentials = new Menu(labels.credential, ({ key }) => preferences.prefer("credentials", key));
+      this.menus = [...servers.menu, ...servers.field, ...(choices.credentials.length > 1 ? [credentials.label] : [])];
+      /** The language of each of the author's code samples. */
+      this.languages = choices.languages;
+      preferences.watch(panel, () => {
+        const credential = preferences.find("credentials", choices.credentials);
+        credentials.show(choices.credentials, credential, ({ key }) => key || labels.anonymous);
+        this.choose({ server: servers.update(), credential });
       });
-      this.#serverMenu = new Menu(labels.server, ({ key }) => prefer("servers", key));
-      this.#credentialMenu = new Menu(labels.credential, ({ key }) => prefer("credentials", key));
-      this.#lines = this.#joinLines(this.#servers[0], this.#credentials[0]);
-      // An override of a template may print other commands.
-      const blocks = [...panel.querySelectorAll(":is(.cmd, .command) pre > code")];
-      this.#commands = blocks.filter((code) => code.textContent.startsWith(this.#lines.join(LINE_BREAK)));
     }
 
-    get menus() {
-      return this.#commands.length ? [this.#serverMenu.label, this.#credentialMenu.label] : [];
-    }
-
-    #joinLines(server, { target, options }) {
-      return [`${this.#program}"${server.key}${target}"`, ...options];
-    }
-
-    update() {
-      const [server, credential] = [findPreferred("servers", this.#servers), findPreferred("credentials", this.#credentials)];
-      this.#serverMenu.show(this.#servers, server, ({ label }) => label);
-      this.#credentialMenu.show(this.#credentials, credential, ({ label }) => label);
-      const lines = this.#joinLines(server, credential);
-      if (lines.join() === this.#lines.join()) return;
-      for (const code of this.#commands) replaceLines(code, this.#lines.length, lines.join(LINE_BREAK));
-      this.#lines = lines;
-      this.panel.dispatchEvent(new CustomEvent("apiglot:commands"));
+    /** Changes the `language`, `server`, `credential` or `accept` of the samples. */
+    choose(changes) {
+      const identify = (choice) => choice?.key ?? choice;
+      if (Object.keys(changes).every((name) => identify(changes[name]) === identify(this.#chosen[name]))) return;
+      const { language } = Object.assign(this.#chosen, changes);
+      for (const { code, body, suffix } of this.#commands) {
+        const print = (name, end = "") => highlight(printSample(this.#choices, name, { ...this.#chosen, body }) + end, name);
+        if (language === "curl") code.replaceChildren(print("curl", suffix));
+        else code.replaceChildren(element("span", "on-paper", print("curl", suffix)), element("span", "on-screen", print(language)));
+      }
+      // A project's copy of the accept.js of 0.6.0 waits for this.
+      this.#panel.dispatchEvent(new CustomEvent("apiglot:commands"));
     }
   }
 
-  /** Returns the menus for a panel whose title has a connection, and gives its commands the reader's choices. */
+  /** Gives a panel its `connection`, unless an override of a template prints other commands, and returns its menus. */
   function createConnectionMenus(panel, labels) {
-    const connection = new Connection(panel, labels);
-    connections.add(connection);
-    connection.update();
-    return connection.menus;
+    const blocks = [...panel.querySelectorAll(":is(.cmd, .command) pre > code")];
+    const commands = blocks.map((code) => matchCommand(code, labels)).filter(Boolean);
+    if (!commands.length) return [];
+    panel.connection = new Connection(panel, labels, commands);
+    // The menus name the servers.
+    panel.closest(".request")?.querySelector(".base-url")?.classList.add("on-paper");
+    return panel.connection.menus;
   }
 
-  // The reader may choose in another tab, or on a later page and then go back.
-  for (const type of ["storage", "pageshow"]) {
-    addEventListener(type, () => {
-      preferred = load() ?? preferred;
-      updateAll();
-    });
-  }
-
-  Object.assign(window.apiglotOperations, { createConnectionMenus });
+  Object.assign(window.apiglotOperations, { createConnectionMenus, matchCommand });
 }

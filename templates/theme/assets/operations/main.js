@@ -1,7 +1,7 @@
 // Gives the REST operations on a page their tabs and menus, and reveals what a link points at.
 "use strict";
 {
-  const { Exchange, RAIL, WIDE, createRails } = window.apiglotOperations;
+  const { Exchange, RAIL, WIDE, addContinuedPanels, createRails } = window.apiglotOperations;
   const exchanges = new WeakMap();
 
   /** Returns the element that the URL names: an anchor, or the top-level field of a path in a body's tree. */
@@ -30,6 +30,7 @@
   }
 
   function start() {
+    addContinuedPanels();
     // An override of parts/responses.md.j2 may list the statuses in a way that gives no tabs. Everything then stays visible.
     const boxes = [...document.querySelectorAll(".apiglot .choices:is(.request, :has(dt.answer)):not([data-ready])")];
     for (const box of boxes) {

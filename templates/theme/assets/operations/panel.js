@@ -1,8 +1,9 @@
 // The panel beside a request or a response, with the menus of its samples.
 "use strict";
 {
-  const { Menu, Tabs, createConnectionMenus, createStatusLabel, element, listChildren, offerFolds, readName, readNumbers, setShown } = window.apiglotOperations;
+  const { Menu, Tabs, createConnectionMenus, createStatusLabel, element, listChildren, offerFolds, preferences, readName, readNumbers, setShown } = window.apiglotOperations;
   const SHORT_SUMMARY = 60;
+  const LANGUAGES = { curl: "curl", python: "Python", javascript: "JavaScript" };
 
   function readSample(box) {
     const first = box.querySelector(":scope > dl > dd > p:first-child:not(.draft, .facts)");
@@ -53,7 +54,7 @@
     #examples;
     #mediaTypes;
     #none;
-    /** What each tab shows: `command`, `payload`, or the box of a code sample. */
+    /** The tabs. Each `shows` a `command`, the `payload`, or the `code` in a `box`; its `key` is its language. */
     #views = [];
     #viewTabs = null;
     #codeSamples;
@@ -77,29 +78,51 @@
       for (const each of boxes) each.open = true;
       this.#content = element("div", "shown", ...boxes, this.#none);
       const head = element("div", "panel-head", this.#heading);
-      this.#addViews(head, labels);
-      head.append(this.#mediaType);
       box.append(head, this.#menus, this.#content);
       if (labels.connection) this.#menus.prepend(...createConnectionMenus(box, labels));
+      this.#addViews(head, labels);
+      head.append(this.#mediaType);
       box.classList.add("panel");
+    }
+
+    /** Returns the tabs. In each language, the author's code precedes the generated sample. */
+    #listViews(labels) {
+      const { connection } = this.box;
+      const written = this.#codeSamples.map((box, index) => {
+        return { shows: "code", box, key: connection?.languages[index], name: box.querySelector("summary").textContent };
+      });
+      const views = [];
+      const hasCommand = Boolean(this.#content.querySelector(".cmd, .command"));
+      for (const [key, name] of Object.entries(LANGUAGES).filter(([each]) => connection || (hasCommand && each === "curl"))) {
+        const isTaken = written.some((view) => view.name.toLowerCase() === name.toLowerCase());
+        views.push(...written.filter((view) => view.key === key));
+        views.push({ shows: "command", key, name: isTaken ? `${name} (${labels.generated ?? "HTTP"})` : name });
+      }
+      const others = written.filter((view) => !views.includes(view));
+      // A command that reads the body from a file is shown together with it.
+      const body = this.#content.querySelector(hasCommand ? ".command + .payload" : ".payload") ? [{ shows: "payload", name: labels.body }] : [];
+      return hasCommand ? [...views, ...others, ...body] : [...body, ...others];
     }
 
     #addViews(head, labels) {
       this.#codeSamples = listChildren(this.#content, ".code-sample");
-      const names = new Map();
-      if (this.#content.querySelector(".cmd, .command")) names.set("command", "curl");
-      // A command that reads the body from a file is shown together with it.
-      if (this.#content.querySelector(names.size ? ".command + .payload" : ".payload")) names.set("payload", labels.body);
-      for (const each of this.#codeSamples) names.set(each, each.querySelector("summary").textContent);
-      this.#views = [...names.keys()];
-      if (names.size > 1) {
-        const onSelect = (index) => this.#showView(index);
-        this.#viewTabs = new Tabs("views", this.#title.textContent, [...names.values()], this.#content, onSelect);
-        head.append(this.#viewTabs.list);
-        this.#showView(0);
-      } else if (names.size && !names.has("payload")) {
-        head.append(element("span", "tool", ...names.values()));
+      const views = (this.#views = this.#listViews(labels));
+      if (views.length < 2) {
+        if (views.length && views[0].shows !== "payload") head.append(element("span", "tool", views[0].name));
+        return;
       }
+      const onSelect = (index) => {
+        if (views[index].key) preferences.prefer("languages", views[index].key);
+        this.#showView(index);
+      };
+      this.#viewTabs = new Tabs("views", this.#title.textContent, views.map(({ name }) => name), this.#content, onSelect);
+      head.append(this.#viewTabs.list);
+      let last;
+      preferences.watch(this.box, () => {
+        const preferred = preferences.find("languages", views);
+        if (preferred !== last) this.#showView(views.indexOf(preferred));
+        last = preferred;
+      });
     }
 
     /** Adds the statuses of the responses, for a panel that is away from them. operations.css shows them only there. */
@@ -144,18 +167,20 @@
 
     /** Shows the tab that has an element. */
     reveal(target) {
+      if (!this.#viewTabs) return;
       const box = target.closest(".code-sample, .command, .payload");
-      const index = this.#views.findIndex((view) => view === box || (typeof view === "string" && box?.matches(`.${view}`)));
-      if (this.#viewTabs && index >= 0) this.#showView(index);
+      let fitting = this.#views.filter((view) => (view.box ? view.box === box : box?.matches(`.${view.shows}`)));
       // A link to a sample leads away from the author's code.
-      else if (this.#viewTabs && this.#content.dataset.view === "code" && target.closest(".sample")) this.#showView(0);
+      if (!fitting.length && this.#content.dataset.view === "code" && target.closest(".sample")) fitting = this.#views.filter((view) => !view.box);
+      if (fitting.length) this.#showView(this.#views.indexOf(preferences.find("languages", fitting)));
     }
 
     #showView(index) {
-      const view = this.#views[index];
+      const { shows, key, box } = this.#views[index];
       this.#viewTabs.show(index);
-      this.#content.dataset.view = typeof view === "string" ? view : "code";
-      for (const each of this.#codeSamples) setShown(each, each === view);
+      this.#content.dataset.view = shows;
+      if (shows === "command") this.box.connection?.choose({ language: key });
+      for (const each of this.#codeSamples) setShown(each, each === box);
     }
   }
 

@@ -1,0 +1,59 @@
+// The reader's choices for samples, which the browser remembers. Nothing here reads the page's URL: a link must not be
+// able to send a reader's credentials to another server.
+"use strict";
+{
+  const KEY = "apiglot.connection.1";
+  const MAX_REMEMBERED = 20;
+  /** The panels, by the functions that update them. */
+  const watchers = new Map();
+  /** The latest choice is first in each list. `typed` has pairs of an API and its server. */
+  let preferred = load() ?? { servers: [], credentials: [], languages: [], typed: [] };
+
+  // Storage can be blocked.
+  function load() {
+    try {
+      const { servers, credentials, languages = [], typed = [] } = JSON.parse(localStorage.getItem(KEY));
+      return { servers: [...servers], credentials: [...credentials], languages: [...languages], typed: [...new Map(typed)] };
+    } catch {
+      return null;
+    }
+  }
+
+  function store(kind, list) {
+    preferred[kind] = list.slice(0, MAX_REMEMBERED);
+    try {
+      localStorage.setItem(KEY, JSON.stringify(preferred));
+    } catch {
+      // The choice lasts until the next page.
+    }
+    updateAll();
+  }
+
+  function updateAll() {
+    for (const [update, panel] of watchers) {
+      if (panel.isConnected) update();
+      else watchers.delete(update);
+    }
+  }
+
+  // The reader may choose in another tab, or on a later page and then go back.
+  for (const type of ["storage", "pageshow"]) {
+    addEventListener(type, () => {
+      preferred = load() ?? preferred;
+      updateAll();
+    });
+  }
+
+  window.apiglotOperations.preferences = {
+    prefer: (kind, key) => store(kind, [...new Set([key, ...preferred[kind]])]),
+    /** Returns the choice that the reader made last, or else the first. */
+    find: (kind, choices) => preferred[kind].map((key) => choices.find((choice) => choice.key === key)).find(Boolean) ?? choices[0],
+    getTypedServer: (api) => String(new Map(preferred.typed).get(api) ?? ""),
+    setTypedServer: (api, url) => store("typed", [...(url ? [[api, url]] : []), ...preferred.typed.filter(([other]) => other !== api)]),
+    /** Calls a function now, and after each change for as long as a panel is on the page. */
+    watch(panel, update) {
+      watchers.set(update, panel);
+      update();
+    },
+  };
+}
