@@ -18,7 +18,17 @@ from tests.sample_project import write_sample_project
 from tests.shared_folders import Once, common_folder, once_in
 
 ROOT = Path(__file__).parent.parent
-NEVER_SKIPPED_IN_CI = ("browser", "editor", "gettext", "lowest", "materialx", "prettier", "renderers", "server")
+NEVER_SKIPPED_IN_CI = (
+    "browser",
+    "editor",
+    "gettext",
+    "lowest",
+    "materialx",
+    "prettier",
+    "renderers",
+    "samples",
+    "server",
+)
 EXTENDED = ("browser", "server", "data", "fuzz", "lowest", "materialx", "editor", "gettext", "renderers", "slow")
 """The markers of the tests that `make test` leaves out, slowest first."""
 BUILT = {"hostile", "half"}

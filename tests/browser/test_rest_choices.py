@@ -270,4 +270,4 @@ def test_a_translated_label_shows_as_written(tabs, tmp_path):
         menus = request.locator(".request-panel .panel-menus label > span").all_text_contents()
         alternatives = request.locator(".options-head > span").all_text_contents()
 
-    assert [*menus, *alternatives] == list(labels.values())
+    assert [*menus, *alternatives] == ["Server", *labels.values()]

@@ -119,3 +119,24 @@ def test_on_a_phone_one_parameter_is_enough_for_links_to_the_statuses(page, addr
     page.goto(address + "en/reference/operations/piers/")
 
     expect(page.locator(".status-links").get_by_text("200")).to_be_in_viewport()
+
+
+def test_the_menu_of_servers_leads_to_a_field_and_back(page):
+    page.get_by_label("Server").select_option("Another server…")
+    page.keyboard.type("localhost:9000")
+    page.reload()
+    assert '"http://localhost:9000/tickets"' in read(page.locator(".command"))
+
+    page.get_by_label("Server").select_option(index=0)
+
+    assert '"https://ferry.example/tickets"' in read(page.locator(".command"))
+    expect(page.get_by_label("URL")).to_be_hidden()
+
+
+def test_the_overview_folds_variables_under_their_server(page, address):
+    page.goto(address + "en/reference/operations/about-shop/")
+    expect(page.locator("#server-2 + dd #server-2-stage")).to_be_hidden()
+
+    page.goto(f"{page.url}#server-2-stage")
+
+    expect(page.locator("#server-2 + dd #server-2-stage")).to_be_visible()

@@ -77,12 +77,18 @@ def test_accept_follows_the_chosen_format_but_not_an_error(page):
     assert '-H "Accept: text/csv"' in read(command)
 
 
-def test_the_authors_code_has_a_tab_beside_the_command(page):
+def test_the_authors_code_comes_first_in_its_language(page):
     panel = page.locator(".request-panel")
     assert "kilns.search()" not in read(panel)
 
     choose(panel, "Python")
-    assert read(panel).endswith("Python kilns.search()")
+    assert read(panel).endswith("curl Python Python (generated) JavaScript Body kilns.search()")
+
+    choose(panel, "Python (generated)")
+    assert "requests.post(" in read(panel)
+
+    page.reload()
+    assert read(panel).endswith("kilns.search()")
 
     choose(panel, "curl")
     assert "curl -X POST" in read(panel)

@@ -1,4 +1,4 @@
-"""A local server that records what curl sends, and parsers for its bodies. This shares no code with Apiglot."""
+"""A local server that records what samples send, and parsers for its bodies. This shares no code with Apiglot."""
 
 import email.policy
 import json
@@ -22,6 +22,8 @@ class Request(NamedTuple):
     method: str
     content_type: str
     body: bytes
+    target: str
+    headers: dict[str, str]
 
     @property
     def parts(self):
@@ -44,22 +46,35 @@ class Request(NamedTuple):
 class Recorder(BaseHTTPRequestHandler):
     def record(self):
         body = self.rfile.read(int(self.headers.get("Content-Length", 0)))
-        self.server.requests.append(Request(self.command, self.headers.get("Content-Type", ""), body))
-        self.send_response(204)
+        headers = {name.lower(): ", ".join(self.headers.get_all(name)) for name in self.headers}
+        if self.path == "/digest" and "authorization" not in headers:
+            self.send_response(401)
+            self.send_header("WWW-Authenticate", 'Digest realm="shop", nonce="once", qop="auth"')
+            self.send_header("Content-Length", "0")
+        else:
+            self.server.requests.append(
+                Request(self.command, headers.get("content-type", ""), body, self.path, headers)
+            )
+            self.send_response(204)
         self.end_headers()
 
-    do_GET = do_HEAD = do_POST = do_PUT = do_PATCH = do_DELETE = do_OPTIONS = record  # noqa: N815 - the library's names
+    do_GET = do_HEAD = do_POST = do_PUT = do_PATCH = do_DELETE = do_OPTIONS = do_TRACE = record  # noqa: N815 - the library's names
 
     def log_message(self, *_arguments):
         """Keep the output of tests clean."""
 
 
 class Receiver:
-    def __init__(self, server, folder):
-        self.url = f"http://127.0.0.1:{server.server_port}"
-        self._requests, self._folder = server.requests, folder
+    def __init__(self, server, folder, scheme):
+        self.url = f"{scheme}://127.0.0.1:{server.server_port}"
+        self._requests, self.folder = server.requests, folder
         for name in ("upload", *(f"body.{each}" for each in ("bin", "json", "xml", "ndjson", "yaml", "csv"))):
             (folder / name).write_text(FILE_CONTENT)
+
+    def take_requests(self):
+        requests = self._requests.copy()
+        self._requests.clear()
+        return requests
 
     def run(self, command, form_values=()):
         """Run a command as a reader would, with its variables set, and return the request that arrived."""
@@ -69,18 +84,20 @@ class Receiver:
         for name, text in form_values:
             variables |= dict.fromkeys(re.findall(rf'"{re.escape(name)}=\$(\w+)"', command), text)
         environment = variables | {"PATH": os.environ["PATH"], "no_proxy": "*"}
-        subprocess.run(["bash", "-uc", command], cwd=self._folder, env=environment, capture_output=True, check=True)
+        subprocess.run(["bash", "-uc", command], cwd=self.folder, env=environment, capture_output=True, check=True)
         return self._requests.pop()
 
 
 @contextmanager
-def receive(folder):
+def receive(folder, tls=None):
     with HTTPServer(("127.0.0.1", 0), Recorder) as server:
         server.requests = []
+        if tls:
+            server.socket = tls.wrap_socket(server.socket, server_side=True)
         thread = threading.Thread(target=server.serve_forever, args=(0.01,))
         thread.start()
         try:
-            yield Receiver(server, folder)
+            yield Receiver(server, folder, "https" if tls else "http")
         finally:
             server.shutdown()
             thread.join()

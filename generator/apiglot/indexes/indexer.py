@@ -62,6 +62,7 @@ class Indexer:
             coverage=self._measure_page(src_uri),
             originals=self._originals.collect(page),
             former_urls=tuple(self._former_urls[src_uri]),
+            has_requests=any(topic.connection for topic in getattr(page, "topics", ())),
             methods={each.anchor: each.method for each in getattr(page, "operations", ()) if each.is_rest},
             webhooks={
                 each.anchor: self._document.locale.phrase(phrases.EVENT)

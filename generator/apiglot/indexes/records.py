@@ -226,6 +226,8 @@ class PageIndex(Record, frozen=True, kw_only=True):
     """The title of the group that a tag's page belongs to."""
     nav_parent: str = ""
     """The `src_uri` of the tag or shared type that a subpage belongs to."""
+    has_requests: bool = False
+    """Whether the page continues a REST operation with commands, which need the script of operations."""
     methods: dict[str, str] = msgspec.field(default_factory=dict)
     """The method of each REST operation, by its anchor."""
     webhooks: dict[str, str] = msgspec.field(default_factory=dict)

@@ -263,7 +263,7 @@ class LocalePlugin(BasePlugin[NoSettings]):
             output = mark_untranslated(mark_introduced(output), shown.coverage)
         if index := self.indexes.get(page.file.src_uri):
             output = mark_untranslated(mark_current_subpage(output, page), index.coverage)
-            output = insert_operations_script(output, page) if index.methods else output
+            output = insert_operations_script(output, page) if index.methods or index.has_requests else output
             output = self._add_originals(output, page, index, config)
             if config.use_directory_urls:
                 # Written even if empty: the browser cannot know that a type has no fields.
