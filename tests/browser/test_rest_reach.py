@@ -130,7 +130,7 @@ def test_the_menu_of_servers_leads_to_a_field_and_back(page):
     page.get_by_label("Server").select_option(index=0)
 
     assert '"https://ferry.example/tickets"' in read(page.locator(".command"))
-    expect(page.get_by_label("URL")).to_be_hidden()
+    expect(page.get_by_label("URL", exact=True)).to_be_hidden()
 
 
 def test_the_overview_folds_variables_under_their_server(page, address):

@@ -43,8 +43,8 @@ for path, environment in json.load(sys.stdin):
     runpy.run_path(path)
 """
 _RUN_JAVASCRIPT = """
-import { readFileSync } from "node:fs";
-for (const [path, environment] of JSON.parse(readFileSync(0))) {
+import { json } from "node:stream/consumers";
+for (const [path, environment] of await json(process.stdin)) {
   process.env = environment;
   await import(path);
 }

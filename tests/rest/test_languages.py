@@ -30,7 +30,7 @@ HOSTILE = (
     "`+process.exit(3)+`${process.exit(3)}\\${a}$&$'",
     "\t'; touch acted; '\\",
     "true null  <b>&amp;</script> %41 {: #x} Київ 🚢\u202e",
-    "a \n\n  \n```\nb\r\nc\u2028d\x1b\n",
+    "z \n\n  \n```\nb\r\nc\u2028d\x1b\n",
     "@upload",
     "__proto__",
 )
@@ -162,6 +162,7 @@ def test_accept_follows_the_chosen_response(receiver):
 
 
 def test_each_kind_of_credential(receiver):
+    text = "ї:$ '"
     schemes = {
         "basic": {"type": "http", "scheme": "basic"},
         "bearer": {"type": "http", "scheme": "bearer"},
@@ -171,10 +172,10 @@ def test_each_kind_of_credential(receiver):
     }
     paths = {"/a": {"get": {"security": [*({name: []} for name in schemes), {}]}}}
 
-    requests = send_samples(print_page(receiver.url, paths, schemes), receiver, API_PASSWORD="ї:$ '")
+    requests = send_samples(print_page(receiver.url, paths, schemes), receiver, API_PASSWORD=text)
 
     basic, *tokens, header, cookie, query, anonymous = requests
-    assert base64.b64decode(basic.headers["authorization"].split()[1]).decode() == "my-api_user:ї:$ '"
+    assert base64.b64decode(basic.headers["authorization"].split()[1]).decode() == f"my-api_user:{text}"
     assert [each.headers["authorization"] for each in tokens] == ["Bearer my-token"] * 3
     assert (header.headers["h"], cookie.headers["cookie"], query.target) == ("my-h", "c=my-c", "/a?q=my-q")
     assert "my-" not in str(anonymous)
