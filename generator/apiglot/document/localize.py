@@ -350,6 +350,8 @@ class Document:
 
     def _translate_choices(self, node: Any) -> dict[str, Any]:
         """Return the attributes of a node that offer choices by their authors' titles, translated."""
+        if isinstance(node, Section) and node.subtypes:
+            return {"subtypes": tuple(map(self._translate_options, node.subtypes))}
         if isinstance(node, (Entry, Section)) and node.type and node.type.options:
             return {"type": self._translate_options(node.type)}
         if isinstance(node, (OperationSection, Topic)) and (connection := node.connection):

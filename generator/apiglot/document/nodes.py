@@ -321,6 +321,8 @@ class Section(Record, frozen=True, kw_only=True):
     target: str = ""
     """The full name of the definition that the type refers to, if any."""
     fields: tuple[Entry, ...] = ()
+    subtypes: tuple[TypeText, ...] = ()
+    """The types that its discriminator selects. A field tree shows them as alternatives."""
     is_list: bool = False
     """Whether it is the List type of the page's kind, which is collapsed."""
     qualifiers: tuple[str, ...] = ()

@@ -61,6 +61,8 @@ class TreeBuilder:
     def _list_rows(self, section: Section) -> tuple[TreeField, ...]:
         """Return a type's fields and alternatives. A named list or an alias leads to the type that it stands for."""
         fields, type_ = self.build_fields(section.fields), section.type
+        if section.subtypes:
+            return (*fields, *map(self._build_choice, section.subtypes))
         if type_ is None or not type_.targets:
             return fields
         if type_.options:

@@ -2,6 +2,7 @@
 
     api.py          the records; types.py has their value objects
     resolution.py   resolves references for pages, validation and the diff, so that a schema means the same inline
+    subtypes.py     the subtypes that a discriminator selects
     paths.py        the names of pages and their files; order.py orders the types on a page
     merging.py      combines an import with the current model
     jsonschema.py   the JSON Schemas of model files, for editors

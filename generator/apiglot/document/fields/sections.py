@@ -28,7 +28,8 @@ from apiglot.kubernetes.examples.requirements import FieldRequirements, find_req
 from apiglot.model.api import Api, Definition, Field, Resource
 from apiglot.model.order import group_by_branch, is_list
 from apiglot.model.rest import find_rest_pages
-from apiglot.model.types import Array, Json, Map, Object, Ref, Scalar, Type, iter_references
+from apiglot.model.subtypes import Subtypes
+from apiglot.model.types import Array, Json, Map, Object, OneOf, Ref, Scalar, Type, iter_references
 from apiglot.model.views.boilerplate import trim_field_description
 from apiglot.model.views.repeats import Subset, title_shared_shape
 from apiglot.text.description import parse_description
@@ -56,6 +57,7 @@ class TypeSections:
         self._rest_types = {each.name for page in find_rest_pages(api) for each in page.definitions}
         self._parameter_types = find_parameter_types(api.definitions())
         self._examples = ValueExamples(self._definitions)
+        self._subtypes = Subtypes(self._definitions)
         self._sitemap = sitemap
         self._path_details: dict[tuple[str, str, tuple[ResolvedBadge, ...]], Details] = {}
         self._references = references
@@ -83,11 +85,25 @@ class TypeSections:
                 uses=tuple(map(_add_caveat, self._uses[each.name])),
                 type=None if isinstance(each.type, Object) else self._describe_type(each.type, each),
                 fields=tuple(self._build_entries(each, anchors[each.name], used)),
+                subtypes=self._describe_subtypes(each),
                 qualifiers=self._find_qualifiers(each),
                 is_list=is_list(each, definitions[0]),
             )
             for each in definitions
         )
+
+    def _describe_subtypes(self, parent: Definition) -> tuple[TypeText, ...]:
+        if parent.name not in self._rest_types:
+            return ()
+        names = [name for name in self._subtypes.find(parent.name) if name != parent.name]
+        options = self._describe_type(OneOf(tuple(map(Ref, names))), parent).options if names else ()
+        subtypes = []
+        for name, option in zip(names, options, strict=True):
+            child = self._definitions[name]
+            # A subtype that adds nothing is an alias of its parent, and would open on its own siblings.
+            is_alias = not child.fields and child.type == Ref(parent.name)
+            subtypes.append(replace(option, targets=()) if is_alias else option)
+        return tuple(subtypes)
 
     def _find_qualifiers(self, of: Definition) -> tuple[str, ...]:
         if of.name not in self._rest_types:

@@ -13,6 +13,7 @@ from apiglot.document.nodes import BodyFields, Details, Entry, Section
 from apiglot.document.structure.sitemap import SiteMap
 from apiglot.document.type_words import abbreviate, read_short_title
 from apiglot.model.api import Definition, Discriminator, Facts, Parameter
+from apiglot.model.subtypes import Subtypes
 from apiglot.model.types import Array, Map, OneOf, Ref, Type
 from apiglot.record import Record
 from apiglot.schema.conversion import Side
@@ -44,6 +45,7 @@ class BodyFieldFinder:
         self, definitions: Mapping[str, Definition], sitemap: SiteMap, build_section: Callable[[Definition], Section]
     ) -> None:
         self._definitions = definitions
+        self._subtypes = Subtypes(definitions)
         self._sitemap = sitemap
         self._section = cache(lambda name: build_section(definitions[name]))
 
@@ -132,10 +134,10 @@ class BodyFieldFinder:
         holders = (facts, *(self._definitions[name] for name in owners))
         discriminator = next((each.discriminator for each in holders if each and each.discriminator), None)
         type_names = [option.name for option in options]
-        if discriminator and not options:
-            mapped = dict.fromkeys(name for _, name in discriminator.mapping)
-            # A subtype may have inherited the discriminator, but it cannot stand for its siblings.
-            type_names = [name for name in mapped if self._extends(name, owners[0])] if owners else []
+        items = [name for name in owners if not isinstance(self._definitions[name].type, Array | Map)]
+        if items and not options:
+            subtypes = self._subtypes.find(items[0], facts.discriminator if facts else None)
+            type_names = [name for name in subtypes if name != items[0]]
 
         named = [self._name_alternative(name, discriminator) for name in type_names]
         names = [name for name, _ in named]
@@ -147,16 +149,6 @@ class BodyFieldFinder:
                 distinct = self._sitemap.name_alternative(type_name)
                 alternatives.append(Alternative(number=number, type_name=type_name, name=distinct))
         return tuple(alternatives)
-
-    def _extends(self, name: str, parent: str) -> bool:
-        pending, seen = [name], {name}
-        while pending:
-            if definition := self._definitions.get(pending.pop()):
-                direct = (definition.type.name,) if isinstance(definition.type, Ref) else ()
-                bases = {*direct, *definition.bases} - seen
-                seen |= bases
-                pending += bases
-        return name != parent and parent in seen
 
     def _name_alternative(self, type_name: str, discriminator: Discriminator | None) -> tuple[str, str]:
         """Return the discriminator value that selects a type, or else its title, or else its name.

@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-from collections import defaultdict
 from collections.abc import Iterator, Mapping
 from dataclasses import dataclass, replace
 from functools import cached_property
@@ -12,6 +11,7 @@ from typing import Any
 from apiglot.document.rest.bodies.raw_parts import RawPart, read_positions, read_rule
 from apiglot.kubernetes.schema import NO_FACTS
 from apiglot.model.api import Definition, Facts, Field
+from apiglot.model.subtypes import Subtypes
 from apiglot.model.types import AnyType, Array, Map, Object, OneOf, Ref, Scalar, Type
 
 FILE = Scalar("string", "binary")
@@ -114,6 +114,7 @@ class ShapeFinder:
 
     def __init__(self, definitions: Mapping[str, Definition]) -> None:
         self._definitions = definitions
+        self._subtypes = Subtypes(definitions)
         self._shapes: dict[tuple[Type, int], tuple[tuple[Shape, ...], Facts]] = {}
 
     def list_shapes(self, type_: Type, facts: Facts) -> tuple[Shape, ...]:
@@ -121,7 +122,7 @@ class ShapeFinder:
         # Hashing the facts would visit all their parts. They are kept, so that their id stays unique.
         key = (type_, id(facts))
         if key not in self._shapes:
-            types = (self._choose_subtypes(type_), *_list_raw_types(facts))
+            types = (self._choose_subtypes(type_, facts), *_list_raw_types(facts))
             self._shapes[key] = (tuple(islice(self._expand(Shape(AnyType(), (facts,)), types), _MAX_SHAPES)), facts)
         return self._shapes[key][0]
 
@@ -154,22 +155,9 @@ class ShapeFinder:
             shapes = self.list_item_shapes(shapes[0])
         return bool(shapes) and shapes[0].type == FILE
 
-    @cached_property
-    def _subtypes(self) -> dict[str, list[str]]:
-        subtypes = defaultdict(list)
-        for child in self._definitions.values():
-            if child.fields and not child.heading:
-                for parent in (child.type.name, *child.bases) if isinstance(child.type, Ref) else child.bases:
-                    subtypes[parent].append(child.name)
-        return subtypes
-
-    def _choose_subtypes(self, type_: Type) -> Type:
+    def _choose_subtypes(self, type_: Type, facts: Facts) -> Type:
         """Replace a parent type that has a discriminator with its subtypes, since it is seldom sent itself."""
-        parent = self._definitions.get(type_.name) if isinstance(type_, Ref) else None
-        if parent is None or parent.discriminator is None or isinstance(parent.type, OneOf):
-            return type_
-        mapped = [name for _, name in parent.discriminator.mapping if name in self._definitions]
-        names = dict.fromkeys((*mapped, *self._subtypes.get(parent.name, ())))
+        names = self._subtypes.find(type_.name, facts.discriminator) if isinstance(type_, Ref) else ()
         return OneOf(tuple(map(Ref, names))) if names else type_
 
     def _expand(self, shape: Shape, pending: tuple[Type, ...]) -> Iterator[Shape]:

@@ -1,0 +1,64 @@
+"""Find the subtypes that a discriminator selects, by one rule for samples, the fields of bodies and field trees."""
+
+from __future__ import annotations
+
+from collections import defaultdict
+from collections.abc import Mapping
+from functools import cached_property
+
+from apiglot.model.api import Definition, Discriminator
+from apiglot.model.types import Array, Map, OneOf, Ref
+
+
+class Subtypes:
+    """The inheritance among the types of one API."""
+
+    def __init__(self, definitions: Mapping[str, Definition]) -> None:
+        self._definitions = definitions
+
+    def find(self, name: str, discriminator: Discriminator | None = None) -> tuple[str, ...]:
+        """Return the types that a value of a parent type can have: those in the mapping, then its other children.
+
+        The result has the parent itself if the mapping does. It is empty for a `oneOf`, which lists its alternatives.
+
+        Args:
+            name: The full name of the parent.
+            discriminator: One that stands beside the reference to the parent. Default: its own or an inherited one.
+        """
+        parent = self._definitions.get(name)
+        if parent is None or isinstance(parent.type, OneOf | Array | Map):
+            return ()
+        own = discriminator or parent.discriminator
+        inherited = next((each.discriminator for each in self._list_lineage(name)[1:] if each.discriminator), None)
+        selector = own or inherited
+        if selector is None:
+            return ()
+
+        names = [mapped for _, mapped in selector.mapping if mapped in self._definitions]
+        if inherited:
+            # A subtype cannot stand for its siblings.
+            names = [mapped for mapped in names if any(each is parent for each in self._list_lineage(mapped))]
+        if own:
+            names += self._children.get(name, ())
+        return () if set(names) == {name} else tuple(dict.fromkeys(names))
+
+    def _list_lineage(self, name: str) -> list[Definition]:
+        """Return a type and then its ancestors, the nearest first."""
+        names = [name]
+        for current in names:
+            parents = _list_parents(self._definitions[current])
+            names.extend(each for each in parents if each in self._definitions and each not in names)
+        return [self._definitions[each] for each in names]
+
+    @cached_property
+    def _children(self) -> dict[str, list[str]]:
+        children = defaultdict(list)
+        for child in self._definitions.values():
+            if child.fields and not child.heading:
+                for parent in _list_parents(child):
+                    children[parent].append(child.name)
+        return children
+
+
+def _list_parents(child: Definition) -> tuple[str, ...]:
+    return (child.type.name, *child.bases) if isinstance(child.type, Ref) else child.bases
