@@ -20,7 +20,7 @@ from tests.sources.build import SPECS
         ("## rate limits", "rate limits"),
         (r"1\. and \*c\*", "1. and *c*"),
         ('[a](https://example.com "Title") ![b](https://example.com/b.png)', "a b"),
-        ("[setup](../setup.md), [mail](mailto:a@example.com)", "setup (../setup.md), mail (a@example.com)"),
+        ("[setup](../setup.md), [mail](mailto:a@example.com)", "setup (../setup.md), mail"),
         ("[a](javascript:b) a_b_c * d", "[a](javascript:b) a_b_c * d"),
     ],
 )

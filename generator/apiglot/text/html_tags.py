@@ -31,7 +31,7 @@ _SURROUNDINGS = dict.fromkeys(("div", "p", "summary", *_HEADINGS), ("", " ")) | 
 """What stands in place of the two tags."""
 
 
-def strip_harmless_tags(text: str) -> str:
+def strip_harmless_tags(text: str, *, keeps_mail_links: bool = False) -> str:
     """Return a text without styling tags, and with formatting tags in the form that `parse_spans` reads."""
     pieces: list[str] = []
     opened: list[tuple[re.Match[str], int]] = []
@@ -50,7 +50,7 @@ def strip_harmless_tags(text: str) -> str:
             start, position = opened.pop()
             content = "".join(pieces[position + 1 : -1])
             replacement = _rewrite_element(name, start["attributes"], content)
-            if replacement is not None:
+            if replacement is not None and not (keeps_mail_links and name == "a" and "mailto:" in start["attributes"]):
                 pieces[position:] = [replacement]
     stripped = "".join((*pieces, text[end:]))
     if box := _BEFORE_SUMMARY.match(text):

@@ -15,7 +15,7 @@ from typing import Literal
 from apiglot.record import Record
 from apiglot.text import stand_ins
 from apiglot.text.html_tags import strip_harmless_tags
-from apiglot.text.stand_ins import CLOSING, IMAGE, LINE_BREAK, OPENING, make_literal, restore_signs
+from apiglot.text.stand_ins import CLOSING, IMAGE, LINE_BREAK, OPENING, URL_END, make_literal, restore_signs
 from apiglot.text.urls import BARE_URL, ENCLOSED_URL, strip_url_punctuation
 
 MASK = "\ufffc"
@@ -36,6 +36,8 @@ _MARKUP = re.compile(
     # `` `code` ``, `[text](https://host/x)`, `https://host/a_(b)`; `[a](javascript:x)` is none.
     r"(?<!`)(?P<fence>`+)(?!`)(?P<code>.{1,1000}?)(?<!`)(?P=fence)(?!`)"
     rf"|\[(?P<label>[^\[\]]*[^\[\]\s][^\[\]]*)\]\((?P<target>{_TARGET}|{PAGE_SCHEME}[^\s()]+)\)"
+    # The result of `mail_link`. One that is only typed is no markup here, because msgids depend on that.
+    rf"|\[(?P<recipient>[^\[\]]+)\]\({URL_END}(?P<mail>mailto:[^\s()<>\"`\\]+)\)"
     # `[text](<https://host/x>)`. With a language, which may be empty, it is the result of `titled_url`.
     rf"|\[(?P<title>[^\[\]]*[^\[\]\s][^\[\]]*)\]\(<(?P<titled>{ENCLOSED_URL})>\)(?:\{{lang=(?P<lang>[a-z]*)\}})?"
     rf"|(?<![A-Za-z0-9])(?P<address>{BARE_URL})"
@@ -97,7 +99,7 @@ class Span(Record, frozen=True, kw_only=True):
     text: str
     """The content. In links, bold and emphasis it may contain further markup."""
     href: str = ""
-    """The http or https URL of a link, or the result of `page_target`."""
+    """The http, https or mailto URL of a link, or the result of `page_target`."""
     typed: str = ""
     """The source text of bold, emphasis or a bare URL."""
     lang: str = ""
@@ -122,6 +124,11 @@ class Span(Record, frozen=True, kw_only=True):
 def page_target(src_uri: str, anchor: str) -> str:
     """Return the target that makes `[label](target)` a link to a page. Each writer turns it into its own URL."""
     return f"{PAGE_SCHEME}{src_uri}#{anchor}"
+
+
+def mail_link(label: str, url: str) -> str:
+    """Return the markup for a link to a `mailto:` URL that is percent-encoded."""
+    return f"[{label}]({URL_END}{url})"
 
 
 def titled_url(title: str, url: str, lang: str = "") -> str:
@@ -269,9 +276,9 @@ def _make_markup_span(match: re.Match[str], text: str) -> tuple[Span | None, int
             span = Span(kind="link", text=match["title"], href=match["titled"], typed=match["titled"], lang=found)
         case "automatic":
             span = Span(kind="link", text=found, href=found)
-        case "target" | "titled" | "name" | "text":
-            href = match["target"] or match["titled"] or match["goal"] or match["href"]
-            span = Span(kind="link", text=match["label"] or match["title"] or found, href=href)
+        case "target" | "titled" | "name" | "text" | "mail":
+            href = match["target"] or match["titled"] or match["goal"] or match["href"] or found
+            span = Span(kind="link", text=match["label"] or match["title"] or match["recipient"] or found, href=href)
         case "type":
             span = Span(kind="code" if found.replace(".", "_").isidentifier() else "emphasis", text=found, typed=typed)
         case "inner":

@@ -44,7 +44,8 @@ def spell_span(span: Span) -> str:
     if span.is_bare_url or span.text == span.href:
         return span.href
     label = plain_text(span.text)
-    return label if span.page else f"{label} ({span.href})"
+    target = span.href.removeprefix("mailto:")
+    return label if span.page or label == target else f"{label} ({target})"
 
 
 def layout_blocks(

@@ -102,11 +102,15 @@ def _list_properties(source: Source) -> Iterator[Property]:
         ("terms", phrases.TERMS_OF_SERVICE, (source.terms_of_service,)),
     ):
         if any(texts):
-            values = (
-                Value(text=text, link=Link(text=text, url=text) if re.match(r"https?://", text) else None)
-                for text in texts
+            yield Property(
+                id=name, label=label, values=tuple(Value(text=text, link=_find_link(text)) for text in texts)
             )
-            yield Property(id=name, label=label, values=tuple(values))
+
+
+def _find_link(text: str) -> Link | None:
+    if re.fullmatch(r"[\w.+-]+@[\w-]+(\.[\w-]+)+", text):
+        return Link(text=text, url=f"mailto:{text}")
+    return Link(text=text, url=text) if re.match(r"https?://", text) else None
 
 
 def _describe_servers(source: Source) -> Topic:

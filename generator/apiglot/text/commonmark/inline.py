@@ -16,7 +16,7 @@ import pyromark
 
 from apiglot.text.commonmark.tags import BLOCK_ELEMENTS, Tag, list_closed_elements, parse_tag, read_code
 from apiglot.text.html_tags import strip_harmless_tags
-from apiglot.text.inline import IMAGE_URL, PAGE_SCHEME, iter_nested_spans, page_target
+from apiglot.text.inline import IMAGE_URL, PAGE_SCHEME, iter_nested_spans, mail_link, page_target
 from apiglot.text.lines import normalize_text
 from apiglot.text.stand_ins import (
     CLOSING,
@@ -69,7 +69,10 @@ def read_inline(text: str, resolve: LinkResolver = lambda _: "", images: Contain
     heading = _HEADING.fullmatch(text)
     text = _CODE_OR_BREAK.sub(lambda match: LINE_BREAK if match["break"] else match[0], heading[1] if heading else text)
     text = re.sub(BARE_URL, _protect_url, protect_quoted_marks(text))
-    reader = _Reader(strip_harmless_tags(text) if "<" in text else text, resolve, images)
+    if "<" in text:
+        # Checks compare a mail anchor as text, so that a translation which spells out the address stays valid.
+        text = strip_harmless_tags(text, keeps_mail_links=resolve is not keep_target)
+    reader = _Reader(text, resolve, images)
     markup = re.sub(rf" ?{LINE_BREAK}[ {LINE_BREAK}]*", LINE_BREAK, reader.read(is_strong=bool(heading)))
     markup = markup.strip(f" {LINE_BREAK}")
     return make_literal("#") + markup[1:] if markup.startswith("#") else markup
@@ -232,10 +235,18 @@ class _Reader:
             return _write_web_link(label, target, url)
         if label.strip() and (page := self._resolve(target)):
             return f"[{label}]({page})"
-        if not _LOCAL_TARGET.match(target) and not element.typed.startswith(f"<{target}"):
-            return _write_text(element.typed) + (label + _write_text("</a>") if element.tag else "")
-        shown = target.removeprefix("mailto:")
-        return label if restore_signs(label) in (shown, target) else f"{label} ({_write_code(shown)})".lstrip()
+        return _write_other_link(element, label)
+
+
+def _write_other_link(element: _Element, label: str) -> str:
+    """Return a link to a mail address. Any other target is shown as text."""
+    target = element.target
+    if not _LOCAL_TARGET.match(target) and not element.typed.startswith(f"<{target}"):
+        return _write_text(element.typed) + (label + _write_text("</a>") if element.tag else "")
+    shown = target.removeprefix("mailto:")
+    if shown and shown != target and label.strip():
+        return mail_link(label.removeprefix("mailto:") or label, quote(target, safe=":?@&+,=%"))
+    return label if restore_signs(label) in (shown, target) else f"{label} ({_write_code(shown)})".lstrip()
 
 
 def _write_web_link(label: str, target: str, url: str) -> str:
