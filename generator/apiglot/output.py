@@ -12,10 +12,11 @@ import io
 import json
 import re
 import unicodedata
-from collections.abc import Collection
+from collections.abc import Collection, Iterable
 from typing import Literal, NamedTuple
 
 # Bidirectional controls and tag characters reorder or hide the surrounding text.
+_REPEATS_SHOWN = 5
 _HIDING = re.compile("[\u061c\u200b\u200e\u200f\u2028\u2029\u202a-\u202e\u2060-\u2069\ufeff\U000e0000-\U000e007f]")
 # GitHub's workflow commands: `::` at the start of a line, `##[` anywhere.
 _COMMAND = re.compile(r"^\s*:(?=:)|(?<=#)#(?=\[)", re.MULTILINE)
@@ -156,3 +157,22 @@ def _escape_data(text: str) -> str:
 
 def _escape_property(text: str) -> str:
     return _escape_data(text).replace(":", "%3A").replace(",", "%2C")
+
+
+def limit_repeats(warnings: Iterable[tuple[str, str]], advice: str = "") -> list[str]:
+    """Return the first few warnings of each kind, and a line that counts the others.
+
+    Args:
+        warnings: Each message with its kind. Messages without a kind are all kept.
+        advice: Says how to see the others.
+    """
+    by_kind: dict[str, list[str]] = {}
+    for message, kind in warnings:
+        by_kind.setdefault(kind or message, []).append(message)
+    lines = []
+    for messages in by_kind.values():
+        lines += messages[:_REPEATS_SHOWN]
+        if others := messages[_REPEATS_SHOWN:]:
+            count = f"{len(others)} more like the above, {len(messages)} in all"
+            lines.append(f"{count}; {advice}" if advice else count)
+    return lines

@@ -13,7 +13,7 @@ from apiglot.cli.context import Run, layout_option, settings_option, source_loca
 from apiglot.cli.exit_codes import FINDINGS
 from apiglot.cli.generate import print_layout_hints, print_wrong_examples
 from apiglot.cli.printing import progress_bars, summarize_plan
-from apiglot.output import format_count, sanitize_line
+from apiglot.output import format_count, limit_repeats, sanitize_line
 
 if TYPE_CHECKING:
     from apiglot.config import LayoutName
@@ -42,7 +42,12 @@ if TYPE_CHECKING:
 @settings_option
 @source_locale_option
 @layout_option
-@click.option("-v", "--verbose", is_flag=True, help="Say why pages were not reused, or took the slower conversion.")
+@click.option(
+    "-v",
+    "--verbose",
+    is_flag=True,
+    help="List every warning, and say why pages were not reused, or took the slower conversion.",
+)
 @click.pass_obj
 def build(
     run: Run,
@@ -81,9 +86,11 @@ def build(
             on_generated=None if sources else lambda plan: run.info(summarize_plan(plan)),
             site_url=site_url,
         )
-    for warning in filter(None, (report.source_warning, *report.release_warnings, *report.warnings)):
+    kinds = ((str(each), "" if verbose else each.message) for each in report.warnings)
+    page_warnings = limit_repeats(kinds, "--verbose lists them")
+    for warning in filter(None, (report.source_warning, *report.release_warnings, *page_warnings)):
         click.echo(sanitize_line(f"warning: {warning}"))
-    print_wrong_examples(report.wrong_examples, has_project=not sources)
+    print_wrong_examples(report.wrong_examples, has_project=not sources, is_verbose=verbose)
     for detail in (*report.rebuild_reasons, *report.details) if verbose else ():
         click.echo(sanitize_line(detail), err=True)
     for notice in report.notices:

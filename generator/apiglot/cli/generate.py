@@ -304,10 +304,11 @@ def print_layout_hints(run: Run, project: Project, hints: Iterable[str], chosen:
         run.info(f"hint: {hint}")
 
 
-def print_wrong_examples(warnings: Sequence[str], *, has_project: bool) -> None:
-    """Print the warnings about REST examples. In a project, `apiglot check` has all and this has the first few."""
-    shown = warnings[:_MISMATCHES_NAMED] if has_project else warnings
+def print_wrong_examples(warnings: Sequence[str], *, has_project: bool, is_verbose: bool = False) -> None:
+    """Print the first few warnings about REST examples, or with `is_verbose` all of them."""
+    shown = warnings if is_verbose else warnings[:_MISMATCHES_NAMED]
+    command = "apiglot check" if has_project else "apiglot build --verbose SOURCE"
     for warning in shown:
         click.echo(sanitize_line(f"warning: {warning}"))
     if len(shown) < len(warnings):
-        click.echo(f"warning: {len(warnings)} examples do not match their schemas; `apiglot check` lists them all")
+        click.echo(f"warning: {len(warnings)} examples do not match their schemas; `{command}` lists them all")

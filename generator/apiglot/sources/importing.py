@@ -17,7 +17,7 @@ from apiglot.model.api import Api, Definition, Omission, Source
 from apiglot.model.media_types import SERIALIZATION_KEYWORDS
 from apiglot.model.order import used_types
 from apiglot.model.storage.limits import Limits
-from apiglot.output import format_list
+from apiglot.output import format_list, limit_repeats
 from apiglot.record import Record
 from apiglot.sources.api_types import find_independent_sources
 from apiglot.sources.assembly import Parts, assemble_model
@@ -44,6 +44,8 @@ class ImportResult(Record, frozen=True, kw_only=True):
     """Sorted by reason, thing and place."""
     warnings: tuple[str, ...] = ()
     """Likely mistakes in the documents, one line each."""
+    warning_summary: tuple[str, ...] = ()
+    """The same for printing, with a count in place of most repetitions."""
     documents: int = 0
     """The number of documents that were read."""
     unplaced: tuple[str, ...] = ()
@@ -111,6 +113,7 @@ def import_documents(
         skipped_files=dict.fromkeys(sorted(without_api)) | notes.errors,
         api=api,
         warnings=tuple(notes.warnings),
+        warning_summary=tuple(limit_repeats(notes.warnings.items())),
         documents=len(found),
         left_out=tuple(sorted((*notes.left_out(), *unselected), key=lambda item: (item.reason, item.what))),
         unplaced=() if whole.resources else tuple(sorted(kind.short_name for kind in kinds)),

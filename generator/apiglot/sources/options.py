@@ -41,7 +41,8 @@ class ReadContext(ImportOptions, frozen=True, kw_only=True):
             if key == "x-internal":
                 self.notes.warn(
                     f"{at.where}#{at.pointer}: x-internal has no effect here, so this part is published; "
-                    "mark an operation, parameter, body, response, schema, example, server or security scheme"
+                    "mark an operation, parameter, body, response, schema, example, server or security scheme",
+                    kind="idle-mark",
                 )
             self.omit("operation-keyword", key, "not supported", at.child(key))
 

@@ -69,7 +69,8 @@ class Notes:
     def __init__(self) -> None:
         self._places: defaultdict[tuple[str, str, str], list[str]] = defaultdict(list)
         self._by_source: defaultdict[str, set[tuple[str, str, str]]] = defaultdict(set)
-        self.warnings: dict[str, None] = {}
+        self.warnings: dict[str, str] = {}
+        """Each message with its kind, if it can repeat."""
         self.errors: dict[str, SourceError] = {}
         """The first error of each file that was skipped in whole or in part."""
         self.referenced_files: set[str] = set()
@@ -82,9 +83,9 @@ class Notes:
         if reason not in _HARMLESS:
             self._by_source[self.source].add((reason, what, explanation))
 
-    def warn(self, message: str) -> None:
+    def warn(self, message: str, *, kind: str = "") -> None:
         """Note something that is imported, but is probably not what the author wants."""
-        self.warnings[message] = None
+        self.warnings[message] = kind
 
     def retract_files(self, names: set[str]) -> None:
         """Forget that files were skipped, because a document references them."""

@@ -29,7 +29,7 @@ def describe_import(
         yield StatusLine(_explain_missing_kinds(result))
     yield from map(StatusLine, suggest_source_locale(result.api, project.config))
     yield from describe_releases(api, project.config.release, sources)
-    yield from map(create_warning, result.warnings)
+    yield from map(create_warning, result.warning_summary)
     yield from map(StatusLine, _describe_effects(project, result, api, sources))
     if project.config.show_internal is not True and has_internal_parts(result.api):
         withheld = project.withhold_internal(result.api)

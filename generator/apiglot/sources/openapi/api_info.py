@@ -195,7 +195,8 @@ class InfoReader:
             flows.append(_read_flow(_SWAGGER_FLOWS.get(flow, flow), data, at))
         if data.get("type") not in (*_SCHEME_TYPES, "basic"):
             self._context.notes.warn(
-                f"{at.where}: the type of the security scheme {name} must be one of {', '.join(_SCHEME_TYPES)}"
+                f"{at.where}: the type of the security scheme {name} must be one of {', '.join(_SCHEME_TYPES)}",
+                kind="scheme-type",
             )
         is_basic = data.get("type") == "basic"
         return SecurityScheme(

@@ -250,7 +250,7 @@ class SchemaReader:
         if "default" in facts and facts["default"].text == "{}" and "$ref" in schema:
             del facts["default"]  # The zero value of a Go struct.
         for problem in keywords.find_type_mismatches(schema):
-            self._context.notes.warn(f"{path.at.where}: {path.heading}: {problem}")
+            self._context.notes.warn(f"{path.at.where}: {path.heading}: {problem}", kind="type-mismatch")
         return facts
 
     def _finish_description(self, schema: dict[str, Any], facts: Attributes, path: SchemaPath) -> None:
