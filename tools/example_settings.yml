@@ -2,6 +2,7 @@
 checks:
   ignore: [{id: length-unusual, path: "com.example.light.v1.Lamp.spec/watts*", reason: The Korean text is complete.}]
 commit_pages: false
+console: node_modules/@scalar/api-reference/dist/browser/standalone.js
 diff: {stability: stable, levels: {default-changed: warning}, unreleased: warning, embedded: error,
   deprecated: info, unstable_tags: [experimental]}
 download: false

@@ -284,6 +284,9 @@ class ConfigFile(Record, frozen=True, kw_only=True):
     servers: tuple[str, ...] | dict[str, tuple[str, ...]] = ()
     """The base URLs of a REST API, which replace the document's on pages, in the download and in the console. For
     several APIs, map the name of each source to its URLs. An operation on a separate server keeps it."""
+    console: str = ""
+    """The path of Scalar's `standalone.js`, relative to the project. With it, each language gets an API console from
+    which readers send requests."""
     source_root: str = ""
     """The directory that a `$ref` or a symbolic link must stay inside. Default: the directory of the source."""
     strict: bool = False

@@ -577,6 +577,11 @@ EVENT = NP_("sidebar", "Event")
 BODY_FIELDS = NP_("body", "Fields")
 # Translators: the title of a page of types that have no name of their own; {tag} is a group of operations
 INLINE_TYPES = N_("Inline types: {tag}")
+# Translators: the title of the page from which readers send requests to a REST API
+CONSOLE = N_("API console")
+CONSOLE_FAILED = N_("The console could not start. It needs JavaScript and a web server.")
+# Translators: a link from an operation to the API console, where readers send its request
+TRY_IT = N_("Try it")
 # Translators: the sidebar's name for the page with an API's introduction, servers and authentication
 OVERVIEW = N_("Overview")
 # Translators: the type of a field that has one of several types, shown where `object` or `string` would be

@@ -64,6 +64,11 @@ class Indexer:
             former_urls=tuple(self._former_urls[src_uri]),
             has_requests=any(topic.connection for topic in getattr(page, "topics", ())),
             methods={each.anchor: each.method for each in getattr(page, "operations", ()) if each.is_rest},
+            requests={
+                each.anchor: f"{each.method} {each.path}"
+                for each in getattr(page, "operations", ())
+                if each.is_rest and not each.is_webhook
+            },
             webhooks={
                 each.anchor: self._document.locale.phrase(phrases.EVENT)
                 for each in getattr(page, "operations", ())

@@ -230,6 +230,8 @@ class PageIndex(Record, frozen=True, kw_only=True):
     """Whether the page continues a REST operation with commands, which need the script of operations."""
     methods: dict[str, str] = msgspec.field(default_factory=dict)
     """The method of each REST operation, by its anchor."""
+    requests: dict[str, str] = msgspec.field(default_factory=dict)
+    """The method and path of each REST operation that readers can call, by its anchor."""
     webhooks: dict[str, str] = msgspec.field(default_factory=dict)
     """The word that the sidebar shows in place of each webhook's method, by its anchor."""
     deprecated: dict[str, str] = msgspec.field(default_factory=dict)

@@ -139,19 +139,21 @@ class MemoryProject(Project):
         patterns = (*(self._sources or self.config.sources.values()), *self.config.examples)
         patterns += (str(self.adoption_file),) if self.adoption_file.is_file() else ()
         watched = tuple(sample_watch_paths(Path.cwd(), patterns))
-        imported = stamp_files(watched)
+        imported, latest = stamp_files(watched), self
 
         def import_changes() -> None:
-            nonlocal imported
+            nonlocal imported, latest
             if (current := stamp_files(watched)) != imported:
-                files = MemoryProject(self._sources, self._settings, self.adoption_name).model_files
+                latest = MemoryProject(self._sources, self._settings, self.adoption_name)
+                files = latest.model_files
                 folder = self.config.paths.model
                 # This project has written them all, to a temporary directory of its own.
                 existing = read_tree(self.root / folder)
                 apply_plan(plan_files(files, existing, remove=existing, taken_in=existing), self.root, folder)
                 imported = current
 
-        return replace(describe_site(self), sources=watched), Regeneration(self, locales, import_changes)
+        site = replace(describe_site(self), sources=watched, reload_console=lambda: latest._load_console(locales))
+        return site, Regeneration(self, locales, import_changes)
 
     def _write_model(self) -> None:
         from apiglot.workspace.model_writing import plan_model

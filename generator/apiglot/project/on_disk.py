@@ -41,7 +41,7 @@ if TYPE_CHECKING:
     from apiglot.i18n.checks.finding import Finding
     from apiglot.i18n.machine.batches import Task
     from apiglot.model.api import Api, Release
-    from apiglot.site.records import BuildReport, MkDocsOptions, Site
+    from apiglot.site.records import BuildReport, Downloads, MkDocsOptions, Site
     from apiglot.sources import Document, Selector
 
 LOCK_TIMEOUT = 5.0
@@ -738,12 +738,14 @@ class Project(ProjectState):
             was_never_imported,
         )
         from apiglot.commands.publishing.cache.generated import GeneratedFiles
+        from apiglot.commands.publishing.console import read_console_script, require_downloads
         from apiglot.commands.publishing.layout_hint import recommend_layout
         from apiglot.site.assembly.build import build_site
         from apiglot.site.records import BuildReport
 
         selected = self.config.select_locales(locales)
         self._require_site()
+        console_script = read_console_script(self)
         generated = GeneratedFiles(self)
         plan = self._write_site_inputs(generated, selected)
         status = find_source_status(self)
@@ -754,7 +756,9 @@ class Project(ProjectState):
         options = mkdocs or whole.options
         whole = replace(whole, options=replace(options, site_url=site_url or options.site_url))
         downloads = generated.list_downloads(selected, self._read_imported_files, status.key, status.difference)
-        whole = replace(whole, downloads=downloads)
+        if console_script:
+            require_downloads(downloads.values())
+        whole = replace(whole, downloads=downloads, console_script=console_script)
         if on_generated:
             on_generated(plan)
         wrong_examples = generated.check_model("wrong-examples", self._find_wrong_examples)
@@ -866,7 +870,22 @@ class Project(ProjectState):
         from apiglot.commands.publishing.building import describe_site
         from apiglot.commands.publishing.previewing import Regeneration
 
-        return describe_site(self), Regeneration(self, locales)
+        site = replace(describe_site(self), reload_console=lambda: Project(self.root)._load_console(locales))  # noqa: SLF001 - the same class
+        return site, Regeneration(self, locales)
+
+    def _load_console(self, locales: tuple[str, ...]) -> tuple[bytes, dict[str, Downloads]]:
+        """Return the script and the downloads of a preview, which has neither without the `console` setting."""
+        from apiglot.commands.checking.source_status import find_source_status
+        from apiglot.commands.publishing.cache.generated import GeneratedFiles
+        from apiglot.commands.publishing.console import read_console_script, require_downloads
+
+        script = read_console_script(self)
+        if not script:
+            return b"", {}
+        status, generated = find_source_status(self), GeneratedFiles(self)
+        downloads = generated.list_downloads(locales, self._read_imported_files, status.key, status.difference)
+        require_downloads(downloads.values())
+        return script, downloads
 
     def _require_site(self) -> None:
         if not self.config.site:

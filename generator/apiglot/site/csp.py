@@ -82,3 +82,19 @@ def format_policy(hashes: Iterable[str], image_hosts: Iterable[str] = ()) -> str
     scripts = " ".join(["script-src 'self'", *(f"'{each}'" for each in sorted(set(hashes)))])
     images = " ".join(["img-src 'self' data:", *image_hosts])
     return "; ".join((default, scripts, styles, images, *rest))
+
+
+def format_console_policy(origins: Iterable[str], image_hosts: Iterable[str], *, is_live: bool) -> str:
+    """Return the policy in the `<meta>` of the API console, the only page that may connect to the API's origins."""
+    directives = (
+        "default-src 'none'",
+        "script-src 'self' 'unsafe-inline'" if is_live else "script-src 'self'",
+        "style-src 'self' 'unsafe-inline'",
+        # Scalar previews a response from a blob.
+        " ".join(["img-src 'self' data: blob:", *image_hosts]),
+        "media-src blob:",
+        " ".join(["connect-src 'self'", *sorted(origins)]),
+        "base-uri 'none'",
+        "form-action 'none'",
+    )
+    return "; ".join(directives)

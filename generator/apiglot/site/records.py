@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Callable, Iterable
 from pathlib import Path
+from typing import Any
 
 from msgspec import field
 from msgspec.structs import replace
@@ -15,6 +16,8 @@ CONFIG_FILE = "mkdocs.yml"
 CONFIG_MISSING = "is missing; run `apiglot init` in an empty folder and copy the file from there"
 SCHEMAS = "schemas"
 """The folder of a locale's JSON Schemas, and the key in MkDocs' `extra` that says whether the build writes them."""
+CONSOLE_PAGE = "console/index.html"
+"""The API console, relative to a locale."""
 
 ProgressCallback = Callable[[str, int, int], None]
 """Called with a locale, its number of finished pages and its total."""
@@ -45,31 +48,49 @@ class Download(Record, frozen=True, kw_only=True):
     page: str
     """The `src_uri` of the page that links to it."""
     content: bytes = b""
+    requests: tuple[str, ...] = ()
+    """The operations that the console has, such as `GET /plots`. Empty without a console, as are the next two."""
+    servers: tuple[dict[str, Any], ...] = ()
+    """The OpenAPI server objects that the console offers."""
+    origins: tuple[str, ...] = ()
+    """The origins to which the console may connect."""
 
     def omit_content(self) -> Download:
-        """Return a copy without the content, which pages do not need for their links."""
-        return replace(self, content=b"")
+        """Return a copy with only the parts that pages need for their links."""
+        return replace(self, content=b"", servers=(), origins=())
 
 
 class Downloads(Record, frozen=True, kw_only=True):
     """The downloads of one locale."""
 
     files: tuple[Download, ...] = ()
-    notices: tuple[str, ...] = ()
-    """Says why a source has none, or what one lacks."""
+    refusals: tuple[tuple[str, str], ...] = ()
+    """Each source that has no download, with the reason."""
+    warnings: tuple[str, ...] = ()
+    """The translations that the files lack."""
+
+    @property
+    def notices(self) -> tuple[str, ...]:
+        """The refusals and warnings, one line each."""
+        return (*(self.describe_refusal(source, reason) for source, reason in self.refusals), *self.warnings)
 
     @staticmethod
     def describe_refusal(source: str, reason: str) -> str:
         """Return the notice for a source that has no download."""
         return f"readers cannot download {source}: {reason}. `download: false` turns this off"
 
+    def omit_content(self) -> tuple[Download, ...]:
+        """Return the files as pages need them for their links."""
+        return tuple(file.omit_content() for file in self.files)
+
     def yield_to(self, docs: Path) -> Downloads:
-        """Replace each download with a notice if the locale's `docs` folder has a user's file at its path."""
+        """Replace each download with a refusal if the locale's `docs` folder has a user's file at its path."""
         taken = [each for each in self.files if (docs / each.path).exists()]
         reason = "the docs folder of a locale has a file of that name, which is published instead; rename it"
         return Downloads(
             files=tuple(each for each in self.files if each not in taken),
-            notices=(*self.notices, *(self.describe_refusal(f"the generated {each.path}", reason) for each in taken)),
+            refusals=(*self.refusals, *((f"the generated {each.path}", reason) for each in taken)),
+            warnings=self.warnings,
         )
 
 
@@ -95,6 +116,10 @@ class Site(Record, frozen=True, kw_only=True):
     """Yields the path and content of each file in a locale's `schemas/`."""
     downloads: dict[str, Downloads] = field(default_factory=dict)
     """By locale."""
+    console_script: bytes = b""
+    """Scalar's script, if the site has an API console."""
+    reload_console: Callable[[], tuple[bytes, dict[str, Downloads]]] | None = None
+    """Returns that script and the downloads from the files as they are now, for a preview."""
     indexes: Callable[[str], bytes] | None = None
     """Returns a locale's encoded indexes."""
     reload_indexes: Callable[[str], bytes] | None = None

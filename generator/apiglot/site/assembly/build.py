@@ -17,6 +17,7 @@ from typing import Any
 
 from apiglot.errors import ConfigError
 from apiglot.processes import Processes, report_step, result
+from apiglot.site.assembly.console import require_free_url, write_console_page, write_console_scripts
 from apiglot.site.assembly.kept_locales import keep_locales
 from apiglot.site.assembly.root import write_root
 from apiglot.site.assembly.staging import publish, staging
@@ -47,7 +48,7 @@ def _describe_locale(site: Site, locale: str, staged: Path) -> dict[str, Any]:
         "site_dir": staged / locale,
         "published": site.site_dir.resolve() / locale if site.is_incremental else None,
         "options": site.options,
-        "downloads": tuple(each.omit_content() for each in site.downloads.get(locale, Downloads()).files),
+        "downloads": site.downloads.get(locale, Downloads()).omit_content(),
     }
 
 
@@ -151,10 +152,14 @@ def build_site(
             target = staged / locale / SCHEMAS
             shutil.copytree(folder / SCHEMAS / locale, target, copy_function=os.replace, dirs_exist_ok=True)
         download_notices = _write_downloads(site, chosen, staged)
+        for locale in chosen if site.console_script else ():
+            require_free_url(staged / locale, locale)
+            write_console_page(staged / locale, built[locale], site)
         skipped = [locale for locale in site.locales if locale not in built]
         kept = keep_locales(site_dir, staged, skipped, default_name=built[chosen[0]].site_name)
         by_locale = built | {each.locale: each for each in kept}
         present = tuple(by_locale[locale] for locale in site.locales if locale in by_locale)
+        write_console_scripts(staged, site, skipped)
         notices = download_notices + write_root(staged, present, site)
         notices += publish(staged, site_dir)
     details = tuple(dict.fromkeys(line for locale in chosen for line in built[locale].details))

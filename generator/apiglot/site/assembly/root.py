@@ -23,9 +23,9 @@ from apiglot.writers.bytecode import get_bytecode_cache
 
 def write_root(staged: Path, locales: tuple[BuiltLocale, ...], site: Site) -> tuple[str, ...]:
     """Write everything that is not part of one locale's build, and return notices for the user."""
-    environment = _create_environment()
+    environment = create_root_environment()
     hidden = find_hidden_locales(site.project)
-    listed = tuple(_describe_locale(each, site) for each in locales if each.locale not in hidden)
+    listed = tuple(describe_locale(each, site) for each in locales if each.locale not in hidden)
     base = urlsplit(root_url(locales)).path or "/"
     hashes = [*hash_scripts(REDIRECT_SCRIPT), *(each for built in locales for each in built.scripts)]
     for name in ("index.html", "404.html"):
@@ -58,7 +58,7 @@ def _write_root_redirect(staged: Path, url: str, target: BuiltLocale, site: Site
         write_redirect(staged, url, url, target, from_root=True)
 
 
-def _describe_locale(built: BuiltLocale, site: Site) -> dict[str, object]:
+def describe_locale(built: BuiltLocale, site: Site) -> dict[str, object]:
     """Return the variables of one locale for the root templates."""
     return {
         "code": built.locale,
@@ -69,7 +69,8 @@ def _describe_locale(built: BuiltLocale, site: Site) -> dict[str, object]:
     }
 
 
-def _create_environment() -> jinja2.Environment:
+def create_root_environment() -> jinja2.Environment:
+    """Return the environment of the pages that MkDocs does not build."""
     return jinja2.Environment(
         loader=jinja2.FileSystemLoader(bundled_path("templates", "root")),
         autoescape=True,

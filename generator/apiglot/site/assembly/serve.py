@@ -17,6 +17,7 @@ from pathlib import Path
 from typing import Protocol, runtime_checkable
 
 import watchfiles
+from msgspec.structs import replace
 
 from apiglot.bundled import bundled_path
 from apiglot.errors import ApiglotError
@@ -28,10 +29,12 @@ from apiglot.indexes.records import Indexes, encode_indexes
 from apiglot.output import format_count, format_list
 from apiglot.processes import Processes, result
 from apiglot.record import Record
+from apiglot.site.assembly.console import require_free_url, write_console_page, write_console_scripts
 from apiglot.site.assembly.preview import Preview
 from apiglot.site.assembly.root import write_root
 from apiglot.site.coverage import COVERAGE_TEMPLATE
-from apiglot.site.records import BuiltLocale, Rebuilt, Site
+from apiglot.site.files import write_file
+from apiglot.site.records import BuiltLocale, Download, Downloads, Rebuilt, Site
 
 LOOPBACK = "127.0.0.1"
 _QUIET_MS = 20
@@ -145,6 +148,7 @@ class _Session:
         self._failing: frozenset[Path] = frozenset()
         """The files whose saving caused the error that is shown."""
         self._coverage_is_stale = False
+        self._site_names: dict[str, str] = {}
 
     def start(self) -> None:
         """Generate and build everything."""
@@ -208,6 +212,34 @@ class _Session:
         elif self._find_fixes(changes) and events == len(self._preview.events):
             # No page changed, but the error has to disappear.
             self._preview.notify(pages=())
+        if self._site.console_script and any(map(self._is_source, changes)):
+            self._update_console()
+
+    def _reload_console(self) -> None:
+        if self._site.reload_console:
+            script, downloads = self._site.reload_console()
+            self._site = replace(self._site, console_script=script, downloads=downloads)
+
+    def _list_downloads(self, locale: str) -> tuple[Download, ...]:
+        return self._site.downloads.get(locale, Downloads()).omit_content()
+
+    def _update_console(self) -> None:
+        """Rewrite the consoles whose documents changed, and the pages too if their links did."""
+        before = self._site.downloads
+        self._reload_console()
+        for locale, downloads in self._site.downloads.items():
+            if downloads.omit_content() != before[locale].omit_content():
+                self._build_locales([locale])
+                self._preview.notify()
+            elif downloads != before[locale]:
+                self._write_console(locale, self._preview.folders[locale])
+                self._preview.notify(pages=(f"/{locale}/console/",))
+
+    def _write_console(self, locale: str, folder: Path) -> None:
+        for file in self._site.downloads[locale].files:
+            write_file(folder / file.path, file.content)
+        built = BuiltLocale(locale=locale, language=locale, site_name=self._site_names[locale])
+        write_console_page(folder, built, self._site, is_live=True)
 
     def _find_fixes(self, changes: frozenset[Path]) -> list[Path]:
         """Return the changed paths that caused the error that is shown, or are inside or around one that did."""
@@ -267,12 +299,14 @@ class _Session:
 
     def _build_site(self) -> None:
         self._coverage_is_stale = False
+        self._reload_console()
         rebuilt = self._build_locales(self.workers)
         root = self.folder / "root"
         locales = tuple(
             BuiltLocale(locale=code, language=code, site_name=each.site_name) for code, each in rebuilt.items()
         )
         write_root(root, locales, Site(project=self._project, locales=tuple(rebuilt), site_dir=root))
+        write_console_scripts(root, self._site)
         self._preview.folders[""] = root
         self._preview.notify()
 
@@ -284,9 +318,14 @@ class _Session:
         for locale, folder in folders.items():
             self._pending.pop(locale, None)
             self._sent_indexes.pop(locale, None)
-            futures[locale] = self._submit(locale, "build_all", folder, self._take_changed_indexes(locale))
+            indexes = self._take_changed_indexes(locale)
+            futures[locale] = self._submit(locale, "build_all", folder, indexes, self._list_downloads(locale))
         self._wait(futures)
         for locale in (locale for locale, future in futures.items() if not future.exception()):
+            self._site_names[locale] = futures[locale].result().site_name
+            if self._site.console_script:
+                require_free_url(folders[locale], locale)
+                self._write_console(locale, folders[locale])
             previous = self._preview.folders.get(locale)
             self._preview.folders[locale] = folders[locale]
             if previous:

@@ -41,6 +41,7 @@ from apiglot.i18n.languages.locale_matching import language_tag
 from apiglot.indexes.records import Indexes, PageIndex
 from apiglot.site.coverage import COVERAGE_PAGE, find_template_folders, read_progress, render_coverage_page
 from apiglot.site.files import write_file
+from apiglot.site.locale.console_links import add_console_links
 from apiglot.site.locale.downloads import add_download_links
 from apiglot.site.locale.extras import Extras
 from apiglot.site.locale.home import (
@@ -239,6 +240,8 @@ class LocalePlugin(BasePlugin[NoSettings]):
         if shown := self._find_shown_index(page):
             self._add_notices(page, shown)
         self.extras.add_page(page, shown and (index or replace(shown, former_urls=())), self.credits)
+        if index and index.requests:
+            page.content = add_console_links(page, index.requests, config, self.translations.ui)
         page.content = add_download_links(page.content or "", page, self.env, config)
         variables = cast("dict[str, Any]", context)
         variables["locales_without"] = _find_locales_without(page, config)

@@ -176,8 +176,7 @@ class GeneratedFiles:
             lambda: sorted((list_rest_sources(project.api) & list_rest_sources(project.visible.api)) - {""}),
         )
         if difference or not names:
-            notices = tuple(Downloads.describe_refusal(name, difference) for name in names)
-            return dict.fromkeys(locales, Downloads(notices=notices))
+            return dict.fromkeys(locales, Downloads(refusals=tuple((name, difference) for name in names)))
 
         @cache
         def load_writer() -> DownloadWriter:

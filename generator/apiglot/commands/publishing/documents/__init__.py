@@ -4,7 +4,7 @@
     source_translation.py  translates the prose of one document
     edits.py               protects a document that a person edited; evidence.py finds the edits by checksums.py
     downloads.py           the copies that readers download; download_checks.py refuses one that differs from the pages
-    download_servers.py    applies the `servers` setting to such a copy
+    download_servers.py    applies the `servers` setting to such a copy; console_data.py describes it for the console
 
 These are the only outputs that do not come from the Document, because the model leaves parts of a source out. They use
 the same messages and catalogs.

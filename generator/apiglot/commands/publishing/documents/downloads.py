@@ -13,6 +13,7 @@ from typing import Any
 import msgspec
 
 from apiglot.commands.publishing.documents import download_checks
+from apiglot.commands.publishing.documents.console_data import add_console_data
 from apiglot.commands.publishing.documents.download_servers import replace_servers
 from apiglot.commands.publishing.documents.source_translation import SourceTranslation
 from apiglot.document.rest.overview import locate_overviews
@@ -46,14 +47,15 @@ class DownloadWriter:
         """Return the files of a locale, and the reason for each source that has none."""
         overviews = locate_overviews(self._project.visible.api)
         files: list[Download] = []
-        notices = []
+        refusals = []
+        warnings = []
         for source in self._sources:
             try:
                 copies = source.render(locale)
             except (ConfigError, SourceError) as error:
-                notices.append(Downloads.describe_refusal(source.name, str(error).removeprefix(f"{source.name}: ")))
+                refusals.append((source.name, str(error).removeprefix(f"{source.name}: ")))
                 continue
-            notices += source.warnings
+            warnings += source.warnings
             for title, content in copies:
                 # A name does not change when another source loses its download.
                 is_only = len(self._sources) == len(copies) == 1
@@ -62,8 +64,16 @@ class DownloadWriter:
                 paths = ["openapi.json"] if is_only else (f"openapi-{name}.json" for name in names)
                 path = next(each for each in paths if all(each != file.path for file in files))
                 page = overviews.get(source.name, INDEX)
-                files.append(Download(path=path, name=f"{stem}.{locale}.json", title=title, page=page, content=content))
-        return Downloads(files=tuple(files), notices=tuple(notices))
+                download = Download(path=path, name=f"{stem}.{locale}.json", title=title, page=page, content=content)
+                files.append(self._add_console_data(download, source.name))
+        return Downloads(files=tuple(files), refusals=tuple(refusals), warnings=tuple(warnings))
+
+    def _add_console_data(self, download: Download, source: str) -> Download:
+        config = self._project.config
+        if not config.console:
+            return download
+        shown = next(each for each in self._project.visible.api.sources if each.name == source)
+        return add_console_data(download, json.loads(download.content), shown, config.get_servers(source))
 
 
 class _SourceCopier:

@@ -1,0 +1,47 @@
+"""Check the inputs of the API console: Scalar's script, and a download in each locale."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable
+
+from apiglot.config import FILE_NAME
+from apiglot.errors import ConfigError
+from apiglot.site.records import Downloads
+from apiglot.workspace.state import ProjectState
+
+_ADVICE = (
+    "run `npm install @scalar/api-reference@1.82.1`, "
+    "and name node_modules/@scalar/api-reference/dist/browser/standalone.js"
+)
+
+
+def read_console_script(project: ProjectState) -> bytes:
+    """Return the script that the `console` setting names, or nothing without that setting.
+
+    Raises:
+        ConfigError: The file is missing or is another one, or downloads are turned off.
+    """
+    path = project.config.console
+    if not path:
+        return b""
+    if not project.config.download:
+        raise ConfigError("`console` needs the download; remove `download: false`", where=FILE_NAME)
+    try:
+        script = (project.root / path).read_bytes()
+    except (OSError, ValueError):
+        raise ConfigError(f"`console`: {path} is not a readable file; {_ADVICE}", where=FILE_NAME) from None
+    # The package's other builds are modules that import further files.
+    if b"window.Scalar" not in script or b"./chunks/" in script:
+        raise ConfigError(f"`console`: {path} is not Scalar's standalone script; {_ADVICE}", where=FILE_NAME)
+    return script
+
+
+def require_downloads(locales: Iterable[Downloads]) -> None:
+    """Raise a ConfigError unless the console of each locale has all of its documents."""
+    for downloads in locales:
+        if downloads.refusals:
+            source, reason = downloads.refusals[0]
+            raise ConfigError(f"`console` needs the download of {source}: {reason}", where=FILE_NAME)
+        if not any(file.requests for file in downloads.files):
+            message = "`console` needs an OpenAPI document with REST operations; import one, or remove the setting"
+            raise ConfigError(message, where=FILE_NAME)

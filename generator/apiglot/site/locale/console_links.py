@@ -1,0 +1,46 @@
+"""Link each operation to the API console.
+
+Only a site that Apiglot builds has a console, so the links are not part of the Markdown.
+"""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Callable, Mapping
+from html import escape, unescape
+from urllib.parse import urlencode
+
+from mkdocs.config.defaults import MkDocsConfig
+from mkdocs.structure.pages import Page
+
+from apiglot.document import phrases
+from apiglot.indexes.urls import relative_url
+from apiglot.site.locale.downloads import list_downloads
+from apiglot.site.records import CONSOLE_PAGE
+
+# A heading, and the line with the method and path up to its end tag, unless an override has moved that line.
+_HEADING = re.compile(
+    r'<h[1-6][^>]* id="(?P<anchor>[^"]*)".*?</h[1-6]>(?P<line>\s*<p class="http".*?(?=</p>))?', re.DOTALL
+)
+
+
+def add_console_links(
+    page: Page, requests: Mapping[str, str], config: MkDocsConfig, translate: Callable[[str], str]
+) -> str:
+    """Return a page's content with a link for each operation that the console has. `requests` is by anchor."""
+    offered = {request for download in list_downloads(config) for request in download.requests}
+    url = relative_url(CONSOLE_PAGE, page.url)
+    if config.use_directory_urls:
+        url = url.removesuffix("index.html")
+
+    def add_link(heading: re.Match[str]) -> str:
+        request = requests.get(unescape(heading["anchor"]))
+        if request not in offered:
+            return heading[0]
+        query = urlencode({"operation": request}, safe="/")
+        # With a target, the theme's instant navigation leaves the link to the browser.
+        link = f'<a class="try" href="{url}?{query}" target="_self">{escape(translate(phrases.TRY_IT.msgid))}</a>'
+        return f"{heading[0]} {link}" if heading["line"] else f"{heading[0]}<p>{link}</p>"
+
+    html = page.content or ""
+    return _HEADING.sub(add_link, html) if offered else html

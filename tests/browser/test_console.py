@@ -1,0 +1,159 @@
+"""The real Scalar opens the operation that a page links to, and calls the API and no other host."""
+
+import json
+import threading
+from contextlib import contextmanager
+from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
+from pathlib import Path
+from urllib.parse import quote
+
+import pytest
+from apiglot.project import Project
+from playwright.sync_api import expect
+
+from tests.browser.chromium import serving
+from tests.rest.pages import OK, describe_api, json_body
+from tests.rest.test_download import create_project, translate, write_sources
+
+SCALAR = Path(__file__).parents[2] / "build/scalar/node_modules/@scalar/api-reference/dist/browser/standalone.js"
+RECORD_VIOLATIONS = """window.blocked = [];
+addEventListener("securitypolicyviolation", (event) => blocked.push(event.blockedURI));"""
+AWKWARD = {
+    "/plots/{id}/": ["Ділянки / 100%"],
+    "/plots.query.all:run": ["C++", "C"],
+    "/plots#Action=Dig": ["C"],
+    "/untagged": [],
+}
+
+
+class Api(BaseHTTPRequestHandler):
+    def do_OPTIONS(self):
+        self.send_response(200)
+        self.send_header("Access-Control-Allow-Origin", "*")
+        self.send_header("Access-Control-Allow-Headers", "*")
+        self.send_header("Content-Type", "application/json")
+        self.end_headers()
+
+    def do_POST(self):
+        self.server.received.append((self.path, json.loads(self.rfile.read(int(self.headers["Content-Length"])))))
+        self.do_OPTIONS()
+        self.wfile.write(b'{"state": "sprouting"}')
+
+    def log_message(self, *_arguments):
+        """Keep the output of tests clean."""
+
+
+@pytest.fixture(scope="module")
+def api():
+    if not SCALAR.is_file():
+        pytest.skip("no Scalar; `npm install --prefix build/scalar @scalar/api-reference@1.82.1` brings it")
+    with ThreadingHTTPServer(("127.0.0.1", 0), Api) as server:
+        server.received, server.url = [], f"http://127.0.0.1:{server.server_port}"
+        threading.Thread(target=server.serve_forever, args=(0.05,), daemon=True).start()
+        yield server
+        server.shutdown()
+
+
+def describe_post(summary, tags):
+    body = json_body({"type": "object"}, example={"crop": "жито"})
+    return {"post": {"summary": summary, "tags": tags, "requestBody": body, "responses": OK}}
+
+
+@pytest.fixture(scope="module")
+def site(api, tmp_path_factory):
+    folder = tmp_path_factory.mktemp("console")
+    # These fill the first screens, so that no other operation is in view by chance.
+    paths = {f"/beds/{number}": describe_post(f"Bed {number}", ["beds"]) for number in range(3)}
+    paths["/plots"] = describe_post("Plant a plot", ["plots"])
+    paths["/photos"] = describe_post("Add a photo", ["photos"]) | {"servers": [{"url": f"{api.url}/files"}]}
+    paths |= {path: describe_post(f"Awkward {number}", tags) for number, (path, tags) in enumerate(AWKWARD.items())}
+    groups = {"x-tagGroups": [{"name": "Garden", "tags": ["beds"]}]}
+    info = {"description": "A garden. <img src=x onerror='window.ran=1'> [Run](javascript:window.ran=1)"}
+    create_project(folder, describe_api(paths, servers=[{"url": f"{api.url}/replaced"}], info=info, **groups))
+    with (folder / "apiglot.yml").open("a", encoding="utf-8") as settings:
+        settings.write(f"console: {SCALAR}\nservers: [{api.url}/v1]\n")
+    assert translate(folder, {"Plant a plot": "Засадити ділянку"}).build(strict=True).published
+    return folder / "site"
+
+
+@contextmanager
+def visit(browser, site, api):
+    """Yield a page that can reach only the site and the API, and fail if it attempts anything else."""
+    attempts = []
+
+    def refuse(route):
+        attempts.append(route.request.url)
+        route.abort()
+
+    with serving(site) as address, browser.new_context(base_url=address, service_workers="block") as context:
+        context.route(lambda url: not url.startswith((address, f"{api.url}/", "blob:")), refuse)
+        context.route_web_socket("**", lambda socket: attempts.append(socket.url))
+        context.add_init_script(RECORD_VIOLATIONS)
+        page = context.new_page()
+        yield page
+        # The page's policy stops a request before the route sees it.
+        assert attempts + [url for url in page.evaluate("blocked") if "//" in url] == []
+        assert page.evaluate("window.ran") is None
+
+
+def send(page, api, summary):
+    heading = page.get_by_role("heading", name=summary)
+    expect(heading).to_be_in_viewport()
+    page.locator("section", has=heading).last.get_by_role("button", name="Test Request").click()
+    page.get_by_role("dialog").get_by_role("button", name="Send").first.click()
+    expect(page.get_by_role("dialog")).to_contain_text("sprouting")
+    return api.received.pop()
+
+
+def follow_link(page, site, summary):
+    """Click the link of an operation on its English page."""
+    for file in sorted(site.glob("en/reference/operations/*/index.md")):
+        if f"## {summary}" in file.read_text(encoding="utf-8"):
+            page.goto(quote(f"{file.parent.relative_to(site)}/"))
+    page.locator(f"h2:has-text('{summary}') + .http > a.try").click()
+    page.wait_for_url("**/console/#**")
+
+
+def test_a_ukrainian_reader_sends_a_request_to_another_port(browser, site, api):
+    with visit(browser, site, api) as page:
+        page.goto("uk/reference/operations/plots/")
+        page.get_by_role("link", name="Спробувати").click()
+        page.wait_for_url("**/uk/console/#**")
+        assert send(page, api, "Засадити ділянку") == ("/v1/plots", {"crop": "жито"})
+        expect(page.locator("html")).to_have_attribute("lang", "uk")
+
+
+def test_an_operation_keeps_its_own_server(browser, site, api):
+    with visit(browser, site, api) as page:
+        follow_link(page, site, "Add a photo")
+        assert send(page, api, "Add a photo")[0] == "/files/photos"
+
+
+@pytest.mark.parametrize("number", range(len(AWKWARD)), ids=list(AWKWARD))
+def test_a_link_arrives_at_its_operation(browser, site, api, number):
+    with visit(browser, site, api) as page:
+        follow_link(page, site, f"Awkward {number}")
+        expect(page.get_by_role("heading", name=f"Awkward {number}").first).to_be_in_viewport()
+
+
+def test_a_link_arrives_in_a_second_document_that_is_swagger_without_a_scheme(browser, api, tmp_path):
+    body = {"name": "body", "in": "body", "required": True, "schema": {"type": "object", "example": {"size": 1}}}
+    swagger = {
+        "swagger": "2.0",
+        "info": {"title": "Tools", "version": "1"},
+        "host": api.url.removeprefix("http://"),
+        "basePath": "/shed",
+        "paths": {"/rakes": {"post": {"summary": "Lend a rake", "parameters": [body], "responses": OK}}},
+    }
+    write_sources(tmp_path, {"api/a.yaml": describe_api({"/plots": describe_post("Plant", [])}), "api/b.yaml": swagger})
+    Project.from_sources(tmp_path / "api", settings={"console": str(SCALAR)}).build(site_dir=tmp_path / "site")
+    with visit(browser, tmp_path / "site", api) as page:
+        follow_link(page, tmp_path / "site", "Lend a rake")
+        assert send(page, api, "Lend a rake") == ("/shed/rakes", {"size": 1})
+
+
+def test_a_console_that_cannot_load_its_document_says_so(browser, site, api):
+    with visit(browser, site, api) as page:
+        page.route("**/openapi.json", lambda route: route.abort())
+        page.goto("en/console/")
+        expect(page.get_by_role("alert")).to_contain_text("could not start")

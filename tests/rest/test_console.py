@@ -1,0 +1,140 @@
+"""The files of the API console. tests/browser/test_console.py runs the real Scalar."""
+
+import queue
+import threading
+from functools import partial
+from urllib.request import urlopen
+
+import lxml.html
+import pytest
+from apiglot.errors import ConfigError
+from apiglot.project import Project
+from apiglot.site.assembly.preview import EVENTS
+from apiglot.site.assembly.serve import Settings, serve_site
+
+from tests.rest.pages import OK, describe_api
+from tests.rest.test_download import create_project, open_sources, render, translate, write_sources
+
+SCRIPT = "window.Scalar = {};"
+PLANT = {"post": {"summary": "Plant a plot", "tags": ["plots"], "responses": OK}}
+DOCUMENT = describe_api({"/plots": PLANT}, webhooks={"ripe": PLANT}, servers=[{"url": "https://plots.example/v1"}])
+PAGE = "uk/reference/operations/plots/index.html"
+
+
+def configure(folder, settings="console: scalar.js"):
+    file = folder / "apiglot.yml"
+    file.write_text(
+        file.read_text(encoding="utf-8").partition("\n# test")[0] + f"\n# test\n{settings}\n", encoding="utf-8"
+    )
+    return Project.load(folder)
+
+
+@pytest.fixture
+def folder(tmp_path):
+    create_project(tmp_path, DOCUMENT, {"scalar.js": SCRIPT})
+    return tmp_path
+
+
+def list_links(html):
+    return lxml.html.fromstring(html).xpath("//a[@class='try']/@href")
+
+
+def find_files(folder, text):
+    files = (path for path in folder.rglob("*") if path.is_file() and text.encode() in path.read_bytes())
+    return sorted(path.relative_to(folder).as_posix() for path in files)
+
+
+@pytest.mark.slow
+def test_the_console_comes_and_goes_with_its_setting(folder):
+    site = folder / "site"
+    Project.load(folder).build()
+    policy = (site / "content-security-policy.txt").read_bytes()
+
+    assert configure(folder).build(strict=True).published
+    assert list_links((site / PAGE).read_bytes()) == ["../../../console/?operation=POST+/plots"]
+    assert find_files(site, "console/?") == [PAGE.replace("uk/", "en/"), PAGE]
+    assert find_files(folder / "docs", "console") == []
+    assert find_files(site, SCRIPT) == ["assets/console/scalar.js"]
+    assert find_files(site, " https://plots.example;") == ["en/console/index.html", "uk/console/index.html"]
+    assert (site / "content-security-policy.txt").read_bytes() == policy
+
+    configure(folder, "").build(locales=["en"])
+    assert find_files(site, "console/?") == [PAGE]
+    assert find_files(site, SCRIPT) == ["assets/console/scalar.js"]
+
+    Project.load(folder).build()
+    assert find_files(site, "console/") == list(site.glob("*/console/*")) == []
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize(
+    ("settings", "files", "message"),
+    [
+        ("console: missing.js", {}, "missing.js is not a readable file; run `npm install"),
+        ("console: api.yaml", {}, "is not Scalar's standalone script"),
+        ("console: scalar.js\ndownload: false", {}, "remove `download: false`"),
+        ("console: scalar.js\nhide: [POST /plots]", {}, "needs an OpenAPI document with REST operations"),
+        ("console: scalar.js", {"api.yaml": describe_api({"/beds": PLANT})}, "needs the download of .*apiglot sync"),
+        ("console: scalar.js", {"docs/uk/console.md": "# Mine"}, "needs the URL uk/console/"),
+    ],
+)
+def test_a_console_that_cannot_work_is_an_error(folder, settings, files, message):
+    write_sources(folder, files)
+    with pytest.raises(ConfigError, match=message):
+        configure(folder, settings).build()
+    assert not (folder / "site").exists()
+
+
+@pytest.mark.parametrize(
+    ("server", "origins"),
+    [
+        ({"url": "/v1"}, ()),
+        ({"url": "//localhost:8080/v1"}, ("http://localhost:8080",)),
+        ({"url": "https://сад.example"}, ("https://xn--80ai1b.example",)),
+        ({"url": "https://a.example", "x-internal": True}, ()),
+        ({"url": "https://a.example; script-src *"}, ()),
+        ({"url": "https://{a}", "variables": {"a": {"default": "*"}}}, ()),
+        (
+            {"url": "https://{a}.b.example", "variables": {"a": {"default": "eu", "enum": ["eu", "us"]}}},
+            ("https://eu.b.example", "https://us.b.example"),
+        ),
+        (
+            {"url": "https://{a}.b.example", "variables": {"a": {"default": "demo"}}},
+            ("https://*.b.example", "https://demo.b.example"),
+        ),
+    ],
+)
+def test_the_console_may_connect_to_published_servers_and_token_endpoints(tmp_path, server, origins):
+    document = describe_api({"/plots": PLANT}, servers=[server])
+    flows = {"clientCredentials": {"tokenUrl": "https://z.example/token", "scopes": {}}}
+    document["components"]["securitySchemes"] = {"oauth": {"type": "oauth2", "flows": flows}}
+    (download,) = render(open_sources(tmp_path, document, console="scalar.js")).files
+    assert download.origins == (*origins, "https://z.example")
+
+
+@pytest.mark.slow
+def test_the_preview_has_a_console_that_follows_translations(folder):
+    said, stop = queue.Queue(), threading.Event()
+    preview = configure(folder)._create_preview(("uk",))  # noqa: SLF001 - `serve` cannot be stopped from a thread
+    thread = threading.Thread(
+        target=partial(serve_site, *preview, Settings(port=0, locales=("uk",)), say=said.put, stop=stop)
+    )
+    thread.start()
+    try:
+        said.get(timeout=60)
+        address = said.get(timeout=60).removeprefix("serving ")
+
+        def read(path):
+            with urlopen(address + path, timeout=60) as response:  # noqa: S310 - the preview
+                return response.read().decode()
+
+        assert list_links(read(PAGE))
+        assert "Консоль API" in read("uk/console/")
+        assert read("assets/console/scalar.js") == SCRIPT
+        with urlopen(address + EVENTS[1:], timeout=60) as events:  # noqa: S310 - the preview
+            translate(folder, {"Plant a plot": "Засадити ділянку"})
+            assert any(b"/uk/console/" in events.readline() for _ in range(20))
+        assert "Засадити ділянку" in read("uk/openapi.json")
+    finally:
+        stop.set()
+        thread.join()
