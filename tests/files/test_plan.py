@@ -87,6 +87,11 @@ def test_a_generated_page_says_so_in_its_front_matter(expected: bool, content: b
     assert expected == is_generated_page(content)
 
 
+@pytest.mark.parametrize(("last_line", "expected"), [(b"title: Home", False), (b"generated_by: apiglot", True)])
+def test_long_front_matter_with_windows_line_endings_is_read_to_its_end(last_line: bytes, *, expected: bool):
+    assert expected == is_generated_page(b"---\r\n" + b"# A comment\r\n" * 100 + last_line + b"\r\n---\r\n")
+
+
 def test_a_tree_is_read_by_folder_and_suffix(tmp_path: Path):
     write(tmp_path, {"a/b/c.md": "1", "a/d.txt": "2", "e/f.md": "3", "g.md": "4"})
 
