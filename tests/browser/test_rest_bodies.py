@@ -6,6 +6,7 @@ from playwright.sync_api import expect
 from tests.browser.rest_sites import serving_document
 from tests.browser.test_accessibility import barriers
 from tests.rest.pages import describe_api, json_body, ref
+from tests.rest.test_subtypes import describe_tools
 
 PAGE = "en/reference/operations/pets/"
 SCHEMAS = {
@@ -98,3 +99,13 @@ def test_an_operation_has_no_barrier(opened, address, scheme, width):
     expect(page.locator(".choice")).to_have_count(2)
 
     assert barriers(page) == []
+
+
+def test_a_nested_parent_type_opens_on_its_subtypes(browser, tmp_path):
+    document = describe_tools({"properties": {"tools": {"type": "array", "items": ref("Tool")}}})
+    with serving_document(document, tmp_path) as address, browser.new_page() as page:
+        page.goto(f"{address}en/reference/operations/tools/")
+        expand(page, "request", "tools")
+        expect(page.locator("[aria-level='2']")).to_contain_text(["kind", "Hose", "Rake"])
+        page.locator("[data-path$='Rake']").press("ArrowRight")
+        expect(page.locator("[aria-level='3'] .term > a")).to_have_text(["kind", "tines"])

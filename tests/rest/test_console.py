@@ -7,6 +7,7 @@ from urllib.request import urlopen
 
 import lxml.html
 import pytest
+from apiglot.commands.publishing.labels import find_labels
 from apiglot.errors import ConfigError
 from apiglot.project import Project
 from apiglot.site.assembly.preview import EVENTS
@@ -138,3 +139,9 @@ def test_the_preview_has_a_console_that_follows_translations(folder):
     finally:
         stop.set()
         thread.join()
+
+
+@pytest.mark.parametrize("console", ["", "scalar.js"])
+def test_translators_get_the_labels_only_with_a_console(tmp_path, console):
+    project = open_sources(tmp_path, DOCUMENT, locales=["en", "pl"], console=console)
+    assert (("", "Try it") in find_labels(project)) == bool(console)

@@ -13,7 +13,7 @@ from apiglot.document.briefs import build_briefs
 from apiglot.document.commonmark import find_unseen_texts
 from apiglot.document.localize import Locale, localize, translate_comments
 from apiglot.document.nodes import ResourcePage
-from apiglot.document.phrases import DRAFT, DRAFT_ORIGINAL, DRAFT_SOURCE
+from apiglot.document.phrases import CONSOLE, CONSOLE_FAILED, DRAFT, DRAFT_ORIGINAL, DRAFT_SOURCE, TRY_IT
 from apiglot.fragments.theme_strings import ADAPTED_FROM, DRAFTS_IN_FILE, load_attributions
 from apiglot.i18n.extraction.messages import Message
 from apiglot.i18n.extraction.texts import UI
@@ -120,6 +120,8 @@ def _record_labels(project: ProjectState) -> list[MessageKey]:
         trees = TreeBuilder(page, locale)
         trees.build_types()
         trees.build_tree()
+    for phrase in (TRY_IT, CONSOLE, CONSOLE_FAILED) if project.config.console else ():
+        locale.phrase(phrase)
     deque(writer.render_partials(), maxlen=0)
     # A description that equals a UI string, such as "Accepted", is translated as that string.
     texts = (*project.languages.texts(project.api), *project.languages.source_messages)

@@ -71,7 +71,7 @@ def _replace_servers(
     changed = []
     kept: set[str] = set()
     for operation in operations:
-        if operation.servers and default not in map(_strip_scheme, operation.servers):
+        if operation.servers and all(_strip_scheme(url) != default for url in operation.servers):
             kept.update(operation.servers)
             changed.append(operation)
         else:
