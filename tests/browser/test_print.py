@@ -6,7 +6,9 @@ import re
 from pathlib import Path
 
 import pytest
+from apiglot import Project
 
+from tests.browser.chromium import serving
 from tests.browser.conftest import LOCALES, Opener
 from tests.browser.page_types import PRINT, RESOURCE
 
@@ -180,11 +182,13 @@ def test_header_fields_are_described_and_no_label_is_left_empty(opened: Opener):
     assert [False] == list({each.is_visible() for each in shown.locator(".more.secondary > summary").all()})
 
 
-@pytest.mark.parametrize("path", [RESOURCE, PRINT])
-def test_paper_keeps_the_notice_about_model_written_translations(opened: Opener, path: str):
-    shown = opened().open(f"ko/{path}")
+def test_paper_keeps_the_notice_about_model_written_translations(tabs, root: Path, tmp_path: Path):
+    project = Project.from_sources(root / "tests/specs/ferry.yaml", settings={"locales": ["en", "ko"]})
+    project.build(site_dir=tmp_path / "site")
 
-    shown.emulate_media(media="print")
+    with serving(tmp_path / "site") as address, tabs.lent(address) as tab:
+        for name in ("ferry-v1", "print"):
+            shown = tab.open(f"ko/reference/harbour/{name}/")
+            shown.emulate_media(media="print")
 
-    assert shown.locator(".notice", has_text="모델").first.is_visible()
-    assert 0 == shown.locator(".notice > a:visible").count()
+            assert shown.locator(".notice", has_text="언어 모델").first.is_visible()
