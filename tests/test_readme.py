@@ -161,3 +161,11 @@ def test_the_readme_links_to_every_guide():
     linked = re.findall(r"\(docs/en/guides/([\w-]+\.md)[#)]", README)
 
     assert {path.name for path in GUIDES.glob("*.md")} == set(linked)
+
+
+def test_the_script_for_other_platforms_has_every_command():
+    commands = re.findall(r"(?m)(?:^|^\$ |`)(apiglot [^`#\n]+)", README)
+    script = (ROOT / ".ci/readme").read_text(encoding="utf-8").splitlines()
+
+    assert commands
+    assert {command.strip() for command in commands} <= set(script)

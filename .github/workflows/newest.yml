@@ -1,4 +1,5 @@
 # Tries the newest Python and dependencies each week. The lock files hide them from ci.yml, but users install them.
+# Also runs the README's commands on Windows and macOS.
 name: newest
 on:
   schedule:
@@ -41,3 +42,29 @@ jobs:
         run: |
           make materialx MATERIALX_PINS=
           make test-extended ARGS="-m 'materialx or not (lowest or data or browser)' tests/guest tests/site/test_materialx.py tests/browser/test_materialx.py"
+  readme:
+    name: README on ${{ matrix.system }}
+    strategy:
+      fail-fast: false
+      matrix:
+        system: [windows-latest, macos-latest]
+    runs-on: ${{ matrix.system }}
+    timeout-minutes: 40
+    permissions:
+      contents: read
+    defaults:
+      run:
+        shell: bash
+    steps:
+      - uses: actions/checkout@de0fac2e4500dabe0009e67214ff5f5447ce83dd # v6.0.2
+        with:
+          persist-credentials: false
+          fetch-depth: 0
+      - uses: actions/setup-python@a309ff8b426b58ec0e2a45f0f869d46889d02405 # v6.2.0
+        with:
+          python-version: "3.14"
+      - run: pipx install --python python .
+      - run: bash .ci/readme
+      # The Makefile needs a POSIX system.
+      - run: make site test
+        if: ${{ !cancelled() && runner.os == 'macOS' }}
