@@ -6,6 +6,7 @@ import pytest
 
 from tests.security.hostile import done, run
 from tests.small_sources import snapshot
+from tests.unprivileged import run_python_unprivileged
 
 
 @pytest.fixture
@@ -60,3 +61,19 @@ def test_an_unwritable_cache_stops_nothing(project):
 
     assert edited in snapshot(project / ".apiglot/replaced").values()
     assert edited not in snapshot(project / "docs").values()
+
+
+def test_a_read_only_project_updates_its_schemas_in_another_folder(project, tmp_path_factory):
+    schemas = tmp_path_factory.mktemp("schemas")
+    done("--project", project, "schemas", schemas)
+    model = project / "model/light/lamp-v1.yaml"
+    model.write_bytes(model.read_bytes().replace(b"name: spec\n", b"name: wishes\n"))
+    shutil.rmtree(project / ".apiglot")
+    project.chmod(0o555)
+    try:
+        result = run_python_unprivileged("-m", "apiglot", "--project", project, "--quiet", "schemas", schemas)
+    finally:
+        project.chmod(0o755)
+
+    assert (result.returncode, result.stderr) == (0, "")
+    assert any(b'"wishes"' in content for content in snapshot(schemas).values())

@@ -5,6 +5,7 @@ Who made that version does not matter: a person, git and a formatter are all tre
 
 from __future__ import annotations
 
+import os
 import zlib
 from contextlib import suppress
 from pathlib import Path
@@ -21,7 +22,7 @@ def keep_other_versions(plan: Plan, project: Path, top: Path) -> None:
     """Copy the outputs that a plan replaces or removes in the folder `top`, unless they are as last written.
 
     Raises:
-        OutputError: A copy cannot be written, so the plan must not be applied.
+        OutputError: The project is writable but a copy is not, so the plan must not be applied.
     """
     if not plan.outputs or not (project / FILE_NAME).is_file():
         return
@@ -41,7 +42,9 @@ def keep_other_versions(plan: Plan, project: Path, top: Path) -> None:
     try:
         write_replaced_files(project, copies)
     except OSError as error:
-        raise convert_os_error(error, project) from None
+        # A read-only project cannot remember what it wrote to another folder, so every update would stop here.
+        if os.access(project, os.W_OK):
+            raise convert_os_error(error, project) from None
     with suppress(OSError, OutputError, UnicodeError):
         write_cache_file(project, name, msgspec.msgpack.encode(written))
 
