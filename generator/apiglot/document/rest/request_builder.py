@@ -274,10 +274,10 @@ def _join(pieces: Iterable[str | Variable], separator: str = "") -> Pieces:
     """Join pieces, so that no literal is empty or follows another."""
     joined: list[str | Variable] = []
     for index, piece in enumerate(pieces):
-        for each in filter(None, (separator if index else "", piece)):
+        for each in (separator if index else "", piece):
             if joined and isinstance(each, str) and isinstance(joined[-1], str):
                 joined[-1] += each
-            else:
+            elif each:
                 joined.append(each)
     return tuple(joined)
 
