@@ -41,9 +41,9 @@ SHARED_OPTIONS = {
     "--only": "Limit the command to a part of its work: some kinds, or some checks",
     "--format": "The format of the result",
     "--output": "Where to write the result",
-    "--layout": "How much the pages repeat, in place of the `layout` setting",
-    "--source-locale": "The language of a SOURCE, in place of the first of `locales`",
-    "--settings": "A file with settings of `apiglot.yml`, for a SOURCE without a project",
+    "--layout": "How much the pages repeat, in place of the [`layout`](settings.md#layout) setting",
+    "--source-locale": "The language of a SOURCE, if it is not English",
+    "--settings": "A file of settings for a SOURCE without a project, with paths relative to the working directory",
     "--title": "The title of the site",
     "--config-file": "The configuration of a site that embeds the reference",
     "--accept": "Mark translations as reviewed",
@@ -62,6 +62,8 @@ An option has the same meaning in every command that takes it. If it can have no
 |---|---|"""
 _GLOBAL_OPTION = re.compile(r"\n  (?:--project|-q, --quiet|-h, --help) .*(?:\n {4,}.*)*")
 """An option of every command in a help text, with its continuation lines."""
+_UNIFORM_OPTION = re.compile(r"(\n  --(?:layout|settings|source-locale) \S+ +).*(?:\n {4,}.*)*")
+"""An option that the table of shared options describes in full."""
 _SETTINGS = """\
 # Settings
 
@@ -83,7 +85,8 @@ def render_commands() -> str:
     parts.append("\n".join([_SHARED_OPTIONS, *rows, ""]))
     for name, command in sorted(main.commands.items()):
         context = click.Context(command, info_name=name, parent=root, **settings, **command.context_settings)
-        own_help = _GLOBAL_OPTION.sub("", context.get_help())
+        own_help = _GLOBAL_OPTION.sub("", context.get_help()).removesuffix("\n\nOptions:")
+        own_help = _UNIFORM_OPTION.sub(r"\1See Shared options.", own_help)
         parts.append(f"## {name}\n\n```text\n{own_help}\n```\n")
     return "\n".join(parts)
 
