@@ -54,6 +54,14 @@ def test_field_anchor_is_scrolled_to(opened: Opener, locale: str):
     assert 0 < term.bounding_box()["y"] < 300
 
 
+def test_a_shell_session_is_copied_without_prompts_and_output(opened: Opener):
+    shown = opened(permissions=["clipboard-read", "clipboard-write"]).open("en/guides/tutorial/")
+
+    shown.locator(".highlight", has_text="$ apiglot build").locator("[data-clipboard-target]").click()
+
+    assert "apiglot build" == shown.evaluate("navigator.clipboard.readText()")
+
+
 def test_navigation_lists_groups_then_definitions_then_guides(opened: Opener):
     shown = opened(viewport={"width": 1400, "height": 900}).open("en/")
     titles = [
