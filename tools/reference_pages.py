@@ -62,6 +62,8 @@ An option has the same meaning in every command that takes it. If it can have no
 |---|---|"""
 _GLOBAL_OPTION = re.compile(r"\n  (?:--project|-q, --quiet|-h, --help) .*(?:\n {4,}.*)*")
 """An option of every command in a help text, with its continuation lines."""
+_LISTED_COMMAND = re.compile(r"\n  ([a-z]+)  +.*")
+"""A command in the main help, with the summary that its own section repeats."""
 _UNIFORM_OPTION = re.compile(r"(\n  --(?:layout|settings|source-locale) \S+ +).*(?:\n {4,}.*)*")
 """An option that the table of shared options describes in full."""
 _SETTINGS = """\
@@ -80,7 +82,8 @@ def render_commands() -> str:
     """Return the help of every command as a page."""
     settings = {**main.context_settings, "terminal_width": 100}
     root = click.Context(main, info_name="apiglot", **settings)
-    parts = [_COMMANDS, f"```text\n{root.get_help()}\n```\n"]
+    overview = _LISTED_COMMAND.sub(r" \1", root.get_help())
+    parts = [_COMMANDS, f"```text\n{overview}\n```\n"]
     rows = [f"| `{option}` | {meaning} |" for option, meaning in SHARED_OPTIONS.items()]
     parts.append("\n".join([_SHARED_OPTIONS, *rows, ""]))
     for name, command in sorted(main.commands.items()):
