@@ -24,6 +24,7 @@ def test_code_links_and_attributes_are_no_prose():
     text = "---\ntitle: об'єкт\n---\n\n```yaml\nname: об'єкт\n```\n\n`об'єкт` [тут](об'єкт.md){ .об'єкт }\n"
 
     assert [] == found(text)
+    assert [] == found(text.replace("\n", "\r\n"))
 
 
 def test_a_word_is_forbidden_where_the_english_page_has_its_term():

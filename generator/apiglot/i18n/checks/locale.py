@@ -388,6 +388,7 @@ def _translate_label(label: str, translate: Callable[[str], str]) -> str:
 
 
 def _keep_prose(page: str) -> str:
+    page = page.replace("\r\n", "\n")
     return _NOT_PROSE.sub(_blank, mask_literals(page, find_fenced_blocks(page), " "))
 
 

@@ -212,3 +212,12 @@ def test_changed_built_in_translations_are_only_counted(lamps):
     assert count
     assert f"| <code>uk</code> | 0 | 0 | 0 | 0 | {count} | 0 |" in comment
     assert "**added**" not in comment
+
+
+def test_windows_line_endings_remove_no_redirect(lamps):
+    page = "---\nredirect_from:\n  - howto.md\n---\n\n# Guide\n"
+    write(lamps, "docs/en/guide.md", page)
+    commit(lamps)
+    (lamps / "docs/en/guide.md").write_text(page, encoding="utf-8", newline="\r\n")
+
+    assert [] == read_diff(lamps)["problems"]

@@ -135,4 +135,4 @@ class OwnSite:
 
 
 def _parse_page(content: bytes) -> tuple[str, dict[str, Any]]:
-    return get_data(content.decode("utf-8-sig", errors="replace"))
+    return get_data(content.decode("utf-8-sig", errors="replace").replace("\r\n", "\n"))
