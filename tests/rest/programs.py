@@ -22,8 +22,8 @@ SCRIPTS = [
     for name in ("literals", "python", "javascript", "requests")
 ]
 needs_programs = pytest.mark.skipif(
-    not (all(map(shutil.which, ("bash", "curl", "node", "openssl"))) and PACKAGES.exists()),
-    reason="needs bash, curl, Node.js, OpenSSL and the packages in build/samples",
+    not (all(map(shutil.which, ("sh", "curl", "node", "openssl"))) and PACKAGES.exists()),
+    reason="needs a shell, curl, Node.js, OpenSSL and the packages in build/samples",
 )
 _PRINT = """input.connections.map(readChoices).map((choices) => {
   const server = parseServer(input.url);
@@ -104,7 +104,7 @@ def send_samples(samples, receiver, **values):
         # Only curl leaves it to the reader to encode the variables of the URL.
         in_url = re.findall(r"\$\{?([A-Z]\w*)", sample["curl"].partition("\n")[0])
         encoded = {name: quote(environment[name], safe="") for name in in_url}
-        _run(["bash", "-uc", sample["curl"]], cwd=folder, env=environment | encoded)
+        _run(["sh", "-uc", sample["curl"]], cwd=folder, env=environment | encoded)
     expected = receiver.take_requests()
 
     for language, (extension, runner) in _RUNNERS.items():

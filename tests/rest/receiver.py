@@ -84,7 +84,7 @@ class Receiver:
         for name, text in form_values:
             variables |= dict.fromkeys(re.findall(rf'"{re.escape(name)}=\$(\w+)"', command), text)
         environment = variables | {"PATH": os.environ["PATH"], "no_proxy": "*"}
-        subprocess.run(["bash", "-uc", command], cwd=self.folder, env=environment, capture_output=True, check=True)
+        subprocess.run(["sh", "-uc", command], cwd=self.folder, env=environment, capture_output=True, check=True)
         return self._requests.pop()
 
 

@@ -31,6 +31,7 @@ HOSTILE = (
     "\t'; touch acted; '\\",
     "true null  <b>&amp;</script> %41 {: #x} Київ 🚢\u202e",
     "z \n\n  \n```\nb\r\nc\u2028d\x1b\n",
+    '-%s\t1\\c)"$(touch acted)`touch acted`!\r\n',
     "@upload",
     "__proto__",
 )

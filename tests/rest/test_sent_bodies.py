@@ -18,7 +18,7 @@ from tests.rest.receiver import FILE_CONTENT, parse_body, receive
 from tests.rest.test_bodies import STRING, requiring
 from tests.sources.build import SPECS, api, document
 
-pytestmark = pytest.mark.skipif(not (shutil.which("curl") and shutil.which("bash")), reason="needs curl and a shell")
+pytestmark = pytest.mark.skipif(not (shutil.which("curl") and shutil.which("sh")), reason="needs curl and a shell")
 
 FORM, MULTIPART = "application/x-www-form-urlencoded", "multipart/form-data"
 FILE = {"type": "string", "format": "binary"}

@@ -20,6 +20,7 @@ _SPECIAL_TO_CURL = re.compile(r'\A[\s@<"(]|;|\s\Z')
 _CONTINUES_VARIABLE = re.compile(r"[\w:\[]")
 _LOST_ON_PAGE = re.compile(r"[\x01-\x09\x0b-\x1f\x7f-\x9f\u2028\u2029\ufffe\uffff]|[^\S\n](?=\n)")
 """A code block has no control characters, and no spaces at the end of a line."""
+_PRINTF_ESCAPES = str.maketrans({"\\": r"\\", "%": "%%", "'": r"\047", "!": r"\041", "\t": r"\t", "\r": r"\r"})
 
 
 def format_command(request: Request) -> str:
@@ -133,9 +134,11 @@ def _quote(text: str) -> str:
     """Return text as one shell word, with escapes for the characters that a page would lose."""
     if not _LOST_ON_PAGE.search(text):
         return shlex.quote(text)
-    # A shell without $'...' would end the word at an escaped apostrophe, and run the rest.
-    escaped = text.replace("\\", "\\\\").replace("'", "\\047").replace("\t", "\\t").replace("\r\n", "\\r\\n")
-    return f"$'{_LOST_ON_PAGE.sub(_escape_bytes, escaped)}'"
+    # Not every sh has $'...'. An interactive Bash may expand `!` here, and the substitution drops final line breaks.
+    escaped = _LOST_ON_PAGE.sub(_escape_bytes, text.translate(_PRINTF_ESCAPES))
+    lines = escaped.rstrip("\n")
+    end = escaped.removeprefix(lines)
+    return f"\"$(printf -- '{lines}')\"" + (f"'{end}'" if end else "")
 
 
 def _escape_bytes(character: re.Match[str]) -> str:

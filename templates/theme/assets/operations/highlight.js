@@ -4,7 +4,7 @@
   const { element } = window.apiglotOperations;
   /** The name of each group is a class. */
   const TOKENS = {
-    curl: /(?<s1>\$?'[^']*')|(?<s2>"(?:\\.|[^"\\])*")|(?<se>\\\n)/g,
+    curl: /(?<s1>'[^']*'|"\$\(printf -- '[^']*'\)")|(?<s2>"(?:\\.|[^"\\])*")|(?<se>\\\n)/g,
     python: /(?<s1>"""(?:\\.|[^\\])*?"""|"(?:\\.|[^"\\])*"(?!:))|(?<nt>"(?:\\.|[^"\\])*")|(?<s2>f"(?:\\.|[^"\\])*")|\b(?:(?<k>import|from)|(?<kc>True|False|None|\d[\d.]*)|(?<nv>[A-Z][A-Z\d_]*))\b/g,
     javascript: /(?<s1>"(?:\\.|[^"\\])*"(?!:))|(?<nt>"(?:\\.|[^"\\])*")|(?<s2>`(?:\\.|[^`\\])*`)|(?<c1>\/\/.*)|(?<!\.)\b(?:(?<k>import|from|const|await|new)|(?<kc>true|false|null|\d[\d.]*)|(?<nv>process\.env\.\w+))\b/g,
   };
