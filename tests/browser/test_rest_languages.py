@@ -10,6 +10,7 @@ from tests.browser.chromium import serving
 from tests.browser.rest_sites import serving_document
 from tests.browser.test_accessibility import barriers
 from tests.browser.test_rest_choices import PHONE, choose, read
+from tests.browser.test_rest_reach import describe_tickets
 from tests.guest.hosts import run, write_files
 from tests.rest.large import CEILING
 from tests.rest.pages import OK, describe_api, json_body
@@ -144,3 +145,41 @@ def test_the_template_of_the_previous_release_gets_languages_and_the_field(tabs,
         type_server(page, "seeds.example")
 
         assert 'requests.get("https://seeds.example/packets")' in read_sample(page)
+
+
+def test_the_choice_between_samples_in_one_language_is_remembered(tabs, tmp_path):
+    plain = {"tags": ["Beds"], "responses": OK}
+    written = plain | {"x-codeSamples": [{"lang": "Python", "source": "beds.dig()"}]}
+    document = describe_api({"/beds": {"get": plain, "post": written, "put": written}})
+
+    with serving_document(document, tmp_path) as served, tabs.lent(served) as tab:
+        page = tab.open(f"{PAGES}beds/")
+        selected = page.locator(".views [aria-selected=true]")
+        page.get_by_role("tab", name="Python").first.click()
+        expect(selected).to_have_text(["Python"] * 3)
+
+        page.get_by_role("tab", name="Python (generated)").first.click()
+        page.reload()
+
+        expect(selected).to_have_text(["Python", "Python (generated)", "Python (generated)"])
+
+
+def test_accept_follows_the_response_with_the_script_of_the_previous_release(tabs, root, tmp_path):
+    released = (root / "tests/browser/released_operations/connection.js").read_text()
+    write_files(tmp_path, {"api.json": json.dumps(describe_tickets())})
+    run(tmp_path, "apiglot", "init", ".", "api.json")
+    settings = (tmp_path / "mkdocs.yml").read_text().replace("\ntheme:\n", "\ntheme:\n  custom_dir: own\n")
+    write_files(tmp_path, {"mkdocs.yml": settings, "own/assets/operations/connection.js": released})
+    run(tmp_path, "apiglot", "build", "--locale", "en")
+    assert "replaceLines" in (tmp_path / "site/en/assets/operations.js").read_text()
+
+    with serving(tmp_path / "site") as served, tabs.lent(served) as tab:
+        page = tab.open(f"{PAGES}tickets/")
+        page.get_by_label("Media type").locator("visible=true").select_option("text/csv")
+        assert '-H "Accept: text/csv"' in read(page.locator(".command"))
+
+        page.get_by_label("Server").select_option(index=1)
+
+        assert "//sandbox." in read(page.locator(".command"))
+        assert '-H "Accept: text/csv"' in read(page.locator(".command"))
+        assert tab.troubles == []

@@ -111,15 +111,23 @@
         if (views.length && views[0].shows !== "payload") head.append(element("span", "tool", views[0].name));
         return;
       }
+      // A language has several tabs if the author wrote a sample in it.
+      const listVariants = ({ key }) => views.filter((view) => view.key === key).map((view) => ({ view, key: `${key}/${view.box ? view.name : ""}` }));
       const onSelect = (index) => {
-        if (views[index].key) preferences.prefer("languages", views[index].key);
+        const chosen = views[index];
+        if (chosen.key) {
+          const variants = listVariants(chosen);
+          if (variants.length > 1) preferences.prefer("languages", variants.find(({ view }) => view === chosen).key);
+          preferences.prefer("languages", chosen.key);
+        }
         this.#showView(index);
       };
       this.#viewTabs = new Tabs("views", this.#title.textContent, views.map(({ name }) => name), this.#content, onSelect);
       head.append(this.#viewTabs.list);
       let last;
       preferences.watch(this.box, () => {
-        const preferred = preferences.find("languages", views);
+        const language = preferences.find("languages", views);
+        const preferred = preferences.find("languages", listVariants(language)).view;
         if (preferred !== last) this.#showView(views.indexOf(preferred));
         last = preferred;
       });
