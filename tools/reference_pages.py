@@ -37,21 +37,11 @@ A command that fails or is interrupted undoes its writes. If it is killed, the n
 until then, keep any `*.before-*.po` files.
 """
 SHARED_OPTIONS = {
-    "--locale": "The language to work on",
-    "--only": "Limit the command to a part of its work: some kinds, or some checks",
-    "--format": "The format of the result",
-    "--output": "Where to write the result",
     "--layout": "How much the pages repeat, in place of the [`layout`](settings.md#layout) setting",
     "--source-locale": "The language of a SOURCE, if it is not English",
     "--settings": "A file of settings for a SOURCE without a project, with paths relative to the working directory",
-    "--title": "The title of the site",
-    "--config-file": "The configuration of a site that embeds the reference",
-    "--accept": "Mark translations as reviewed",
-    "--check": "Write nothing, and exit with 1 if a file would change",
-    "--strict": "Fail on a problem that is otherwise only reported",
-    "--verbose": "Print the details that are otherwise left out",
 }
-"""The meaning of each option that several commands have. tests/cli/test_options.py keeps it complete."""
+"""The options that the page describes once, instead of under each command."""
 _SHARED_OPTIONS = """\
 ## Shared options {#shared-options}
 
@@ -62,9 +52,7 @@ An option has the same meaning in every command that takes it. If it can have no
 |---|---|"""
 _GLOBAL_OPTION = re.compile(r"\n  (?:--project|-q, --quiet|-h, --help) .*(?:\n {4,}.*)*")
 """An option of every command in a help text, with its continuation lines."""
-_LISTED_COMMAND = re.compile(r"\n  ([a-z]+)  +.*")
-"""A command in the main help, with the summary that its own section repeats."""
-_UNIFORM_OPTION = re.compile(r"(\n  --(?:layout|settings|source-locale) \S+ +).*(?:\n {4,}.*)*")
+_UNIFORM_OPTION = re.compile(rf"(\n  (?:{'|'.join(SHARED_OPTIONS)}) \S+ +).*(?:\n {{4,}}.*)*")
 """An option that the table of shared options describes in full."""
 _SETTINGS = """\
 # Settings
@@ -82,8 +70,7 @@ def render_commands() -> str:
     """Return the help of every command as a page."""
     settings = {**main.context_settings, "terminal_width": 100}
     root = click.Context(main, info_name="apiglot", **settings)
-    overview = _LISTED_COMMAND.sub(r" \1", root.get_help())
-    parts = [_COMMANDS, f"```text\n{overview}\n```\n"]
+    parts = [_COMMANDS, f"```text\n{root.get_help()}\n```\n"]
     rows = [f"| `{option}` | {meaning} |" for option, meaning in SHARED_OPTIONS.items()]
     parts.append("\n".join([_SHARED_OPTIONS, *rows, ""]))
     for name, command in sorted(main.commands.items()):
@@ -102,7 +89,7 @@ def render_settings() -> str:
     for name, setting in sorted(document["properties"].items()):
         records = list(_find_records(setting, document["$defs"]))
         description = _describe(setting) or _describe(records[0])
-        parts.append(f"## {name} {{#{name}}}\n\n{description}\n")
+        parts.append(f"## {name}\n\n{description}\n")
         if description.startswith("Earlier name"):
             continue
         default = _format_default(setting)

@@ -77,10 +77,10 @@ def test_a_sentence_has_only_placeholders_that_a_change_fills(rule: ChangeRule):
 
 @pytest.mark.parametrize("rule", RULES, ids=IDS)
 def test_the_docs_page_has_a_section_for_each_rule(rule: ChangeRule):
-    _, section = render_rules_page().split(f"### {rule.id} {{#{rule.id}}}\n")
+    _, section = render_rules_page().split(f"### {rule.id}\n")
     section = section.partition("\n#")[0]
 
-    assert re.match(rf"\nLevels?: {rule.levels[0]}\b", section)
+    assert re.match(rf"\n(Level|Stable): {rule.levels[0]}\b", section)
     assert rule.trigger in section
     assert rule.fix in section
     assert rule.fix or rule.levels[0] not in ("error", "warning")
@@ -91,8 +91,8 @@ def test_the_docs_page_has_a_section_for_each_rule(rule: ChangeRule):
 def test_the_docs_page_gives_three_levels_only_if_they_differ():
     page = render_rules_page()
 
-    assert "{#scope-changed}\n\nLevels: error, error, warning.\n" in page
-    assert "{#kind-added}\n\nLevel: info.\n" in page
+    assert "### scope-changed\n\nStable: error. Beta: error. Alpha: warning.\n" in page
+    assert "### kind-added\n\nLevel: info.\n" in page
 
 
 @pytest.mark.parametrize(

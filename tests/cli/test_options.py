@@ -35,7 +35,7 @@ USERS = {
     "--title": "build init serve",
     "--verbose": "build check harvest stats",
 }
-"""The commands that may have each shared option. Add one only if SHARED_OPTIONS has the meaning that it needs."""
+"""The commands that may have each shared option. Add one only if the option means the same there."""
 ARGUMENTS = {
     "adopt": "page.md",
     "diff": "main",
@@ -87,7 +87,7 @@ def test_an_option_that_commands_share_has_one_documented_meaning():
             users[get_long_name(option)].add(name)
     shared = {flag: names for flag, names in users.items() if len(names) > 1 and flag not in GLOBAL_OPTIONS}
 
-    assert shared.keys() == SHARED_OPTIONS.keys()
+    assert shared.keys() == USERS.keys() >= SHARED_OPTIONS.keys()
     for flag, names in shared.items():
         assert names <= set(USERS[flag].split()), flag
 

@@ -117,7 +117,7 @@ _INTRODUCTION = """\
 # Diff rules
 
 `apiglot diff` gives every difference a rule. Its level can depend on the version: `v1` is stable, `v1beta1` beta and
-`v1alpha1` alpha. Three levels are always given in that order. The context of a change can replace these
+`v1alpha1` alpha. The variants under a rule give their levels in that order. The context of a change can replace these
 levels; see [Adjustments](#adjustments).
 
 A rule without a fix needs no action. Instead of undoing a breaking change, you can make it in a new API version, or
@@ -155,7 +155,7 @@ def _tabulate_adjustments() -> Iterator[str]:
 def _describe_rule(rule: ChangeRule) -> Iterator[str]:
     has_directions = not rule.id.startswith(_PARTS_OF_REQUESTS)
     direction = _DIRECTIONS[rule.affects] if has_directions else ""
-    yield from ("", f"### {rule.id} {{#{rule.id}}}", "", _describe_levels(rule), "", rule.trigger + direction)
+    yield from ("", f"### {rule.id}", "", _describe_levels(rule), "", rule.trigger + direction)
     if rule.variants:
         yield ""
     for variant in rule.variants:
@@ -166,8 +166,8 @@ def _describe_rule(rule: ChangeRule) -> Iterator[str]:
 
 
 def _describe_levels(rule: ChangeRule) -> str:
-    levels = _format_levels(rule)
-    return f"Levels: {levels}." if "," in levels else f"Level: {levels}."
+    stable, beta, alpha = map(rule.get_level, range(3))
+    return f"Level: {stable}." if stable == beta == alpha else f"Stable: {stable}. Beta: {beta}. Alpha: {alpha}."
 
 
 def _format_levels(verdict: Verdict) -> str:

@@ -65,11 +65,12 @@ def test_the_docs_page_has_an_anchor_and_a_severity_for_each_check():
     page = render_checks_guide()
 
     for id_, check in CHECKS.items():
-        assert f"### {check.name or id_} {{#{id_}}}\n\n{check.severity.capitalize()}" in page
+        heading = f"{check.name} {{#{id_}}}" if check.name else id_
+        assert f"### {heading}\n\n{check.severity.capitalize()}" in page
 
 
 def test_the_docs_page_says_when_a_check_runs():
     page = render_checks_guide()
 
-    assert "{#term-unlisted}\n\nNotice, English source, house style.\n" in page
+    assert "### term-unlisted\n\nNotice, English source, house style.\n" in page
     assert "{#gender-guessed}\n\nWarning, Ukrainian only. Id: `gender-guessed`.\n" in page

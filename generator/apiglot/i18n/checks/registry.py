@@ -76,16 +76,8 @@ msgid "Waits for 60 seconds."
 msgstr "Wartet 1 Minute."
 ```
 
-The flag `#, ignore-number-different` has the same effect. To suppress any other finding, or many at once, add an entry
-with a reason to apiglot.yml. `path` is a glob that matches a file or a message's path:
-
-```yaml
-checks:
-  ignore:
-    - id: length-unusual
-      path: io.k8s.api.storage.v1.CSIDriverSpec/attachRequired:2
-      reason: Korean needs no second sentence here
-```
+The flag `#, ignore-number-different` has the same effect. To suppress any other finding, or many at once, use
+[`checks.ignore`](settings.md#checks).
 
 ## Turn on the house style {#house-style}
 
@@ -111,12 +103,13 @@ def render_checks_guide() -> str:
     for title, category in CATEGORIES.items():
         lines += ["", f"## {title}"]
         for id_, check in category.items():
-            lines += ["", f"### {check.name or id_} {{#{id_}}}", "", _summarize(id_, check), "", check.trigger]
+            heading = f"{check.name} {{#{id_}}}" if check.name else id_
+            lines += ["", f"### {heading}", "", _summarize(id_, check), "", check.trigger]
             lines += ["", f"**Fix:** {check.fix}"]
     lines += ["", "## Former ids", "", "These ids are still accepted, and select the findings that replaced them."]
     for name, merged in MERGED_CHECKS.items():
         successors = ", ".join(f"[`{id_}`](#{id_})" for id_ in merged.ids)
-        lines += ["", f"### {name} {{#{name}}}", "", f"Now part of {successors}."]
+        lines += ["", f"### {name}", "", f"Now part of {successors}."]
     return "\n".join([*lines, ""])
 
 
