@@ -58,6 +58,23 @@ def test_a_model_is_written_from_scratch(tmp_path: Path):
     assert (reader.folder / "site/en/reference/light/lamp-v1/index.html").is_file()
 
 
+def test_the_plugin_adds_the_kind_and_the_directive_embeds_the_field(tmp_path: Path):
+    plugin, *others = blocks("existing-site")
+    directive = next(block for block in others if block.language == "markdown")
+    reader = Reader(tmp_path)
+    reader.follow(Block("yaml", "crds/greenhouse.yaml", (ROOT / "docs/en/guides/greenhouse.yaml").read_text("utf-8")))
+    reader.follow(Block("yaml", "mkdocs.yml", f"site_name: Garden\n{plugin.text}"))
+    reader.follow(
+        Block("markdown", "docs/index.md", directive.text.replace("Lamp.spec.tls", "Greenhouse.spec.climate"))
+    )
+
+    reader.run("mkdocs build --strict")
+
+    site = tmp_path / "site"
+    assert 'id="Greenhouse.spec-climate"' in (site / "reference/garden/greenhouse-v1/index.html").read_text("utf-8")
+    assert 'id="Greenhouse.spec.climate-heating"' in (site / "index.html").read_text("utf-8")
+
+
 def test_a_footer_shows_in_the_page_diff(reader: Reader):
     copy, footer, diff = list_steps("templates", files=("templates/resource.md.j2",))
 

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import re
 from pathlib import Path
 
 import pytest
@@ -57,9 +58,15 @@ def test_a_template_of_the_project_shapes_the_page_and_its_sentence_is_translate
     assert "apply it with `kubectl apply -f`" in (project / "locales" / "ui.pot").read_text(encoding="utf-8")
 
 
-@pytest.mark.parametrize("locale", LOCALES[1:])
-def test_the_code_is_the_same_in_every_language(locale: str):
-    assert blocks(GUIDE) == blocks(GUIDE, locale)
+def test_the_ukrainian_page_has_the_same_code():
+    assert blocks(GUIDE) == blocks(GUIDE, "uk")
+
+
+def test_the_korean_page_takes_the_same_steps_with_a_korean_translation(tmp_path: Path):
+    reader = Reader(tmp_path)
+    for english, korean in zip(blocks(GUIDE), blocks(GUIDE, "ko"), strict=True):
+        assert re.findall(r"(?m)^\$ .*", english.text) == re.findall(r"(?m)^\$ .*", korean.text)
+        reader.follow(korean)
 
 
 def test_the_example_is_the_one_of_the_tests():
