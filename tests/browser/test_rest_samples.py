@@ -87,6 +87,7 @@ def test_the_authors_code_comes_first_in_its_language(page):
     choose(panel, "Python (generated)")
     assert "requests.post(" in read(panel)
 
+    choose(panel, "Python")
     page.reload()
     assert read(panel).endswith("kilns.search()")
 
