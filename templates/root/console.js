@@ -27,12 +27,23 @@
     generateOperationSlug,
   };
 
+  /** Moves the server that the reader chose on the pages to the front. operations/preferences.js stores the choices. */
+  function orderServers(servers) {
+    try {
+      const keys = JSON.parse(localStorage.getItem("apiglot.connection.1")).servers;
+      const chosen = keys.flatMap((key) => servers.filter(({ url }) => url.replace(/\/+$/, "") === key));
+      return [...new Set([...chosen, ...servers])];
+    } catch {
+      return servers; // Nothing is stored, or storage is blocked.
+    }
+  }
+
   /** Scalar overlooks the servers of a path, and starts with none for an operation that has its own. */
   function selectOwnServers(item) {
     const operations = [...METHODS.map((method) => item[method]), ...Object.values(item.additionalOperations ?? {})];
     for (const operation of operations.filter(Boolean)) {
       const servers = [operation.servers, item.servers].find((each) => each?.length);
-      if (servers) Object.assign(operation, { servers, "x-scalar-selected-server": servers[0].url });
+      if (servers) Object.assign(operation, { servers, "x-scalar-selected-server": orderServers(servers)[0].url });
       else delete operation.servers;
     }
   }
@@ -48,7 +59,7 @@
     const slug = path.replace(/\.json$/, "");
     const configuration = { ...OPTIONS, content, slug, title: content.info?.title };
     // Scalar's option would also replace an operation's own servers, but Swagger has no other place for a list.
-    if (servers.length) (content.swagger ? configuration : content).servers = servers;
+    if (servers.length) (content.swagger ? configuration : content).servers = orderServers(servers);
     return configuration;
   }
 

@@ -18,6 +18,7 @@ from tests.rest.test_download import create_project, translate, write_sources
 SCALAR = Path(__file__).parents[2] / "build/scalar/node_modules/@scalar/api-reference/dist/browser/standalone.js"
 RECORD_VIOLATIONS = """window.blocked = [];
 addEventListener("securitypolicyviolation", (event) => blocked.push(event.blockedURI));"""
+LONG_TITLE = "Water a plot, optionally with all the beds that lie underneath it"
 AWKWARD = {
     "/plots/{id}/": ["Ділянки / 100%"],
     "/plots.query.all:run": ["C++", "C"],
@@ -65,13 +66,14 @@ def site(api, tmp_path_factory):
     # These fill the first screens, so that no other operation is in view by chance.
     paths = {f"/beds/{number}": describe_post(f"Bed {number}", ["beds"]) for number in range(3)}
     paths["/plots"] = describe_post("Plant a plot", ["plots"])
+    paths["/water"] = describe_post(LONG_TITLE, ["water"])
     paths["/photos"] = describe_post("Add a photo", ["photos"]) | {"servers": [{"url": f"{api.url}/files"}]}
     paths |= {path: describe_post(f"Awkward {number}", tags) for number, (path, tags) in enumerate(AWKWARD.items())}
     groups = {"x-tagGroups": [{"name": "Garden", "tags": ["beds"]}]}
     info = {"description": "A garden. <img src=x onerror='window.ran=1'> [Run](javascript:window.ran=1)"}
     create_project(folder, describe_api(paths, servers=[{"url": f"{api.url}/replaced"}], info=info, **groups))
     with (folder / "apiglot.yml").open("a", encoding="utf-8") as settings:
-        settings.write(f"console: {SCALAR}\nservers: [{api.url}/v1]\n")
+        settings.write(f"console: {SCALAR}\nservers: [{api.url}/v1, {api.url}/sandbox]\n")
     assert translate(folder, {"Plant a plot": "Засадити ділянку"}).build(strict=True).published
     return folder / "site"
 
@@ -121,6 +123,22 @@ def test_a_ukrainian_reader_sends_a_request_to_another_port(browser, site, api):
         page.wait_for_url("**/uk/console/#**")
         assert send(page, api, "Засадити ділянку") == ("/v1/plots", {"crop": "жито"})
         expect(page.locator("html")).to_have_attribute("lang", "uk")
+
+
+def test_a_reader_who_chose_the_sandbox_does_not_call_production(browser, site, api):
+    with visit(browser, site, api) as page:
+        page.goto("en/reference/operations/plots/")
+        page.get_by_role("combobox", name="Server").select_option(label=f"{api.url}/sandbox")
+        follow_link(page, site, "Plant a plot")
+        assert send(page, api, "Plant a plot")[0] == "/sandbox/plots"
+
+
+def test_a_long_title_does_not_widen_the_console_on_a_phone(browser, site, api):
+    with visit(browser, site, api) as page:
+        page.set_viewport_size({"width": 360, "height": 720})
+        follow_link(page, site, LONG_TITLE)
+        expect(page.locator("#console header").get_by_text(LONG_TITLE)).to_be_in_viewport()
+        assert page.evaluate("document.documentElement.scrollWidth") == 360
 
 
 def test_an_operation_keeps_its_own_server(browser, site, api):
