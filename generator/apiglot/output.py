@@ -15,8 +15,8 @@ import unicodedata
 from collections.abc import Collection, Iterable
 from typing import Literal, NamedTuple
 
-# Bidirectional controls and tag characters reorder or hide the surrounding text.
 _REPEATS_SHOWN = 5
+# Bidirectional controls and tag characters reorder or hide the surrounding text.
 _HIDING = re.compile("[\u061c\u200b\u200e\u200f\u2028\u2029\u202a-\u202e\u2060-\u2069\ufeff\U000e0000-\U000e007f]")
 # GitHub's workflow commands: `::` at the start of a line, `##[` anywhere.
 _COMMAND = re.compile(r"^\s*:(?=:)|(?<=#)#(?=\[)", re.MULTILINE)

@@ -46,7 +46,7 @@ if TYPE_CHECKING:
     "-v",
     "--verbose",
     is_flag=True,
-    help="List every warning, and say why pages were not reused, or took the slower conversion.",
+    help="List all page and example warnings, and why pages were rebuilt or converted slowly.",
 )
 @click.pass_obj
 def build(

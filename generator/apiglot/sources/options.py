@@ -41,8 +41,7 @@ class ReadContext(ImportOptions, frozen=True, kw_only=True):
             if key == "x-internal":
                 self.notes.warn(
                     f"{at.where}#{at.pointer}: x-internal has no effect here, so this part is published; "
-                    "mark an operation, parameter, body, response, schema, example, server or security scheme",
-                    kind="idle-mark",
+                    "mark an operation, parameter, body, response, schema, example, server or security scheme"
                 )
             self.omit("operation-keyword", key, "not supported", at.child(key))
 
