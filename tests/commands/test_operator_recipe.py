@@ -36,6 +36,10 @@ def list_warnings(result):
     return [line for line in result.output.splitlines() if line.startswith("warning: ")]
 
 
+def read_example():
+    return yaml.safe_load(PAGE.read_text().partition("```yaml")[2].partition("```")[0])
+
+
 def read_adopted_pages():
     return yaml.safe_load(Path("apiglot-adopted.yaml").read_text())["pages"]
 
@@ -110,8 +114,28 @@ def test_a_spec_that_requires_nothing_has_an_example_with_values(generate):
 
     generate()
 
-    example = yaml.safe_load(PAGE.read_text().partition("```yaml")[2].partition("```")[0])
-    assert example["spec"] == {"seats": 120, "route": "<string>", "engine": {"fuel": "Battery"}}
+    assert read_example()["spec"] == {"seats": 120, "route": "<string>", "engine": {"fuel": "Battery"}}
+
+
+@pytest.mark.parametrize("layout", ["full", "compact"])
+@pytest.mark.parametrize("path", ["seats", "engine", "engine.fuel", "route"])
+def test_a_generated_example_has_no_optional_field_that_is_hidden(generate, path, layout):
+    crd = CRD.replace("route: {", "route: {example: North, ") if path == "route" else CRD
+    write(Path(), {"crds/ferry.yaml": crd, "api.yml": f"hide: ['*.Ferry.spec.{path}']"})
+
+    generate("--layout", layout)
+
+    assert read_example()["spec"]
+    assert path.rpartition(".")[2] not in str(read_example())
+
+
+def test_a_generated_example_keeps_a_hidden_field_that_the_server_requires(generate):
+    crd = CRD.replace("          spec:\n", "          spec:\n            required: [route]\n")
+    write(Path(), {"crds/ferry.yaml": crd, "api.yml": "hide: ['*.Ferry.spec.route']"})
+
+    generate()
+
+    assert read_example()["spec"] == {"route": "<string>"}
 
 
 def test_a_page_about_one_kind_gets_one_entry(apiglot, generate):

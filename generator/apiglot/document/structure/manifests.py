@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Mapping
+from collections.abc import Callable, Iterator, Mapping
 
 from msgspec.structs import replace
 
@@ -13,12 +13,26 @@ from apiglot.document.type_words import join_words
 from apiglot.kubernetes.examples.choosing import COMMENT_CONTEXT, Manifest, choose_example
 from apiglot.kubernetes.examples.manifest_yaml import list_comments
 from apiglot.kubernetes.examples.skeleton import build_skeleton
-from apiglot.model.api import Definition, Resource
+from apiglot.model.api import Api, Definition, Resource
 from apiglot.model.types import Type, iter_references
+from apiglot.model.views.hiding import apply_hide_rules, include_inherited
 
 _Words = tuple[Link | TypeWord, ...]
 _NO_LINK = Link(text="")
 _GENERATED_COMMENTS = {phrase.msgid: phrase for phrase in (*phrases.SCALAR_TYPES.values(), phrases.INTEGER_OR_STRING)}
+
+
+def discourage_hidden_fields(whole: Api, is_hidden: Callable[[str], bool]) -> dict[str, Definition]:
+    """Return all types by name. Hidden fields are marked deprecated, so a manifest gets one only if it needs it."""
+    hidden = set(apply_hide_rules(whole, include_inherited(whole, is_hidden)).hidden)
+    definitions = {}
+    for owner in whole.definitions():
+        fields = []
+        for field in owner.fields:
+            is_shown = hidden.isdisjoint((owner.name, f"{owner.name}.{field.name}"))
+            fields.append(field if is_shown else replace(field, deprecated=True))
+        definitions[owner.name] = replace(owner, fields=tuple(fields))
+    return definitions
 
 
 def build_example(

@@ -8,7 +8,7 @@ from itertools import chain, groupby
 
 from msgspec.structs import replace
 
-from apiglot.config import ConfigFile
+from apiglot.config import ConfigFile, compile_globs
 from apiglot.document import phrases
 from apiglot.document.anchors import anchor_id
 from apiglot.document.commonmark import find_commonmark_texts, find_illustrated_texts
@@ -46,7 +46,7 @@ from apiglot.document.rest.overview import build_overviews, describe_tags
 from apiglot.document.rest.tags import Tags, link_operations, list_tagged_operations
 from apiglot.document.structure.header import add_header
 from apiglot.document.structure.home import choose_featured, name_release
-from apiglot.document.structure.manifests import build_example
+from apiglot.document.structure.manifests import build_example, discourage_hidden_fields
 from apiglot.document.structure.operations import OperationSections, is_inline, partial_name
 from apiglot.document.structure.redirects import build_redirects, find_former_title_anchor
 from apiglot.document.structure.releases import CHANGES, Releases
@@ -139,6 +139,8 @@ class _OutlineBuilder:
         self._operations = OperationSections(api, self._sitemap, self._badges, self._types, self._contexts)
         self._definitions = {definition.name: definition for definition in api.definitions()}
         self._whole = {definition.name: definition for definition in whole.definitions()}
+        if settings.hide:
+            self._whole = discourage_hidden_fields(whole, compile_globs(settings.hide))
 
     def build(self) -> Outline:
         """Every page, partial and redirect."""
