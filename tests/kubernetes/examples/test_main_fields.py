@@ -68,6 +68,12 @@ def test_one_of_several_objects_is_enough():
     assert parsed(*spec(*stores), STORE)["spec"] == {"azure": {"bucket": FREE}}
 
 
+def test_one_object_is_enough_beside_scalars_and_a_selector():
+    fields = *(field(name, STORE.name) for name in ("azure", "gcs", "ownerGroupSelector")), field("url")
+
+    assert set(parsed(*spec(*fields), STORE)["spec"]) == {"azure", "ownerGroupSelector", "url"}
+
+
 def test_a_reference_gets_a_name_and_leaves_room_for_other_fields():
     reference = definition("g.v1.Reference", field("kind"), field("name"))
     fields = field("forestRef", reference.name, required=True), field("stores", f"[]{STORE.name}")

@@ -16,14 +16,7 @@ from msgspec import UNSET
 from apiglot.kubernetes.badges.defaults import infer_default
 from apiglot.kubernetes.cel.syntax import parse_literal, tokenize
 from apiglot.kubernetes.crossplane import choose_sample_parameters, find_parameter_types
-from apiglot.kubernetes.examples.main_fields import (
-    FieldRanking,
-    is_discouraged,
-    is_poor_value,
-    is_reference,
-    is_risky,
-    may_be_union,
-)
+from apiglot.kubernetes.examples.main_fields import FieldRanking, is_discouraged, is_poor_value, is_reference, is_risky
 from apiglot.kubernetes.examples.manifest_yaml import PLACEHOLDER, Commented, format_manifest, strip_comments
 from apiglot.kubernetes.schema import NO_FACTS
 from apiglot.kubernetes.validation.metadata import is_custom_resource
@@ -131,12 +124,14 @@ class _Generator:
         accepts: Callable[[dict[str, Any]], bool],
     ) -> dict[str, Any]:
         """Return an object with values in up to `count` fields. A field that `accepts` refuses is passed over."""
-        added = 0
+        added, has_object = 0, False
         for field in self._ranking.rank_fields(owner):
             if added == count or (added and self._ranking.is_minor(field)):
                 break
-            # Deeper down, an object is often an alternative to its neighbours, like `s3` beside `azure`.
-            if added and isinstance(field.type, Ref) and (count < _MAIN_FIELDS or may_be_union(owner)):
+            # Objects are often alternatives that only the controller enforces, like `s3` beside `azure`.
+            # Deeper down, so are an object and a scalar, like `valueFrom` beside `value`.
+            is_object = isinstance(field.type, Ref) and not is_reference(field)
+            if (is_object and has_object) or (added and isinstance(field.type, Ref) and count < _MAIN_FIELDS):
                 continue
 
             # A required object holds the actual settings, as Crossplane's `forProvider` does.
@@ -146,6 +141,7 @@ class _Generator:
             if _is_instructive(sample) and accepts(value | {field.name: sample}):
                 value = value | {field.name: sample}
                 added += 1
+                has_object |= is_object
                 if is_wrapper:
                     break
         return value

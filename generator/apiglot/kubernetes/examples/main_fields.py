@@ -13,7 +13,7 @@ from collections.abc import Mapping
 from msgspec import UNSET
 
 from apiglot.model.api import Definition, Field, Resource
-from apiglot.model.types import Object, Ref, Scalar, iter_references
+from apiglot.model.types import Scalar, iter_references
 from apiglot.text.inference import infer_status
 
 _WORD = re.compile(r"[A-Z]+s?(?![a-z])|[A-Z]?[a-z]+")
@@ -55,13 +55,8 @@ def is_discouraged(field: Field) -> bool:
 
 
 def is_reference(field: Field) -> bool:
-    """Return whether a field points to another object, for which a name is enough."""
-    return _split_words(field.name)[-1:] in (["ref"], ["reference"])
-
-
-def may_be_union(owner: Definition) -> bool:
-    """Return whether a type has only objects as fields. They are often alternatives, which a webhook enforces."""
-    return all(isinstance(field.type, Ref | Object) for field in owner.fields)
+    """Return whether a field points to other objects, for which a name or a label is enough."""
+    return _split_words(field.name)[-1:] in (["ref"], ["reference"], ["selector"])
 
 
 class FieldRanking:
