@@ -79,6 +79,8 @@ def _documents(path: Path) -> Iterator[dict[str, Any]]:
 def test_examples_of_the_whole_api_are_valid(release: str):
     relative = kubernetes_releases()[release]
     swagger = yaml.load(document(relative).data, yaml.CSafeLoader)
+    # Swagger 2.0 has no unions, so Kubernetes declares this type as a string.
+    swagger["definitions"]["io.k8s.apimachinery.pkg.util.intstr.IntOrString"]["type"] = ["integer", "string"]
     checked = set()
     for resource, manifest in examples(relative):
         schema = {"$ref": f"#/definitions/{resource.definitions[0].name}", "definitions": swagger["definitions"]}
