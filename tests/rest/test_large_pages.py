@@ -52,6 +52,15 @@ def test_a_tag_that_has_become_a_little_smaller_redirects_its_subpages():
     assert {each.uri: each.target for each in outline.redirects}[f"{KILNS}/get-part1/"] == f"{KILNS}.md"
 
 
+@pytest.mark.parametrize(("count", "is_split"), [(30, False), (31, True)])
+def test_a_tag_is_split_at_the_same_size_as_in_release_0_6(count, is_split):
+    operation = {"description": "Hot. " * 1800, "requestBody": json_body({}, example={"heat": 900}), "responses": OK}
+
+    pages = list_pages(describe_api({f"/kilns/{number:03}": {"put": operation} for number in range(count)}))
+
+    assert (f"{KILNS}/put-kilns-000.md" in pages) == is_split
+
+
 def test_the_code_samples_of_an_author_count_towards_the_size_of_a_tag():
     document = describe_kilns(3)
     code = "".join(f'kiln.set("shelf{n}", {n})\n' for n in range(2000))

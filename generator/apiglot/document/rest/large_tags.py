@@ -25,7 +25,7 @@ from apiglot.document.nodes import (
     Section,
 )
 from apiglot.document.rest.overflow import divide_operation, link_topics
-from apiglot.document.rest.page_sizes import SizeEstimator
+from apiglot.document.rest.page_sizes import SizeEstimator, measure_records
 from apiglot.document.rest.tags import link_operation
 from apiglot.document.structure.sitemap import folder_uri, locate_subpage
 from apiglot.document.structure.splitting import FRAME_SIZE, make_slugs
@@ -36,6 +36,8 @@ _MAX_SLUG = 120
 """File systems limit the length of a name."""
 _SIDEBAR_SIZE = 80_000
 """The list of a tag's operations beside each of them, at its longest."""
+_RECORDS_ALLOWANCE = 80_000
+"""The bytes of request records that do not count. 0.6.0 had none, and a new split breaks links into an export."""
 
 
 def name_operation_pages(anchors: Iterable[str]) -> dict[str, str]:
@@ -73,6 +75,7 @@ class TagSplitter:
             return [page]
         size = FRAME_SIZE + self._sizes.measure_introduction(page)
         size += sum(map(self._sizes.measure_operation, page.operations))
+        size -= min(sum(map(measure_records, page.operations)), _RECORDS_ALLOWANCE)
         slugs = name_operation_pages(each.anchor for each in page.operations)
         src_uris = {anchor: locate_subpage(page.src_uri, slug) for anchor, slug in slugs.items()}
         if size <= self._max_page_size:

@@ -80,6 +80,23 @@ class SizeEstimator:
         return size
 
 
+def measure_records(operation: OperationSection) -> int:
+    """Return the part of an operation's size that only its Python and JavaScript samples need."""
+    if operation.connection is None:
+        return 0
+    bodies = sum(measure_body(sample.sent) for sample in operation.samples)
+    return bodies + _measure_connection(operation.connection) - _measure_menus(operation.connection)
+
+
+def _measure_menus(connection: Connection) -> int:
+    """Return the part of a connection's size that the menus of a curl command need."""
+    if len(connection.servers) == len(connection.credentials) == 1:
+        return 0
+    texts = [each.url + 3 * each.title for each in connection.servers]
+    texts += ("".join((*each.schemes, each.target, *each.options)) for each in connection.credentials)
+    return _GROUP + sum(_TEXT + 2 * len(text) for text in texts)
+
+
 def _measure_connection(connection: Connection) -> int:
     """Return the size of the choices as percent-encoded JSON. Each body counts as part of its sample."""
     texts = [2 * each.url + 3 * each.title for each in connection.servers]
