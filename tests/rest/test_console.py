@@ -15,6 +15,7 @@ from apiglot.site.assembly.serve import Settings, serve_site
 
 from tests.rest.pages import OK, describe_api
 from tests.rest.test_download import create_project, open_sources, render, translate, write_sources
+from tests.rest.test_large_pages import describe_kilns
 
 SCRIPT = "window.Scalar = {};"
 PLANT = {"post": {"summary": "Plant a plot", "tags": ["plots"], "responses": OK}}
@@ -111,6 +112,15 @@ def test_the_console_may_connect_to_published_servers_and_token_endpoints(tmp_pa
     document["components"]["securitySchemes"] = {"oauth": {"type": "oauth2", "flows": flows}}
     (download,) = render(open_sources(tmp_path, document, console="scalar.js")).files
     assert download.origins == (*origins, "https://z.example")
+
+
+@pytest.mark.slow
+def test_the_link_stays_beside_the_path_below_a_translation_notice(tmp_path):
+    # The operations of a large tag have their own pages, where the notice follows their heading.
+    create_project(tmp_path, describe_kilns(), {"scalar.js": SCRIPT})
+    configure(tmp_path).build(locales=["uk"])
+    page = lxml.html.parse(tmp_path / "site/uk/reference/operations/kilns/get-part1/index.html")
+    assert page.xpath("//a[@class='try']/../@class") == ["http"]
 
 
 @pytest.mark.slow

@@ -18,9 +18,10 @@ from apiglot.indexes.urls import relative_url
 from apiglot.site.locale.downloads import list_downloads
 from apiglot.site.records import CONSOLE_PAGE
 
-# A heading, and the line with the method and path up to its end tag, unless an override has moved that line.
+# A heading, any notices, and the line with the method and path up to its end tag, unless an override omits that line.
 _HEADING = re.compile(
-    r'<h[1-6][^>]* id="(?P<anchor>[^"]*)".*?</h[1-6]>(?P<line>\s*<p class="http".*?(?=</p>))?', re.DOTALL
+    r'<h[1-6][^>]* id="(?P<anchor>[^"]*)".*?</h[1-6]>(?P<line>(?:(?!<h[1-6]).)*?<p class="http".*?(?=</p>))?',
+    re.DOTALL,
 )
 
 
