@@ -28,7 +28,7 @@ PAGE_SCHEME = "apiglot:"
 _OUTSIDE = r"(?<![A-Za-z0-9_*/\\.'\"$%{-])"
 """Before the first mark of emphasis: neither a word nor a path, a quote or a variable."""
 _UNMARKED = f"[^{OPENING}{CLOSING}]"
-_SETTLED = rf"(?:{_UNMARKED}++|{OPENING[1]}{{1,2}}{_UNMARKED}++{CLOSING[1]}{{1,2}})++"
+_SETTLED = rf"(?>(?:{_UNMARKED}++|{OPENING[1]}{{1,2}}{_UNMARKED}++{CLOSING[1]}{{1,2}})+)"
 """The words between two settled marks. A pair of underscores may be among them."""
 _MARKUP = re.compile(
     rf"(?=[`\[hl<*_{OPENING}{LINE_BREAK}{IMAGE[0]}])(?:"

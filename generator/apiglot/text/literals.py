@@ -22,7 +22,7 @@ _PAGE_CODE_SPAN = re.compile(r"\\.|(`++)[^\n]+?(?<!`)\1(?!`)|`+")
 # A block without its closing fence matches too, so that its lines are read only once.
 _FENCED_BLOCK = re.compile(
     r"^(?P<margin>[ \t>]*+)(?P<fence>`{3,}+(?!.*`)|~{3,}+).*"
-    r"(?:\n(?!(?P=margin)(?P=fence)[ \t\r]*$)(?:(?P=margin).*|[ \t>\r]*$))*+"
+    r"(?>(?:\n(?!(?P=margin)(?P=fence)[ \t\r]*$)(?:(?P=margin).*|[ \t>\r]*$))*)"
     r"(?P<closing>\n(?P=margin)(?P=fence)[ \t]*)?",
     re.MULTILINE,
 )

@@ -14,7 +14,7 @@ from apiglot.schema.scalars import SAMPLES, iter_resized
 
 MAX_LENGTH = 10_000
 _MAX_MATCHES = 256
-_PLAIN_PATTERN = re.compile(r"(?:\(\?:|[\w /()|\[\]^$-]|\\[./-]|(?<!\()\?)*+", re.ASCII)
+_PLAIN_PATTERN = re.compile(r"(?>(?:\(\?:|[\w /()|\[\]^$-]|\\[./-]|(?<!\()\?)*)", re.ASCII)
 """Literals, groups, character classes and `?`, which Python and RE2 read alike."""
 _CHARACTERS = "bzAZ019-._/: *@+%\u00e9\n"
 

@@ -15,7 +15,7 @@ from apiglot.i18n.po.entries import Entry
 _TOKEN = re.compile(
     r"""[ \t\f\v]*+(?:
         (?P<newline>\n+)
-      | "(?P<string>[^"\\\n]*+(?:\\[\s\S][^"\\\n]*+)*+)"
+      | "(?P<string>[^"\\\n]*+(?>(?:\\[\s\S][^"\\\n]*+)*))"
       | (?P<keyword>msgctxt|msgid_plural|msgid|msgstr(?:[ \t]*\[[ \t]*[0-9]{1,3}[ \t]*\])?|domain)
       | (?P<prefix>\#~\|?|\#\|)
       | \#(?P<comment>.*)
@@ -30,7 +30,7 @@ _BYTE_BASE = 0xDC00
 _BYTES = re.compile(r"[\udc00-\udcff]+")
 ESCAPES = {"n": "\n", "t": "\t", "r": "\r", "a": "\a", "b": "\b", "f": "\f", "v": "\v", "\\": "\\", '"': '"'}
 # Weblate's flags have quoted arguments, which may contain commas and spaces.
-_FLAG = re.compile(r'(?:"(?:[^"\\]|\\.)*+"|:\s*|[^,\s])+')
+_FLAG = re.compile(r'(?:"(?>(?:[^"\\]|\\.)*)"|:\s*|[^,\s])+')
 _FOLLOWS = {"msgctxt": {""}, "msgid": {"", "msgctxt"}, "msgid_plural": {"msgid"}, "msgstr": {"msgid"}}
 _SYNTAX_ERROR = "not a PO file: syntax error on this line or just above; look for a missing quote or keyword"
 

@@ -32,7 +32,7 @@ from apiglot.text.stand_ins import (
 from apiglot.text.translated.emphasis import protect_quoted_marks
 from apiglot.text.urls import BARE_URL, ENCLOSED_URL, strip_url_punctuation
 
-QUOTE = re.compile(r"\A(?:> ?)++(?![\d=]|\Z)")
+QUOTE = re.compile(r"\A(?>(?:> ?)+)(?![\d=]|\Z)")
 """The markers of a block quote. "> 0" is a comparison, whatever CommonMark says."""
 _HEADING = re.compile(r"#{1,6} +(?!of )(\S.*?)(?: +#+)?")
 _LOCAL_TARGET = re.compile(r"mailto:|(?![\w\s+.-]+:)")

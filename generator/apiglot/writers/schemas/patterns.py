@@ -7,7 +7,8 @@ from functools import lru_cache
 
 _ESCAPE = r"\\(?:x[0-9a-fA-F]{2}|.)"
 _TOKEN = re.compile(
-    rf"{_ESCAPE}|\[\^?+\]?+(?:\\.|[^\]\\])*+\]?|\{{\d+(?:,\d*)?\}}|\(\?(?:[:=!]|<[=!]|P?<\w+>)?|[$^][*+?]|.", re.DOTALL
+    rf"{_ESCAPE}|\[\^?+\]?+(?>(?:\\.|[^\]\\])*)\]?|\{{\d+(?:,\d*)?\}}|\(\?(?:[:=!]|<[=!]|P?<\w+>)?|[$^][*+?]|.",
+    re.DOTALL,
 )
 _CLASS_MEMBER = re.compile(rf"(\\[dDsSwW])|({_ESCAPE}|.)(?:-({_ESCAPE}|.))?", re.DOTALL)
 _SYNTAX = r"^$\.*+?()[]{}|"

@@ -32,7 +32,7 @@ _DIGIT = re.compile("[0-9]")
 _NUMBER = re.compile(
     # Digits in a name (IPv4, v1beta1) are not a number, but the second part of 1h30m is.
     r"(?:(?<![A-Za-z0-9_])(?<![0-9]\.)|(?<=[0-9][hms]))"
-    r"(?P<digits>[0-9]{1,3}(?:[ \u00a0\u202f'][0-9]{3})++(?![0-9])|[0-9]++(?:[.,][0-9]++)*+)"
+    r"(?P<digits>[0-9]{1,3}(?>(?:[ \u00a0\u202f'][0-9]{3})+)(?![0-9])|[0-9]++(?>(?:[.,][0-9]++)*))"
     # The rest of 5万, 1万5000 and 1억 2천만.
     rf"(?P<myriads> ?{MULTIPLIER}+(?: ?[0-9]{{1,4}}{MULTIPLIER}+)*(?: ?[0-9],?[0-9]{{3}}(?![0-9])|[0-9]{{1,3}})?)?"
     r"(?P<unit>%|(?:[KMGTPE]i?B?|ms|us|ns|[smhdkn])(?![A-Za-z]))?"
