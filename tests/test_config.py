@@ -63,7 +63,7 @@ def test_every_key_is_read():
     [
         (
             "a: 1\ntitel: x",
-            "apiglot.yml:1#/a: unknown key 'a'; remove it, or use one of checks, commit_pages, diff",
+            "apiglot.yml:1#/a: unknown key 'a'; remove it, or use one of checks, commit_pages, console, diff",
         ),
         ("title: x\nlocals: [en]", "apiglot.yml:2#/locals: unknown key 'locals'; did you mean locales?"),
         (

@@ -38,6 +38,7 @@ ALLOWED = {
         "harvest/matching.py:_restore_breaks",
     ),
     "matches a value or a fixed sentence": (
+        "config.py:_validate_servers",
         "kubernetes/cel/library.py:_URL",
         "kubernetes/badges/defaults.py:_LITERAL",
         "model/views/boilerplate.py:_CONVENTIONS",

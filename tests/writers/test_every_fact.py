@@ -116,6 +116,7 @@ RESTATED = [
     "Entry.title",
     "Section.qualifiers",
     "Section.shared_title",
+    "Section.subtypes",
     "Entry.unusable_in",
     "ParameterGroup.fields",
     "ParameterGroup.title",
