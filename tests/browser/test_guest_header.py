@@ -12,8 +12,6 @@ OLD_VERSIONS = """\
 BROKEN_WORDS = """(list) => {
   const texts = document.createTreeWalker(list, NodeFilter.SHOW_TEXT), range = new Range(), broken = [];
   while (texts.nextNode()) for (const word of texts.currentNode.data.matchAll(/[\\p{L}\\d]+/gu)) {
-    // An apiVersion can be longer than a line of a phone.
-    if (innerWidth < 400 && texts.currentNode.data.includes("/")) continue;
     range.setStart(texts.currentNode, word.index);
     range.setEnd(texts.currentNode, word.index + word[0].length);
     const boxes = range.getClientRects();

@@ -79,9 +79,14 @@
     const parts = code.textContent.split(/(?<=[/}])|(?=\{)/);
     code.replaceChildren(...parts.flatMap((part) => (part.endsWith("/") ? [part, document.createElement("wbr")] : [format(part)])));
   };
+  // An embedded apiVersion wraps after a dot or a slash. In Apiglot's own site, reference.js does this.
+  const wrapApiVersion = (code) => {
+    code.replaceChildren(...code.textContent.split(/(?<=[./])/).flatMap((part) => [part, document.createElement("wbr")]));
+  };
   const enhance = () => {
     document.querySelectorAll(".apiglot a.again:not(details.more > *)").forEach(collapseRepeated);
     document.querySelectorAll(".apiglot :is(.http, [data-method]) > code:nth-child(2):not(:has(wbr))").forEach(formatPath);
+    document.querySelectorAll(".apiglot:not(.md-typeset) > dl > dt:first-child:not([id]) + dd > code:not(:has(*))").forEach(wrapApiVersion);
   };
   if (document.readyState === "loading") document.addEventListener("DOMContentLoaded", enhance);
   else enhance();
