@@ -33,9 +33,9 @@ def main() -> int:
             except BenchError as error:
                 print(f"bench: {row}: {error}", file=sys.stderr)
                 status = 1
+            if options.write:
+                _GUIDE.write_text(update_guide(_GUIDE.read_text("utf-8"), figures), "utf-8")
     print(format_report(figures))
-    if options.write:
-        _GUIDE.write_text(update_guide(_GUIDE.read_text("utf-8"), figures), "utf-8")
     return status
 
 
