@@ -23,7 +23,7 @@ def describe_things(count):
 
 
 def build(apiglot, folder, count):
-    source = folder / f"{count}.json"
+    source = folder / "things.json"
     source.write_text(json.dumps(describe_things(count)))
     assert apiglot("build", source, "--site", folder / str(count), "--strict").exit_code == 0
     return folder / str(count) / "en"
