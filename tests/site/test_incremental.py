@@ -360,3 +360,22 @@ def test_unchanged_build_does_not_parse_the_model(project):
 
     assert "imported" not in vars(opened)
     assert "catalogs" not in vars(opened.languages)
+
+
+def test_templates_are_searched_for_labels_only_after_they_change(project):
+    def build_statistics():
+        Project.load(project).build()
+        return (project / ".apiglot/progress/uk.json").read_bytes()
+
+    page = (ROOT / "templates/resource.md.j2").read_text("utf-8")
+    without_label = build_statistics()
+    write_files(project, {"templates/resource.md.j2": page + '\n{{ _("Ask the lamp team.") }}\n'})
+    with_label = build_statistics()
+    written = (project / ".apiglot/cache/labels").stat().st_mtime_ns
+
+    replace_in(project / "model/light/lamp-v1.yaml", "The color of the light", "The shade of the light")
+    assert with_label == build_statistics() != without_label
+    assert written == (project / ".apiglot/cache/labels").stat().st_mtime_ns
+
+    (project / "templates/resource.md.j2").unlink()
+    assert without_label == build_statistics()

@@ -374,7 +374,7 @@ class Languages:
     def list_messages(self, arriving: Mapping[str, Collection[MessageKey]]) -> tuple[Message, ...]:
         """Return the `messages` as they will be after an update. `arriving` has each locale's newly filled keys."""
         texts = tuple(self._narrow((*self._api_texts, *self._address(self._own_titles)), arriving))
-        own, built_in = self.address_labels(self._template_labels), self.address_labels(self._built_in_ui(arriving))
+        own, built_in = self.address_labels(self.template_labels), self.address_labels(self._built_in_ui(arriving))
         return combine_messages(self._add_wholes(texts, arriving), own, built_in)
 
     def _add_wholes(
@@ -517,7 +517,7 @@ class Languages:
     def _find_listed_labels(self, built_in: Catalog) -> set[MessageKey]:
         """Return the labels with a text in `ui.po`, and the untranslated ones of the project's templates."""
         translated = {key: label.forms for key, label in built_in.by_key.items() if label.translated}
-        listed = {label.key for label in self._template_labels} - translated.keys()
+        listed = {label.key for label in self.template_labels} - translated.keys()
         own = [catalog for catalog in self.catalogs.of(built_in.locale) if catalog.domain == UI]
         for catalog in own:
             # In an earlier format, an entry with the built-in text does not mean that someone approved it.
@@ -531,10 +531,11 @@ class Languages:
     def own_labels(self) -> set[MessageKey]:
         """The UI strings that only the project's templates have."""
         built_in = (pot.by_key for pot in shipped_catalogs(self.targets).pots)
-        return {label.key for label in self._template_labels}.difference(*built_in)
+        return {label.key for label in self.template_labels}.difference(*built_in)
 
     @cached_property
-    def _template_labels(self) -> tuple[Message, ...]:
+    def template_labels(self) -> tuple[Message, ...]:
+        """The UI strings in the project's templates."""
         folder = self._project.config.paths.templates
         own = read_tree(self._project.root / folder, suffixes=TEMPLATE_SUFFIXES)
         templates = [(f"{folder}/{name}", decode_utf8(data, f"{folder}/{name}")) for name, data in own.items()]
