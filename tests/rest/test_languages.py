@@ -240,6 +240,8 @@ def test_a_typed_server_is_completed_or_refused():
         "shop.example:8443": "https://shop.example:8443",
         "localhost:8080": "http://localhost:8080",
         "[::1]:8080": "http://[::1]:8080",
+        "0.0.0.0:8000": "http://0.0.0.0:8000",
+        "[::]:8000": "http://[::]:8000",
         "HTTPS://localhost": "https://localhost",
         "http://my_shop/ї": "http://my_shop/%D1%97",
     }

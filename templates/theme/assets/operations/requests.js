@@ -3,7 +3,7 @@
 "use strict";
 {
   const { printJavaScript, printPython } = window.apiglotOperations;
-  const LOOPBACK = /^(?:(?:.+\.)?localhost|127(?:\.\d+){3}|\[::1\])$/;
+  const LOOPBACK = /^(?:(?:.+\.)?localhost|127(?:\.\d+){3}|0\.0\.0\.0|\[::1?\])$/;
   const HOST = /^(?:[\w.-]+|\[[\da-f:]+\])$/;
 
   /** Returns the choices of an operation. Each has its part of the request, and its part of the curl command. */
