@@ -72,10 +72,13 @@ def insert_whole(description: str, translation: str, syntax: Syntax, languages: 
 
 def _insert_escaped(source: SourceMarkup, texts: tuple[str | None, ...]) -> str | None:
     """Return the description, or None if a parser still finds markup that the source lacks."""
-    cautious, trusting = (
-        replace_texts(source.text, texts, partial(escape_markup, source=source, trusts_code=trusts_code))
-        for trusts_code in (False, True)
-    )
+
+    def insert(*, trusts_code: bool) -> str:
+        return replace_texts(source.text, texts, partial(escape_markup, source=source, trusts_code=trusts_code))
+
+    cautious = insert(trusts_code=False)
+    # Trusting code only saves escapes, and every escape is a character reference.
+    trusting = insert(trusts_code=True) if "&" in cautious else cautious
     if trusting != cautious and has_certain_code(trusting) and source.covers(trusting):
         return trusting
     return cautious if source.covers(cautious) else None
