@@ -122,7 +122,7 @@ class SourceProse:
         """Return the texts of the model that a text of a document became."""
         place, msgids = prose.place, set(list_msgids(prose.english))
         paths = _find_tag_title(place) or self._sort_paths(self._shown_paths.get(place.origin, ()), place)
-        return [path for path in paths if not msgids.isdisjoint(self._msgids.get(path, ()))]
+        return [path for path in paths if not msgids.isdisjoint(self._iter_msgids(path))]
 
     def locate_in_kind(self, prose: Prose) -> tuple[str, ...]:
         """Return the root type and the steps to the schema that has a CRD's description. Other prose gives `()`."""
@@ -155,14 +155,18 @@ class SourceProse:
         shown = abridge_model(public, project.config, project.edited_types).api
         return index_paths(self._positions, (whole, shown), project.imported, by_use=True)
 
+    def _iter_msgids(self, path: Path) -> Iterator[str]:
+        for text in self._model_texts.get(path, ()):
+            yield from list_msgids(text)
+
     @cached_property
-    def _msgids(self) -> Mapping[Path, set[str]]:
-        """The messages at each path of the project's model, which can differ from the sources."""
-        msgids: defaultdict[Path, set[str]] = defaultdict(set)
+    def _model_texts(self) -> Mapping[Path, list[str]]:
+        """The texts at each path of the project's model, which can differ from the sources."""
+        texts: defaultdict[Path, list[str]] = defaultdict(list)
         for api in (mark_commonmark(self._project.api, self._rest_sources), self._project.visible.api):
             for described, path in (*((each, each.path) for each in iter_descriptions(api)), *iter_parameter_uses(api)):
-                msgids[path].update(list_msgids(described.text))
-        return msgids
+                texts[path].append(described.text)
+        return texts
 
     def _sort_paths(self, paths: Iterable[Path], place: Place) -> list[Path]:
         """Return the paths of a place, with the texts that are written there before their copies."""

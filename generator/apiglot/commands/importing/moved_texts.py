@@ -20,7 +20,7 @@ from apiglot.workspace.state import ProjectState
 
 def follow_moved_texts(project: ProjectState, imported: Api) -> dict[str, str]:
     """Return the file of harvested contexts for a new model, by its path in the model folder, if it must change."""
-    if not project.contexts.harvested:
+    if not project.contexts.harvested or imported == project.imported:
         return {}
     old, new = project.complete(project.imported), project.complete(imported)
     owners = _OwnerPairing(old, new).successors
