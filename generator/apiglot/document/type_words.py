@@ -63,9 +63,9 @@ def read_short_title(title: str) -> str:
 
 def join_words(words: Sequence[Link | TypeWord], translate: Callable[[Phrase], str] = str) -> tuple[Link, ...]:
     """Translate the words of a type, and join the neighbours that have the same link."""
-    if len(words) == 1 and isinstance(words[0], Link) and words[0].text:
-        return (words[0],)
     links = [_spell(word, translate) if isinstance(word, TypeWord) else word for word in words]
+    if len(links) == 1 and links[0].text:
+        return (links[0],)
     groups = groupby((link for link in links if link.text), lambda link: replace(link, text=""))
     return tuple(replace(target, text="".join(link.text for link in group)) for target, group in groups)
 

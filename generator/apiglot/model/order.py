@@ -15,9 +15,11 @@ from apiglot.model.types import Array, Ref, Scalar, iter_references
 
 def used_types(definition: Definition) -> tuple[str, ...]:
     """Return the full names of the types that a definition references, in field order, without duplicates."""
-    fields = definition.documented_fields
-    types = (definition.type, *[field.type for field in fields if not isinstance(field.type, Scalar)])
-    return tuple(dict.fromkeys(name for type_ in types for name in iter_references(type_)))
+    names = list(iter_references(definition.type))
+    for field in definition.documented_fields:
+        if not isinstance(field.type, Scalar):
+            names += iter_references(field.type)
+    return tuple(dict.fromkeys(names))
 
 
 def find_item_type(definition: Definition) -> str:

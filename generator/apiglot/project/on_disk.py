@@ -854,6 +854,10 @@ class Project(ProjectState):
         return self._write_site_inputs(GeneratedFiles(self), self.config.select_locales(locales))
 
     def _find_wrong_examples(self) -> list[str]:
+        from apiglot.model.rest import has_rest_content
+
+        if not has_rest_content(self.whole):
+            return []
         from apiglot.commands.checking.rest_examples import check_rest_examples, list_warnings
 
         return list_warnings(self, list(check_rest_examples(self)))

@@ -13,7 +13,7 @@ from apiglot.i18n.checks.finding import Finding, create_finding
 from apiglot.i18n.checks.suppression import apply_ignores
 from apiglot.model.api import Api, Body, Definition, Example, Field, Operation, Response
 from apiglot.model.paths import Stems
-from apiglot.model.rest import find_rest_pages
+from apiglot.model.rest import find_rest_pages, has_rest_content
 from apiglot.model.storage.yaml_writer import format_scalar
 from apiglot.schema.verdicts import Violation
 from apiglot.workspace.state import ProjectState
@@ -37,7 +37,7 @@ class _Mismatch(NamedTuple):
 def check_rest_examples(project: ProjectState) -> Iterator[Finding]:
     """Report each wrong example of a body, parameter, header, type or field once."""
     api = project.whole
-    if not find_rest_pages(api) and not any(operation.is_rest for operation in api.discovery):
+    if not has_rest_content(api):
         return
     # The examples of overlays are reported at their own lines.
     from_overlays = {example for overlay in project.overlays for example in overlay.file.examples.values()}

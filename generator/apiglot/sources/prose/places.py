@@ -9,12 +9,14 @@ from __future__ import annotations
 from collections import deque
 from collections.abc import Callable, Iterator, Mapping, Sequence
 from pathlib import PurePath
-from typing import Any, NamedTuple
+from typing import TYPE_CHECKING, Any, NamedTuple
 from urllib.parse import unquote
 
 from apiglot.sources.prose.files import FileSet, Located, Pointer, SourceFile, is_openapi
 from apiglot.text.origins import Origin
-from apiglot.text.translated.inserting import Syntax
+
+if TYPE_CHECKING:
+    from apiglot.text.translated.inserting import Syntax
 
 METHODS = ("get", "put", "post", "delete", "options", "head", "patch", "trace", "query")
 REF = "$ref"
