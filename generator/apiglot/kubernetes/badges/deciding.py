@@ -10,7 +10,7 @@ from __future__ import annotations
 
 import re
 from collections.abc import Callable, Iterator, Mapping, Sequence
-from functools import cached_property, lru_cache
+from functools import cached_property
 from typing import NamedTuple, get_args
 
 from msgspec import UNSET
@@ -34,7 +34,7 @@ from apiglot.model.api import Api, BadgeOverrides, Definition, Facts, Field, Ope
 from apiglot.model.types import Json, Ref, iter_references
 from apiglot.model.views.boilerplate import trim_field_description
 from apiglot.text.defaults import find_stated_default
-from apiglot.text.inference import Status, infer_status
+from apiglot.text.inference import infer_status
 
 __all__ = ["Badge", "BadgeResolver", "FieldPath"]
 
@@ -356,21 +356,18 @@ class BadgeResolver:
         return self._infer and self._is_english(description)
 
     def _from_description(self, description: str) -> Badges:
-        return dict(_infer_badges(infer_status(description))) if self._may_infer(description) else {}
-
-
-@lru_cache(maxsize=1024)
-def _infer_badges(status: Status) -> Mapping[BadgeName, Badge]:
-    badges: Badges = {}
-    stated = BadgeOverrides(
-        immutable=status.immutable,
-        read_only=status.read_only,
-        deprecated=status.deprecated,
-        stage=status.stage or None,
-        feature_gate=status.feature_gate or None,
-    )
-    _apply(badges, stated, "inferred")
-    return badges
+        badges: Badges = {}
+        if self._may_infer(description):
+            status = infer_status(description)
+            stated = BadgeOverrides(
+                immutable=status.immutable,
+                read_only=status.read_only,
+                deprecated=status.deprecated,
+                stage=status.stage or None,
+                feature_gate=status.feature_gate or None,
+            )
+            _apply(badges, stated, "inferred")
+        return badges
 
 
 def _choose_candidates(badges_by_context: Mapping[Context, tuple[Badge, ...]]) -> tuple[Badge, ...]:

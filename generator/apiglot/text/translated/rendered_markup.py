@@ -23,7 +23,6 @@ _SAFE_LINK = re.compile(r"https?://|mailto:|[\w.~-]*[/#?]|[\w-]+\.\w+\Z", re.IGN
 """As on the site: a web or mail address, or a relative path. The word in `items[0](optional)` is none."""
 _WORDED_ATTRIBUTES = frozenset({"alt", "title"})
 _PROGRAMS = ("script", "style")
-_PLAIN_TAG = re.compile(r"<(/?)(p|code)>")
 _WEB_ADDRESS = re.compile(r"https?://|[^:]*(?:[/#?]|\Z)", re.IGNORECASE)
 _NAMED_URL = re.compile(r"""https?://[^\s<>`"\]]*[^\s<>`"\]).,:;!?*']""")
 
@@ -60,12 +59,7 @@ class _Reader(HTMLParser):
 
 @lru_cache(maxsize=4096)
 def _render_elements(text: str) -> tuple[Element, ...]:
-    html = pyromark.html(text, options=OPTIONS)
-    # Most descriptions have only paragraphs and code spans, and need no HTML parser.
-    tags = _PLAIN_TAG.findall(html)
-    if len(tags) == html.count("<"):
-        return tuple(Element(name) for slash, name in tags if not slash)
-    return tuple(_Reader(html).elements)
+    return tuple(_Reader(pyromark.html(text, options=OPTIONS)).elements)
 
 
 def renders_alike(one: str, other: str) -> bool:

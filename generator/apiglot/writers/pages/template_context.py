@@ -107,7 +107,6 @@ class PageMarkdown(ReleasedLayouts):
         """The signs of the page's language, for templates that join labels and values."""
         self._cache = {} if cache is None else cache
         self._reused: dict[tuple[object, ...], str] = {}
-        self._types: dict[TypeText | None, str] = {}
         self._marks = TemplateMarks(self, jinja)
         self._unlinked = markdown.Prose(marks=self._marks, punctuation=self.punctuation)
 
@@ -481,11 +480,6 @@ class PageMarkdown(ReleasedLayouts):
 
     def type(self, type_text: TypeText | None) -> str:
         """Format a type as code, linked to its section."""
-        if (text := self._types.get(type_text)) is None:
-            text = self._types[type_text] = self._format_type(type_text)
-        return text
-
-    def _format_type(self, type_text: TypeText | None) -> str:
         pieces: list[str] = []
         # Adjacent code spans would merge their backticks, so parts without a link share one span.
         for _, group in groupby(spell_type(type_text, self._locale.phrase) if type_text else (), self.href):

@@ -8,7 +8,6 @@ from __future__ import annotations
 
 import re
 from collections.abc import Iterator, Mapping
-from functools import lru_cache
 from itertools import chain, count
 from typing import Any
 from urllib.parse import quote
@@ -33,7 +32,7 @@ from apiglot.model.types import (
     Type,
     iter_references,
 )
-from apiglot.text.blocks import Block, EnumTable
+from apiglot.text.blocks import EnumTable
 from apiglot.writers import markdown
 from apiglot.writers.plain_text import as_typed, plain_lines
 from apiglot.writers.schemas.keywords import (
@@ -241,9 +240,9 @@ def _annotate(schema: JsonSchema, brief: Brief) -> JsonSchema:
     blocks = (*(brief.text if "enum" in schema else brief.described), *brief.more)
     link = markdown.link(f"{brief.name} ↗", brief.address) if "://" in brief.address else ""
     texts: JsonSchema = {}
-    if description := _format_plain(brief.described):
+    if description := "\n".join(plain_lines(brief.described)):
         texts["description"] = description
-    if hover := "\n\n".join(filter(None, (heading, _format_markdown(blocks), link))):
+    if hover := "\n\n".join(filter(None, (heading, _BLOCK_SEPARATOR.sub("", markdown.blocks(blocks)), link))):
         texts["markdownDescription"] = hover
     # Of several schemas for one value, an editor shows the text of the innermost.
     for part in (*schema.get("allOf", ()), *schema.get("anyOf", ())):
@@ -252,17 +251,6 @@ def _annotate(schema: JsonSchema, brief: Brief) -> JsonSchema:
     if default := brief.default:
         schema["default"] = default.value
     return texts | schema | ({"deprecated": True} if brief.deprecated else {})
-
-
-# CRDs repeat the same descriptions in many types.
-@lru_cache(maxsize=4096)
-def _format_plain(blocks: tuple[Block, ...]) -> str:
-    return "\n".join(plain_lines(blocks))
-
-
-@lru_cache(maxsize=4096)
-def _format_markdown(blocks: tuple[Block, ...]) -> str:
-    return _BLOCK_SEPARATOR.sub("", markdown.blocks(blocks))
 
 
 def _enum(facts: Facts, meanings: EnumTable | None) -> JsonSchema:

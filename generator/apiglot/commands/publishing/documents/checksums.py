@@ -10,7 +10,6 @@ import re
 import zlib
 from collections.abc import Iterable, Iterator
 from contextlib import suppress
-from functools import lru_cache
 from typing import Any, NamedTuple
 
 import yaml
@@ -60,17 +59,15 @@ class Passage(NamedTuple):
 def list_passages(name: str, content: bytes, limits: Limits) -> list[Passage]:
     """Return the passages of a file. After a merge conflict, they are those of both sides."""
     passages: list[Passage] = []
-    sides = (_CONFLICT.sub(rb"\1", content), _CONFLICT.sub(rb"\2", content)) if b"<<<<<<< " in content else (content,)
-    for side in dict.fromkeys(sides):
+    for side in dict.fromkeys((_CONFLICT.sub(rb"\1", content), _CONFLICT.sub(rb"\2", content))):
         for keys, value in list_values(name, side, limits, yaml_1_2=True):
             passages += (Passage(keys, *each, str(value)) for each in enumerate(split_passages(str(value))))
     return passages
 
 
-@lru_cache(maxsize=16_384)
-def split_passages(text: str) -> tuple[str, ...]:
+def split_passages(text: str) -> list[str]:
     """Split one value. This is part of the stored format."""
-    return tuple(part.strip() for part in _BOUNDARY.split(text) if part and not part.isspace())
+    return [part.strip() for part in _BOUNDARY.split(text) if part and not part.isspace()]
 
 
 def list_values(name: str, content: bytes, limits: Limits, *, yaml_1_2: bool | None) -> list[tuple[Any, Any]]:
