@@ -186,7 +186,9 @@ def damage_output(project, chance):
 
 
 def damage_cache(project, chance):
-    for path in chance.sample(sorted(project.glob(".apiglot/*/*")), 6):
+    """An ownership record is no cache entry: without its header, it is a foreign file that stops the build."""
+    files = [path for path in sorted(project.glob(".apiglot/*/*")) if path.name != ".apiglot-progress"]
+    for path in chance.sample(files, 6):
         damage(path, chance)
 
 
