@@ -8,6 +8,7 @@ with waiting translations in `waiting`, and a site that uses only the plugin in 
 translated documents in `documents`, a Japanese source in `japanese`, and acknowledged REST changes in `gate`.
 
 From 0.6.0 on, there is only `project`, the smallest one with each thing that is new in the release's formats.
+From 0.7.0 on, a module such as project_0_7.py makes it.
 """
 
 import json
@@ -22,6 +23,9 @@ from pathlib import Path
 
 import lxml.html
 import polib
+
+from tests.compat.editing import edit_entry, write
+from tests.compat.project_0_7 import make_project_of_0_7
 
 HERE = Path(__file__).parent
 SETTINGS = """\
@@ -123,11 +127,6 @@ def list_api_translations(site, project):
     return {url: [text for text in texts if text in content] for url, content in pages.items()}
 
 
-def write(path, text):
-    path.parent.mkdir(parents=True, exist_ok=True)
-    path.write_text(text, encoding="utf-8")
-
-
 def translate_everything(project):
     for path in project.glob("locales/de/*/*.po"):
         catalog = polib.pofile(str(path), wrapwidth=0)
@@ -215,19 +214,6 @@ def add_features_of_0_3(project, run):
     run("update")
     run("generate")
     run("build --strict")
-
-
-def edit_entry(project, msgid, msgstr, *, fuzzy=False, locale="uk"):
-    """Type a translation as in a PO editor, which drops the previous English on approval."""
-    for path in project.glob(f"locales/{locale}/*/*.po"):
-        catalog = polib.pofile(str(path), wrapwidth=0)
-        if path.stem != "archive" and (entry := catalog.find(msgid)):
-            entry.msgstr, entry.fuzzy = msgstr, fuzzy
-            if not fuzzy:
-                entry.previous_msgid = None
-            catalog.save()
-            return
-    raise LookupError(msgid)
 
 
 class Translator(BaseHTTPRequestHandler):
@@ -438,7 +424,9 @@ def freeze_projects_of_0_5(scratch, venv, target):
 def freeze(name, venv, checkout, project):
     run = start_project(project, venv)
     version = tuple(map(int, run("--version").split()[-1].split(".")))
-    if version >= (0, 6):
+    if version >= (0, 7):
+        make_project_of_0_7(project, run)
+    elif version >= (0, 6):
         make_project_of_0_6(project, run)
     else:
         make_project(project, run)

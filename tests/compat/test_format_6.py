@@ -8,7 +8,8 @@ import pytest
 import yaml
 from apiglot import Project
 
-from tests.compat.freeze import FRAMES, HERE, HIVE_TRANSLATIONS, LABEL, OPTIONAL_TITLE, list_anchors, read_page, write
+from tests.compat.editing import replace_text
+from tests.compat.freeze import FRAMES, HERE, HIVE_TRANSLATIONS, LABEL, OPTIONAL_TITLE, list_anchors, read_page
 from tests.compat.test_releases import follow_redirect, run
 from tests.compat.test_waiting_translations import STEPS, list_reviewed, read_text
 
@@ -34,10 +35,6 @@ def project(tmp_path):
 def read_articles(project, locale):
     pages = map(read_page, project.glob(f"site/{locale}/reference/**/index.html"))
     return "".join(text for page in pages for text in page.xpath("//article//text()"))
-
-
-def replace_text(path, old, new):
-    write(path, path.read_text(encoding="utf-8").replace(old, new))
 
 
 def test_urls_and_anchors_are_kept(built):

@@ -11,7 +11,8 @@ from apiglot.commands.publishing.generating import render_pages
 from apiglot.model.api import Facts
 from apiglot.model.overlays.patches import CHILDREN, IDENTITY
 
-from tests.compat.freeze import HERE, write
+from tests.compat.editing import write
+from tests.compat.freeze import HERE
 from tests.compat.overlay_keys import FACTS, LAMP, LINKS, MANIFEST, TARGETS
 from tests.compat.test_releases import RELEASES, WITH_LAMPS, commit_sources_then_edit, records_imports, run
 

@@ -2,7 +2,7 @@
 
 import pytest
 
-from tests.compat.freeze import edit_entry
+from tests.compat.editing import edit_entry
 from tests.compat.test_releases import run
 from tests.operator_sources import kiln, write_sources
 from tests.site.projects import write_files

@@ -1,0 +1,1 @@
+texts: {StoveSpec.capacity: The volume of the firebox.}

@@ -1,0 +1,2 @@
+// Stands in for Scalar's standalone.js.
+window.Scalar = {};

@@ -1,0 +1,2 @@
+acknowledgements:
+- {fingerprint: "fe87892b303f", reason: Intended.}

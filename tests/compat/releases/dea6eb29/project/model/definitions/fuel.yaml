@@ -1,0 +1,2 @@
+definitions:
+- {name: Fuel, type: string, description: Wood or coal.}

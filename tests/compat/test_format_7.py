@@ -1,0 +1,227 @@
+"""Each thing that 0.7.0 was the first to store keeps its meaning."""
+
+import json
+import shutil
+
+import polib
+import pytest
+import yaml
+from apiglot import Project
+
+from tests.compat.editing import replace_text
+from tests.compat.freeze import HERE, list_anchors, read_page
+from tests.compat.project_0_7 import (
+    ACCEPTED_LABEL,
+    CATALOGS,
+    DOUBTFUL_DRAFT,
+    MODEL_WRITTEN,
+    OTHER_TRANSLATIONS,
+    STAND_IN,
+    STOVE_TRANSLATIONS,
+    TEMPLATE_TRANSLATIONS,
+    WHOLE,
+    rebuild_like_a_platform,
+)
+from tests.compat.test_releases import follow_redirect, run
+from tests.compat.test_waiting_translations import STEPS, list_reviewed
+
+pytestmark = pytest.mark.slow
+
+FROZEN = HERE / "releases/dea6eb29/project"
+DOCUMENT = "translated/uk/api.yaml"
+
+
+@pytest.fixture(scope="module", params=[(), STEPS], ids=["as stored", "upgraded"])
+def built(request, tmp_path_factory):
+    project = shutil.copytree(FROZEN, tmp_path_factory.mktemp("stoves") / "project")
+    for command in (*request.param, "build --strict"):
+        run(project, command)
+    return project
+
+
+@pytest.fixture
+def project(tmp_path):
+    return shutil.copytree(FROZEN, tmp_path / "project")
+
+
+def find_article(project, url):
+    page = read_page(project / "site/uk/reference" / url / "index.html")
+    return page.find(".//article")
+
+
+def read_article(project, url):
+    return find_article(project, url).text_content()
+
+
+def read_document(project):
+    return yaml.safe_load((project / DOCUMENT).read_bytes())
+
+
+def has_model_notice(text):
+    return "мовна модель" in text
+
+
+def test_urls_and_anchors_are_kept(built):
+    urls = json.loads((FROZEN.parent / "interface.json").read_bytes())["urls"]
+
+    for url, anchors in urls.items():
+        assert (built / "site" / url).is_file(), url
+        if anchors:
+            assert set(anchors.split()) <= set(list_anchors(follow_redirect(built / "site" / url))), url
+
+
+def test_reviewed_text_is_published(built):
+    stove = read_article(built, "heat/stove-v1")
+
+    for translation in STOVE_TRANSLATIONS.values():
+        assert translation in stove
+    assert OTHER_TRANSLATIONS["Wood or coal."] in read_article(built, "definitions/fuel")
+    assert list_reviewed(FROZEN) <= list_reviewed(built)
+
+
+@pytest.mark.parametrize(
+    ("kind", "present", "absent"),
+    [
+        ("stove", {"read", "read-status", "create-light", "list-query-room", "list-query-limit"}, {"create", "patch"}),
+        ("chimney", {"create", "patch", "delete", "list-query-room"}, {"delete-collection", "read-status"}),
+        ("poker", {"Poker-metadata", "PokerList"}, {"Operations"}),
+    ],
+)
+def test_a_set_gives_a_kind_its_operations_and_implied_parts(built, kind, present, absent):
+    anchors = set(find_article(built, f"heat/{kind}-v1").xpath(".//@id"))
+
+    assert present <= anchors
+    assert absent.isdisjoint(anchors)
+
+
+def test_an_own_set_applies_its_conditions_and_common_keys(built):
+    stove = read_article(built, "heat/stove-v1")
+
+    assert "/apis/heat.example.com/v1/stoves/sweep" in stove
+    assert "/stoves/cap" not in stove
+    assert STOVE_TRANSLATIONS["Only for small stoves."] in stove
+
+
+def test_short_forms_are_not_rewritten(built):
+    for path in (*FROZEN.glob("model/heat/*"), FROZEN / "model/operations.yaml"):
+        assert path.read_bytes() == (built / path.relative_to(FROZEN)).read_bytes(), path.name
+
+
+def test_overrides_add_to_the_built_in_templates(built):
+    stove = find_article(built, "heat/stove-v1")
+
+    for translation in TEMPLATE_TRANSLATIONS.values():
+        assert translation in stove.text_content()
+    assert {"StoveSpec", "example"} <= set(stove.xpath(".//@id"))
+
+
+def test_a_whole_description_replaces_its_paragraphs(built):
+    logs = read_article(built, "operations/logs")
+    operation = read_document(built)["paths"]["/logs"]["get"]
+
+    assert WHOLE.replace("**", "") in logs
+    assert "Dry logs" not in logs
+    assert WHOLE == operation["description"].strip()
+
+
+def test_model_written_text_is_published_with_a_notice(built):
+    billet = read_article(built, "definitions/billet")
+
+    assert MODEL_WRITTEN in billet
+    assert has_model_notice(billet)
+    assert not has_model_notice(read_article(built, "definitions/shed"))
+
+
+def test_the_list_keeps_text_model_written_after_a_platform_drops_the_comments(project):
+    rebuild_like_a_platform(project / CATALOGS / "common.po")
+
+    for command in ("sync", "build --locale uk"):
+        run(project, command)
+
+    billet = read_article(project, "definitions/billet")
+    assert MODEL_WRITTEN in billet
+    assert has_model_notice(billet)
+
+
+def test_a_draft_that_lost_its_comments_is_kept_but_not_published(built):
+    stove = read_article(built, "heat/stove-v1")
+    draft = polib.pofile(str(built / CATALOGS / "heat.po")).find("The damper is open.")
+
+    assert (True, DOUBTFUL_DRAFT) == (draft.fuzzy, draft.msgstr)
+    assert DOUBTFUL_DRAFT not in stove
+    assert draft.msgid in stove
+
+
+def test_a_stand_in_is_untranslated_english(built):
+    stored = polib.pofile(str(FROZEN / CATALOGS / "common.po")).find(STAND_IN)
+    work = [entry.msgid for _, entry in Project.load(built).list_untranslated("uk")]
+    billet = find_article(built, "definitions/billet")
+
+    assert (True, STAND_IN) == (stored.fuzzy, stored.msgstr)
+    assert STAND_IN in work
+    assert billet.xpath(".//*[@lang='en'][. = $text]", text=STAND_IN)
+    assert not billet.find_class("draft")
+
+
+def test_an_accepted_built_in_label_stays_in_the_catalog(built):
+    label = polib.pofile(str(built / CATALOGS / "ui.po")).find(ACCEPTED_LABEL)
+
+    assert label.translated()
+    assert label.msgstr in read_article(built, "operations/logs")
+
+
+def test_only_the_used_internal_type_is_published(built):
+    assert OTHER_TRANSLATIONS["The roof keeps the rain out."] in read_article(built, "operations/logs")
+    assert not (built / "site/uk/reference/definitions/unused").exists()
+    assert {"Billet", "Shed"} == read_document(built)["components"]["schemas"].keys()
+
+
+def test_the_servers_setting_changes_pages_but_not_the_translated_document(built):
+    logs = read_article(built, "operations/logs")
+
+    assert "https://stoves.example.com/v1/logs" in logs
+    assert "localhost" not in logs
+    assert [{"url": "http://localhost:8080"}] == read_document(built)["servers"]
+
+
+def test_operations_link_to_the_console(built):
+    links = find_article(built, "operations/logs").xpath(".//a/@href")
+    scripts = {path.read_bytes() for path in built.glob("site/**/*.js")}
+
+    assert any("console/" in link for link in links)
+    assert (FROZEN / "scalar.js").read_bytes() in scripts
+
+
+@pytest.mark.parametrize(("old_page", "target"), [("stove", "heat/stove-v1"), ("winter", "")])
+def test_a_hand_written_page_forwards_to_its_kind_or_to_the_index(built, old_page, target):
+    page = built / "site/uk/old" / old_page / "index.html"
+    links = read_page(page).xpath("//article//a/@href")
+    targets = {(page.parent / link.partition("#")[0]).resolve() for link in links}
+
+    assert (built / "site/uk/reference" / target).resolve() in targets
+
+
+def test_the_upgrade_is_no_change_of_the_api(built):
+    report = json.loads(run(built, f"diff {FROZEN} --api-only --format json"))
+
+    assert [] == report["changes"]
+
+
+def test_checksums_let_an_outdated_and_reformatted_document_be_replaced(project):
+    replace_text(project / DOCUMENT, "operationId: readLog", 'operationId:   "readLog"')
+    replace_text(project / "api.yaml", "keeps the rain out", "leaks")
+
+    run(project, "sync")
+
+    assert "The roof leaks." in (project / DOCUMENT).read_text(encoding="utf-8")
+
+
+def test_checksums_reveal_an_edit_which_harvest_keeps(project):
+    replace_text(project / DOCUMENT, "Дах захищає", "Дах береже")
+
+    assert "document-edited" in run(project, "check", exit_code=1)
+    for command in (f"harvest --locale uk {DOCUMENT} --accept", "generate"):
+        run(project, command)
+
+    assert ("The roof keeps the rain out.", "Дах береже від дощу.") in list_reviewed(project)
+    assert "Дах береже від дощу." in (project / DOCUMENT).read_text(encoding="utf-8")
