@@ -39,6 +39,7 @@ if TYPE_CHECKING:
     from apiglot.document.query import Reference
     from apiglot.harvest.results import Harvest
     from apiglot.i18n.checks.finding import Finding
+    from apiglot.i18n.extraction.messages import Message, NamedText
     from apiglot.i18n.machine.batches import Task
     from apiglot.model.api import Api, Release
     from apiglot.site.records import BuildReport, Downloads, MkDocsOptions, Site
@@ -197,6 +198,17 @@ class Project(ProjectState):
         from apiglot.commands.publishing.cache.models import load_imported_model
 
         return load_imported_model(self.root, self.model_files) or super().imported
+
+    def extract_labels(self, templates: Sequence[NamedText]) -> tuple[Message, ...]:
+        """Return the UI strings of the project's templates. Commands that write keep them in the build cache.
+
+        Raises:
+            RenderError: A template has a syntax error.
+        """
+        from apiglot.commands.publishing.cache.labels import load_labels
+
+        is_writing = self._writing_thread == threading.get_ident()
+        return load_labels(self.root, templates, is_read_only=not is_writing)
 
     def read_source_files(self) -> tuple[Document, ...]:
         """Read the files that the model was imported from.

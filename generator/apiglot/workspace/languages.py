@@ -26,7 +26,6 @@ from apiglot.i18n.extraction.messages import (
     extract_api_messages,
     extract_group_titles,
     extract_link_titles,
-    extract_ui_messages,
     iter_placed_descriptions,
     map_plural_names,
 )
@@ -539,7 +538,7 @@ class Languages:
         folder = self._project.config.paths.templates
         own = read_tree(self._project.root / folder, suffixes=TEMPLATE_SUFFIXES)
         templates = [(f"{folder}/{name}", decode_utf8(data, f"{folder}/{name}")) for name, data in own.items()]
-        return extract_ui_messages(templates)
+        return self._project.extract_labels(templates) if templates else ()
 
 
 def _drop_rest_texts(messages: Iterable[Message], api: Api) -> list[Message]:

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping
+from collections.abc import Mapping, Sequence
 from functools import cached_property
 from pathlib import Path
 from typing import TYPE_CHECKING
@@ -14,6 +14,7 @@ from apiglot.config import FILE_NAME, ConfigFile, compile_globs, load_config
 from apiglot.errors import ConfigError
 from apiglot.files.plan import read_tree
 from apiglot.i18n.extraction.contexts import Contexts, parse_harvested_contexts
+from apiglot.i18n.extraction.messages import Message, NamedText, extract_ui_messages
 from apiglot.kubernetes.stages.release import add_recognized_release
 from apiglot.model.api import Api
 from apiglot.model.overlays.adoption import IN_MODEL, Adoption, apply_adoption, parse_adoption
@@ -69,6 +70,14 @@ class ModelState:
             ConfigError: The files of a source are unknown or missing.
         """
         raise ConfigError("its sources are not available", where=str(self.root))
+
+    def extract_labels(self, templates: Sequence[NamedText]) -> tuple[Message, ...]:
+        """Return the UI strings of the project's templates, each given by its name and text.
+
+        Raises:
+            RenderError: A template has a syntax error.
+        """
+        return extract_ui_messages(templates)
 
     @cached_property
     def overlays(self) -> tuple[Overlay, ...]:

@@ -2,7 +2,8 @@
 
 generated.py is the entry point. Cache entries are keyed on the content of the model, the settings, the templates and
 the catalogs. If only catalogs differ, the model and the outline come from the cache (models.py), and page_keys.py tells
-which pages to render. `generate`, `check` and the live preview use this stage too. site/ has the second stage.
+which pages to render. The UI strings of the templates outlive a change of the model (labels.py). `generate`, `check`
+and the live preview use this stage too. site/ has the second stage.
 
 When you add an input, add it to the key, and edit it in tests/site/test_incremental.py, which compares incremental
 builds with cold ones.

@@ -30,7 +30,6 @@ from apiglot.commands.publishing.generating import create_writer, plan_docs
 from apiglot.commands.publishing.schema_files import Schemas, render_described_schemas, render_strict_schemas
 from apiglot.commands.publishing.site_url import describe_site_url
 from apiglot.files.plan import Plan
-from apiglot.i18n.extraction.messages import Message
 from apiglot.i18n.po.entries import MessageKey
 from apiglot.indexes.records import decode_indexes, encode_indexes
 from apiglot.model.views.syntax import list_rest_sources
@@ -64,10 +63,6 @@ class _Model(_Entry, frozen=True, kw_only=True):
     parsed: bytes
     built_in: dict[str, dict[MessageKey, str]]
     """The built-in translations of the model's messages, by locale."""
-
-
-class _Labels(_Entry, frozen=True, kw_only=True):
-    messages: tuple[Message, ...]
 
 
 class _Pages(_Entry, frozen=True, kw_only=True):
@@ -230,20 +225,9 @@ class GeneratedFiles:
 
     def _summarize(self) -> _Summary:
         project = self._project
-        if self._has_cache and project.languages.targets:
-            project.languages.template_labels = self._load_template_labels()
         return _Summary(
             progress=render_progress(project), redirects=list_redirects(project), image_hosts=list_image_hosts(project)
         )
-
-    def _load_template_labels(self) -> tuple[Message, ...]:
-        """Return the UI strings of the project's templates. Unlike other entries, they outlive a model change."""
-        project, folder = self._project, self._project.config.paths.templates
-        key = digest_values(folder, self._select_digests(project.root / folder))
-        entry = read_entry(project.root, "labels", _Labels)
-        if entry is None or entry.key != key:
-            entry = self._store("labels", _Labels(key=key, messages=project.languages.template_labels))
-        return entry.messages
 
     def _list_untranslated(self, locale: str) -> tuple[str, ...]:
         """Return the URLs of the wholly untranslated pages, also for a locale that this build skips."""
