@@ -307,14 +307,16 @@ def test_rejected_build_does_not_change_the_files_that_it_shares_with_the_site(p
     assert before == contents(project / "site")
 
 
-def test_check_uses_the_cache_without_writing_to_it(project):
+def test_check_uses_the_cache_and_writes_only_its_own_results_there(project):
     edit_entry(project, random.Random(0), lambda entry: entry.msgid == "The power of the bulb.")
     before = contents(project)
 
     stale = [each.file for each in Project.load(project).check() if each.check == "page-stale"]
 
     assert ["docs/uk/reference/light/lamp-v1.md"] == stale
-    assert before == contents(project)
+    after = contents(project)
+    assert {".apiglot/cache/hits-uk", ".apiglot/cache/links"} == after.keys() - before.keys()
+    assert before == {path: after[path] for path in before}
 
 
 def test_template_added_during_a_command_does_not_outlive_its_file(project):

@@ -29,7 +29,7 @@ if TYPE_CHECKING:
 def check(run: Run, only: tuple[CheckPart, ...], form: str, *, verbose: bool) -> None:
     """Check for stale files, bad translations and broken links.
 
-    Changes nothing in the project. Exits with 1 if it finds an error, and with 3 if a catalog cannot be read.
+    Changes none of your files. Exits with 1 if it finds an error, and with 3 if a catalog cannot be read.
 
     \b
     Example:

@@ -93,6 +93,11 @@ class InputFiles:
         return any(stamp_file(path) != stamp for path, stamp in self._stamps.items())
 
 
+def has_cache(project: Path) -> bool:
+    """Return whether a command has created the project's cache."""
+    return read_file(project / IGNORE_FILE) is not None
+
+
 def read_entry(project: Path, name: str, kind: type[_T]) -> _T | None:
     """Return a cache entry, or None if it is missing, damaged, or from another installation or folder."""
     try:

@@ -4,5 +4,5 @@
 i18n/checks/registry.yaml, and plant its fault in tests/commands/checking/test_every_check.py.
 
 source_status.py is not part of `check`. The commands that publish use it to warn that the model is behind its sources.
-generation.py has the checks that `generate` runs too.
+generation.py has the checks that `generate` runs too. cached_results.py lets a check skip the texts that it has seen.
 """

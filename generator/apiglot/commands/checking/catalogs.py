@@ -6,6 +6,7 @@ from collections.abc import Iterator, Mapping
 
 from msgspec.structs import replace
 
+from apiglot.commands.checking.cached_results import CachedResults
 from apiglot.commands.checking.drift import report_drift
 from apiglot.commands.checking.locale_folders import check_locale_folders
 from apiglot.commands.translating.updating import contexts, plan_update
@@ -23,6 +24,7 @@ from apiglot.i18n.checks.locale import (
     check_written_page,
     report_catalog_error,
 )
+from apiglot.i18n.checks.reuse import Hits, Recall, select_shared_inputs
 from apiglot.i18n.extraction.messages import unused_splits
 from apiglot.i18n.review.drafts import find_errors
 from apiglot.i18n.review.lost_flags import check_lost_flags
@@ -41,14 +43,16 @@ def check_catalogs(project: ProjectState) -> Iterator[Finding]:
         # A translator who corrects or approves an entry need not run an update.
         yield from (finding for finding in drift if not finding.file.endswith(MODEL_WRITTEN_FILE))
     for context in contexts(project):
-        yield from _check_locale(project, context)
+        hits = CachedResults(project.root, f"hits-{context.locale}", Hits, select_shared_inputs(context))
+        yield from _check_locale(project, context, hits.recall)
+        hits.save()
     for path in unused_splits(project.readable(project.api), project.config.splits):
         yield create_finding(
             "split-unused", FILE_NAME, f"message_contexts: {path} has no description; correct or remove the entry"
         )
 
 
-def _check_locale(project: ProjectState, context: Context) -> Iterator[Finding]:
+def _check_locale(project: ProjectState, context: Context, recall: Recall) -> Iterator[Finding]:
     catalogs = project.languages.catalogs.of(context.locale)
     inherited = project.languages.inherited(context.locale)
     covered = {
@@ -57,7 +61,7 @@ def _check_locale(project: ProjectState, context: Context) -> Iterator[Finding]:
         for entry in catalog.entries
         if entry.key in inherited and not entry.has_text
     }
-    for finding in check_locale_catalogs(catalogs, context):
+    for finding in check_locale_catalogs(catalogs, context, recall):
         if finding.check != "message-untranslated" or (finding.file, finding.line) not in covered:
             yield finding
     if lost_flags := check_lost_flags(catalogs):
@@ -70,7 +74,7 @@ def _check_locale(project: ProjectState, context: Context) -> Iterator[Finding]:
     texts = (remove_original_slots(text.decode(errors="replace")) for text in committed)
     yield from check_published_fuzzy(catalogs, texts, context, inherited.values())
     if not project.languages.catalogs.errors:
-        yield from _check_user_pages(project, context, pages)
+        yield from _check_user_pages(project, context, pages, recall)
 
 
 def _check_shared(project: ProjectState, context: Context) -> Iterator[Finding]:
@@ -89,7 +93,9 @@ def _check_shared(project: ProjectState, context: Context) -> Iterator[Finding]:
                     yield replace(finding, severity="warning", file=catalog.where)
 
 
-def _check_user_pages(project: ProjectState, context: Context, pages: Mapping[str, bytes]) -> Iterator[Finding]:
+def _check_user_pages(
+    project: ProjectState, context: Context, pages: Mapping[str, bytes], recall: Recall
+) -> Iterator[Finding]:
     """Check the translated pages that the project's authors wrote."""
     if context.locale == project.config.source_locale:
         return
@@ -101,4 +107,4 @@ def _check_user_pages(project: ProjectState, context: Context, pages: Mapping[st
             )
             source = english.read_text(encoding="utf-8", errors="replace") if english.is_file() else ""
             page = WrittenPage(where=path, text=content.decode(errors="replace"), english=source)
-            yield from check_written_page(page, context, word)
+            yield from check_written_page(page, context, word, recall)

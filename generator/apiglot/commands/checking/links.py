@@ -7,6 +7,7 @@ from __future__ import annotations
 
 import posixpath
 from collections.abc import Iterator, Mapping
+from functools import cached_property
 from typing import Any
 from urllib.parse import unquote
 
@@ -14,6 +15,7 @@ from lxml import etree
 from markdown import Markdown
 from markdown.extensions.toc import slugify
 
+from apiglot.commands.checking.cached_results import CachedResults
 from apiglot.commands.checking.mkdocs_config import read_settings
 from apiglot.commands.publishing.cache.generated import GeneratedFiles
 from apiglot.files.ownership import is_generated_page
@@ -21,6 +23,7 @@ from apiglot.files.plan import read_tree
 from apiglot.fragments.conversion.standalone import EXTENSIONS, convert_markdown
 from apiglot.i18n.checks.finding import Finding, create_finding
 from apiglot.mkdocs_helpers import PathSpec, get_data
+from apiglot.record import Record
 from apiglot.site.coverage import COVERAGE_PAGE
 from apiglot.workspace.state import ProjectState
 from apiglot.writers.pages.snippets import Snippet, expand_snippets, is_partial
@@ -28,20 +31,29 @@ from apiglot.writers.pages.snippets import Snippet, expand_snippets, is_partial
 _HEADINGS = ("h1", "h2", "h3", "h4", "h5", "h6")
 
 
+class _PageLinks(Record, frozen=True, kw_only=True):
+    targets: tuple[str, ...]
+    """The addresses of a page's links and images, each once."""
+    anchors: frozenset[str] = frozenset()
+    """Only for a generated page. Those of other pages depend on the project's extensions, and are left to the build."""
+
+
 def check_links(project: ProjectState, generated: GeneratedFiles) -> Iterator[Finding]:
     """Report broken relative links. External links are never fetched."""
     # Uncommitted pages cannot be rendered from a broken catalog, which is reported elsewhere.
     if not project.config.site or (not project.config.commit_pages and project.languages.catalogs.errors):
         return
+    converted = CachedResults(project.root, "links", _PageLinks)
     for locale in project.config.locale_codes:
         settings = read_settings(project.root / "mkdocs.yml") | read_settings(project.root / f"mkdocs.{locale}.yml")
         files = _read_pages(project, locale, generated)
-        pages = _LocalePages(locale, files, settings)
+        pages = _LocalePages(locale, files, settings, converted)
         for path, links in pages.links.items():
             for link in links:
                 if fault := pages.find_fault(path, link):
                     where, line = f"{project.config.paths.docs}/{path}", _find_line(files[path], link)
                     yield create_finding("link-broken", where, f"{link} {fault}; correct the link", line=line)
+    converted.save()
 
 
 def _read_pages(project: ProjectState, locale: str, generated: GeneratedFiles) -> Mapping[str, bytes]:
@@ -66,34 +78,48 @@ def _find_line(page: bytes, link: str) -> int:
 class _LocalePages:
     """The links and anchors of one locale."""
 
-    def __init__(self, locale: str, files: Mapping[str, bytes], settings: Mapping[str, Any]) -> None:
-        self.links: dict[str, list[str]] = {}
-        self._anchors: dict[str, set[str]] = {}
+    def __init__(
+        self, locale: str, files: Mapping[str, bytes], settings: Mapping[str, Any], converted: CachedResults[_PageLinks]
+    ) -> None:
+        self.links: dict[str, tuple[str, ...]] = {}
+        self._anchors: dict[str, frozenset[str]] = {}
         self._locale = locale
         self._files = files
         self._validation = settings.get("validation")
-        self._markdown = Markdown(extensions=(*EXTENSIONS, "footnotes", "md_in_html", "pymdownx.tabbed"))
-        # MkDocs does not look at the links in raw HTML.
-        self._markdown.postprocessors.deregister("raw_html")
+        self._converted = converted
         patterns = (".*", "/templates/", settings.get("exclude_docs", ""), settings.get("draft_docs", ""))
         excluded = PathSpec().run_validation("\n".join(map(str, patterns)))
         for path in files:
             if path.endswith(".md") and not is_partial(path) and not excluded.match_file(path.partition("/")[2]):
-                self._convert(path)
+                self._add_page(path)
 
-    def _convert(self, path: str) -> None:
+    def _add_page(self, path: str) -> None:
         text, _ = get_data(self._read(path))
         text = expand_snippets(text, self._include)
         is_generated = is_generated_page(self._files[path])
+        page = self._converted.recall((text, is_generated), lambda: self._convert(text, is_generated=is_generated))
+        self.links[path] = page.targets
+        if is_generated:
+            self._anchors[path] = page.anchors
+
+    def _convert(self, text: str, *, is_generated: bool) -> _PageLinks:
         html = convert_markdown(text) if is_generated else self._markdown.reset().convert(text)
         tree: Any = etree.HTML(f"<div>{html}</div>")
-        self.links[path] = list(dict.fromkeys(tree.xpath("//a/@href | //img/@src", smart_strings=False)))
-        # The anchors of other pages depend on the project's extensions, and are left to the build.
-        if is_generated:
-            self._anchors[path] = set(tree.xpath("//@id", smart_strings=False))
-            self._anchors[path].update(
-                slugify("".join(each.itertext()), "-") for each in tree.iter(*_HEADINGS) if not each.get("id")
-            )
+        targets = tuple(dict.fromkeys(tree.xpath("//a/@href | //img/@src", smart_strings=False)))
+        if not is_generated:
+            return _PageLinks(targets=targets)
+        anchors = set(tree.xpath("//@id", smart_strings=False))
+        for heading in tree.iter(*_HEADINGS):
+            if not heading.get("id"):
+                anchors.add(slugify("".join(heading.itertext()), "-"))
+        return _PageLinks(targets=targets, anchors=frozenset(anchors))
+
+    @cached_property
+    def _markdown(self) -> Markdown:
+        markdown = Markdown(extensions=(*EXTENSIONS, "footnotes", "md_in_html", "pymdownx.tabbed"))
+        # MkDocs does not look at the links in raw HTML.
+        markdown.postprocessors.deregister("raw_html")
+        return markdown
 
     def _read(self, path: str) -> str:
         return self._files.get(path, b"").decode("utf-8-sig", errors="replace").replace("\r\n", "\n")

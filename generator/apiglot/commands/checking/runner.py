@@ -40,7 +40,7 @@ def run_checks(
     """Run the selected checks and drop the findings that `checks.ignore` suppresses.
 
     Args:
-        project: The project to check. Nothing is written.
+        project: The project to check. Nothing is written, apart from results for the next run in an existing cache.
         parts: The groups of checks to run.
         parallel: Ignored. A second process would have to load the model again.
 

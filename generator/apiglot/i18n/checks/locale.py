@@ -21,7 +21,7 @@ from apiglot.i18n.checks.formatting import check_formatting
 from apiglot.i18n.checks.ko import check_particles
 from apiglot.i18n.checks.language import check_language
 from apiglot.i18n.checks.length import LengthLimits
-from apiglot.i18n.checks.meaning.claims import check_claims
+from apiglot.i18n.checks.meaning.claims import Alignment, align_pair, check_claims
 from apiglot.i18n.checks.meaning.numbers import check_numbers
 from apiglot.i18n.checks.meaning.words import check_meaning
 from apiglot.i18n.checks.opening import drop_unrepeated_opening
@@ -29,6 +29,7 @@ from apiglot.i18n.checks.pair import Pair
 from apiglot.i18n.checks.placeholders import check_glossary_grammar, check_placeholders
 from apiglot.i18n.checks.raw_markup import check_raw_markup
 from apiglot.i18n.checks.registry import CATEGORIES, CHECKS, CONTENT_CHECKS
+from apiglot.i18n.checks.reuse import Recall, check_anew, list_pair_inputs
 from apiglot.i18n.checks.suppression import check_dismissals, remove_dismissed
 from apiglot.i18n.checks.terms import check_forbidden_terms, check_terms, check_unlisted_terms
 from apiglot.i18n.checks.uk import check_spelling
@@ -81,7 +82,7 @@ def check_translation(entry: Entry, context: Context, limits: LengthLimits = _DE
     """Check every plural form of one translation, fuzzy or not. The findings have no file."""
     findings: list[Finding] = []
     for pair in _split_forms(entry, Catalog(domain="", locale=context.locale)):
-        hits = _check_pair(pair, context, limits)
+        hits = _check_pair(pair, context, limits, check_anew)
         findings += _locate(hits, "", pair.entry, context)
     return findings
 
@@ -107,7 +108,9 @@ def _iter_active_entries(catalogs: Iterable[Catalog]) -> Iterator[_CatalogEntry]
                 yield _CatalogEntry(catalog, entry)
 
 
-def check_locale_catalogs(catalogs: Iterable[Catalog], context: Context) -> Iterator[Finding]:
+def check_locale_catalogs(
+    catalogs: Iterable[Catalog], context: Context, recall: Recall = check_anew
+) -> Iterator[Finding]:
     """Check the headers, translations and drafts of one locale. Archived and obsolete entries are skipped."""
     catalogs = tuple(catalogs)
     active = [catalog for catalog in catalogs if catalog.domain != ARCHIVE]
@@ -130,7 +133,7 @@ def check_locale_catalogs(catalogs: Iterable[Catalog], context: Context) -> Iter
     # A platform's export can keep the messages that an update has archived.
     archived = {key for catalog in catalogs if catalog.domain == ARCHIVE for key in catalog.by_key}
     yield from _check_msgids([each for each in entries if each.entry.key not in archived], context)
-    yield from _check_pairs(pairs, context)
+    yield from _check_pairs(pairs, context, recall)
 
     glossary_file = context.glossary.where or f"{context.locale}/glossary.csv"
     if any(_uses_modifier(pair, context.language) for _, pair in pairs):
@@ -150,11 +153,11 @@ def _uses_modifier(pair: Pair, language: str) -> bool:
     return pair.has_placeholders and any(sign in pair.entry.msgstr for sign in MODIFIERS.get(language, {}))
 
 
-def _check_pairs(pairs: list[tuple[str, Pair]], context: Context) -> Iterator[Finding]:
+def _check_pairs(pairs: list[tuple[str, Pair]], context: Context, recall: Recall) -> Iterator[Finding]:
     """Check translations, each given with its file, one by one and then against each other."""
     limits = LengthLimits(pair for _, pair in pairs)
     for file, pair in pairs:
-        hits = _check_pair(pair, context, limits)
+        hits = _check_pair(pair, context, limits, recall)
         state = pair.entry.state
         if state == "doubtful":
             # The entry is already marked for correction, so smaller findings would only be noise.
@@ -174,28 +177,36 @@ def _is_serious(problem: Hit) -> bool:
     return problem.check in _SERIOUS_CHECKS or problem.severity == "error"
 
 
-def _check_pair(pair: Pair, context: Context, limits: LengthLimits) -> Iterator[Hit]:
+def _check_pair(pair: Pair, context: Context, limits: LengthLimits, recall: Recall) -> Iterator[Hit]:
     if is_whole(pair.entry.key):
         # It may add or omit paragraphs, so a number or a code span of its own is no error.
         msgid, msgstr = (" ".join(text.split()) for text in (pair.entry.msgid, pair.entry.msgstr))
         line = replace(pair.entry, msgctxt="", msgid=msgid, msgstr=msgstr)
-        for problem in filter(_is_serious, _check_pair(Pair(line, is_markdown=True), context, limits)):
+        for problem in filter(_is_serious, _check_pair(Pair(line, is_markdown=True), context, limits, recall)):
             yield Hit(problem.check, "warning", problem.advice, 0, 0)
         return
     if pair.entry.msgid in context.commonmark and not pair.ui:
         pair = Pair(pair.entry, is_markdown=True)
     if language_of(context.find_source_locale(pair.entry)) == ENGLISH:
-        yield from _run_checks(pair, drop_unrepeated_opening(pair, context), context, limits)
+        yield from _run_checks(pair, drop_unrepeated_opening(pair, context), context, limits, recall)
     else:
-        yield from (hit for hit in _run_checks(pair, pair, context, limits) if not CHECKS[hit.check].needs_english)
+        hits = _run_checks(pair, pair, context, limits, recall)
+        yield from (hit for hit in hits if not CHECKS[hit.check].needs_english)
 
 
-def _run_checks(pair: Pair, shortened: Pair, context: Context, limits: LengthLimits) -> Iterator[Hit]:
+def _run_checks(pair: Pair, shortened: Pair, context: Context, limits: LengthLimits, recall: Recall) -> Iterator[Hit]:
+    # An edit of any other translation moves the limits a little, but rarely changes the alignment that they give.
+    alignment = align_pair(shortened, limits)
+    inputs = (list_pair_inputs(pair, context), alignment)
+    yield from recall(inputs, lambda: tuple(_iter_hits(pair, shortened, context, alignment)))
+
+
+def _iter_hits(pair: Pair, shortened: Pair, context: Context, alignment: Alignment) -> Iterator[Hit]:
     for check in _COMMON_CHECKS:
         yield from check(shortened, context)
     for check in (*_WHOLE_TEXT_CHECKS, *_LANGUAGE_CHECKS.get(context.language, ())):
         yield from check(pair, context)
-    yield from check_claims(shortened, context, limits)
+    yield from check_claims(shortened, context, alignment)
 
 
 def _split_forms(entry: Entry, catalog: Catalog) -> Iterator[Pair]:
@@ -342,32 +353,36 @@ class WrittenPage(Record, frozen=True, kw_only=True):
     """The English page of the same name, if there is one."""
 
 
-def check_written_page(page: WrittenPage, context: Context, translate: Callable[[str], str]) -> Iterator[Finding]:
+def check_written_page(
+    page: WrittenPage, context: Context, translate: Callable[[str], str], recall: Recall = check_anew
+) -> Iterator[Finding]:
     """Check the spelling, forbidden terms and UI labels of a page; `translate` looks up a UI string.
 
     Each paragraph is compared with the whole English page, because a guide need not follow it sentence by sentence.
     """
     prose = _keep_prose(page.text)
     english = _keep_prose(page.english)
-    for offset, problem in chain(_check_paragraphs(prose, english, context), _check_labels(prose, english, translate)):
-        start, end = offset + problem.start, offset + problem.end
+    paragraph_hits = recall((prose, english), lambda: tuple(_check_paragraphs(prose, english, context)))
+    for problem in chain(paragraph_hits, _check_labels(prose, english, translate)):
+        start, end = problem.start, problem.end
         for finding in _locate([problem], page.where, None, context):
             excerpt = format_excerpt(prose, start, end) if end > start else ""
             yield replace(finding, line=prose.count("\n", 0, start) + 1, text=excerpt)
 
 
-def _check_paragraphs(prose: str, english: str, context: Context) -> Iterator[tuple[int, Hit]]:
-    """Yield each hit with the position of its paragraph."""
+def _check_paragraphs(prose: str, english: str, context: Context) -> Iterator[Hit]:
+    """Yield hits whose positions count from the start of the page."""
     checks = (*_LANGUAGE_CHECKS.get(context.language, ()), check_forbidden_terms)
     for paragraph in _PARAGRAPH.finditer(prose):
         pair = Pair(Entry(msgid=english, msgstr=paragraph[0]))
+        offset = paragraph.start()
         for check in checks:
             for problem in check(pair, context):
-                yield paragraph.start(), problem
+                yield problem._replace(start=offset + problem.start, end=offset + problem.end)
 
 
-def _check_labels(prose: str, english: str, translate: Callable[[str], str]) -> Iterator[tuple[int, Hit]]:
-    """Yield a position and a hit for each UI label that the English quotes and the page words unlike the site."""
+def _check_labels(prose: str, english: str, translate: Callable[[str], str]) -> Iterator[Hit]:
+    """Yield a hit for each UI label that the English quotes and the page words unlike the site."""
     unwrapped_prose = " ".join(prose.split())
     unwrapped_english = " ".join(english.split())
     labels = [quoted or bold for quoted, bold in _LABEL.findall(unwrapped_english)]
@@ -375,7 +390,7 @@ def _check_labels(prose: str, english: str, translate: Callable[[str], str]) -> 
         shown = _translate_label(label, translate)
         if shown != label and shown not in unwrapped_prose:
             position = max(prose.find(label), 0)
-            yield position, hit("label-different", label=label, shown=shown)
+            yield hit("label-different", position, position, label=label, shown=shown)
 
 
 def _translate_label(label: str, translate: Callable[[str], str]) -> str:

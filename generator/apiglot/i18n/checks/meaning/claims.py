@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import re
 from collections.abc import Iterator, Sequence
+from typing import NamedTuple
 
 from apiglot.i18n.checks.finding import Context, Hit, hit
 from apiglot.i18n.checks.length import LengthLimits
@@ -18,11 +19,23 @@ from apiglot.i18n.checks.pair import Pair
 _REQUIRED = re.compile(r"(?<= )Required\.(?: |\Z)")
 
 
-def check_claims(pair: Pair, context: Context, limits: LengthLimits) -> Iterator[Hit]:
+class Alignment(NamedTuple):
+    """The part of the comparison that depends on the usual length of the locale's other translations."""
+
+    passages: tuple[Passage, ...]
+    length_hits: tuple[Hit, ...]
+
+
+def align_pair(pair: Pair, limits: LengthLimits) -> Alignment:
+    """Match the sentences of a translation with those of its English, and judge its length."""
+    return Alignment(align_sentences(pair, limits.ratio), tuple(limits.check(pair)))
+
+
+def check_claims(pair: Pair, context: Context, alignment: Alignment) -> Iterator[Hit]:
     """Report lost and added sentences, and changed negations, values, defaults, signs, units and comparisons."""
-    passages = align_sentences(pair, limits.ratio)
+    passages = alignment.passages
     # A dropped or added sentence explains an unusual length.
-    yield from list(check_sentences(passages)) or list(_check_required(pair, context)) or limits.check(pair)
+    yield from list(check_sentences(passages)) or list(_check_required(pair, context)) or alignment.length_hits
 
     yield from check_placement(pair, passages, context)
 
