@@ -13,9 +13,9 @@ from tempfile import mkdtemp
 from bench.measure import BenchError, Run, count_instructions, measure_peak_memory, run
 
 REPOSITORY = Path(__file__).parent.parent
-PREVIOUS = "f880c3cf"
+PREVIOUS = "dea6eb29"
 """The commit of the release that the benchmark compares with."""
-PREVIOUS_VERSION = "0.6.0"
+PREVIOUS_VERSION = "0.7.0"
 PEER = "mkdocs-crd-viewer==0.2.2"
 LOCALES = ("en", "uk", "ko")
 _SAMPLE_PROJECT = ("apiglot.yml", "docs", "locales", "mkdocs*.yml", "model", "templates")
@@ -95,7 +95,12 @@ class Workspace:
     @cached_property
     def apiglot_previous(self) -> tuple[str, ...]:
         """The command that runs the previous release."""
-        return self._isolate(self._install("previous", (str(self.check_out(PREVIOUS)),)))
+        return self._isolate(self._install("previous", (str(self.previous_checkout),)))
+
+    @cached_property
+    def previous_checkout(self) -> Path:
+        """A clone of this repository at the previous release."""
+        return self.check_out(PREVIOUS)
 
     @cached_property
     def github_api(self) -> Path:
@@ -151,10 +156,10 @@ class Workspace:
         return project
 
 
-def copy_repository(root: Path) -> None:
-    """Copy this repository's sample project into a new folder."""
-    root.mkdir()
-    for path in sorted(path for name in _SAMPLE_PROJECT for path in REPOSITORY.glob(name)):
+def copy_repository(root: Path, checkout: Path = REPOSITORY) -> None:
+    """Copy the project of this repository's site into an empty or new folder."""
+    root.mkdir(exist_ok=True)
+    for path in sorted(path for name in _SAMPLE_PROJECT for path in checkout.glob(name)):
         if path.is_dir():
             shutil.copytree(path, root / path.name)
         else:

@@ -39,10 +39,16 @@ def update_guide(guide: str, figures: Sequence[Figure]) -> str:
     table = re.search(r"(?m)(?:^\|.*\n)+", guide)
     if not table or not figures:
         return guide
-    rows = {line.partition(" | ")[0]: line for line in table[0].splitlines()}
-    rows |= {f"| {figure.name}": _format_row(figure) for figure in figures}
+    lines = (*table[0].splitlines(), *map(_format_row, figures))
+    rows = {_identify_row(line): line for line in lines}
     updated = guide.replace(table[0], "".join(f"{row}\n" for row in rows.values()), 1)
     return re.sub(r"(?m)^Machine: .*", _describe_machine(), updated)
+
+
+def _identify_row(line: str) -> str:
+    """Return a row's name without the release that it compares with, so that a newer comparison replaces it."""
+    name = line.partition(" | ")[0]
+    return re.sub(r"relative to \d+\.\d+\.\d+$", "", name)
 
 
 def _describe_machine() -> str:

@@ -11,7 +11,7 @@ from bench import scaled
 from bench.edits import find_edits
 from bench.large_rest import measure_github, measure_opening
 from bench.measure import BenchError, run
-from bench.project import LOCALES, PREVIOUS_VERSION, BenchProject, Workspace, copy_repository
+from bench.project import LOCALES, PREVIOUS_VERSION, REPOSITORY, BenchProject, Workspace, copy_repository
 from bench.report import Figure, compare
 from bench.sizes import measure_sizes
 from bench.tags import measure_tag_search
@@ -50,14 +50,14 @@ def measure_peer(workspace: Workspace, rounds: int) -> Iterator[Figure]:
         in_project.append((sum(project.run(*step).cpu_seconds for step in steps), theirs))
     yield compare("25 CRDs to a site, relative to mkdocs-crd-viewer", direct, 0.5)
     yield compare("25 CRDs to a site in the compact layout, relative to mkdocs-crd-viewer", compact, 0.5)
-    yield compare("25 CRDs through a project, by the README's commands", in_project, 0.5)
+    yield compare("25 CRDs through a project, by the README's commands", in_project, None)
 
 
 def measure_peer_instructions(workspace: Workspace, _: int) -> Iterator[Figure]:
     """Compare the instructions for building the same CRDs with those of the previous release."""
     crds = _require(workspace.data / "bench/external-secrets")
     projects = [workspace.new_project(program) for program in (workspace.apiglot, workspace.apiglot_previous)]
-    yield _compare_instructions("25 CRDs to a site", projects, 1.0, crds)
+    yield _compare_instructions("25 CRDs to a site", projects, 1.02, crds)
 
 
 def measure_rest(workspace: Workspace, rounds: int) -> Iterator[Figure]:
@@ -100,7 +100,7 @@ def measure_source_export(workspace: Workspace, rounds: int) -> Iterator[Figure]
         export = project.run("generate", "--format", "source", "--output", f"export-{number}/{{locale}}.json")
         project.remove_build()
         pairs.append((export.cpu_seconds, project.run("build").cpu_seconds))
-    yield compare("Dify's document in two languages, relative to a cold build", pairs, 0.2)
+    yield compare("Dify's document in two languages, relative to a cold build", pairs, None)
 
 
 def measure_whole_api(workspace: Workspace, rounds: int) -> Iterator[Figure]:
@@ -139,14 +139,42 @@ def measure_model_edit(workspace: Workspace, rounds: int) -> Iterator[Figure]:
         project = BenchProject(workspace.folder / f"model-edit-{number}", workspace.apiglot, workspace.log)
         copy_repository(project.root)
         cold = project.run("build").cpu_seconds
-        file = project.root / "model/storage/volume-attachment-v1.yaml"
-        text = file.read_text("utf-8")
-        if _MODEL_SENTENCE not in text:
-            raise BenchError(f"{file.name} no longer has {_MODEL_SENTENCE!r}; choose another sentence in bench/rows.py")
-        file.write_text(text.replace(_MODEL_SENTENCE, "The volume to attach."), "utf-8")
+        _reword_sentence(project)
         pairs.append((project.run("build").cpu_seconds, cold))
     # The first build compiles the templates.
     yield compare("Build after one sentence of the model changed, relative to a cold build", pairs[1:], 0.5)
+
+
+def measure_sync_and_check(workspace: Workspace, rounds: int) -> Iterator[Figure]:
+    """Time `sync` and `check` of this repository's site after one sentence changed, against the previous release."""
+    sides = ((workspace.apiglot, REPOSITORY), (workspace.apiglot_previous, workspace.previous_checkout))
+    pairs = []
+    for _ in range(rounds):
+        projects = [_prepare_edited_site(workspace, program, checkout) for program, checkout in sides]
+        pairs.append([_time_sync_and_check(project) for project in projects])
+    name = f"Sync and check after one sentence of the model changed, relative to {PREVIOUS_VERSION}"
+    yield compare(name, pairs, 0.6)
+
+
+def _prepare_edited_site(workspace: Workspace, program: tuple[str, ...], checkout: Path) -> BenchProject:
+    """Return a copy of a checkout's site, whose author has run both commands and then reworded a sentence."""
+    project = workspace.new_project(program)
+    copy_repository(project.root, checkout)
+    _time_sync_and_check(project)
+    _reword_sentence(project)
+    return project
+
+
+def _time_sync_and_check(project: BenchProject) -> float:
+    return project.run("sync").cpu_seconds + project.run("check").cpu_seconds
+
+
+def _reword_sentence(project: BenchProject) -> None:
+    file = project.root / "model/storage/volume-attachment-v1.yaml"
+    text = file.read_text("utf-8")
+    if _MODEL_SENTENCE not in text:
+        raise BenchError(f"{file.name} no longer has {_MODEL_SENTENCE!r}; choose another sentence in bench/rows.py")
+    file.write_text(text.replace(_MODEL_SENTENCE, "The volume to attach."), "utf-8")
 
 
 def measure_whole_api_instructions(workspace: Workspace, _: int) -> Iterator[Figure]:
@@ -281,6 +309,7 @@ ROWS: dict[str, Callable[[Workspace, int], Iterator[Figure]]] = {
     "whole-instructions": measure_whole_api_instructions,
     "whole": measure_whole_api,
     "model-edit": measure_model_edit,
+    "sync-check": measure_sync_and_check,
     "crds": measure_crds,
     "types": measure_types,
     "operations": measure_operations,

@@ -74,3 +74,10 @@ def test_wrong_argument_is_a_usage_error(root, arguments, message):
 
     assert 2 == done.returncode
     assert message in done.stderr.splitlines()[-1]
+
+
+def test_a_comparison_with_a_newer_release_replaces_the_earlier_one():
+    guide = format_report([Figure("Cold build, relative to 0.6.0", 1.1, 1.02)]) + "\n"
+    newer = Figure("Cold build, relative to 0.7.0", 0.9, 1.02)
+
+    assert format_report([newer]) + "\n" == update_guide(guide, [newer])
