@@ -15,11 +15,8 @@ NO_DATA = "no real documents"
 
 
 def find_data_folder() -> Path:
-    """Return APIGLOT_DATA, or ../shared/data if it exists, or else the folder that `make data` fills."""
-    if named := os.environ.get("APIGLOT_DATA"):
-        return Path(named).resolve()
-    beside = Path(__file__).parent.parent / "../shared/data"
-    return (beside if beside.is_dir() else FOLDER).resolve()
+    """Return APIGLOT_DATA, or else the folder that `make data` fills."""
+    return Path(os.environ.get("APIGLOT_DATA") or FOLDER).resolve()
 
 
 DATA = find_data_folder()

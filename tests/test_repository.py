@@ -24,8 +24,8 @@ from tests.conftest import EXTENDED
 ROOT = Path(__file__).parent.parent
 DOCUMENTS = ("README.md", "ARCHITECTURE.md", "CONTRIBUTING.md", "CHANGELOG.md", "MEASUREMENTS.md", "RELEASING.md")
 MACHINE_PATH = re.compile(r"(?<![\w.$}~/])/(?:work|root|opt)/\w|\.\./shared/(?:data|design|findings)\b")
-NAMES_THE_DATA = {".ci/run", "CONTRIBUTING.md", "Makefile", "tests/data_folder.py"}
-"""The files that may say where APIGLOT_DATA points when it is not set."""
+NAMES_THE_DATA = {".ci/run"}
+"""Only this script may look for the test data beside the repository."""
 
 
 def text(name: str) -> str:
