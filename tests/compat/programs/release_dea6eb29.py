@@ -16,6 +16,24 @@ operations: standard
 definitions:
 - {name: Kettle, description: A kettle boils water., fields: []}
 """
+OWN_SET = """\
+sets:
+  looks:
+    values: {group_version: KitchenV1}
+    all: {method: GET}
+    add:
+      one:
+        id: see<<group_version>><<namespaced>><<kind>>
+        path: <<base>>/<<collection>>/one
+        when: always
+        responses: [{code: 200, description: OK, type: <<type>>}]
+      level:
+        id: seeLevel
+        path: <<base>>/<<collection>>/level
+        when: status
+        responses: [{code: 200, description: OK, type: <<list_type>>}]
+      size: {id: seeSize, path: <<base>>/<<collection>>/size, when: scale}
+"""
 
 
 def sync_hand_written_kind():
@@ -33,6 +51,21 @@ def sync_hand_written_kind():
     assert "/apis/kitchen.example.com/v1/kettles" in page
 
 
+def expand_own_set():
+    """Use the conditions and placeholders that the frozen project lacks."""
+    Path("kettles/model/operations.yaml").write_text(OWN_SET, encoding="utf-8")
+    kettle = KETTLE.replace("Cluster", "Namespaced").replace("standard", "looks\nstatus_subresource: true")
+    Path("kettles/model/kitchen/kettle-v1.yaml").write_text(kettle, encoding="utf-8")
+
+    (resource,) = Project.load("kettles").api.resources
+
+    returned = {operation.id: operation.responses[0].type.name for operation in resource.operations}
+    assert returned == {
+        "seeKitchenV1NamespacedKettle": "com.example.kitchen.v1.Kettle",
+        "seeLevel": "com.example.kitchen.v1.KettleList",
+    }
+
+
 def compare_renamed_type(before, after):
     shutil.copy(after, "api.yaml")
     project = Project.create("stoves", "api.yaml", locales=["en"])
@@ -48,4 +81,5 @@ def compare_renamed_type(before, after):
 
 if __name__ == "__main__":
     sync_hand_written_kind()
+    expand_own_set()
     compare_renamed_type(*sys.argv[1:])
