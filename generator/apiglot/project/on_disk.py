@@ -199,7 +199,7 @@ class Project(ProjectState):
 
         return load_imported_model(self.root, self.model_files) or super().imported
 
-    def extract_labels(self, templates: Sequence[NamedText]) -> tuple[Message, ...]:
+    def _load_labels(self, templates: Sequence[NamedText]) -> tuple[Message, ...]:
         """Return the UI strings of the project's templates. Commands that write keep them in the build cache.
 
         Raises:

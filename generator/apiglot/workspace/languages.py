@@ -538,7 +538,9 @@ class Languages:
         folder = self._project.config.paths.templates
         own = read_tree(self._project.root / folder, suffixes=TEMPLATE_SUFFIXES)
         templates = [(f"{folder}/{name}", decode_utf8(data, f"{folder}/{name}")) for name, data in own.items()]
-        return self._project.extract_labels(templates) if templates else ()
+        if not templates:
+            return ()
+        return self._project._load_labels(templates)  # noqa: SLF001 - a public name would join the API of `Project`
 
 
 def _drop_rest_texts(messages: Iterable[Message], api: Api) -> list[Message]:

@@ -71,7 +71,7 @@ class ModelState:
         """
         raise ConfigError("its sources are not available", where=str(self.root))
 
-    def extract_labels(self, templates: Sequence[NamedText]) -> tuple[Message, ...]:
+    def _load_labels(self, templates: Sequence[NamedText]) -> tuple[Message, ...]:
         """Return the UI strings of the project's templates, each given by its name and text.
 
         Raises:
