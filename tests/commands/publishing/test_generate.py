@@ -71,13 +71,14 @@ def test_check_finds_what_differs_and_generate_mends_it(
     assert 0 == apiglot("--project", imported, "check", "--only", "pages").exit_code
 
 
-def test_check_writes_nothing(imported: Path, apiglot: Apiglot):
+def test_check_writes_nothing_but_its_results_in_the_cache(imported: Path, apiglot: Apiglot):
     page(imported).unlink()
     before = read_tree(imported)
 
     apiglot("--project", imported, "check")
 
-    assert before == read_tree(imported)
+    results = (".apiglot/cache/hits-uk", ".apiglot/cache/links")
+    assert before == {path: content for path, content in read_tree(imported).items() if path not in results}
 
 
 def test_a_page_written_by_hand_is_never_removed(imported: Path, apiglot: Apiglot):
