@@ -13,11 +13,16 @@ from __future__ import annotations
 
 import os
 import re
+import shlex
 import subprocess
 import sys
+from contextlib import chdir
 from pathlib import Path
 from textwrap import dedent
 from typing import NamedTuple
+
+from apiglot.cli import main
+from click.testing import CliRunner
 
 ROOT = Path(__file__).parent.parent
 _BLOCK = re.compile(
@@ -27,6 +32,8 @@ _BLOCK = re.compile(
 )
 _SNIPPET = re.compile(r'--8<-- "(.*)"\n')
 _PROMPT = re.compile(r"^\$ (?!echo \$\?)", re.MULTILINE)
+_PLAIN_COMMAND = re.compile(r"apiglot [^|&;<>$`*?~#(){}\\]*")
+"""Nothing in it needs a shell."""
 
 
 class Block(NamedTuple):
@@ -73,8 +80,10 @@ def matches_output(shown: str, printed: str) -> bool:
 class Reader:
     """A shell session with Apiglot on its PATH."""
 
-    def __init__(self, folder: Path) -> None:
+    def __init__(self, folder: Path, *, in_process: bool = False) -> None:
+        """With `in_process`, plain Apiglot commands run without a shell, in half the time."""
         self.folder = folder
+        self._in_process = in_process and not os.environ.get("APIGLOT_BIN")
         # The release workflow names the environment of the wheel that it is about to publish.
         installed = os.environ.get("APIGLOT_BIN") or str(Path(sys.executable).parent)
         path = os.pathsep.join((installed, os.environ["PATH"]))
@@ -105,6 +114,23 @@ class Reader:
 
     def run(self, commands: str, exit_code: int = 0) -> None:
         """Run commands in the directory where the previous ones ended, until one fails."""
+        is_plain = all(map(_PLAIN_COMMAND.fullmatch, commands.splitlines()))
+        run_commands = self._run_in_process if self._in_process and is_plain else self._run_in_shell
+        actual_code, self._output = run_commands(commands)
+        assert exit_code == actual_code, f"{commands}\n{self._output}"
+
+    def _run_in_process(self, commands: str) -> tuple[int, str]:
+        output = ""
+        for command in commands.splitlines():
+            _, *arguments = shlex.split(command)
+            with chdir(self.folder):
+                result = CliRunner().invoke(main, arguments, prog_name="apiglot", catch_exceptions=False)
+            output += result.output
+            if result.exit_code:
+                return result.exit_code, output
+        return 0, output
+
+    def _run_in_shell(self, commands: str) -> tuple[int, str]:
         script = f"set -eu\ntrap 'pwd >&3' EXIT\n{commands}\n"
         where, written = os.pipe()
         done = subprocess.run(
@@ -113,10 +139,9 @@ class Reader:
             stdout=subprocess.PIPE, stderr=subprocess.STDOUT,
         )  # fmt: skip
         os.close(written)
-        assert exit_code == done.returncode, f"{commands}\n{done.stdout}"
-        self._output = done.stdout
         with os.fdopen(where) as answer:
             self.folder = Path(answer.read().strip())
+        return done.returncode, done.stdout
 
     def _replay(self, session: str) -> None:
         before, *steps = _PROMPT.split(session)

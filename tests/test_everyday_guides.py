@@ -31,7 +31,7 @@ def started(tmp_path_factory: pytest.TempPathFactory) -> Path:
     """The folder of the tutorial, with one message translated."""
     folder = tmp_path_factory.mktemp("everyday")
     shutil.copy(ROOT / "docs/en/guides/greenhouse.yaml", folder)
-    reader = Reader(folder)
+    reader = Reader(folder, in_process=True)
     reader.follow(list_steps("tutorial")[0])
     for locale, text in ROBOTS.items():
         translate(reader, locale, "", text)
@@ -41,7 +41,7 @@ def started(tmp_path_factory: pytest.TempPathFactory) -> Path:
 @pytest.fixture
 def reader(started: Path, tmp_path: Path) -> Reader:
     """A shell in a committed copy of the tutorial's project."""
-    reader = Reader(tmp_path)
+    reader = Reader(tmp_path, in_process=True)
     shutil.copytree(started, tmp_path, dirs_exist_ok=True)
     reader.commit()
     reader.run("cd garden")
@@ -49,7 +49,7 @@ def reader(started: Path, tmp_path: Path) -> Reader:
 
 
 def test_a_model_is_written_from_scratch(tmp_path: Path):
-    reader = Reader(tmp_path)
+    reader = Reader(tmp_path, in_process=True)
     reader.run("apiglot init lamps --locales en,uk; cd lamps")
 
     for step in list_steps("model", files=("model/light/lamp-v1.yaml",)):
@@ -61,7 +61,7 @@ def test_a_model_is_written_from_scratch(tmp_path: Path):
 def test_the_plugin_adds_the_kind_and_the_directive_embeds_the_field(tmp_path: Path):
     plugin, *others = blocks("existing-site")
     directive = next(block for block in others if block.language == "markdown")
-    reader = Reader(tmp_path)
+    reader = Reader(tmp_path, in_process=True)
     reader.follow(Block("yaml", "crds/greenhouse.yaml", (ROOT / "docs/en/guides/greenhouse.yaml").read_text("utf-8")))
     reader.follow(Block("yaml", "mkdocs.yml", f"site_name: Garden\n{plugin.text}"))
     reader.follow(
@@ -123,7 +123,7 @@ def test_a_reworded_sentence_keeps_its_translations(reader: Reader, page: str):
 @pytest.mark.parametrize(("page", "locale"), [("en", "uk"), ("ko", "ko")])
 def test_the_built_in_translations_of_a_kind_are_reviewed(data: Path, tmp_path: Path, page: str, locale: str):
     review, accept, _ = list_steps("reviewing", page)
-    reader = Reader(tmp_path)
+    reader = Reader(tmp_path, in_process=True)
     reader.run(f"apiglot init . --locales en,{locale}")
     reader.run(f"apiglot import '{data}/openapi/kubernetes-1.36-swagger.json' --only apps/v1 --only core/v1/Pod")
 

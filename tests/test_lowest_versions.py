@@ -6,7 +6,7 @@ import tomllib
 import pytest
 from packaging.requirements import Requirement
 
-from tests.guest.hosts import CRDS, ROOT, find_lowest, run, write_files
+from tests.guest.hosts import CRDS, ROOT, find_lowest, run, run_apiglot, write_files
 
 RULES = """\
 patch:
@@ -22,10 +22,13 @@ example: |
 """
 
 
-def create_project(root, apiglot):
-    run(root, apiglot, "init", ".", "--locales", "en,uk")
-    for command in (("import", CRDS), ("update",), ("generate",)):
-        run(root, apiglot, *command)
+def create_project(root, apiglot=None):
+    """Use an installed command, or else the locked versions in this process."""
+    for command in (("init", ".", "--locales", "en,uk"), ("import", CRDS), ("update",), ("generate",)):
+        if apiglot:
+            run(root, apiglot, *command)
+        else:
+            run_apiglot(root, *command)
 
 
 def read_files(root, *folders):
@@ -37,7 +40,7 @@ def read_files(root, *folders):
 def test_the_lowest_versions_write_the_same_files_and_build_a_strict_site(tmp_path):
     apiglot = find_lowest("site", "apiglot")
     lowest, locked = tmp_path / "lowest", tmp_path / "locked"
-    for root, program in ((lowest, apiglot), (locked, "apiglot")):
+    for root, program in ((lowest, apiglot), (locked, None)):
         root.mkdir()
         create_project(root, program)
 
@@ -52,7 +55,7 @@ def test_the_lowest_versions_write_the_same_files_and_build_a_strict_site(tmp_pa
 @pytest.mark.lowest
 @pytest.mark.parametrize("command", [("apiglot", "build"), ("apiglot", "serve", "--port", "0"), ("mkdocs", "build")])
 def test_an_own_site_refuses_a_material_with_the_search_injection(tmp_path, command):
-    create_project(tmp_path, "apiglot")
+    create_project(tmp_path)
 
     result = run(tmp_path, find_lowest("guest", command[0]), *command[1:], check=False)
 

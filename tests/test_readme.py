@@ -56,7 +56,7 @@ def reader(tmp_path: Path) -> Reader:
     (tmp_path / "crds").mkdir()
     shutil.copy(GUIDES / "greenhouse.yaml", tmp_path / "crds")
     (tmp_path / "openapi.yaml").write_text(OPENAPI, encoding="utf-8")
-    return Reader(tmp_path)
+    return Reader(tmp_path, in_process=True)
 
 
 def test_make_accepts_the_commands_that_install_and_test():

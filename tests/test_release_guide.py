@@ -42,14 +42,15 @@ def releasing(reader: Reader, last: str, new: str, document: Callable[[str], str
 @pytest.fixture(scope="module")
 def project(tmp_path_factory: pytest.TempPathFactory) -> Path:
     """A project after two releases: 1.1 brought a field and a hidden one, 1.2 took both, and a whole version."""
-    reader = Reader(tmp_path_factory.mktemp("releases"))
+    reader = Reader(tmp_path_factory.mktemp("releases"), in_process=True)
     reader.run("apiglot init garden --locales en,uk\ncd garden\ngit init --quiet --initial-branch main")
     reader.run("git config user.name A\ngit config user.email a@example.org\ngit config commit.gpgsign false")
     folder = reader.folder
     (folder / "greenhouse.yaml").write_bytes((ROOT / "tests/specs/greenhouse.yaml").read_bytes())
     with (folder / "apiglot.yml").open("a", encoding="utf-8") as settings:
         settings.write("sources: {garden: greenhouse.yaml}\n")
-    reader.run("apiglot import\napiglot update\napiglot generate\ngit add --all\ngit commit -qm Begin\ngit tag v1.0")
+    reader.run("apiglot import\napiglot update\napiglot generate")
+    reader.run("git add --all\ngit commit -qm Begin\ngit tag v1.0")
     with (folder / "apiglot.yml").open("a", encoding="utf-8") as settings:
         settings.write(HIDE)
     releasing(reader, "1.0", "1.1", lambda text: text.replace(OWNER, ADDED + OWNER, 1))

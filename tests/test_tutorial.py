@@ -63,7 +63,7 @@ def test_the_ukrainian_page_has_the_same_code():
 
 
 def test_the_korean_page_takes_the_same_steps_with_a_korean_translation(tmp_path: Path):
-    reader = Reader(tmp_path)
+    reader = Reader(tmp_path, in_process=True)
     for english, korean in zip(blocks(GUIDE), blocks(GUIDE, "ko"), strict=True):
         assert re.findall(r"(?m)^\$ .*", english.text) == re.findall(r"(?m)^\$ .*", korean.text)
         reader.follow(korean)

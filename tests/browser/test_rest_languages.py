@@ -11,7 +11,7 @@ from tests.browser.rest_sites import serving_document
 from tests.browser.test_accessibility import barriers
 from tests.browser.test_rest_choices import PHONE, choose, read
 from tests.browser.test_rest_reach import describe_tickets
-from tests.guest.hosts import run, write_files
+from tests.guest.hosts import run_apiglot, write_files
 from tests.rest.large import CEILING
 from tests.rest.pages import OK, describe_api, json_body
 
@@ -30,7 +30,7 @@ TOOLS = SEEDS | {"info": {"title": "Tools", "version": "1"}, "paths": {"/rakes":
 def address(tmp_path_factory):
     folder = tmp_path_factory.mktemp("seeds")
     write_files(folder, {"seeds.json": json.dumps(SEEDS), "tools.json": json.dumps(TOOLS)})
-    run(folder, "apiglot", "build", "seeds.json", "tools.json", "--site", "site", "--locale", "en", "--locale", "uk")
+    run_apiglot(folder, "build", "seeds.json", "tools.json", "--site", "site", "--locale", "en", "--locale", "uk")
     shutil.copytree(folder / "site/en", folder / "site/neighbour/en")
     with serving(folder / "site") as served:
         yield served
@@ -134,10 +134,10 @@ def test_a_page_that_continues_an_operation_has_every_language(tabs, tmp_path):
 
 def test_the_template_of_the_previous_release_gets_languages_and_the_field(tabs, root, tmp_path):
     released = (root / "tests/compat/released_templates/f880c3cf/parts/exchange.md.j2").read_text()
-    run(tmp_path, "apiglot", "init", ".")
+    run_apiglot(tmp_path, "init", ".")
     write_files(tmp_path, {"api.json": json.dumps(SEEDS), "templates/parts/exchange.md.j2": released})
-    run(tmp_path, "apiglot", "import", "api.json")
-    run(tmp_path, "apiglot", "build", "--locale", "en")
+    run_apiglot(tmp_path, "import", "api.json")
+    run_apiglot(tmp_path, "build", "--locale", "en")
 
     with serving(tmp_path / "site") as served, tabs.lent(served) as tab:
         page = tab.open(f"{PAGES}packets/")
@@ -167,10 +167,10 @@ def test_the_choice_between_samples_in_one_language_is_remembered(tabs, tmp_path
 def test_accept_follows_the_response_with_the_script_of_the_previous_release(tabs, root, tmp_path):
     released = (root / "tests/browser/released_operations/connection.js").read_text()
     write_files(tmp_path, {"api.json": json.dumps(describe_tickets())})
-    run(tmp_path, "apiglot", "init", ".", "api.json")
+    run_apiglot(tmp_path, "init", ".", "api.json")
     settings = (tmp_path / "mkdocs.yml").read_text().replace("\ntheme:\n", "\ntheme:\n  custom_dir: own\n")
     write_files(tmp_path, {"mkdocs.yml": settings, "own/assets/operations/connection.js": released})
-    run(tmp_path, "apiglot", "build", "--locale", "en")
+    run_apiglot(tmp_path, "build", "--locale", "en")
     assert "replaceLines" in (tmp_path / "site/en/assets/operations.js").read_text()
 
     with serving(tmp_path / "site") as served, tabs.lent(served) as tab:

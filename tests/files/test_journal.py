@@ -1,6 +1,7 @@
 """A command's writes are all or nothing: on a full disk, after a signal, and after a kill at any point."""
 
 import json
+import multiprocessing
 import os
 import shutil
 import signal
@@ -283,18 +284,16 @@ def test_a_journal_from_a_checkout_changes_nothing(project):
 
 def fork_plans(folder: Path, step: int, ending: str) -> bool:
     """Apply two plans in a child process, and return whether it was killed. Forking saves starting Python anew."""
-    child = os.fork()
-    if child == 0:
-        try:
-            os.chdir(folder)
-            sys.argv = ["", str(step), ending]
-            exec(PLANS, {})  # noqa: S102
-        finally:
-            os._exit(0)
-    return os.WIFSIGNALED(os.waitpid(child, 0)[1])
+    # The test's own process is too large to fork quickly.
+    context = multiprocessing.get_context("forkserver")
+    context.set_forkserver_preload(["apiglot.files.locking", "apiglot.files.writing"])
+    program = f"import os, sys; os.chdir({str(folder)!r}); sys.argv = ['', '{step}', '{ending}']\n{PLANS}"
+    child = context.Process(target=exec, args=(program, {}))
+    child.start()
+    child.join()
+    return child.exitcode < 0
 
 
-@pytest.mark.filterwarnings("ignore:.*fork:DeprecationWarning")
 @pytest.mark.parametrize("ending", ["succeed", "fail"])
 def test_a_kill_at_any_point_hides_no_text_and_leaves_all_or_nothing(tmp_path, ending):
     old = {"files/a.po": "one", "files/b.po": "two", "files/old/c.po": "three"}

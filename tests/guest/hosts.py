@@ -4,6 +4,7 @@ import json
 import os
 import subprocess
 import sys
+from contextlib import chdir
 from dataclasses import dataclass, field
 from pathlib import Path
 from urllib.parse import unquote, urlsplit
@@ -13,6 +14,8 @@ import polib
 import pytest
 import yaml
 from apiglot import Project
+
+from tests.security.hostile import done
 
 ROOT = Path(__file__).parents[2]
 CRDS = Path(__file__).with_name("lights.yaml")
@@ -104,6 +107,12 @@ def run(root, *command, check=True):
     return result
 
 
+def run_apiglot(root, *arguments):
+    """Run a command in this process, which saves the start of another, and return its output."""
+    with chdir(root):
+        return done(*arguments).stdout
+
+
 def find_lowest(environment, program):
     """Return a program of an environment that `make lowest` installed, or skip the test."""
     return _find_installed(ROOT / "build/lowest" / environment / "bin" / program, "lowest")
@@ -158,7 +167,7 @@ def write_host(host, root, *, guest=True):
 def build_host(host, root, *, guest=True):
     write_host(host, root, guest=guest)
     if guest and host.program == "zensical":
-        run(root, "apiglot", "stubs")
+        run_apiglot(root, "stubs")
     if host.program == "mike":
         run(root, "git", "init", "--quiet")
         run(root, "git", "commit", "--quiet", "--allow-empty", "--message", "Start")
@@ -182,7 +191,7 @@ def adopt_old_page(host, root):
     write_files(root / host.docs, files)
     if (navigation := root / "docs/.nav.yml").exists():
         navigation.write_text(navigation.read_text().replace("client.md", "client.md, api/spec.md"))
-    run(root, "apiglot", "adopt", f"{host.docs}/api/spec.md")
+    run_apiglot(root, "adopt", f"{host.docs}/api/spec.md")
     return root / host.docs / "api/spec.md"
 
 
@@ -192,7 +201,7 @@ def built_site_with_old_page(once, name):
         page = adopt_old_page(host, root)
         if host.program == "zensical":
             page.unlink()
-            run(root, "apiglot", "stubs")
+            run_apiglot(root, "stubs")
         run(root, host.program, "build", "--strict", "-f", "mkdocs.yml")
 
     return once(f"adopted-{name}", build)[0] / "site"

@@ -5,7 +5,17 @@ import shutil
 
 import pytest
 
-from tests.guest.hosts import CRDS, ENGLISH, UKRAINIAN, find_broken_links, read_page, run, translate, write_files
+from tests.guest.hosts import (
+    CRDS,
+    ENGLISH,
+    UKRAINIAN,
+    find_broken_links,
+    read_page,
+    run,
+    run_apiglot,
+    translate,
+    write_files,
+)
 from tests.small_sources import use_full_layout
 
 LAMP = "reference/lights/lamp-v1"
@@ -17,9 +27,9 @@ def test_the_recipe_builds_each_language_and_follows_the_catalogs(root, tmp_path
     guide = (root / "docs/en/guides/building.md").read_text(encoding="utf-8").partition("{#zensical}")[2]
     ukrainian, commands = re.findall(r"^```\w[^\n]*\n(.*?)^```", guide, re.DOTALL | re.MULTILINE)[:2]
     english = re.sub(r'^((?:docs_dir|site_dir|theme\.language) = .*)uk"', r'\1en"', ukrainian, flags=re.MULTILINE)
-    run(tmp_path, "apiglot", "init", ".", CRDS, "--locales", "en,uk")
+    run_apiglot(tmp_path, "init", ".", CRDS, "--locales", "en,uk")
     use_full_layout(tmp_path)
-    run(tmp_path, "apiglot", "generate")
+    run_apiglot(tmp_path, "generate")
     write_files(tmp_path, {"docs/en/notes.md": OWN_PAGE})
     translate(tmp_path, UKRAINIAN)
 

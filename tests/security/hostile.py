@@ -35,6 +35,13 @@ def done(*words: object) -> Result:
     return result
 
 
+def diff_in_formats(folder: Path, printed: str, written: tuple[str, ...], *words: object) -> dict[str, str]:
+    """Return the reports of one `diff` by format: the printed one, and those that it wrote into a folder."""
+    outputs = [f"--output={form}={folder / form}" for form in written]
+    reports = {printed: done("diff", *words, "--format", printed, *outputs).stdout}
+    return reports | {form: (folder / form).read_bytes().decode() for form in written}
+
+
 def hostile_project(folder: Path) -> Path:
     """A generated project in English and Ukrainian; every translation is a payload."""
     done("init", folder, "--locales", f"en,{LOCALE}", "--title", 'T </title><script>pwned(120)</script> "\\')

@@ -8,7 +8,7 @@ import lxml.html
 import pytest
 from markdown_it import MarkdownIt
 
-from tests.security.hostile import done
+from tests.security.hostile import diff_in_formats
 from tests.security.test_reports import COMMAND, acting
 
 pytestmark = pytest.mark.slow
@@ -17,7 +17,7 @@ pytestmark = pytest.mark.slow
 def test_reports_of_lost_translations_contain_only_our_markup(hostile, tmp_path):
     other = shutil.copytree(hostile, tmp_path / "other", ignore=shutil.ignore_patterns("site", "*.po"))
 
-    reports = {form: done("diff", hostile, other, "--format", form).stdout for form in ("text", "markdown", "html")}
+    reports = diff_in_formats(tmp_path, "text", ("markdown", "html"), hostile, other)
 
     assert [] == [form for form, text in reports.items() if acting(text) or COMMAND.search(text)]
     page = lxml.html.fromstring(reports["html"])

@@ -12,10 +12,9 @@ from apiglot.output import sanitize_json, sanitize_line, sanitize_text
 from markdown_it import MarkdownIt
 
 from tests.security.documents import GROUP, openapi
-from tests.security.hostile import done, run
+from tests.security.hostile import diff_in_formats, done, run
 from tests.security.reading import PageReader
 
-FORMATS = ("text", "markdown", "github", "json")
 # What the runner of GitHub takes for a command.
 COMMAND = re.compile(r"^\s*::|##\[", re.MULTILINE)
 
@@ -46,11 +45,11 @@ def acting(text: str) -> list[str]:
 
 @pytest.fixture(scope="module")
 def reports(hostile: Path, other: Path) -> dict[str, str]:
-    found = {}
-    for form in FORMATS:
-        result = run("diff", hostile / "api.json", other, "--format", form, "--fail-on", "none")
-        assert 0 == result.exit_code, result.stderr
-        found[f"diff {form}"] = result.stdout
+    words = (hostile / "api.json", other, "--fail-on", "none")
+    # Only JSON is escaped further when it is printed, and annotations can only be printed.
+    diffs = diff_in_formats(other.parent, "json", ("markdown",), *words)
+    diffs |= diff_in_formats(other.parent, "github", ("text",), *words)
+    found = {f"diff {form}": report for form, report in diffs.items()}
     for form in ("text", "github", "json"):
         found[f"check {form}"] = run("--project", hostile, "check", "--format", form).stdout
     for form in ("text", "json"):

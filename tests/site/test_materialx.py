@@ -8,7 +8,7 @@ import pytest
 import yaml
 from apiglot.site.themes import find_theme_folder
 
-from tests.guest.hosts import CRDS, find_with_materialx, read_page, run, write_files
+from tests.guest.hosts import CRDS, find_with_materialx, read_page, run, run_apiglot, write_files
 
 pytestmark = pytest.mark.materialx
 LAMP = "uk/reference/lights/lamp-v1"
@@ -16,9 +16,7 @@ LAMP = "uk/reference/lights/lamp-v1"
 
 @pytest.fixture
 def project(once, tmp_path):
-    folder, _ = once(
-        "lights-project", lambda root: run(root, "apiglot", "init", ".", CRDS, "--locales", "en,uk").stdout
-    )
+    folder, _ = once("lights-project", lambda root: run_apiglot(root, "init", ".", CRDS, "--locales", "en,uk"))
     return shutil.copytree(folder, tmp_path / "project")
 
 

@@ -131,9 +131,10 @@ def calls(name: str, root: Path) -> Iterator[str]:
     """The modules that make a record of a name; site/ has findings of its own, which are MkDocs' warnings."""
     package = root / "generator/apiglot"
     for path in sorted(package.rglob("*.py")):
-        if path.is_relative_to(package / "site"):
+        source = path.read_text(encoding="utf-8")
+        if path.is_relative_to(package / "site") or name not in source:
             continue
-        for node in ast.walk(ast.parse(path.read_text(encoding="utf-8"))):
+        for node in ast.walk(ast.parse(source)):
             if isinstance(node, ast.Call) and isinstance(node.func, ast.Name) and node.func.id == name:
                 yield path.relative_to(package).as_posix()
 

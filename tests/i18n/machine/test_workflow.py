@@ -12,6 +12,7 @@ import pytest
 import yaml
 
 from tests.commands.conftest import git
+from tests.forwarded_command import forwarding_apiglot
 from tests.i18n.ferry import (
     BERTH,
     CHILD_FARE,
@@ -51,9 +52,9 @@ class Repository:
         self.pulls = [{"number": 1, "state": "OPEN", "isCrossRepository": True}]
 
         (folder / "bin").mkdir()
-        for name, arguments in {"apiglot": "-m apiglot", "gh": f'"{Path(__file__).with_name("fake_gh.py")}"'}.items():
-            (folder / "bin" / name).write_text(f'#!/bin/sh\nexec "{sys.executable}" {arguments} "$@"\n')
-            (folder / "bin" / name).chmod(0o755)
+        fake_gh = Path(__file__).with_name("fake_gh.py")
+        (folder / "bin/gh").write_text(f'#!/bin/sh\nexec "{sys.executable}" "{fake_gh}" "$@"\n')
+        (folder / "bin/gh").chmod(0o755)
 
     def push_main(self):
         git(self.clone, "add", "-A")
@@ -115,7 +116,9 @@ class Repository:
             "PULLS": str(self.folder / "pulls.json"),
         }
         command = ["bash", "-e", "-o", "pipefail", "-c", step["run"]]
-        done = subprocess.run(command, cwd=self.folder / "runner" / PROJECT, env=os.environ | environment, check=False)
+        project = self.folder / "runner" / PROJECT
+        with forwarding_apiglot(self.folder / "bin"):
+            done = subprocess.run(command, cwd=project, env=os.environ | environment, check=False)
         for line in output.read_text().splitlines():
             name, _, value = line.partition("=")
             values[f"steps.{step['id']}.outputs.{name}"] = value

@@ -26,6 +26,7 @@ from tests.commands.comparing.pages.lamps import (
     write_catalog,
 )
 from tests.commands.conftest import git
+from tests.guest.hosts import run_apiglot
 
 pytestmark = [pytest.mark.slow, pytest.mark.fuzz]
 ROUNDS = int(os.environ.get("APIGLOT_PAGE_DIFF_ROUNDS", "7"))
@@ -183,8 +184,10 @@ def edit_crds(file: Path, rng: random.Random, number: int) -> None:
 def build_without_project(top: Path, way: str) -> dict[str, str]:
     """Return the text of each page, without the redirects, print views and coverage pages."""
     site = top.parent / "site"
-    words = ("mkdocs", "build", "-q", "-d") if way == "plugin" else ("apiglot", "-q", "build", "crds", "--site")
-    subprocess.run([sys.executable, "-m", *words, site], cwd=top, check=True, capture_output=True)
+    if way == "plugin":
+        subprocess.run([sys.executable, "-m", "mkdocs", "build", "-q", "-d", site], cwd=top, check=True)
+    else:
+        run_apiglot(top, "build", "crds", "--site", site)
     files = {file.relative_to(site).as_posix().removesuffix("index.html"): file for file in site.rglob("index.html")}
     pages = {url: file for url, file in files.items() if b"<article" in file.read_bytes() and "print/" not in url}
     return {url: read_text(file) for url, file in pages.items()}

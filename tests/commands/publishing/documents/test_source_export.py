@@ -162,7 +162,7 @@ def test_the_guide_leads_from_three_copies_to_guarded_documents(tmp_path: Path) 
     write_copy("zh", "灯具商店", "列出所有灯具")
     write_copy("ja", "ランプの店", "ランプを一覧表示する")
     copies = {locale: read(f"{tmp_path}/{locale}.json") for locale in ("en", "zh", "ja")}
-    reader = Reader(tmp_path)
+    reader = Reader(tmp_path, in_process=True)
     reader.run("git init -q")
     init, setting, adoption, update, *_ = blocks("translated-sources")
     assert len((init.text + adoption.text).splitlines()) <= 4
@@ -186,7 +186,7 @@ def test_the_guides_command_translates_crds(tmp_path: Path) -> None:
     write(f"{tmp_path}/crds/widget.json", crd_data({"type": "object", "description": BUILT_IN}))
     generate, apply = blocks("translated-sources")[-1].text.splitlines()
 
-    Reader(tmp_path).run(generate)
+    Reader(tmp_path, in_process=True).run(generate)
 
     assert BUILT_IN not in (tmp_path / apply.split()[-1] / "widget.json").read_text(encoding="utf-8")
 
