@@ -65,7 +65,7 @@ test-quick: setup ## run those of them that need no project on disk
 test-extended: setup ## run the rest: browser, API server, real documents and long property tests
 	@$(PYTEST) -m extended $(ARGS)
 
-test-all: setup ## run both
+test-all: setup ## run both, with the repetitions that CI leaves out
 	@$(PYTEST) $(ARGS)
 
 .PHONY: keyword-tests
@@ -167,7 +167,7 @@ clean: ## remove the environment, the site, the test data and every cache
 
 $(VENV)/.ready: requirements.lock | $(VENV)/.runtime
 	@echo "Installing the development tools into $(VENV) (the first time takes a few minutes) ..."
-	@$(BIN)/python $(PIP) install --require-hashes --requirement requirements.lock
+	@$(BIN)/python $(PIP) install --no-compile --require-hashes --requirement requirements.lock
 	@touch $@
 
 $(VENV)/.runtime: $(VENV)/.locked pyproject.toml

@@ -14,6 +14,7 @@ from apiglot.schema.cel_support import explain_library_fault, find_library_fault
 
 from tests.data_folder import DATA, NO_DATA, find_missing_downloads
 from tests.lagging_labels import LOCALES, list_missing_labels
+from tests.repetitions import mark_repetitions
 from tests.sample_project import write_sample_project
 from tests.shared_folders import Once, common_folder, once_in
 
@@ -29,7 +30,10 @@ NEVER_SKIPPED_IN_CI = (
     "samples",
     "server",
 )
-EXTENDED = ("browser", "server", "data", "fuzz", "lowest", "materialx", "editor", "gettext", "renderers", "slow")
+EXTENDED = (
+    *("browser", "server", "data", "fuzz", "lowest", "materialx", "editor", "gettext", "renderers", "slow"),
+    "exhaustive",
+)
 """The markers of the tests that `make test` leaves out, slowest first."""
 BUILT = {"hostile", "half"}
 """Fixtures that build a large site."""
@@ -59,6 +63,7 @@ def pytest_collection() -> Generator[None, object, object]:
 @pytest.hookimpl(tryfirst=True)
 def pytest_collection_modifyitems(config: pytest.Config, items: list[pytest.Item]) -> None:
     """Mark tests by what they need, and leave out those that the run did not ask for."""
+    mark_repetitions(items)
     for item in items:
         if item.path.is_relative_to(ROOT / "tests" / "browser"):
             item.add_marker("browser")
@@ -88,10 +93,14 @@ def _is_wanted(item: pytest.Item, config: pytest.Config) -> bool:
     return not item.get_closest_marker("release") or "release" in config.getoption("markexpr")
 
 
-def _rank(item: pytest.Item) -> tuple[int, bool]:
-    """Order by marker. The files directly in tests/ follow guides or build the wheel, so they lead their marker."""
+def _rank(item: pytest.Item) -> tuple[bool, int, bool]:
+    """Order by marker. The files directly in tests/ follow guides or build the wheel, so they lead their marker.
+
+    The tests of the API server come last, because a server uses the processor until the run ends.
+    """
+    needs_server = item.get_closest_marker("server") is not None
     by_marker = next((rank for rank, mark in enumerate(EXTENDED) if item.get_closest_marker(mark)), len(EXTENDED))
-    return by_marker, item.path.parent != ROOT / "tests"
+    return needs_server, by_marker, item.path.parent != ROOT / "tests"
 
 
 @pytest.hookimpl(tryfirst=True)

@@ -147,7 +147,7 @@ def test_the_layers_cover_every_module_without_exemptions():
 
 
 def test_layers_point_down():
-    command = [Path(sys.executable).parent / "lint-imports"]
+    command = [Path(sys.executable).parent / "lint-imports", "--no-cache"]
     run = subprocess.run(command, cwd=ROOT, capture_output=True, text=True, check=False)
 
     assert 0 == run.returncode, run.stdout
@@ -205,9 +205,12 @@ def test_every_test_is_in_exactly_one_part_of_ci():
 
 
 def test_the_workflow_has_a_job_for_each_part_of_ci():
-    job = yaml.safe_load(text(".github/workflows/ci.yml"))["jobs"]["part"]
+    parts = yaml.safe_load(text(".github/workflows/ci.yml"))["jobs"]["part"]["strategy"]["matrix"]["part"]
+    weekly = yaml.safe_load(text(".github/workflows/newest.yml"))["jobs"]["exhaustive"]["steps"]
 
-    assert list(list_ci_parts()) == job["strategy"]["matrix"]["part"]
+    assert list(list_ci_parts()) == [*parts, "exhaustive"]
+    assert f"parts=({' '.join(parts)})" in text(".ci/run")
+    assert "bash .ci/run exhaustive" == weekly[-1]["run"]
 
 
 def test_the_parts_get_the_whole_history_and_one_download_of_the_data():

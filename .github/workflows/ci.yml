@@ -88,7 +88,7 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        # `.ci/run --list` prints these.
+        # `.ci/run --list` prints these, and `exhaustive`, which newest.yml runs.
         part: [lint, quick, browser, server, data, slow]
     runs-on: ubuntu-24.04
     timeout-minutes: 40

@@ -1,5 +1,5 @@
 # Tries the newest Python and dependencies each week. The lock files hide them from ci.yml, but users install them.
-# Also runs the README's commands on Windows and macOS.
+# Also runs the repetitions that ci.yml leaves out, and the README's commands on Windows and macOS.
 name: newest
 on:
   schedule:
@@ -42,6 +42,28 @@ jobs:
         run: |
           make materialx MATERIALX_PINS=
           make test-extended ARGS="-m 'materialx or not (lowest or data or browser)' tests/guest tests/site/test_materialx.py tests/browser/test_materialx.py"
+  exhaustive:
+    runs-on: ubuntu-24.04
+    timeout-minutes: 120
+    permissions:
+      contents: read
+    steps:
+      - uses: actions/checkout@de0fac2e4500dabe0009e67214ff5f5447ce83dd # v6.0.2
+        with:
+          persist-credentials: false
+          # The upgrade tests run earlier releases.
+          fetch-depth: 0
+      - uses: actions/setup-python@a309ff8b426b58ec0e2a45f0f869d46889d02405 # v6.2.0
+        with:
+          python-version: "3.11"
+      # ci.yml fills this cache.
+      - uses: actions/cache/restore@27d5ce7f107fe9357f9df03efb73ab90386fccae # v5.0.5
+        with:
+          path: build/data
+          key: data-${{ hashFiles('tools/data.toml') }}
+          restore-keys: data-
+      - run: make data
+      - run: bash .ci/run exhaustive
   readme:
     name: README on ${{ matrix.system }}
     strategy:

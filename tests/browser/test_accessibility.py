@@ -34,6 +34,7 @@ def barriers(page: Page, within: str = "html", rules: tuple[str, ...] = ()) -> l
 
 @pytest.mark.parametrize("scheme", SCHEMES)
 @pytest.mark.parametrize("page", CHECKED.values(), ids=CHECKED)
+@pytest.mark.ci_cases(scheme=["light"])
 def test_page_has_no_barrier(opened: Opener, page: str, scheme: str):
     shown = opened(color_scheme=scheme).open(f"en/{page}")
 

@@ -202,6 +202,7 @@ def test_keys_move_through_the_tree(opened: Opener):
 
 
 @pytest.mark.parametrize(("locale", "scheme"), [("en", "light"), ("uk", "dark"), ("ko", "light")])
+@pytest.mark.ci_cases(locale=["uk", "ko"])
 def test_open_tree_has_no_barrier_on_a_phone(opened: Opener, locale: str, scheme: str):
     shown = opened(viewport={"width": 360, "height": 760}, color_scheme=scheme).open(
         f"{locale}/{RESOURCE}#path={AUDIENCE}"
@@ -266,7 +267,7 @@ def test_without_script_and_on_paper_the_paths_stand_under_the_titles(opened: Op
 
 
 def test_badges_are_those_of_the_path(data, once, browser):
-    with serving(built(once, data, "whole") / "site") as address:
+    with serving(built(once, data, "workloads") / "site") as address:
         tab = Tab(browser.new_page(), address)
 
         def badges(url, path):

@@ -30,6 +30,7 @@ def find_row(page, path):
 
 @each_site
 @pytest.mark.parametrize("url", [LAMP, "guides/tls/"], ids=["page", "directive"])
+@pytest.mark.ci_each_value
 def test_a_click_opens_a_nested_field_in_place(tab, prefix, text, url):
     page = tab.open(prefix + url)
 

@@ -36,6 +36,7 @@ def page(request, once, tabs):
         yield tab.open("reference/harbour/ferry-v1/")
 
 
+@pytest.mark.ci_cases(page=["mkdocs-de", "zensical-uk"])
 def test_the_words_of_the_header_stay_whole(page):
     for width in (360, 1920, 1366):
         page.set_viewport_size({"width": width, "height": 800})

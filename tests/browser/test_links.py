@@ -143,6 +143,7 @@ def test_text_that_is_said_elsewhere_is_a_link_there_without_script(opened: Open
 
 
 @pytest.mark.parametrize(("locale", "text"), [("en", "error response"), ("uk", "помилкою"), ("ko", "오류")])
+@pytest.mark.ci_cases(locale=["uk"])
 def test_repeated_parameter_expands_like_any_other(opened: Opener, locale: str, text: str):
     tab = opened()
     shown = tab.open(f"{locale}/{RESOURCE}")

@@ -11,14 +11,15 @@ HIDDEN = ".batch:not(.shown)"
 
 
 @pytest.fixture(scope="module")
-def whole(data, once):
-    with serving(built(once, data, "whole") / "site") as address:
+def workloads(data, once):
+    with serving(built(once, data, "workloads") / "site") as address:
         yield address
 
 
 @pytest.mark.parametrize("anchor", ["Container-restartPolicy", "SecretVolumeSource", "read-log-query-follow"])
-def test_an_anchor_stays_in_view_while_the_rest_appears(tabs, whole, anchor):
-    with tabs.lent(whole) as tab:
+@pytest.mark.ci_cases(anchor=["SecretVolumeSource"])
+def test_an_anchor_stays_in_view_while_the_rest_appears(tabs, workloads, anchor):
+    with tabs.lent(workloads) as tab:
         page = tab.open(f"{POD}#{anchor}")
         expect(page.locator(HIDDEN)).to_have_count(0, timeout=30_000)
 
@@ -26,8 +27,8 @@ def test_an_anchor_stays_in_view_while_the_rest_appears(tabs, whole, anchor):
         assert tab.troubles == []
 
 
-def test_the_whole_text_can_be_found(tabs, whole):
-    with tabs.lent(whole) as tab:
+def test_the_whole_text_can_be_found(tabs, workloads):
+    with tabs.lent(workloads) as tab:
         page = tab.open(POD)
         expect(page.locator(HIDDEN)).to_have_count(0, timeout=30_000)
 
@@ -35,8 +36,8 @@ def test_the_whole_text_can_be_found(tabs, whole):
         assert page.evaluate("find('insecureSkipTLSVerifyBackend')")
 
 
-def test_paper_has_the_batches_that_the_screen_does_not_have_yet(tabs, whole):
-    with tabs.lent(whole) as tab:
+def test_paper_has_the_batches_that_the_screen_does_not_have_yet(tabs, workloads):
+    with tabs.lent(workloads) as tab:
         page = tab.open(POD)
         expect(page.locator(HIDDEN)).to_have_count(0, timeout=30_000)
         page.locator(".batch").last.evaluate("batch => batch.classList.remove('shown')")
@@ -46,13 +47,13 @@ def test_paper_has_the_batches_that_the_screen_does_not_have_yet(tabs, whole):
         expect(page.locator(".batch").last).to_be_visible()
 
 
-def test_nothing_is_hidden_without_javascript(tabs, whole):
-    with tabs.lent(whole, java_script_enabled=False) as tab:
+def test_nothing_is_hidden_without_javascript(tabs, workloads):
+    with tabs.lent(workloads, java_script_enabled=False) as tab:
         assert tab.open(POD).locator("#read-log").is_visible()
 
 
-def test_filter_finds_a_field_by_a_translated_term(tabs, whole):
-    with tabs.lent(whole) as tab:
+def test_filter_finds_a_field_by_a_translated_term(tabs, workloads):
+    with tabs.lent(workloads) as tab:
         page = tab.open("ko/reference/apps/deployment-v1/#filter=환경 변수")
 
         expect(page.locator(".found .term > a").first).to_contain_text("containers[].env", timeout=30_000)

@@ -5,7 +5,7 @@ from apiglot import Project
 from playwright.sync_api import expect
 
 from tests.browser.chromium import serving
-from tests.guest.hosts import CRDS, OLD_ANCHOR, OLD_PAGE, built_site_with_old_page, run, write_files
+from tests.guest.hosts import CRDS, OLD_ANCHOR, OLD_PAGE, built_site_with_old_page, run, run_apiglot, write_files
 from tests.pottery import CRDOC, KILN_CRD
 
 LAMP = "reference/lights/lamp-v1/"
@@ -35,6 +35,7 @@ def tab(request, once, tabs):
         ("", LAMP),
     ],
 )
+@pytest.mark.ci_each_value
 def test_the_old_url_forwards(tab, anchor, target):
     tab.page.goto(f"{tab.host}api/spec/{anchor}", wait_until="commit")
 
@@ -52,9 +53,9 @@ def test_a_type_without_a_counterpart_stays_on_the_list(tab):
 def test_an_export_forwards_without_apiglots_scripts(tabs, tmp_path):
     config = "site_name: Kilns\ntheme: {name: mkdocs, highlightjs: false}\nvalidation: {anchors: warn}\n"
     write_files(tmp_path, {"kiln.json": KILN_CRD, "docs/api.md": CRDOC, "mkdocs.yml": config})
-    run(tmp_path, "apiglot", "adopt", "docs/api.md", "kiln.json")
+    run_apiglot(tmp_path, "adopt", "docs/api.md", "kiln.json")
     (tmp_path / "docs/api.md").unlink()
-    run(tmp_path, "apiglot", "generate", "kiln.json", "--format", "markdown", "--output", "docs/reference")
+    run_apiglot(tmp_path, "generate", "kiln.json", "--format", "markdown", "--output", "docs/reference")
     run(tmp_path, "mkdocs", "build", "--strict")
 
     with serving(tmp_path / "site") as address, tabs.lent(address) as tab:

@@ -326,6 +326,7 @@ def test_originals_work_under_the_sites_policy(opened, project):
 
 
 @pytest.mark.parametrize(("url", "width", "scheme"), [(LAMP, 360, "dark"), (LAMP, 1280, "light"), (PETS, 360, "light")])
+@pytest.mark.ci_cases(width=[360])
 def test_originals_add_no_barrier(opened, url, width, scheme):
     page = opened(viewport={"width": width, "height": 760}, color_scheme=scheme).open(f"uk/{url}", "networkidle")
     page.evaluate("for (const fold of document.querySelectorAll('details')) fold.open = true")
@@ -411,7 +412,7 @@ def test_the_originals_of_pod_are_the_text_of_its_english_page(once, tabs, data)
       entry.previousElementSibling.id,
       [...(selector ? entry.querySelectorAll(selector) : [entry])].map((each) => each.textContent.replace(/\\s/g, "")),
     ]))"""
-    with serving(real_sites.built(once, data, "whole") / "site") as served, tabs.lent(served) as tab:
+    with serving(real_sites.built(once, data, "workloads") / "site") as served, tabs.lent(served) as tab:
         english = tab.open("en/reference/core/pod-v1/").evaluate(read_entries, "")
         page = show_originals(tab.open("uk/reference/core/pod-v1/"))
         page.locator(".correction").evaluate_all("links => links.forEach((link) => link.remove())")

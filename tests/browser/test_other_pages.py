@@ -61,6 +61,7 @@ def address(orchard: Path) -> Iterator[str]:
 
 @pytest.mark.parametrize("scheme", SCHEMES)
 @pytest.mark.parametrize("page", PAGES.values(), ids=PAGES)
+@pytest.mark.ci_each_value
 def test_page_has_no_barrier_and_opens_without_trouble(opened: Opener, page: str, scheme: str):
     tab = opened(color_scheme=scheme)
     shown = tab.open(f"en/{page}", "networkidle")

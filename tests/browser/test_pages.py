@@ -20,6 +20,7 @@ def test_bundled_site_has_no_warning(report: BuildReport):
 
 @pytest.mark.parametrize("locale", LOCALES)
 @pytest.mark.parametrize("page", PAGE_TYPES.values(), ids=PAGE_TYPES)
+@pytest.mark.ci_each_value
 def test_page_opens_without_trouble(opened: Opener, locale: str, page: str):
     tab = opened()
     shown = tab.open(f"{locale}/{page}", "networkidle")

@@ -90,7 +90,8 @@ def test_the_samples_are_beside_the_fields_on_a_wide_screen(page, width, is_besi
     assert page.evaluate("document.documentElement.scrollWidth") <= width
 
 
-@pytest.mark.parametrize(("scheme", "width"), [("light", 1280), ("dark", 1280), ("light", 360)])
+@pytest.mark.parametrize(("scheme", "width"), [("dark", 1280), ("light", 1280), ("light", 360)])
+@pytest.mark.ci_each_value
 def test_an_operation_has_no_barrier(opened, address, scheme, width):
     page = opened(color_scheme=scheme, viewport={"width": width, "height": 800}).page
     page.goto(address + PAGE)

@@ -11,7 +11,7 @@ from playwright.sync_api import expect
 from tests.browser.chromium import serving
 from tests.browser.rest_sites import serving_document
 from tests.browser.test_accessibility import barriers
-from tests.guest.hosts import HOSTS, run, write_files
+from tests.guest.hosts import HOSTS, run, run_apiglot, write_files
 from tests.i18n.projects import edit_entry
 from tests.rest.ferry import FORM, describe_ferry
 
@@ -117,6 +117,7 @@ def test_an_example_changes_the_command_the_body_and_the_nested_alternative(page
         ("path=to.name&tree=post-sessions-body-option-2", "Where it docks."),
     ],
 )
+@pytest.mark.ci_each_value
 def test_a_link_reveals_its_target(opened, address, anchor, text, is_loaded):
     page = opened().page
     if is_loaded:
@@ -209,7 +210,8 @@ def test_on_a_phone_a_tab_stays_under_the_finger(opened, address):
     assert tab.bounding_box()["y"] == pytest.approx(top, abs=1)
 
 
-@pytest.mark.parametrize(("scheme", "width"), [("light", 1280), ("dark", 1280), ("light", 360)])
+@pytest.mark.parametrize(("scheme", "width"), [("dark", 1280), ("light", 1280), ("light", 360)])
+@pytest.mark.ci_each_value
 def test_the_choices_have_no_barrier(opened, address, scheme, width):
     page = opened(color_scheme=scheme, viewport={"width": width, "height": 800}).page
     page.goto(address + PAGE, wait_until="networkidle")
@@ -220,6 +222,7 @@ def test_the_choices_have_no_barrier(opened, address, scheme, width):
 
 
 @pytest.mark.parametrize("host", ["bare", "material"])
+@pytest.mark.ci_cases(host=["bare"])
 def test_the_choices_work_in_a_host_site(tabs, tmp_path, host):
     config = {"site_name": "Ferry", "theme": HOSTS[host].config["theme"], "site_url": "https://example.org/docs/api/"}
     config["plugins"] = [{"apiglot": {"sources": ["api.json"]}}]
@@ -238,12 +241,12 @@ def test_the_choices_work_in_a_host_site(tabs, tmp_path, host):
 def test_an_override_that_lists_the_statuses_hides_no_response(tabs, root, tmp_path):
     write_files(tmp_path, {"api.json": json.dumps(describe_ferry())})
     for command in (["init", "shop"], ["--project", "shop", "import", "api.json"]):
-        run(tmp_path, "apiglot", *command)
+        run_apiglot(tmp_path, *command)
     (tmp_path / "shop/templates/parts").mkdir(parents=True)
     shutil.copy(
         root / "tests/compat/released_templates/4d2452df/parts/responses.md.j2", tmp_path / "shop/templates/parts"
     )
-    run(tmp_path / "shop", "apiglot", "build")
+    run_apiglot(tmp_path / "shop", "build")
 
     with serving(tmp_path / "shop/site") as served, tabs.lent(served) as tab:
         text = read(tab.open(PAGE).locator(".response").first)

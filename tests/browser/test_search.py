@@ -258,6 +258,7 @@ def test_path_is_one_result_with_the_kinds_in_which_it_holds(searchable: Searcha
 
 
 @pytest.mark.parametrize("locale", LOCALES)
+@pytest.mark.ci_cases(locale=["uk"])
 def test_missing_page_proposes_the_nearest_and_has_a_search(opened: Opener, locale: str):
     tab = opened()
     shown = tab.open(f"{locale}/reference/storage/csi-drivr-v1/")

@@ -10,7 +10,7 @@ import yaml
 from apiglot.sources import Document
 
 from tests.commands.conftest import apiglot  # noqa: F401 - a shared fixture
-from tests.rest.documents import REST_DOCUMENTS, build_real_site
+from tests.rest.documents import REST_DOCUMENTS, SMALL_DOCUMENTS, build_real_site
 from tests.rest.pages import OK
 from tests.sources.build import SPECS, api
 
@@ -48,6 +48,7 @@ def test_a_literal_path_wins_over_a_template(apiglot, tmp_path):  # noqa: F811
 
 
 @pytest.mark.parametrize("name", REST_DOCUMENTS)
+@pytest.mark.ci_cases(name=SMALL_DOCUMENTS)
 def test_every_documented_path_finds_its_own_operation(once, data, tmp_path, name):
     path = data / name
     model = api(Document(name=path.name, source="test", data=path.read_bytes(), path=path))

@@ -11,6 +11,7 @@ Queries go straight to the worker, because typing them all would take minutes. t
 from __future__ import annotations
 
 import csv
+import re
 import shutil
 import subprocess
 from collections import defaultdict
@@ -28,6 +29,8 @@ from tests.shared_folders import Once
 ANY = "*"
 LEAST_RATE = 85
 """The percentage of sentences.tsv, per language, whose first result must be right."""
+SENTENCES = {"workloads": re.compile(r"\t((Container|PodSpec|DeploymentSpec)\.\w+\|?)+$"), "whole": re.compile("")}
+"""The rows of sentences.tsv whose targets a site has."""
 
 
 class Query(NamedTuple):
@@ -63,6 +66,7 @@ def test_queries_on_the_sample_project(browser: Browser, address: str):
 
 
 @pytest.mark.parametrize("site", ["whole", "custom"])
+@pytest.mark.repeats("test_queries_on_the_sample_project", "test_sentences_on_kubernetes")
 def test_queries_on_real_documents(data: Path, once: Once, browser: Browser, site: str):
     with serving(built(once, data, site) / "site") as address:
         check_queries(browser, site, address)
@@ -90,9 +94,13 @@ def check_queries(browser: Browser, site: str, address: str) -> None:
 
 
 @pytest.mark.skipif(not shutil.which("node"), reason="needs Node.js")
-def test_sentences_on_kubernetes(data: Path, once: Once):
-    table = Path(__file__).with_name("sentences.tsv")
-    command = ["node", table.parents[2] / "tools/score_search.mjs", built(once, data, "whole") / "site", table]
+@pytest.mark.parametrize("site", SENTENCES)
+@pytest.mark.ci_cases(site=["workloads"])
+def test_sentences_on_kubernetes(root: Path, data: Path, once: Once, tmp_path: Path, site: str):
+    header, *rows = Path(__file__).with_name("sentences.tsv").read_text(encoding="utf-8").splitlines(keepends=True)
+    table = tmp_path / "sentences.tsv"
+    table.write_text(header + "".join(filter(SENTENCES[site].search, rows)), encoding="utf-8")
+    command = ["node", root / "tools/score_search.mjs", built(once, data, site) / "site", table]
 
     report = subprocess.run(command, capture_output=True, encoding="utf-8", check=True).stdout
 

@@ -212,6 +212,7 @@ def assert_queries_are_found(site: Path, name: str) -> None:
 
 
 @needs_node
+@pytest.mark.repeats("test_every_word_of_an_unspaced_query_is_found")
 def test_kubernetes_in_the_chinese_of_kubernetes_io(apiglot, data, tmp_path):  # noqa: F811
     assert apiglot("init", tmp_path, "--locales", "en,zh-CN").exit_code == 0
     for command in (
@@ -225,6 +226,7 @@ def test_kubernetes_in_the_chinese_of_kubernetes_io(apiglot, data, tmp_path):  #
 
 
 @needs_node
+@pytest.mark.repeats("test_task_leads_to_its_operation")
 def test_dify_in_its_own_chinese_and_japanese(apiglot, data, tmp_path):  # noqa: F811
     documents = data / "translated/dify/current"
     options = ("--source-pages", documents / "en.json", "--accept")

@@ -57,6 +57,7 @@ def test_an_independent_comparison_of_the_documents_finds_the_same(texts: dict[s
 
 
 @pytest.mark.parametrize("seed", range(3))
+@pytest.mark.ci_cases(seed=[0])
 def test_edits_of_every_sort_are_found_and_none_is_invented(texts: dict[str, bytes], models: dict[str, Api], seed: int):
     edited = json.loads(texts["1.36"])
     mutate(edited, random.Random(seed), 200)

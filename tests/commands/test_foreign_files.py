@@ -179,6 +179,7 @@ def test_a_clone_without_the_records_is_up_to_date(run, project):
 
 @pytest.mark.slow
 @pytest.mark.parametrize("seed", range(4))
+@pytest.mark.ci_cases(seed=[0])
 def test_scattered_files_survive_any_sequence_of_commands(run, project, tmp_path, seed):
     chance = random.Random(seed)
     write(project, {"../host/mkdocs.yml": HOST, "../host/docs/index.md": "# Host"})

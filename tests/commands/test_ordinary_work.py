@@ -186,6 +186,7 @@ WORKFLOWS = (
 @pytest.mark.prettier
 @pytest.mark.parametrize("has_project", [True, False], ids=["project", "no project"])
 @pytest.mark.parametrize("storage", IGNORED)
+@pytest.mark.ci_each_value
 def test_ordinary_work_raises_no_alarm(tmp_path, caplog, storage, has_project):
     clone = Clone(tmp_path / "work", has_project, count(1))
     clone.start(IGNORED[storage])
@@ -249,6 +250,7 @@ def test_formatted_models_and_documents_pass_the_check_and_stay_formatted(tmp_pa
 
 @pytest.mark.parametrize("source", [SOURCE, FERRY], ids=["CRD", "REST"])
 @pytest.mark.parametrize("output", [None, *EXPORTS], ids=str)
+@pytest.mark.ci_each_value
 def test_check_passes_after_an_update_without_a_site(tmp_path, output, source):
     write(tmp_path, {"api.yaml": source.replace("{$ref: intro.md}", "Sails.")})
     run_quietly(tmp_path, "init . api.yaml --locales en,uk,de,it --no-site")

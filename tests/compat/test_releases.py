@@ -24,6 +24,10 @@ BOILERPLATE = re.compile(
 RELEASES = sorted(path.name for path in (HERE / "releases").iterdir())
 WITH_LAMPS = [name for name in RELEASES if (HERE / "releases" / name / "project/crd.yaml").exists()]
 """The releases up to 0.5.0, whose projects have the same API. Each later project has a test file of its own."""
+UPGRADE = ("update", "import crd.yaml api.json", "update")
+NEWEST = "dea6eb29"
+WITH_MOST_FIELDS = "ab4d462d"
+"""The last release with lamps, whose project fills more fields of the reports than the later, smaller ones."""
 with_lamps = pytest.mark.parametrize("release", WITH_LAMPS, indirect=True)
 
 
@@ -40,6 +44,10 @@ def interface(release):
 @pytest.fixture
 def project(release, tmp_path):
     return shutil.copytree(release / "project", tmp_path / "project")
+
+
+def read_interfaces():
+    return [json.loads(path.read_bytes()) for path in HERE.glob("releases/*/interface.json")]
 
 
 def run(project, command, exit_code=0):
@@ -110,8 +118,10 @@ def test_rule_ids_are_kept(interface):
 
 
 @pytest.mark.slow
-def test_every_check_id_can_still_be_ignored(interface, project):
-    ignores = [{"id": check, "path": "nothing", "reason": "A test."} for check in interface["checks"]]
+@pytest.mark.ci_cases(release=[WITH_MOST_FIELDS])
+def test_every_check_id_can_still_be_ignored(project):
+    released = {check for interface in read_interfaces() for check in interface["checks"]}
+    ignores = [{"id": check, "path": "nothing", "reason": "A test."} for check in sorted(released)]
     with (project / "apiglot.yml").open("a") as settings:
         settings.write(f"checks: {json.dumps({'ignore': ignores})}\n")
     run(project, "update")
@@ -133,14 +143,14 @@ def test_exported_functions_accept_the_same_arguments(interface):
 
 def test_results_keep_their_attributes():
     current = set(describe_api(apiglot)["attributes"])
-    records = [json.loads(path.read_bytes()) for path in HERE.glob("releases/*/interface.json")]
-    released = {name for each in records if each["package"] == "apiglot" for name in each["attributes"]}
+    released = {name for each in read_interfaces() if each["package"] == "apiglot" for name in each["attributes"]}
 
     assert released
     assert sorted(released - current) == []
 
 
 @pytest.mark.slow
+@pytest.mark.ci_cases(release=[WITH_MOST_FIELDS, NEWEST])
 def test_json_reports_only_gain_fields(interface, project):
     run(project, "update")
     run(project, "generate")
@@ -156,8 +166,9 @@ def test_acknowledgements_still_match(project):
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("steps", [(), ("update",), ("update", "import crd.yaml api.json", "update")], ids=len)
+@pytest.mark.parametrize("steps", [(), ("update",), UPGRADE], ids=len)
 @with_lamps
+@pytest.mark.ci_cases(steps=[(), UPGRADE])
 def test_the_site_keeps_its_urls_translations_and_customizations(interface, project, steps):
     if records_imports(project):
         steps = [f"{step} --keep-edits" if step.startswith("import") else step for step in steps]

@@ -12,6 +12,7 @@ from functools import cache
 from html import unescape
 from typing import Any
 
+import pytest
 import yaml
 from apiglot.bundled import PACKAGE_DIR
 from apiglot.document.nodes import Entry, OperationSection, Outline, Page, ResourcePage, Section
@@ -21,6 +22,8 @@ from apiglot.text.blocks import EnumTable
 from tests.document.builders import entries
 from tests.document.conftest import Release
 from tests.sources.accounting import words
+
+pytestmark = pytest.mark.ci_cases(release=["1.36"])
 
 _CHUNK = re.compile(r"(?<=[.!?:;])\s|\n")
 _EVERY_KIND = frozenset({"apiVersion", "kind", "metadata"})

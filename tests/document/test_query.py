@@ -106,6 +106,7 @@ def test_each_form_says_the_same(golden: Golden):
 
 
 @pytest.mark.parametrize("locale", ["en", "uk", "ko"])
+@pytest.mark.ci_cases(locale=["uk"])
 def test_what_people_type_finds_its_place(golden: Golden, data: object, locale: str):  # noqa: ARG001 - marks it
     answers = (f"> {query}\n{in_short(kubernetes(locale), query)}\n" for query in REAL.split())
 

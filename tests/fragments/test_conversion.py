@@ -279,6 +279,7 @@ def test_sample_pages_take_the_fast_route(sample):
         "crds/gateway-api_httproutes_standard.yaml",
     ],
 )
+@pytest.mark.ci_cases(source=["crds/gateway-api_httproutes_standard.yaml"])
 def test_real_documents_take_the_fast_route(data, tmp_path, source):
     document, *options = source.split()
     assert_import_takes_the_fast_route(tmp_path, data / document, *options)

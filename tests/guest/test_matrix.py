@@ -14,6 +14,8 @@ pytestmark = pytest.mark.slow
 each_host = pytest.mark.parametrize(
     "name", [pytest.param(name, marks=[pytest.mark.lowest] * host.is_lowest) for name, host in HOSTS.items()]
 )
+CI_HOSTS = ("bare", "material", "i18n", "zensical")
+"""One host of each kind: without Material, with many plugins, translated, and another generator."""
 LAMP = "reference/lights/lamp-v1"
 
 
@@ -35,6 +37,7 @@ def without_additions(path):
 
 
 @each_host
+@pytest.mark.ci_cases(name=CI_HOSTS)
 def test_the_hosts_own_files_are_unchanged(name, once, tmp_path):
     site, before = built_site(once, name), build_host(HOSTS[name], tmp_path, guest=False)
     files = [path.relative_to(before) for path in before.rglob("*") if path.is_file()]

@@ -36,6 +36,7 @@ def find_description(release, path):
     ("pages", "state", "target"),
     [("uk", "draft", 92), ("zh-cn", "draft", 85), ("print-view-flowcontrol-uk.txt", "unverified", 90)],
 )
+@pytest.mark.ci_cases(state=["unverified"])
 def test_most_unchanged_words_are_taken(releases, api, pages, state, target):
     locale = "zh-cn" if pages == "zh-cn" else "uk"
     context, extracted = Context(locale=locale, names=collect_api_names(api)), extract_api_messages(api)

@@ -14,6 +14,7 @@ STEPS = 30
 @pytest.mark.gettext
 @pytest.mark.skipif(not shutil.which("msgcat"), reason="needs GNU gettext")
 @pytest.mark.parametrize("seed", range(1, SEEDS + 1))
+@pytest.mark.ci_cases(seed=[1])
 def test_nothing_is_lost_or_reviewed_for_other_english(tmp_path, seed):
     walk = take_walk(seed, tmp_path / "project", STEPS)
 

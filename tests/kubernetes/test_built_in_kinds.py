@@ -16,6 +16,7 @@ from tests.sources.real import imported, kubernetes_releases
 
 @pytest.mark.usefixtures("data")
 @pytest.mark.parametrize("release", kubernetes_releases())
+@pytest.mark.ci_cases(release=["1.36"])
 def test_manifests_that_ship_are_accepted_to_the_last_field(release: str):
     of = imported(kubernetes_releases()[release]).api
     laid_out = build_outline(of)

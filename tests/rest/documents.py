@@ -2,10 +2,10 @@
 
 from tests.security.hostile import done
 
+SMALL_DOCUMENTS = ("rest/museum.yaml", "rest/petstore.yaml", "rest/starter/openapi.yaml")
+CI_DOCUMENTS = (*SMALL_DOCUMENTS, "rest-large/docker.yaml", "rest-large/qdrant.json")
 CORE_DOCUMENTS = (
-    "rest/museum.yaml",
-    "rest/petstore.yaml",
-    "rest/starter/openapi.yaml",
+    *SMALL_DOCUMENTS,
     "rest-large/docker.yaml",
     "rest-large/harbor.yaml",
     "rest-large/openai.yaml",

@@ -75,6 +75,7 @@ def assert_nothing_is_lost(folder, source):
 
 @pytest.mark.slow
 @pytest.mark.parametrize("name", ["museum.yaml", "petstore.yaml", "starter"])
+@pytest.mark.ci_cases(name=["starter"])
 def test_every_description_of_a_real_document_is_published_and_translated(project, data, name):
     assert_nothing_is_lost(project, data / "rest" / name)
 

@@ -73,6 +73,9 @@ def require(place, name, **more):
     return {"name": name, "in": place, "required": True, **more}
 
 
+@pytest.mark.repeats(
+    "test_each_kind_of_body", "test_parameters_and_the_values_of_a_reader", "test_each_kind_of_credential"
+)
 def test_200_real_operations(data, receiver):
     models = [
         resolve_idioms(api(Document(name=path.name, source="test", data=path.read_bytes(), path=path)))

@@ -9,7 +9,7 @@ from apiglot.document.rest.bodies.labels import list_labels
 from apiglot.sources import Document
 
 from tests.rest import oracle
-from tests.rest.documents import CORE_DOCUMENTS
+from tests.rest.documents import CI_DOCUMENTS, CORE_DOCUMENTS
 from tests.rest.pages import describe_api, json_body, render, text_of
 from tests.rest.test_bodies import STRING, build_samples, ref, requiring
 from tests.rest.test_sample_choices import INTEGER, XML, load
@@ -168,6 +168,7 @@ def check_responses(path):
 @pytest.mark.slow
 @pytest.mark.data
 @pytest.mark.parametrize("name", CORE_DOCUMENTS)
+@pytest.mark.ci_cases(name=CI_DOCUMENTS)
 def test_no_real_response_lacks_a_top_level_field_or_its_authors_example(data, name):
     count, faults = check_responses(data / name)
 

@@ -141,6 +141,7 @@ def read_real_descriptions():
     return sorted(text for text in found if text.strip())
 
 
+@pytest.mark.repeats("test_the_examples_of_the_specification")
 def test_every_real_description(tmp_path):
     descriptions = read_real_descriptions()
     # Lines of nothing but words take one path through both parsers.

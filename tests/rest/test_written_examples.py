@@ -108,6 +108,7 @@ def list_written_examples(media):
 
 @pytest.mark.slow
 @pytest.mark.data
+@pytest.mark.repeats("test_commands_send_the_authors_ids_even_if_the_example_is_stale")
 def test_every_value_of_every_request_example_of_real_documents_is_in_its_sample(data):
     checked = 0
     for path in (data / name for name in REST_DOCUMENTS):

@@ -68,9 +68,9 @@ class Regions(HTMLParser):
         return squeezed("".join(self.said[anchor]))
 
 
-@pytest.fixture(scope="module")
-def project(data: Path, once: Once) -> Path:
-    return built(once, data, "whole")
+@pytest.fixture
+def project(data: Path, once: Once, site: str) -> Path:
+    return built(once, data, site)
 
 
 class Expected:
@@ -180,7 +180,9 @@ def _wrong_operation(expected: Expected, section: OperationSection, regions: Reg
 
 
 @pytest.mark.parametrize("locale", ("en",) if ROUNDS == 1 else LOCALES)
-def test_site_says_what_the_model_says(project: Path, locale: str):
+@pytest.mark.parametrize(("site", "texts", "repeated"), [("workloads", 1_000, 100), ("whole", 10_000, 1_000)])
+@pytest.mark.ci_cases(site=["workloads"])
+def test_site_says_what_the_model_says(project: Path, locale: str, texts: int, repeated: int):
     read = ProjectState(project)
     expected = Expected(read.api, read.languages.translations(locale))
     wrong: list[str] = []
@@ -193,5 +195,5 @@ def test_site_says_what_the_model_says(project: Path, locale: str):
         wrong += _wrong(expected, page, regions)
 
     assert [] == wrong[:20], len(wrong)
-    assert said > 10_000
-    assert again > 1_000
+    assert said > texts
+    assert again > repeated

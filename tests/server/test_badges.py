@@ -178,8 +178,14 @@ def test_no_badge_of_the_sample_project_is_false(start_trials):
 
 
 @pytest.mark.usefixtures("data")
-def test_no_badge_of_kubernetes_is_false(start_trials):
-    tried = try_badges(imported("openapi/kubernetes-1.36-swagger.json").api, start_trials)
+@pytest.mark.parametrize("scope", ["main kinds", "all"])
+@pytest.mark.ci_cases(scope=["main kinds"])
+def test_no_badge_of_kubernetes_is_false(start_trials, scope):
+    def start_chosen_trials(resource):
+        is_chosen = scope == "all" or resource.kind in {"Deployment", "Pod", "Service"}
+        return start_trials(resource) if is_chosen else ()
+
+    tried = try_badges(imported("openapi/kubernetes-1.36-swagger.json").api, start_chosen_trials)
 
     assert {"Deployment.spec.selector", "Pod.spec.containers.env", "Service.spec.type"} <= tried
     assert load_known_badges().kinds.keys() <= FIXTURE["objects"].keys()

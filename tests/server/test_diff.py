@@ -172,6 +172,7 @@ def test_changes_to_a_schema_with_every_keyword(install):
     compare_with_server([{"type": "object", "properties": {"spec": spec}}], install)
 
 
+@pytest.mark.repeats("test_changes_to_a_schema_with_every_keyword")
 def test_changes_to_real_schemas(install, data):
     crds = (yaml.load((data / f"crds/{name}.yaml").read_bytes(), yaml.CSafeLoader) for name in REAL)
     roots = [crd["spec"]["versions"][0]["schema"]["openAPIV3Schema"] for crd in crds]

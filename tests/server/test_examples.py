@@ -60,6 +60,7 @@ def test_built_in_examples_are_accepted(cluster):
     assert [] == refusals(cluster, built_in_examples().values())
 
 
+@pytest.mark.repeats("test_our_own_crds_and_their_examples_are_accepted")
 def test_examples_of_real_crds_are_accepted(cluster, data):
     texts = []
     for path in sorted(data.glob("crds/*.yaml")):

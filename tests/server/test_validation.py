@@ -65,6 +65,7 @@ def test_good_objects_pass_and_bad_ones_fail(cluster):
             assert (expected, ()) == (not result.strict_errors, result.unchecked), manifest
 
 
+@pytest.mark.repeats("test_the_server_confirms_each_case", "test_good_objects_pass_and_bad_ones_fail")
 def test_the_routes_of_gateway_api_pass_with_the_same_defaults(cluster, data):
     files = {kind: f"crds/gateway-api_{kind.lower()}s_standard.yaml" for kind in ("HTTPRoute", "GRPCRoute")}
     # Another test installs the experimental GRPCRoute under the real group name.

@@ -16,7 +16,7 @@ from apiglot.workspace.documents import build_document
 from msgspec.structs import replace
 
 from tests.i18n.projects import make_project, po_file
-from tests.sources.real import require_release
+from tests.sources.real import kubernetes_releases, require_release
 from tests.writers import shown_text
 from tests.writers.fixture import FORMATS
 from tests.writers.random_translations import WORDS, make_message
@@ -125,7 +125,8 @@ def read_msgstr(msgstr: str, msgid: str) -> Expected:
 
 @pytest.fixture(scope="module")
 def kubernetes():
-    return Project.from_sources(require_release("1.37"), settings={"locales": ["en", "uk", "ko"]})
+    newest = max(kubernetes_releases(), default="1.36")
+    return Project.from_sources(require_release(newest), settings={"locales": ["en", "uk", "ko"]})
 
 
 @pytest.fixture(scope="module", params=["uk", "ko"])
@@ -142,6 +143,7 @@ def translated(request, kubernetes):
 
 @pytest.mark.usefixtures("data")
 @pytest.mark.parametrize("output", OUTPUTS)
+@pytest.mark.repeats("test_an_output_shows_a_random_translation_as_it_was_written")
 def test_an_output_shows_every_translation_of_kubernetes_as_it_was_written(kubernetes, translated, output):
     document, expect = translated
 
@@ -157,6 +159,7 @@ def test_an_output_shows_every_translation_of_kubernetes_as_it_was_written(kuber
 
 
 @pytest.mark.usefixtures("data")
+@pytest.mark.repeats("test_the_checks_find_the_code_and_links_of_a_random_translation")
 def test_the_checks_find_the_code_and_links_of_every_translation_of_kubernetes(kubernetes, translated):
     document, expect = translated
 

@@ -16,6 +16,7 @@ from jsonschema import Draft202012Validator
 from tests.changes.test_verdicts import schema, worst_effect
 from tests.sources.build import api, document
 
+FEW = 20
 COUNT = int(os.environ.get("APIGLOT_DIFF_CHANGES", "80"))
 SEED = int(os.environ.get("APIGLOT_DIFF_SEED", "1"))
 
@@ -105,9 +106,11 @@ def list_failures(kind, source, target):
 
 @pytest.mark.slow
 @pytest.mark.parametrize("direction", ["request", "response"])
-def test_verdicts_agree_with_jsonschema(direction):
+@pytest.mark.parametrize("count", [FEW, COUNT])
+@pytest.mark.ci_cases(count=[FEW])
+def test_verdicts_agree_with_jsonschema(direction, count):
     random, counts, faults = Random(SEED), Counter(), []
-    while counts.total() < COUNT:
+    while counts.total() < count:
         kind, (old, new) = draw_pair(random)
         (refused, had_values), (unexpected, has_values) = list_failures(kind, old, new), list_failures(kind, new, old)
         # A named type is judged by itself, even if its only use already allows null.

@@ -122,6 +122,7 @@ def test_the_wrong_name_of_a_release_is_put_right_by_recording_again(released: P
 
 
 @pytest.mark.slow
+@pytest.mark.repeats("test_a_field_that_came_and_went_is_listed_twice_and_linked_to_what_is_left")
 def test_a_release_that_is_taken_back_leaves_no_broken_link(data: Path, tmp_path: Path, apiglot: Apiglot):
     """The whole API from 1.35 to 1.36 and back: fields, types and kinds come and go while pages stay."""
     project = tmp_path / "kubernetes"

@@ -174,6 +174,7 @@ def test_git_hook_gets_the_same_verdict(bakery, way):
 
 @pytest.mark.parametrize("is_checked_out", [True, False])
 @pytest.mark.parametrize("path", ["api/docs/brand", "api/docs/en/brand", "api/templates/brand"])
+@pytest.mark.ci_each_value
 def test_unrelated_submodule_turns_nothing_off(bakery, path, is_checked_out):
     top = bakery("project")
     write(top, f"{path}/logo.svg", "")
@@ -235,6 +236,8 @@ CASES = [
 SAMPLE = random.Random(int(os.environ.get("APIGLOT_DIFF_SEED", "1"))).sample(
     CASES, min(len(CASES), int(os.environ.get("APIGLOT_DIFF_DAMAGES", "30")))
 )
+ONE_PER_DAMAGE = {(case[2], case[3]): case for case in SAMPLE}
+"""One case for each kind of damage on each side."""
 
 
 def damage_input(top, path, damage):
@@ -257,6 +260,7 @@ def damage_input(top, path, damage):
 
 @pytest.mark.fuzz
 @pytest.mark.parametrize("case", SAMPLE, ids=", ".join)
+@pytest.mark.ci_cases(case=ONE_PER_DAMAGE.values())
 def test_no_damage_lets_a_removed_field_pass(bakery, monkeypatch, case):
     way, path, damage, side = case
     top = bakery(way)

@@ -271,6 +271,7 @@ def list_old_types(text):
     ("page", "crds", "matched", "descriptions"),
     [("cnpg.md", "cnpg/crds", 151, 40), ("external-secrets.md", "bench/external-secrets", 332, 94)],
 )
+@pytest.mark.repeats("test_maps_the_anchors_of_crd_ref_docs", "test_maps_the_anchors_of_gen_crd_api_reference_docs")
 def test_real_anchors_lead_to_types_with_the_same_fields(data, project, page, crds, matched, descriptions):  # noqa: PLR0913, PLR0917
     loaded = Project.load(project)
     loaded.import_sources(data / crds)

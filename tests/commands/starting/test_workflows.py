@@ -22,6 +22,7 @@ from apiglot.commands.starting.scaffold import NewProject, project_files
 from tests.commands.comparing.ovens import format_crd, save_oven
 from tests.commands.conftest import edited, git
 from tests.commands.test_environments import save_as_poedit_does
+from tests.forwarded_command import forwarding_apiglot
 from tests.guide_runner import read_blocks
 
 ROOT = Path(__file__).parents[3]
@@ -167,10 +168,10 @@ def checkout(committed_project, tmp_path):
     git(top, "init", "-q")
     git(top, "add", "-A")
     git(top, "commit", "-qm", "Start")
-    command(tmp_path)
-    (tmp_path / "bin/pip").write_text(f'#!/bin/sh\necho "$@" > "{tmp_path}/pip-arguments"\n')
-    (tmp_path / "bin/pip").chmod(0o755)
-    return top
+    with forwarding_apiglot(tmp_path / "bin"):
+        (tmp_path / "bin/pip").write_text(f'#!/bin/sh\necho "$@" > "{tmp_path}/pip-arguments"\n')
+        (tmp_path / "bin/pip").chmod(0o755)
+        yield top
 
 
 def run_job(name, top, *, only=(), ack="", package=PACKAGE, **given):
@@ -268,6 +269,7 @@ def test_the_diff_is_computed_once(name):
 @pytest.mark.slow
 @pytest.mark.parametrize("name", ["reusable", "action"])
 @pytest.mark.parametrize("way", ["plugin", "sources"])
+@pytest.mark.ci_each_value
 def test_a_repository_without_a_project_gets_the_gate(checkout, tmp_path, root, name, way):
     folder = checkout / "operator"
     (folder / "my crds").mkdir(parents=True)

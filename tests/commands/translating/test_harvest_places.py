@@ -358,6 +358,7 @@ def compose_api(choose):
 
 
 @pytest.mark.parametrize("seed", range(4))
+@pytest.mark.ci_cases(seed=[0, 1])
 def test_every_place_has_its_own_translation_or_its_source_text(run, seed):
     chance, nouns, shown = Random(seed), [], {}
 

@@ -19,7 +19,13 @@ from apiglot.i18n.po.files import MAX_BYTES, Catalog, Entry
 
 from tests.commands.conftest import Apiglot, git, translate_everything
 
+pytestmark = pytest.mark.ci_cases(kubernetes=["some groups"])
+
 EDITED = 20
+SELECTORS = {
+    "some groups": ("storage.k8s.io", "flowcontrol.apiserver.k8s.io", "networking.k8s.io", "apps", "core/v1/Pod"),
+    "whole": (),
+}
 MARKED = re.compile(r'<(?:p|li|dd|td|em)\b(?! class="repeated\b)[^>]*\blang="en"[^>]*>')
 """What is shown in English, without the first sentences of texts that stand whole, with their link, further up."""
 
@@ -32,12 +38,15 @@ def entries(project: Path, locale: str) -> Iterator[Entry]:
     return (entry for catalog in catalogs(project, locale) for entry in catalog.entries)
 
 
-@pytest.fixture(scope="module")
-def kubernetes(data: Path, apiglot: Apiglot, tmp_path_factory: pytest.TempPathFactory) -> Path:
-    """A project with all of Kubernetes 1.36 in two locales, nothing translated; tests work on copies of it."""
+@pytest.fixture(scope="module", params=SELECTORS)
+def kubernetes(
+    request: pytest.FixtureRequest, data: Path, apiglot: Apiglot, tmp_path_factory: pytest.TempPathFactory
+) -> Path:
+    """A project with Kubernetes 1.36 in two locales, nothing translated; tests work on copies of it."""
     folder = tmp_path_factory.mktemp("kubernetes") / "project"
     document = data / "openapi" / "kubernetes-1.36-swagger.json"
-    for words in (("init", folder, "--locales", "en,uk,ko"), ("--project", folder, "import", document)):
+    selectors = [f"--only={group}" for group in SELECTORS[request.param]]
+    for words in (("init", folder, "--locales", "en,uk,ko"), ("--project", folder, "import", document, *selectors)):
         assert 0 == apiglot(*words).exit_code
     assert 0 == apiglot("--project", folder, "update").exit_code
     return folder

@@ -218,6 +218,13 @@ def test_the_old_layout_is_known_by_dotted_paths():
     } == Harvested(OLD_LAYOUT).taken
 
 
+@pytest.mark.parametrize("hint", ["原子性：合并时整体替换", "**补丁策略：按 name 合并**"])
+def test_a_chinese_hint_about_merging_is_no_part_of_the_description(hint: str):
+    page = OLD_LAYOUT.replace("*Map: унікальні значення ключа name буде збережено*", hint)
+
+    assert Harvested(OLD_LAYOUT).taken == Harvested(page).taken
+
+
 def test_headings_within_a_type_divide_its_fields():
     page = OLD_LAYOUT.replace("- **names**", "### Buoy\n\n- **names**")
 

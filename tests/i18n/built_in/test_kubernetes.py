@@ -2,6 +2,7 @@
 
 import json
 import re
+from functools import cache
 from pathlib import Path
 
 import pytest
@@ -30,14 +31,19 @@ def load(source):
 
 
 @pytest.fixture(scope="module")
-def releases(data):
-    """The releases that the data folder has, oldest first."""
-    return {release: load(data / path) for release, path in kubernetes_releases().items() if release in RELEASES}
+def load_release():
+    return cache(lambda release: load(require_release(release)))
 
 
 @pytest.fixture(scope="module")
-def kubernetes(releases):
-    return list(releases.values())[-1]
+def releases(data):  # noqa: ARG001 - marks the test
+    """The releases that the data folder has, oldest first."""
+    return tuple(release for release in kubernetes_releases() if release in RELEASES)
+
+
+@pytest.fixture(scope="module")
+def kubernetes(releases, load_release):
+    return load_release(releases[-1])
 
 
 @pytest.fixture(scope="module")
@@ -47,10 +53,11 @@ def cnpg(data):
 
 @pytest.mark.parametrize("release", RELEASES)
 @pytest.mark.parametrize("locale", LOCALES)
-def test_no_page_has_english_left(releases, release, locale):
-    require_release(release)
-    languages = releases[release].languages
-    document = build_document(releases[release], locale)
+@pytest.mark.usefixtures("data")
+@pytest.mark.ci_cases(release=[RELEASES[0], *RELEASES[-2:]])
+def test_no_page_has_english_left(load_release, release, locale):
+    languages = load_release(release).languages
+    document = build_document(load_release(release), locale)
 
     texts = document.iter_texts((document.pages, document.partials))
 
@@ -60,6 +67,7 @@ def test_no_page_has_english_left(releases, release, locale):
 
 
 @pytest.mark.usefixtures("all_labels")
+@pytest.mark.repeats("test_no_page_has_english_left", "test_the_parameters_of_a_crd_are_translated_from_the_start")
 def test_stats_of_a_project_say_100_percent_at_each_release(data, tmp_path):
     invoke("init", tmp_path, "--locales", "en,uk,ko")
 
@@ -104,15 +112,18 @@ def describe_case(entry, context):
 
 
 @pytest.mark.parametrize("locale", LOCALES)
-def test_the_checks_find_no_error_and_no_unexplained_warning(releases, cnpg, locale):
-    findings = find_problems((*releases.values(), cnpg), locale)
+@pytest.mark.parametrize("scope", ["newest", "all"])
+@pytest.mark.ci_cases(scope=["newest"])
+def test_the_checks_find_no_error_and_no_unexplained_warning(releases, load_release, cnpg, locale, scope):
+    checked = releases if scope == "all" else releases[-1:]
+    findings = find_problems((*map(load_release, checked), cnpg), locale)
     warnings = {f"{digest_text(each.msgid)} {each.check}": each for each in findings if each.severity == "warning"}
     explained = {key for keys in EXPLAINED[locale].values() for key in keys}
 
     assert [finding for finding in findings if finding.severity == "error"] == []
     assert {key: (each.path, each.advice) for key, each in warnings.items() if key not in explained} == {}
     # An explanation is unused only if no release needs it.
-    if tuple(releases) == RELEASES:
+    if checked == RELEASES:
         assert explained - warnings.keys() == set()
 
 

@@ -15,7 +15,7 @@ from apiglot.workspace.documents import build_document
 
 from tests.sources.real import require_release
 
-pytestmark = pytest.mark.usefixtures("data")
+pytestmark = [pytest.mark.usefixtures("data"), pytest.mark.ci_cases(kubernetes=["1.36"])]
 
 RELEASES = ("1.36", "1.37")
 """The test data of 1.37 has rebuilt paths, so the last upstream document is read too."""

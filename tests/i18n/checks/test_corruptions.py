@@ -127,6 +127,7 @@ def measure_rates(name, corpus, context, foreign):
 
 
 @pytest.mark.parametrize(("source", "locale"), [("kubernetes.io", "uk"), ("built-in", "uk"), ("built-in", "ko")])
+@pytest.mark.repeats("test_most_corruptions_of_dify_get_a_finding")
 def test_most_corruptions_get_a_finding(languages, russian, source, locale):
     corpus, context = read_corpus(languages, source, locale), languages.check_context(locale)
 
@@ -135,6 +136,7 @@ def test_most_corruptions_get_a_finding(languages, russian, source, locale):
     assert all(total for _, total in rates.values())
 
 
+@pytest.mark.repeats("test_most_corruptions_of_dify_get_a_finding")
 def test_most_corruptions_of_the_chinese_website_get_a_finding(data, russian, tmp_path):
     chinese = harvest_website(data, tmp_path / "project", "en,zh-cn", "zh-cn")
     corpus = read_corpus(chinese, "kubernetes.io", "zh-cn")
@@ -145,6 +147,7 @@ def test_most_corruptions_of_the_chinese_website_get_a_finding(data, russian, tm
 
 
 @pytest.mark.parametrize("locale", ["ja", "zh"])
+@pytest.mark.ci_cases(locale=["ja"])
 def test_most_corruptions_of_dify_get_a_finding(dify, data, russian, locale):
     context = dify.check_context(locale)
 
@@ -175,6 +178,7 @@ def test_dify_gets_few_false_warnings_and_its_english_is_found(dify, data):
 
 
 @pytest.mark.parametrize("locale", ["uk", "ko"])
+@pytest.mark.repeats("test_exchanged_numbers_get_a_warning")
 def test_most_exchanged_numbers_get_a_finding(languages, locale):
     corpus, context = read_corpus(languages, "built-in", locale), languages.check_context(locale)
 
@@ -185,6 +189,7 @@ def test_most_exchanged_numbers_get_a_finding(languages, locale):
     assert found >= 0.6 * len(results) > 0
 
 
+@pytest.mark.repeats("test_dify_gets_few_false_warnings_and_its_english_is_found")
 def test_the_pages_of_kubernetes_io_get_few_warnings(languages):
     findings = check_locale_catalogs(languages.catalogs.of("uk"), languages.check_context("uk"))
 

@@ -231,6 +231,9 @@ def test_a_command_without_a_project_hints_at_the_source_language(tmp_path):
 
 
 @pytest.mark.slow
+@pytest.mark.repeats(
+    "test_harvest_expects_no_translation_of_english_into_english", "test_all_prose_comes_back_and_nothing_else_changes"
+)
 def test_a_translated_document_is_harvested_into_english(tmp_path, data):
     twins = data / "translated/dify/current"
     source = tmp_path / "api.json"

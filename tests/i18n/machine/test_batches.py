@@ -226,6 +226,10 @@ def test_the_markdown_report_starts_with_the_doubtful_drafts_of_all_runs(ferry, 
     assert "@captain" not in report
 
 
+@pytest.mark.repeats(
+    "test_one_request_has_all_messages_of_a_small_api_and_its_title",
+    "test_batches_shrink_until_the_server_can_answer_them",
+)
 def test_external_secrets_takes_at_most_a_hundred_requests(data, tmp_path, server):
     assert draft_external_secrets(data, tmp_path, server) > 12_000
     assert len(server.requests) <= 100

@@ -413,6 +413,12 @@ def test_a_run_resumes_after_ctrl_c(lamps, server):
     assert "run the command again to resume\n" in errors
 
 
+@pytest.mark.slow
+def test_a_run_resumes_after_a_kill(lamps, server):
+    assert interrupt_and_resume(lamps, server, signal.SIGKILL)[0] == -signal.SIGKILL
+
+
+@pytest.mark.repeats("test_a_run_resumes_after_a_kill")
 def test_all_of_kubernetes_is_drafted_despite_a_kill(data, tmp_path, server):
     project = tmp_path / "kubernetes"
     invoke("init", project, "--locales", "en,uk")

@@ -40,6 +40,7 @@ def open_before_and_after_update(folder):
     yield Project.load(folder)
 
 
+@pytest.mark.repeats("test_a_document_that_is_full_of_html")
 def test_a_teams_harvested_translations(root, data, tmp_path):
     folder, documents = tmp_path / "project", data / "translated/dify/current"
     run = unpack_release(root, RELEASE, "apiglot", folder)

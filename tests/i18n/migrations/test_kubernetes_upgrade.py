@@ -29,6 +29,7 @@ def translate_with_release(root, commit, module, document, folder):
 
 
 @pytest.mark.parametrize(("commit", "module"), [("0e8087c", "generator"), ("9a36c76", "apiglot")])
+@pytest.mark.ci_cases(commit=["9a36c76"])
 def test_every_translation_stays_on_the_pages(root, data, tmp_path, commit, module):
     folder = tmp_path / "project"
     marked = translate_with_release(root, commit, module, data / "openapi/kubernetes-1.36-swagger.json", folder)

@@ -13,6 +13,7 @@ from tests.sources.real import require_release
 
 pytestmark = pytest.mark.slow
 STAGES = ("alpha", "beta", "stable")
+RELEASES = range(32, 38)
 _TERM = re.compile(r"^ *\[`[^`]+`\]\(#(?P<anchor>[^)]+)\) (?P<rest>.*)\{#(?P=anchor)\}$", re.MULTILINE)
 
 
@@ -43,8 +44,9 @@ def list_expected(release):
     return expected
 
 
-@pytest.mark.parametrize("release", range(32, 38))
+@pytest.mark.parametrize("release", RELEASES)
 @pytest.mark.usefixtures("data")
+@pytest.mark.ci_cases(release=RELEASES[-2:])
 def test_pages_have_no_false_stage_and_no_unmarked_field(tmp_path, release):
     copy = tmp_path / "swagger.json"
     copy.write_bytes(require_release(f"1.{release}").read_bytes())

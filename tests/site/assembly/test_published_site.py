@@ -25,6 +25,7 @@ def site(tmp_path):
 
 @pytest.mark.parametrize("address", ["", "https://example.org/docs/"])
 @pytest.mark.parametrize("locale", ["en", "uk"])
+@pytest.mark.ci_each_value
 def test_one_locale_keeps_the_others_without_local_state(site, address, locale):
     site = replace(site, root_redirects=("guides/start/",), redirects=(("old/", "guides/start/"),))
     if address:

@@ -170,6 +170,7 @@ def test_schemas_hold_every_field_and_accept_the_examples(name: str):
     assert [] == list(faults(imported(name)))
 
 
+@pytest.mark.repeats("test_schemas_hold_every_field_and_accept_the_examples", "test_those_of_custom_resources_do")
 def test_those_of_kubernetes_do(release: Release):
     assert [] == list(faults(release.api))
 

@@ -33,6 +33,7 @@ EXAMPLE = "{% if page.example %}"
     "reach",
     ["cycler.__init__.__globals__", "md._document", "(md.text | attr('__globals__'))", "'{0.__globals__}'.format(_)"],
 )
+@pytest.mark.ci_each_value
 def test_template_cannot_reach_python(lamps, side, reach):
     override(lamps, "resource.md.j2", EXAMPLE, f"{{{{ {reach} }}}}{EXAMPLE}")
     if side == "base":

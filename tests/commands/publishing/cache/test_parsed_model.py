@@ -27,6 +27,7 @@ def test_sample_project_is_restored(sample):
 
 
 @pytest.mark.parametrize("source", ["bench/external-secrets", "rest-large/qdrant.json"])
+@pytest.mark.ci_cases(source=["rest-large/qdrant.json"])
 def test_real_document_is_restored(data, source):
     assert_restored(Project.from_sources(data / source, settings={"locales": ["en", "uk"]}))
 

@@ -115,6 +115,7 @@ def list_lines(text: str) -> list[str]:
     return [line.removeprefix("-") for line in text.split("\n")]
 
 
+@pytest.mark.repeats("test_all_prose_comes_back_and_nothing_else_changes")
 def test_a_teams_translations_come_back(data: Path, tmp_path: Path) -> None:
     folder = data / "translated/dify/current"
     harvest_dify(folder, tmp_path, ("zh", "ja")).generate()
@@ -127,6 +128,7 @@ def test_a_teams_translations_come_back(data: Path, tmp_path: Path) -> None:
 
 
 @pytest.mark.parametrize("locale", ["zh", "ja"])
+@pytest.mark.repeats("test_changed_english_is_exported_as_it_is")
 def test_changed_english_loses_its_old_translation(data: Path, tmp_path: Path, locale: str) -> None:
     previous, current = data / "translated/dify/previous", data / "translated/dify/current"
     project = harvest_dify(previous, tmp_path, (locale,))
