@@ -5,6 +5,7 @@
     @pytest.mark.ci_each_value            of the combinations of several parameters, CI has enough to use each value
 
 The last two also see the parameters of fixtures. In `pytestmark`, they leave a test without such parameters alone.
+If `ci_cases` matches no case of a test, all of its cases stay.
 """
 
 from __future__ import annotations
@@ -27,7 +28,6 @@ def mark_repetitions(items: list[pytest.Item]) -> None:
 
 
 def _choose_cases(cases: list[pytest.Item]) -> list[pytest.Item]:
-    # If a listed value is renamed, the test must not vanish from CI.
     listed = [case for case in cases if _has_listed_values(case)] or cases
     return _cover_each_value(listed) if cases[0].get_closest_marker("ci_each_value") else listed
 

@@ -291,7 +291,8 @@ def fork_plans(folder: Path, step: int, ending: str) -> bool:
     child = context.Process(target=exec, args=(program, {}))
     child.start()
     child.join()
-    return child.exitcode < 0
+    assert child.exitcode in (0, -signal.SIGKILL)
+    return child.exitcode != 0
 
 
 @pytest.mark.parametrize("ending", ["succeed", "fail"])

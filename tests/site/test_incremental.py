@@ -203,9 +203,9 @@ EDITS = (
     *(write_page_in_group, delete_generated_page, delete_output, damage_output, damage_cache, change_nothing),
     *(break_link_in_guide, edit_guide),
 )
-PAGE_EDITS = (write_guide, edit_guide, edit_home_page, delete_output, damage_output, change_nothing)
+PAGE_EDITS = (write_guide, edit_guide, edit_home_page, change_nothing)
 """These reach only the second stage of a build, which the tests in locale/ cover input by input."""
-GENERATING_EDITS = tuple(dict.fromkeys(edit for edit in EDITS if edit not in PAGE_EDITS))
+MOST_EDITS = tuple(dict.fromkeys(edit for edit in EDITS if edit not in PAGE_EDITS))
 
 
 @pytest.fixture
@@ -240,8 +240,8 @@ def list_differences(first, second):
     return sorted(path for path in ours.keys() | theirs.keys() if ours.get(path) != theirs.get(path))
 
 
-@pytest.mark.parametrize("kinds", [GENERATING_EDITS, EDITS], ids=["first stage", "both stages"])
-@pytest.mark.ci_cases(kinds=[GENERATING_EDITS])
+@pytest.mark.parametrize("kinds", [MOST_EDITS, EDITS], ids=["most edits", "all edits"])
+@pytest.mark.ci_cases(kinds=[MOST_EDITS])
 def test_incremental_build_equals_cold_build(project, tmp_path, kinds):
     chance = random.Random(SEED)
     edits = [edit for _ in range(int(os.environ.get("APIGLOT_FUZZ", "1"))) for edit in chance.sample(kinds, len(kinds))]

@@ -22,6 +22,8 @@ from tests.small_sources import use_full_layout
 ROOT = Path(__file__).parents[3]
 EXAMPLE = ROOT / "tests" / "specs" / "greenhouse.yaml"
 FILES = [EXAMPLE, EXAMPLE.with_name("crd-list.yaml"), *sorted((DATA / "crds").glob("*.yaml"))]
+SEPARATE_FILES = [path for path in FILES if path not in documents(DATA, "custom")]
+"""Our own files and one real one. Each has a small project, whereas the others share a site that is slow to build."""
 LOCALES = ("en", "uk", "ko")
 _ONE_VALUE = ("apiVersion", "kind")
 
@@ -55,7 +57,7 @@ def reference(source: Path, once: Once, tmp_path_factory: pytest.TempPathFactory
 
 
 @pytest.mark.data
-@pytest.mark.repeats("test_everything_that_a_crd_states_is_on_its_page", "test_the_site_passes_the_checks")
+@pytest.mark.repeats("test_one_command_gives_a_small_project_that_passes_its_checks")
 def test_a_reference_in_three_languages_is_up_to_date_when_it_is_made(once: Once, data: Path, apiglot: Apiglot):
     result = apiglot("--project", built(once, data, "custom"), "check")
 
@@ -64,7 +66,7 @@ def test_a_reference_in_three_languages_is_up_to_date_when_it_is_made(once: Once
 
 
 @pytest.mark.data
-@pytest.mark.ci_cases(source=[path for path in FILES if path not in documents(DATA, "custom")])
+@pytest.mark.ci_cases(source=SEPARATE_FILES)
 def test_everything_that_a_crd_states_is_on_its_page(source: Path, reference: Path):
     missing = [each for version in versions(source) for each in _missing(version, reference)]
 
@@ -259,6 +261,6 @@ def test_anchors_and_merge_keys_are_what_they_stand_for(project: Path, apiglot: 
 
 
 @pytest.mark.data
-@pytest.mark.repeats("test_everything_that_a_crd_states_is_on_its_page", "test_the_wheel_makes_a_site_in_each_locale")
+@pytest.mark.repeats("test_one_command_gives_a_small_project_that_passes_its_checks")
 def test_a_site_of_every_definition_builds_without_a_warning(data: Path, once: Once):
     assert (built(once, data, "custom") / "site/uk/reference/kueue/cluster-queue-v1beta1/index.html").is_file()
