@@ -39,8 +39,8 @@ if TYPE_CHECKING:
     is_flag=True,
     help="Fail on unresolved references, CRD fields without a type and unreadable files, instead of skipping them.",
 )
-@click.option("--keep-edits", is_flag=True, help="Move manual edits of the model to overlays.")
-@click.option("--discard-edits", is_flag=True, help="Overwrite manual edits of the model.")
+@click.option("--keep-edits", is_flag=True, help="Move manual edits of imported files to overlays.")
+@click.option("--discard-edits", is_flag=True, help="Overwrite manual edits of imported files.")
 @click.option(
     "--update",
     is_flag=True,
@@ -72,7 +72,8 @@ def import_(
 
     SOURCE is a file, a directory, a glob, or - for stdin. The default is the `sources` setting, and whatever you
     imported from inside the repository before. If you delete a file from a source directory, the next import removes
-    its kinds. The file of a newer release replaces the older one. An import stops if it would drop a manual edit.
+    its kinds. The file of a newer release replaces the older one. An import stops if it would drop an edit of an
+    imported file. It never replaces a hand-written kind, type or parameter, but lists where the source differs.
 
     \b
     Example:

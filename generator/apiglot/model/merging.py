@@ -8,8 +8,10 @@ from typing import NamedTuple, TypeVar
 from msgspec.structs import replace
 
 from apiglot.model.api import Api, CommonDefinition, Definition, Operation, Parameter, Resource, Source
+from apiglot.model.handwritten import omit_handwritten, select_handwritten
 from apiglot.model.order import sort_for_reading
 from apiglot.model.overlays.overlay import EntryPath
+from apiglot.model.parameter_identity import match_parameters
 from apiglot.model.paths import Stems, record_urls
 from apiglot.model.storage.files import sort_model
 
@@ -24,12 +26,16 @@ class MergedModel(NamedTuple):
     """The part of `api` that the import supplied, with its final parameter keys."""
     replaced_sources: frozenset[str]
     """The sources that were imported in full."""
+    handwritten: Api
+    """The part of `api` that the project has written itself."""
+    replaced_parameters: frozenset[str]
+    """The keys of the hand-written parameters that take the place of the source's."""
 
 
 def merge_import(
     current: Api, imported: Api, replaced_sources: frozenset[str], is_handwritten: Callable[[EntryPath], bool]
 ) -> MergedModel:
-    """Return the model after an import.
+    """Return the model after an import. A hand-written part wins over an imported one, and that over a built-in one.
 
     Args:
         current: The model before the import.
@@ -38,13 +44,15 @@ def merge_import(
             import with `--only`.
         is_handwritten: Tells whether a user wrote an entry of the shared files. Such entries stay.
     """
+    handwritten = select_handwritten(current, is_handwritten)
+    handwritten_keys = {parameter.key for parameter in handwritten.parameters}
+    own_keys = match_parameters(imported, current, handwritten_keys)
+    imported = omit_handwritten(imported, handwritten)
     imported = set_since(imported, _collect_since(current))
     kept = _keep_unreplaced(current, imported, replaced_sources, is_handwritten)
 
-    handwritten_keys = {
-        parameter.key for parameter in current.parameters if is_handwritten(("parameters", parameter.key))
-    }
-    imported = _rename_clashes(imported, _find_reserved_parameters(kept, handwritten_keys))
+    reserved = _find_reserved_parameters(kept, imported, current, handwritten)
+    imported = _choose_keys(imported, own_keys, reserved)
     imported = _keep_unchanged_operations(current, imported)
 
     resources = kept.resources + imported.resources
@@ -65,7 +73,8 @@ def merge_import(
         parameters=tuple(parameter for key, parameter in parameters.items() if key in needed_keys),
         releases=current.releases,
     )
-    return MergedModel(record_urls(sort_model(merged), current), imported, replaced_sources)
+    api = record_urls(sort_model(merged), current)
+    return MergedModel(api, imported, replaced_sources, handwritten, frozenset(own_keys.values()))
 
 
 def _keep_unreplaced(
@@ -127,12 +136,17 @@ def _merge_sources(current: Api, imported: Api, needed: set[str]) -> tuple[Sourc
     return tuple(sources.values())
 
 
-def _find_reserved_parameters(kept: Api, handwritten_keys: set[str]) -> dict[str, Parameter]:
+def _find_reserved_parameters(kept: Api, imported: Api, current: Api, handwritten: Api) -> dict[str, Parameter]:
     """Return, by key, the parameters that an import must not change: a user wrote them, or a kept page uses them."""
     # A CRD does not describe its parameters, so its pages follow the document that does.
     crd_sources = {source.name for source in kept.sources if source.format == "crd"}
-    resources = [page for page in kept.resources if page.source not in crd_sources]
-    keys = _used_keys(resources, kept.discovery) | handwritten_keys
+    resources = [page for page in kept.resources if page.source and page.source not in crd_sources]
+    operations = [operation for operation in kept.discovery if operation not in handwritten.discovery]
+    keys = _used_keys(resources, operations) | {parameter.key for parameter in handwritten.parameters}
+    # So does a hand-written page that uses a built-in or an imported parameter, unless the key means another one now.
+    borrowed = _used_keys(handwritten.resources, handwritten.discovery) - keys
+    same = match_parameters(imported, current, borrowed)
+    keys |= {key for key in borrowed if same.get(key) != key}
     return {parameter.key: parameter for parameter in kept.parameters if parameter.key in keys}
 
 
@@ -147,10 +161,17 @@ def _used_keys(resources: Iterable[Resource], operations: Iterable[Operation]) -
     return keys
 
 
-def _rename_clashes(imported: Api, reserved: Mapping[str, Parameter]) -> Api:
-    """Number the imported parameters whose key already belongs to a different parameter: `limit.2`."""
+def _choose_keys(imported: Api, own_keys: Mapping[str, str], reserved: Mapping[str, Parameter]) -> Api:
+    """Return an import that uses the project's own parameters, and numbers its others where they clash: `limit.2`.
+
+    Args:
+        imported: The model of the imported documents.
+        own_keys: The key of the hand-written parameter for each imported one that has one.
+        reserved: The parameters that the import must not change, by key.
+    """
+    imported = replace(imported, parameters=tuple(each for each in imported.parameters if each.key not in own_keys))
     taken = {parameter.key for parameter in imported.parameters}
-    new_keys: dict[str, str] = {}
+    new_keys = dict(own_keys)
     for parameter in imported.parameters:
         if _clashes(parameter, reserved):
             new_key = _find_free_key(parameter, taken, reserved)

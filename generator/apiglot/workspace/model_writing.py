@@ -112,11 +112,16 @@ def _find_listed_keys(text: str, content: Record) -> set[str]:
     return keys if not keys or is_canonical_list or not names_operation_set(Entry.parse(text, "")) else set()
 
 
+def list_written_parameters(text: str) -> set[str]:
+    """Return the keys in the text of parameters.yaml. The model also has those that sets of operations imply."""
+    return {entry["key"] for entry in Entry.parse(text, "").get("parameters").value or ()}
+
+
 def _omit_implied_parameters(
     text: str, old: ParametersFile, new: ParametersFile, listed_keys: set[str]
 ) -> tuple[ParametersFile, ParametersFile]:
     """Remove the parameters that are in the model only because a set of operations implies them."""
-    written = {entry["key"] for entry in Entry.parse(text, "").get("parameters").value or ()}
+    written = list_written_parameters(text)
     implied = {parameter for parameter in old.parameters if parameter.key not in written}
     return (
         ParametersFile(parameters=tuple(each for each in old.parameters if each not in implied)),

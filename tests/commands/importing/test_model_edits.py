@@ -199,12 +199,9 @@ def test_update_leaves_a_handwritten_file_alone_and_check_finds_its_typo(handwri
 
 
 def test_an_import_does_not_overwrite_a_handwritten_file(handwritten):
-    assert "hand-written" in handwritten.run("import", handwritten.root / "lamp.yaml", code=3)
+    assert f"review: {PAGE} differs" in handwritten.run("import", handwritten.root / "lamp.yaml")
 
-    handwritten.run("import", handwritten.root / "lamp.yaml", "--keep-edits")
-
-    assert handwritten.read(BACKUP) == HANDWRITTEN
-    assert "Whether it is lit." == handwritten.field("lit").description
+    assert handwritten.read(PAGE) == HANDWRITTEN
 
 
 def test_taking_over_the_kind_of_another_source_is_reported(lamp):

@@ -6,6 +6,8 @@ An import reads the sources, merges them into the model and protects manual edit
     cluster.py     reads a live cluster; in_memory.py imports without a project directory
     succession.py  recognizes a source under a new name; other_apis.py tells two REST APIs apart
     edit_guard.py  protects manual edits, with edit_history.py for models of format 1
+    own_files.py   recognizes hand-written files that name a source
+    differences.py compares the hand-written parts of the model with the source
     moved_texts.py updates the paths of harvested message contexts
     summary.py     describes the result; language_hint.py notices a source that is not in English
     old_pages.py   matches the pages of another generator to the model, for `adopt`

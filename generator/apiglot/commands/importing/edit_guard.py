@@ -24,8 +24,8 @@ from apiglot.model.overlays.edits import Edit, EditFinder
 from apiglot.model.overlays.overlay import EntryPath, apply_overlays, load_overlays
 from apiglot.model.storage.comments import find_comments
 from apiglot.model.storage.files import index_files, split_into_files
-from apiglot.output import format_list
-from apiglot.workspace.model_writing import match_files
+from apiglot.output import format_count, format_list
+from apiglot.workspace.model_writing import list_written_parameters, match_files
 from apiglot.workspace.state import ProjectState
 
 EditPolicy = Literal["stop", "keep", "discard"]
@@ -46,10 +46,24 @@ class EditedModelError(ModelError):
         super().__init__(f"the import would drop manual edits ({first}){more}; {ADVICE}", where=where)
 
 
-def create_edit_finder(project: ProjectState) -> EditFinder:
+def read_baseline(project: ProjectState) -> Baseline:
+    """Return what earlier imports wrote.
+
+    Raises:
+        ModelError: The record is damaged.
+    """
+    return parse_baseline(project.model_files.get(FILE), where=f"{project.config.paths.model}/{FILE}")
+
+
+def create_edit_finder(project: ProjectState, baseline: Baseline) -> EditFinder:
     """Read the model of a project together with its baseline."""
-    baseline = parse_baseline(project.model_files.get(FILE), where=f"{project.config.paths.model}/{FILE}")
-    return EditFinder(flatten_model(project.imported), baseline)
+    model = project.imported
+    implied: set[EntryPath] = set()
+    if model.resources:
+        path = index_files(project.model_texts).get("parameters", "")
+        written = list_written_parameters(project.model_texts.get(path, ""))
+        implied = {("parameters", each.key) for each in model.parameters if each.key not in written}
+    return EditFinder(flatten_model(model), baseline, implied)
 
 
 class EditGuard:
@@ -92,17 +106,12 @@ class EditGuard:
         self.files[FILE] = format_baseline(self._next_baseline())
 
     def _find_lost_files(self) -> Iterator[tuple[str, str]]:
-        """Yield the hand-written files that the import replaces, and the commented files that it removes."""
+        """Yield the commented files that the import removes."""
         before = split_into_files(self._project.imported)
         continued = match_files(before, split_into_files(self._merged.api)).values()
         for stem in sorted((before.keys() & self._paths.keys()) - set(continued)):
             if find_comments(self._project.model_texts[self._paths[stem]]):
                 yield stem, "comments in a file that the import removes"
-        for location, entry in self._finder.entries.items():
-            if location == entry.page and not entry.source:
-                successor = self._result.get(location)
-                if successor is None or successor.source:
-                    yield entry.stem, "the whole hand-written file"
 
     def _keep(self, edits: Iterable[Edit]) -> list[Edit]:
         """Move edits to overlays, and return those that no overlay can express."""
@@ -124,11 +133,16 @@ class EditGuard:
         confirmed = list(confirm_edits(differences, self._result, self._project.root / self._folder, source_files))
         kept = set(confirmed) - set(self._keep(confirmed))
         unexplained = self._describe((edit for edit in differences if edit not in kept), {})
-        if backups := [f"{self._back_up(stem)} ({text})" for stem, text in unexplained.items()]:
-            self.notices.append(
-                f"saved: {format_list(backups, _LISTED)}; the previous import left no record, so these replaced "
-                f"values may be manual edits; copy yours to an overlay, then delete {self._folder}/{BACKUP_FOLDER}"
-            )
+        backups = [f"  {self._back_up(stem)} ({text})" for stem, text in unexplained.items()]
+        if not backups:
+            return
+        self.notices.append(
+            f"saved: {format_count(len(backups), 'file')} with replaced values that may be manual edits, because the "
+            f"previous import left no record; copy yours to an overlay, then delete {self._folder}/{BACKUP_FOLDER}"
+        )
+        self.notices += backups[:_LISTED]
+        if others := backups[_LISTED:]:
+            self.notices.append(f"  and {format_count(len(others), 'other file')}")
 
     def _back_up(self, stem: str) -> str:
         content = self._project.model_files[self._paths[stem]]
@@ -161,14 +175,18 @@ class EditGuard:
         return None if only_edited else str(entry.attributes.get("description", ""))
 
     def _next_baseline(self) -> Baseline:
-        finder, (api, imported, replaced_sources) = self._finder, self._merged
-        names = {source.name for source in api.sources}
+        finder, imported, replaced_sources = self._finder, self._merged.imported, self._merged.replaced_sources
+        names = {source.name for source in self._merged.api.sources}
         # Digests of entries that a user deleted stay until their source is imported again.
         digests = {
             location: recorded
             for location, recorded in finder.baseline.digests.items()
             if location in self._result or not (location in finder.entries or names <= replaced_sources)
         }
+        # A page becomes hand-written when its `source` is deleted.
+        for location, entry in self._result.items():
+            if entry.page and not entry.source:
+                digests.pop(location, None)
         # The operations of a CRD borrow parameters from the model, edits included.
         crds = {source.name for source in imported.sources if source.format == "crd"}
         own = (each for page in imported.resources if page.source not in crds for each in page.operations)

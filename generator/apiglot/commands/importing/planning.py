@@ -2,23 +2,30 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping
+from collections.abc import Iterator, Mapping
+from typing import NamedTuple
 
 from msgspec.structs import replace
 
-from apiglot.commands.importing import origins, tracking
+from apiglot.commands.importing import origins, own_files, tracking
 from apiglot.commands.importing.cluster import read_cluster
-from apiglot.commands.importing.edit_guard import EditGuard, EditPolicy, create_edit_finder
+from apiglot.commands.importing.edit_guard import EditGuard, EditPolicy, create_edit_finder, read_baseline
 from apiglot.commands.importing.moved_texts import follow_moved_texts
 from apiglot.commands.importing.other_apis import refuse_to_replace_other_apis
 from apiglot.commands.importing.succession import Succession
-from apiglot.commands.importing.summary import describe_import, describe_unlisted_sources, find_takeovers
+from apiglot.commands.importing.summary import (
+    describe_import,
+    describe_kept_parts,
+    describe_unlisted_sources,
+    find_takeovers,
+)
 from apiglot.errors import SourceError
 from apiglot.files.plan import File, Plan
 from apiglot.kubernetes.stages.release import mark_mixed_sources
 from apiglot.model.api import Api
-from apiglot.model.merging import merge_import
-from apiglot.model.overlays import baseline
+from apiglot.model.merging import MergedModel, merge_import
+from apiglot.model.overlays.baseline import FILE as BASELINE_FILE
+from apiglot.model.overlays.edits import EditFinder
 from apiglot.output import StatusLine
 from apiglot.record import Record
 from apiglot.sources import Document, ImportOptions, ImportResult, Selector, import_documents
@@ -42,7 +49,7 @@ class ImportRequest(Record, frozen=True, kw_only=True):
     context: str = ""
     """The kubeconfig context of that cluster. Default: the current one."""
     edits: EditPolicy = "stop"
-    """What to do with manual edits that the import would drop: fail, move them to overlays, or drop them."""
+    """What to do with edits of imported files that the import would drop: fail, move them to overlays, or drop them."""
     skip_missing: bool = False
     """Without `sources`, leave out those of apiglot.yml that do not exist."""
 
@@ -64,6 +71,24 @@ class Import(Record, frozen=True, kw_only=True):
     """The content of the model folder after the import."""
 
 
+class _Sources(NamedTuple):
+    """The imported documents, under their final names."""
+
+    documents: tuple[Document, ...]
+    result: ImportResult
+    known: Mapping[str, origins.Origin]
+    """The origins that earlier imports recorded."""
+    continued: frozenset[str]
+    """The sources of the model that a document of another name replaces."""
+    lines: tuple[StatusLine, ...]
+    """What the user should know about the names."""
+
+    @property
+    def names(self) -> frozenset[str]:
+        """The names of the sources."""
+        return frozenset(document.source for document in self.documents)
+
+
 def plan_import(project: ProjectState, request: ImportRequest) -> Import:
     """Read the sources and plan the changes to the model folder.
 
@@ -72,13 +97,50 @@ def plan_import(project: ProjectState, request: ImportRequest) -> Import:
         ModelError: The current model is invalid, or the import would drop manual edits.
         ConfigError: No source is named, in the request or in apiglot.yml.
     """
-    config, current = project.config, project.imported
     documents = tuple(tracking.keep_separate_sources(project, _read_documents(project, request)))
+    baseline = read_baseline(project)
+    sources = _import_sources(project, request, documents)
+    marked_files = own_files.mark_own_files(project, baseline, sources.result.api)
+    # Sources are named after those of the model, which has one less once these files are marked.
+    state = own_files.open_with_files(project, marked_files) if marked_files else project
+    if marked_files:
+        sources = _import_sources(state, request, documents)
+
+    finder = create_edit_finder(state, baseline)
+    merged = _merge(state, request, sources, finder)
+    differences = tuple(_describe_handwritten_parts(state, request, sources.result.api, merged))
+    if _supplies_nothing(merged, state.imported):
+        lines = tuple(map(StatusLine, differences))
+        return _create_import(project, project.imported, Plan(unchanged=len(project.model_files)), sources, lines)
+
+    guard = EditGuard(state, finder, merged)
+    paths = [document.path for document in sources.documents if document.path]
+    guard.protect(request.edits, paths if len(paths) == len(sources.documents) else ())
+    plan = plan_model(state, merged.api, guard.files | follow_moved_texts(state, merged.api))
+    if marked_files:
+        plan = own_files.include_files(plan, project, marked_files)
+    # If the import is interrupted, an edit must already be in its overlay, and no old value may look like an edit.
+    changed = sorted(plan.changed, key=lambda file: (file.path == BASELINE_FILE, file.path not in guard.files))
+    plan = replace(plan, changed=tuple(changed), last=_plan_origins(state, request, sources, merged.api))
+
+    lines = (*sources.lines, *describe_import(state, sources.result, merged.api, sources.names))
+    notices = []
+    if not request.sources and not request.cluster:
+        notices += describe_unlisted_sources(merged.api, project.config, sources.names)
+    if marked_files:
+        notices.append("marked as hand-written: the files that named a source, but that no import wrote")
+    lines += tuple(map(StatusLine, (*notices, *guard.notices, *differences)))
+    return _create_import(project, merged.api, plan, sources, lines)
+
+
+def _import_sources(project: ProjectState, request: ImportRequest, documents: tuple[Document, ...]) -> _Sources:
+    """Import the documents under the names that they have in the model, or under new ones."""
+    config = project.config
     options = ImportOptions(
         limits=config.limits,
         strict=request.strict or config.strict,
         drop_internal=config.texts.drop_internal,
-        parameters=current.parameters,
+        parameters=project.imported.parameters,
     )
 
     known = origins.read_origins(project)
@@ -101,45 +163,65 @@ def plan_import(project: ProjectState, request: ImportRequest) -> Import:
         names = ", ".join(result.unmatched)
         raise SourceError(f"--only {names} matches nothing in these documents; use GROUP[/VERSION[/KIND]]")
 
-    sources = frozenset(document.source for document in documents)
-    # Earlier releases let two APIs overwrite each other, and stopped tracking the loser. Such imports still work.
-    untracked = {source.name for source in current.sources if not known.get(source.name, origins.Origin()).paths}
-    refuse_to_replace_other_apis(project, result.api, sources - untracked, sources)
-
-    finder = create_edit_finder(project)
-    replaced = frozenset(continued.values()) if request.only else sources
-    merged = merge_import(current, mark_mixed_sources(current, result.api, replaced), replaced, finder.is_handwritten)
-    origins.refuse_doubtful_removals(documents, result, current, merged.api)
-    guard = EditGuard(project, finder, merged)
-    paths = [document.path for document in documents if document.path]
-    guard.protect(request.edits, paths if len(paths) == len(documents) else ())
-
-    plan = plan_model(project, merged.api, guard.files | follow_moved_texts(project, merged.api))
-    # Like an ownership record, this file is no change of the model, so `import --check` passes without it.
-    tracked = _choose_tracked_paths(project, request, documents, result)
-    content = origins.format_origins(known, documents, result, merged.api, tracked)
-    record = File(path=origins.FILE, content=content.encode())
-    if not is_same_json(project.model_files.get(record.path, b""), record.content):
-        plan = replace(plan, last=(record,))
-    # If the import is interrupted, an edit must already be in its overlay, and no old value may look like an edit.
-    changed = sorted(plan.changed, key=lambda file: (file.path == baseline.FILE, file.path not in guard.files))
-
     lines = []
     for old, new in renamed.items():
         lines.append(StatusLine(f"added as {new}: the model already has a different source named {old}"))
     lines += succession.describe(continued)
-    lines += describe_import(project, result, merged.api, sources)
-    if not request.sources and not request.cluster:
-        lines += map(StatusLine, describe_unlisted_sources(merged.api, config, sources))
-    lines += map(StatusLine, guard.notices)
+    return _Sources(documents, result, known, frozenset(continued.values()), tuple(lines))
+
+
+def _merge(project: ProjectState, request: ImportRequest, sources: _Sources, finder: EditFinder) -> MergedModel:
+    """Merge an import into the model, unless that would replace another API or remove content by mistake."""
+    current, imported = project.imported, sources.result.api
+    # Earlier releases let two APIs overwrite each other, and stopped tracking the loser. Such imports still work.
+    untracked = {each.name for each in current.sources if not sources.known.get(each.name, origins.Origin()).paths}
+    refuse_to_replace_other_apis(project, imported, sources.names - untracked, sources.names)
+
+    replaced = sources.continued if request.only else sources.names
+    merged = merge_import(current, mark_mixed_sources(current, imported, replaced), replaced, finder.is_handwritten)
+    origins.refuse_doubtful_removals(sources.documents, sources.result, current, merged.api)
+    return merged
+
+
+def _describe_handwritten_parts(
+    project: ProjectState, request: ImportRequest, imported: Api, merged: MergedModel
+) -> Iterator[str]:
+    """Yield a line that counts the parts that the project has written itself, and then their differences."""
+    if summary := describe_kept_parts(imported, merged):
+        # The diff takes long to load, and most imports do not need it.
+        from apiglot.commands.importing.differences import describe_differences  # noqa: PLC0415
+
+        yield summary
+        yield from describe_differences(project, merged.handwritten, imported, request.only)
+
+
+def _supplies_nothing(merged: MergedModel, current: Api) -> bool:
+    """Return whether the project has written everything itself, so that the model needs no record of the source."""
+    is_empty = not (merged.imported.pages() or merged.imported.discovery)
+    is_known = any(source.name in merged.replaced_sources for source in current.sources)
+    return is_empty and not is_known
+
+
+def _plan_origins(project: ProjectState, request: ImportRequest, sources: _Sources, api: Api) -> tuple[File, ...]:
+    """Return the record of origins if it changes. It is no change of the model, so `import --check` ignores it."""
+    tracked = _choose_tracked_paths(project, request, sources.documents, sources.result)
+    content = origins.format_origins(sources.known, sources.documents, sources.result, api, tracked).encode()
+    if is_same_json(project.model_files.get(origins.FILE, b""), content):
+        return ()
+    return (File(path=origins.FILE, content=content),)
+
+
+def _create_import(
+    project: ProjectState, api: Api, plan: Plan, sources: _Sources, lines: tuple[StatusLine, ...]
+) -> Import:
     files = {path: content for path, content in project.model_files.items() if path not in plan.removed}
     files |= {file.path: file.content for file in (*plan.added, *plan.changed, *plan.last)}
     return Import(
-        api=merged.api,
-        plan=replace(plan, changed=tuple(changed)),
-        result=result,
+        api=api,
+        plan=plan,
+        result=sources.result,
         notices=tuple(line.text for line in lines),
-        status_lines=tuple(lines),
+        status_lines=lines,
         files=dict(sorted(files.items())),
     )
 

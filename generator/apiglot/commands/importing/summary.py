@@ -11,6 +11,8 @@ from apiglot.commands.importing.language_hint import suggest_source_locale
 from apiglot.config import ConfigFile
 from apiglot.kubernetes.stages.release import describe_releases
 from apiglot.model.api import Api, Definition, Facts, Page, Resource
+from apiglot.model.handwritten import match_types
+from apiglot.model.merging import MergedModel
 from apiglot.model.paths import operation_stem
 from apiglot.model.views.withholding import Withheld, has_internal_parts, list_incomplete_operations, withhold_internal
 from apiglot.output import StatusLine, create_warning, format_count, format_list
@@ -76,6 +78,27 @@ def _list_servers(api: Api) -> set[str]:
 
 def _list_schemes(api: Api) -> set[str]:
     return {each.name for source in api.sources for each in source.security_schemes}
+
+
+def describe_kept_parts(imported: Api, merged: MergedModel) -> str:
+    """Return a line that counts the hand-written parts that take the place of the source's, or "" if there are none."""
+    own = merged.handwritten
+    own_types = set(match_types(imported, own).values())
+    kinds = {page.gvk for page in imported.resources}
+    requests = {operation.request for operation in imported.operations()}
+    own_kinds = [page for page in own.resources if page.gvk in kinds]
+    for page in own_kinds:
+        own_types -= {definition.name for definition in page.definitions}
+    # The operations of a CRD are derived, and use the parameters of the project anyway.
+    has_parameters = any(source.format != "crd" for source in imported.sources)
+    parts: dict[str, Collection[object]] = {
+        "kind": own_kinds,
+        "type": own_types,
+        "operation": [operation for operation in own.discovery if operation.request in requests],
+        "parameter": merged.replaced_parameters if has_parameters else (),
+    }
+    counts = [format_count(len(names), noun) for noun, names in parts.items() if names]
+    return f"kept as written by hand: {', '.join(counts)}" if counts else ""
 
 
 def describe_unlisted_sources(api: Api, config: ConfigFile, imported: frozenset[str]) -> Iterator[str]:

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Mapping
+from collections.abc import Collection, Iterator, Mapping
 from typing import Literal, NamedTuple
 
 from apiglot.model.overlays.baseline import Baseline, Entries, digest_attributes
@@ -33,7 +33,9 @@ class Edit(NamedTuple):
 class EditFinder:
     """Distinguishes imported entries of a model from those that a user wrote."""
 
-    def __init__(self, entries: Entries, baseline: Baseline) -> None:
+    def __init__(self, entries: Entries, baseline: Baseline, implied: Collection[EntryPath] = ()) -> None:
+        """Take a model and its baseline. `implied` has the built-in parameters, which no file of the model defines."""
+        self._implied = implied
         self.entries = entries
         self.baseline = baseline
         self._unrecorded = {name for section, name, *_ in entries if section == "sources"} - baseline.sources
@@ -43,7 +45,7 @@ class EditFinder:
         entry = self.entries[location]
         if entry.page and not entry.source:
             return True
-        if location in self.baseline.digests:
+        if location in self.baseline.digests or location in self._implied:
             return False
         if entry.page:
             return entry.page in self.baseline.digests or entry.source not in self._unrecorded
@@ -52,7 +54,8 @@ class EditFinder:
     def find_dropped_edits(self, result: Entries) -> Iterator[Edit]:
         """Yield each edit that is in the model but not in the result of an import."""
         for location, entry in self.entries.items():
-            if location not in result or result[location].attributes != entry.attributes:
+            is_replaced = location not in result or result[location].attributes != entry.attributes
+            if is_replaced and location not in self._implied:
                 yield from self._compare(location, result)
         stems = {entry.stem for entry in self.entries.values()} - {"parameters", "api"}
         for location in sorted((result.keys() & self.baseline.digests.keys()) - self.entries.keys()):

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Iterable, Mapping
+from collections.abc import Callable, Mapping
 from functools import partial
 from typing import TypeVar
 
@@ -35,8 +35,8 @@ def read_definitions(file: Entry, type_: type[Record]) -> tuple[Definition, ...]
 class Expander:
     """Expands the files of one model."""
 
-    def __init__(self, definitions: Iterable[Definition], sets: OperationSets, *, has_kinds: bool) -> None:
-        self._names = TypeNames(definition.name for definition in definitions)
+    def __init__(self, names: TypeNames, sets: OperationSets, *, has_kinds: bool) -> None:
+        self._names = names
         self._sets = sets
         self._has_kinds = has_kinds
         self.used_parameters: dict[str, Parameter] = {}

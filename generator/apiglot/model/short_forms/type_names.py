@@ -19,13 +19,16 @@ _KUBERNETES_TYPES["Quantity"] = "io.k8s.apimachinery.pkg.api.resource.Quantity"
 class TypeNames:
     """The full names of a model's definitions, by their last segment."""
 
-    def __init__(self, full_names: Iterable[str]) -> None:
+    def __init__(self, full_names: Iterable[str], handwritten: Iterable[str] = ()) -> None:
+        self._handwritten = frozenset(handwritten)
         self._full_names: defaultdict[str, set[str]] = defaultdict(set)
         for name in full_names:
             self._full_names[name.rpartition(".")[2]].add(name)
 
     def resolve(self, name: str, *, own: Sequence[str], in_kubernetes: bool) -> str:
         """Return the full name of a type: from the same file, the same package, the model, or else Kubernetes.
+
+        In the model, a hand-written type wins, so that an import does not make its name ambiguous.
 
         Args:
             name: The short name.
@@ -37,7 +40,9 @@ class TypeNames:
         """
         candidates = self._full_names.get(name, set())
         in_package = {f"{each.rpartition('.')[0]}.{name}" for each in own[:1]}
-        nearest = sorted(candidates.intersection(own) or candidates & in_package or candidates & {name} or candidates)
+        handwritten = candidates & self._handwritten
+        in_model = handwritten & {name} or handwritten or candidates & {name} or candidates
+        nearest = sorted(candidates.intersection(own) or candidates & in_package or in_model)
         if len(nearest) > 1:
             raise ValueError(f"several types are called {name}; write {' or '.join(nearest)}")
         built_in = _KUBERNETES_TYPES if in_kubernetes else {}

@@ -32,6 +32,7 @@ from apiglot.model.paths import Stems
 from apiglot.model.rest import find_rest_pages
 from apiglot.model.short_forms.expansion import Expander, names_operation_set, read_definitions
 from apiglot.model.short_forms.operation_sets import OperationSets, OperationsFile, load_built_in_sets
+from apiglot.model.short_forms.type_names import TypeNames
 from apiglot.model.storage.entries import Entry
 from apiglot.model.storage.yaml_reader import parse_yaml
 from apiglot.model.storage.yaml_records import convert_if_valid, locate_error
@@ -224,17 +225,21 @@ class _ModelLoader:
         types = {stem: self._choose_record(stem) for stem in self._texts if stem not in ("api", OPERATION_SETS)}
         files: dict[str, Any] = {}
         short: dict[str, Entry] = {}
-        definitions: list[Definition] = []
+        names: list[str] = []
+        handwritten_names: list[str] = []
         for stem, type_ in types.items():
             entry = self._parse(stem)
             if file := convert_if_valid(entry.value, type_):
                 files[stem] = file
-                definitions += getattr(file, "definitions", ())
+                definitions = getattr(file, "definitions", ())
             else:
                 short[stem] = entry
-                definitions += read_definitions(entry, type_)
+                definitions = read_definitions(entry, type_)
+            names += (definition.name for definition in definitions)
+            if not entry.get("source").value:
+                handwritten_names += (definition.name for definition in definitions)
         sets = OperationSets(self._parse(OPERATION_SETS), load_built_in_sets())
-        expander = Expander(definitions, sets, has_kinds=Resource in types.values())
+        expander = Expander(TypeNames(names, handwritten_names), sets, has_kinds=Resource in types.values())
         if "parameters" in short:
             files["parameters"] = expander.expand(short.pop("parameters"), ParametersFile, {})
         if "parameters" in files:

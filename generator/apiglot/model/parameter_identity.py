@@ -1,0 +1,86 @@
+"""Recognize the parameters of an import that the project already has, perhaps in other words."""
+
+from __future__ import annotations
+
+import re
+from collections import defaultdict
+from collections.abc import Collection, Iterable, Mapping
+
+from msgspec import UNSET
+from msgspec.structs import replace
+
+from apiglot.model.api import Api, Operation, Parameter
+
+
+def match_parameters(imported: Api, current: Api, candidates: Collection[str]) -> dict[str, str]:
+    """Map the key of each imported parameter to the key of the same parameter in the model, if it has one.
+
+    Two parameters are the same if only their wording differs. Such twins can also be deliberate, like `fieldManager`
+    and `fieldManager.patch`, so the key decides between them.
+
+    Args:
+        imported: The model of the imported documents alone.
+        current: The model before the import.
+        candidates: The keys in `current` that can be matched. Its other parameters came from earlier imports.
+    """
+    if not candidates:
+        return {}
+    new_uses, old_uses = _index_uses(imported), _index_uses(current)
+    namesakes: defaultdict[str, list[Parameter]] = defaultdict(list)
+    for parameter in current.parameters:
+        namesakes[parameter.name].append(parameter)
+
+    matches = {}
+    for parameter in imported.parameters:
+        same_keys = []
+        for other in namesakes[parameter.name]:
+            is_used_alike = not old_uses[other.key] or not old_uses[other.key].isdisjoint(new_uses[parameter.key])
+            if is_used_alike and _strip_wording(other) == _strip_wording(parameter):
+                same_keys.append(other.key)
+        if key := _choose_key(parameter, same_keys, candidates):
+            matches[parameter.key] = key
+    return matches
+
+
+def _choose_key(parameter: Parameter, same_keys: Iterable[str], candidates: Collection[str]) -> str:
+    """Return the candidate that takes the place of an imported parameter, or ""."""
+    stored_key = re.compile(rf"{re.escape(parameter.key)}(?:\.\d+)?")
+    # Overlays and guides may name the key that an earlier import gave it, such as `dryRun.2`.
+    if any(stored_key.fullmatch(key) and key not in candidates for key in same_keys):
+        return ""
+    own_keys = [key for key in same_keys if key in candidates]
+    if parameter.key in own_keys:
+        return parameter.key
+    # A key such as `limit.books` marks the wording of some operations. `{name}` has one for each kind.
+    general_keys = [key for key in own_keys if not key.startswith(f"{parameter.name}.")]
+    is_general = parameter.key == parameter.name and parameter.location != "path"
+    return general_keys[0] if is_general and len(general_keys) == 1 else ""
+
+
+def _strip_wording(parameter: Parameter) -> Parameter:
+    """Return the name, location and schema of a parameter, without all that only documents it."""
+    return replace(
+        parameter, key="", title="", description="", example=UNSET, examples=(), values=(), go_type="", badges=None
+    )
+
+
+def _index_uses(api: Api) -> Mapping[str, set[str]]:
+    """Map each key to the `_describe_use` of its operations. An unused key gives an empty set."""
+    parameters = {parameter.key: parameter for parameter in api.parameters}
+    uses: defaultdict[str, set[str]] = defaultdict(set)
+    for operation in api.operations():
+        for key in operation.parameters:
+            uses[key].add(_describe_use(parameters[key], operation))
+    return uses
+
+
+def _describe_use(parameter: Parameter, operation: Operation) -> str:
+    """Return what two parameters must have in common, beyond their schema, to mean the same.
+
+    The `limit` of a REST API is not that of Kubernetes, and the `id` of `/books/{id}` is not that of `/users/{id}`.
+    """
+    if not operation.is_rest:
+        return "kubernetes"
+    if parameter.location == "path":
+        return operation.path.partition(f"{{{parameter.name}}}")[0]
+    return "rest"

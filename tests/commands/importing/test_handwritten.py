@@ -1,0 +1,315 @@
+"""What a project has written by hand wins over what it imports, and the import says where the source differs."""
+
+import json
+import shutil
+
+import pytest
+from apiglot.bundled import bundled_path
+from apiglot.files.plan import read_tree
+from apiglot.project import Project
+
+from tests.commands.importing.test_model_edits import Workspace
+from tests.sources.build import SPECS
+
+META = "io.k8s.apimachinery.pkg.apis.meta.v1.ObjectMeta"
+LEASE = "model/coordination/lease-v1.yaml"
+PARAMETERS = "model/parameters.yaml"
+OWN_LEASE = """\
+group: coordination.k8s.io
+version: v1
+kind: Lease
+plural: leases
+scope: Cluster
+operations: {extends: standard, drop: [list, create, replace, patch, delete, delete-collection]}
+definitions:
+- name: Lease
+  description: Our lease.
+  fields:
+  - {name: spec, type: LeaseSpec, description: Our spec.}
+- name: LeaseSpec
+  fields:
+  - {name: holder, type: string, description: Our holder.}
+"""
+OWN_META = f"""\
+group: meta
+version: v1
+definitions:
+- name: {META}
+  fields:
+  - {{name: name, type: string, description: Our name.}}
+"""
+OWN_PRETTY = "parameters:\n- {key: pretty, name: pretty, in: query, type: string, description: Our pretty.}\n"
+
+
+def ref(name):
+    return {"$ref": f"#/definitions/{name}"}
+
+
+def create_document(**lease_fields):
+    """Return a Kubernetes document with Lease, and with Job, which uses a type of Lease's page."""
+    lease, job = "io.k8s.api.coordination.v1.Lease", "io.k8s.api.batch.v1.Job"
+    text = {"type": "string", "description": "Their words."}
+    definitions = {
+        META: {"properties": {"name": text}},
+        f"{lease}Spec": {"properties": {"holder": text, **lease_fields}},
+        f"{lease}Timer": {"properties": {"seconds": {"type": "integer"}}},
+        f"{job}Spec": {"properties": {"lease": ref(f"{lease}Spec")}},
+    }
+    paths = {}
+    for name, group, plural in ((lease, "coordination.k8s.io", "leases"), (job, "batch", "jobs")):
+        gvk = {"group": group, "version": "v1", "kind": name.rpartition(".")[2]}
+        fields = {"apiVersion": text, "kind": text, "metadata": ref(META), "spec": ref(f"{name}Spec")}
+        definitions[name] = {"x-kubernetes-group-version-kind": [gvk], "properties": fields}
+        read = {
+            "operationId": "readCoordinationK8sIoV1Lease" if name == lease else "readJob",
+            "x-kubernetes-action": "get",
+            "x-kubernetes-group-version-kind": gvk,
+            "produces": ["application/json", "application/yaml"],
+            "parameters": [
+                {"name": "name", "in": "path", "required": True, **text, "description": f"name of the {gvk['kind']}"},
+                {"name": "pretty", "in": "query", **text},
+            ],
+            "responses": {"200": {"description": "OK", "schema": ref(name)}, "401": {"description": "Unauthorized"}},
+        }
+        paths[f"/apis/{group}/v1/{plural}/{{name}}"] = {"get": read}
+    return {"swagger": "2.0", "info": {"title": "Kubernetes", "version": "v1.37.0"}, "paths": paths} | {
+        "definitions": definitions
+    }
+
+
+class Site(Workspace):
+    def take_in(self, document, *flags, code=0):
+        path = self.root.parent / "swagger.json"
+        path.write_text(json.dumps(document))
+        return self.run("import", path, *flags, code=code)
+
+    @property
+    def api(self):
+        return Project(self.root).api
+
+    def list_parameters(self, name):
+        return {each.key: each.description for each in self.api.parameters if each.name == name}
+
+
+@pytest.fixture
+def empty(project, apiglot):
+    return Site(project, apiglot)
+
+
+@pytest.fixture
+def site(empty):
+    empty.write(LEASE, OWN_LEASE)
+    empty.write("model/definitions/meta-object-meta-v1.yaml", OWN_META)
+    empty.write(PARAMETERS, OWN_PRETTY)
+    return empty
+
+
+@pytest.mark.parametrize("flags", [(), ("--keep-edits",), ("--discard-edits",), ("--only", "batch")])
+def test_imported_kinds_use_the_handwritten_kind_type_and_parameter(site, flags):
+    for _ in range(2):
+        site.take_in(create_document(), *flags)
+
+    assert (OWN_LEASE, OWN_META) == (site.read(LEASE), site.read("model/definitions/meta-object-meta-v1.yaml"))
+    assert ["Job", "Lease"] == [page.kind for page in site.api.resources]
+    assert "Our name." == site.field("name").description
+    assert {"pretty": "Our pretty."} == site.list_parameters("pretty")
+    assert not (site.root / "model/overlay").exists()
+    assert not (site.root / "model/.backup").exists()
+
+
+def test_an_imported_field_refers_to_the_short_name_of_a_handwritten_kind(site):
+    output = site.take_in(create_document())
+
+    assert "io.k8s.coordination.v1.LeaseSpec" == str(site.field("lease").type)
+    assert "kept as written by hand: 1 kind, 1 type, 1 parameter" in output
+    assert "review:" not in output
+
+
+def test_a_type_of_a_handwritten_kinds_page_is_imported_only_if_something_needs_it(site):
+    document = create_document(timer=ref("io.k8s.api.coordination.v1.LeaseTimer"))
+    site.take_in(document)
+    assert "LeaseTimer" not in [each.short_name for each in site.api.definitions()]
+
+    site.edit(LEASE, "type: string", "type: io.k8s.api.coordination.v1.LeaseTimer")
+    document["definitions"]["io.k8s.api.batch.v1.JobSpec"]["properties"] = {}
+    site.take_in(document)
+
+    assert "source: swagger.json" in site.read("model/definitions/coordination-lease-timer-v1.yaml")
+
+
+def test_the_differences_are_listed_by_file_and_nothing_is_written(site):
+    document = create_document(renewed={"type": "boolean"})
+    document["definitions"][META]["properties"] = {"name": {"type": "integer"}}
+    del document["definitions"]["io.k8s.api.coordination.v1.LeaseSpec"]["properties"]["holder"]
+    path = document["paths"]["/apis/coordination.k8s.io/v1/leases/{name}"]
+    path["delete"] = path["get"] | {"operationId": "deleteLease", "x-kubernetes-action": "delete"}
+    files = read_tree(site.root / "model")
+
+    output = site.take_in(document, "--only", "coordination")
+
+    assert output[output.index("review:") :] == (
+        f"""\
+review: {LEASE} differs from the source, in which:
+  LeaseSpec.holder was removed (it was string)
+  LeaseSpec.renewed is new: boolean
+  DELETE /apis/coordination.k8s.io/v1/leases/{{name}} is new
+review: model/definitions/meta-object-meta-v1.yaml differs from the source, in which:
+  The type of ObjectMeta.name changed from string to integer
+"""
+    )
+    assert files == read_tree(site.root / "model")
+
+
+def test_many_differences_stay_a_few_short_lines(site):
+    output = site.take_in(create_document(**{f"field{number}": {"type": "string"} for number in range(200)}))
+
+    assert "  and 190 other differences" in output
+    assert max(map(len, output.splitlines())) < 120
+
+
+def test_a_kind_that_kubernetes_no_longer_has_is_named(site):
+    old = OWN_LEASE.replace("v1", "v1beta1").replace("name: Lease\n", "name: io.k8s.api.coordination.v1beta1.Lease\n")
+    site.write("model/coordination/lease-v1beta1.yaml", old)
+
+    assert "there is no coordination.k8s.io/v1beta1 Lease" in site.take_in(create_document())
+    assert "v1beta1" not in site.take_in(create_document(), "--only", "coordination.k8s.io/v1")
+
+
+def test_a_handwritten_kind_is_compared_with_its_crd(empty):
+    own = OWN_LEASE.replace("coordination.k8s.io", "light.example.com").replace("Lease", "Lamp")
+    own = own.replace("leases", "lamps").replace("Cluster", "Namespaced").replace("holder", "colour")
+    empty.write("model/light/lamp-v1.yaml", own)
+
+    output = empty.run("import", SPECS / "edits/lamp.yaml")
+
+    assert own == empty.read("model/light/lamp-v1.yaml")
+    assert "in which:\n  LampSpec.colour became required\n  LampSpec.watts is new: number\n" in output
+
+
+def test_an_imported_kind_becomes_handwritten_without_its_source(empty):
+    empty.take_in(create_document())
+    empty.edit(LEASE, "source: swagger.json\n", "")
+    empty.edit(LEASE, "Their words.", "Our words.")
+    text = empty.read(LEASE)
+
+    empty.take_in(create_document(renewed={"type": "boolean"}))
+
+    assert text == empty.read(LEASE)
+    assert "LeaseSpec" not in empty.read("model/.imported.json")
+    (empty.root / LEASE).unlink()
+    empty.take_in(create_document(renewed={"type": "boolean"}))
+    assert empty.field("renewed")
+
+
+def test_an_imported_parameter_replaces_the_built_in_one_and_follows_its_source(site):
+    (site.root / PARAMETERS).unlink()
+
+    site.take_in(create_document())
+    assert {"pretty": "Their words."} == site.list_parameters("pretty")
+
+    site.take_in(json.loads(json.dumps(create_document()).replace("Their words.", "New words.")))
+    assert {"pretty": "New words."} == site.list_parameters("pretty")
+
+
+def test_a_parameter_is_recognized_under_another_key(empty):
+    empty.write(PARAMETERS, OWN_PRETTY.replace("key: pretty", "key: indent"))
+
+    empty.take_in(create_document())
+
+    assert {"indent": "Our pretty."} == empty.list_parameters("pretty")
+
+
+@pytest.mark.parametrize(
+    ("old", "new", "keys"),
+    [("string", "boolean", {"pretty", "pretty.2"}), ("key: pretty", "key: pretty.lease", {"pretty", "pretty.lease"})],
+)
+def test_another_schema_or_the_wording_of_one_kind_is_another_parameter(site, old, new, keys):
+    site.edit(PARAMETERS, old, new)
+
+    site.take_in(create_document())
+
+    assert keys == site.list_parameters("pretty").keys()
+
+
+def test_a_numbered_key_of_an_earlier_import_stays(site):
+    site.edit(PARAMETERS, "string", "boolean")
+    site.take_in(create_document())
+    site.edit(PARAMETERS, "boolean", "string")
+
+    site.take_in(create_document())
+
+    assert {"pretty": "Our pretty.", "pretty.2": "Their words."} == site.list_parameters("pretty")
+
+
+def create_rest_document():
+    text = {"type": "string", "description": "Their words."}
+    parameters = [{"name": "id", "in": "path", "required": True, **text}, {"name": "pretty", "in": "query", **text}]
+    read = {
+        "tags": ["Shop"],
+        "parameters": parameters,
+        "responses": {"200": {"description": "OK", "schema": ref("Book")}},
+    }
+    paths = {f"/{name}/{{id}}": {"get": read | {"operationId": name}} for name in ("books", "users")}
+    paths["/users/{id}"]["get"]["parameters"] = [parameters[0] | {"description": "The user."}, parameters[1]]
+    book = {"properties": {"title": text, "pages": {"type": "integer"}}}
+    return {"swagger": "2.0", "info": {"title": "Shop", "version": "1"}, "paths": paths, "definitions": {"Book": book}}
+
+
+def test_a_rest_api_keeps_its_own_operation_type_and_parameter(empty):
+    own = "operations:\n- {id: books, tag: Shop, method: GET, path: '/books/{id}', parameters: [id, pretty]}\n"
+    empty.write("model/discovery.yaml", own)
+    empty.write(PARAMETERS, OWN_PRETTY + "- {key: id, name: id, in: path, type: string, required: true}\n")
+    empty.write("model/definitions/book.yaml", "definitions:\n- {name: Book, fields: [{name: title, type: string}]}\n")
+
+    output = empty.take_in(create_rest_document())
+
+    books, users = empty.api.discovery
+    assert ("", ("id", "pretty")) == (books.source, books.parameters)
+    assert ("The user.", "pretty") == (empty.list_parameters("id")[users.parameters[0]], users.parameters[1])
+    assert "model/definitions/book.yaml differs from the source, in which:\n  Book.pages is new" in output
+    assert "review: model/discovery.yaml differs" in output
+
+
+def test_a_rest_api_does_not_get_the_wording_of_kubernetes(site):
+    site.take_in(create_rest_document())
+
+    assert {"pretty": "Our pretty.", "pretty.2": "Their words."} == site.list_parameters("pretty")
+
+
+def test_an_import_does_not_make_a_short_name_ambiguous(site):
+    site.write("model/definitions/job-spec.yaml", "definitions:\n- {name: org.example.JobSpec, type: string}\n")
+    site.edit(LEASE, "type: string", "type: JobSpec")
+
+    site.take_in(create_document())
+
+    assert "org.example.JobSpec" == str(site.field("holder").type)
+
+
+@pytest.mark.parametrize("newline", ["\n", "\r\n"])
+def test_short_files_that_name_a_source_are_marked_as_handwritten(site, newline):
+    site.write("model/api.yaml", "format: 7\nsources: [{name: kubernetes, format: openapi-v2, title: Kubernetes}]\n")
+    for path in (LEASE, "model/definitions/meta-object-meta-v1.yaml"):
+        text = site.read(path).replace("definitions:", "source: kubernetes\ndefinitions:")
+        (site.root / path).write_bytes(text.replace("\n", newline).encode())
+
+    assert "marked as hand-written" in site.take_in(create_document(), "--source", "kubernetes")
+    assert "marked" not in site.take_in(create_document(), "--source", "kubernetes")
+
+    assert OWN_LEASE.replace("\n", newline).encode() == (site.root / LEASE).read_bytes()
+    assert "Our name." == site.field("name").description
+    assert {"pretty": "Our pretty."} == site.list_parameters("pretty")
+
+
+@pytest.mark.slow
+def test_a_copy_of_an_earlier_site_is_recognized_by_its_wording(empty):
+    # Up to 0.6.0, the site's model was the built-in one.
+    shutil.copytree(bundled_path("model"), empty.root / "model", dirs_exist_ok=True)
+    empty.edit("model/definitions/meta-object-meta-v1.yaml", "A map of string keys", "Our map of string keys")
+    before = empty.api
+
+    empty.take_in(create_document())
+
+    assert set(before.definitions()) < set(empty.api.definitions())
+    assert set(before.parameters) < set(empty.api.parameters)
+    assert {"pretty"} == empty.list_parameters("pretty").keys()
+    assert ["swagger.json"] == [source.name for source in empty.api.sources]
