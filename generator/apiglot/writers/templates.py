@@ -86,11 +86,25 @@ def render_template(jinja: Environment, template: str, page: str, /, **context: 
         # For an unclosed comment or raw block, Jinja puts the file's path in `name`.
         where = _name_template(Path(error.filename or error.name or ""), jinja) or f"templates/{template}"
         raise RenderError(explain_template_syntax(error.message), where=f"{where}:{error.lineno}") from error
+    except RecursionError as error:
+        where, line = _locate_error(error, template, jinja)
+        raise RenderError(_explain_recursion(jinja), where=f"{where}:{line}") from error
     except Exception as error:
         where, line = _locate_error(error, template, jinja)
         message = f"{str(error).rstrip('.')} while rendering {page}; fix the template"
         raise RenderError(message, where=f"{where}:{line}") from error
     return text.strip("\n") + "\n"
+
+
+def _explain_recursion(jinja: Environment) -> str:
+    folders = {Path(folder).resolve() for folder in getattr(jinja.loader, "searchpath", ())}
+    problem = "the template extends, includes or calls itself without end"
+    if len(folders) > 1:
+        return f"{problem}; fix the template"
+    return (
+        f"{problem}. This folder has the built-in templates themselves; edit them in place, or restore this one and "
+        "put overrides into a folder that `paths.templates` in apiglot.yml names"
+    )
 
 
 def _locate_error(error: Exception, template: str, jinja: Environment) -> tuple[str, int]:

@@ -29,6 +29,7 @@ TESTED_ELSEWHERE = {
     "flags-lost",
     "markup-withheld",
     "model-edited",
+    "model-invalid",
     "operation-invalid",
     "overlay-outdated",
     "source-unchecked",

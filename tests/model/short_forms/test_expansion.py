@@ -155,11 +155,72 @@ def test_a_mistake_in_a_set_names_the_authors_line(line, advice):
         ("'[]string'", "[]string", ":15.*put the type in quotes"),
         ("integer", "interger", ":14.*did you mean integer"),
         ("name: Lamp\n", "name: Lmap\n", ":8.*must be the kind"),
+        ("'[]string'", "'string[]'", r":15.*write a list as '\[]string'"),
+        ("'[]string'", "array", ":15.*write a list with the type of its items"),
+        ("'[]string'", "array, items: {type: string}", ":15.*goes into that of the list"),
+        ("- name: LampSpec\n", "- name: LampSpec\n  required: [watts]\n", ":13.*`required: true` on each"),
+        ("- name: LampSpec\n", "- name: LampSpec\n  properties: {}\n", ":13.*under `fields`"),
+        ("version: v1", "apiVersion: v1", ":2.*as `group` and `version`"),
+        ("default: 40", "minLength: 1", ":14.*did you mean min_length"),
+        ("default: 40", "x-kubernetes-list-type: set", ":14.*did you mean list_type"),
     ],
 )
 def test_a_mistake_in_a_resource_names_its_line(old, new, error):
     with pytest.raises(ModelError, match=error):
         load_model({PAGE: LAMP.replace(old, new)})
+
+
+@pytest.mark.parametrize(
+    ("old", "new"),
+    [
+        ("integer", "PodCondition"),
+        ("integer", "Spec"),
+        ("integer", "'list<string>'"),
+        ("default: 40", "default_value: 40"),
+        ("default: 40", "length: 40"),
+        ("plural: lamps", "plural: lamps\nnames: [lp]"),
+    ],
+)
+def test_a_name_with_a_word_more_or_less_gets_no_suggestion(old, new):
+    with pytest.raises(ModelError) as raised:
+        load_model({PAGE: LAMP.replace(old, new)})
+
+    assert "did you mean" not in raised.value.message
+
+
+def test_the_time_types_of_kubernetes_have_short_names():
+    assert f"{META}.MicroTime" in str(load_model({PAGE: LAMP.replace("integer", "MicroTime")}))
+
+
+@pytest.mark.parametrize("order", [1, -1])
+@pytest.mark.parametrize("length", [100, 101, 1000])
+def test_a_chain_of_sets_has_a_limit(length, order):
+    sets = [f"  s{number}: {{extends: s{number + 1}}}\n" for number in range(2, length)]
+    sets.append(f"  s{length}: {{extends: standard}}\n")
+    files = {PAGE: LAMP.replace("standard", "s2"), "operations.yaml": "sets:\n" + "".join(sets[::order])}
+
+    if length == 100:
+        assert load_model(files) == load()
+    else:
+        with pytest.raises(ModelError, match=r"operations.yaml:\d+.*more than 100 sets"):
+            load_model(files)
+
+
+@pytest.mark.parametrize("link", ["type: T{}", "type: '[]T{}'", "fields: [{{name: next, type: T{}}}]"])
+@pytest.mark.parametrize("end", ["string", "T0"])
+def test_a_chain_of_types_has_a_limit(link, end):
+    def load_chain(length):
+        types = "".join(f"- {{name: T{number}, {link.format(number + 1)}}}\n" for number in range(length - 1))
+        return load_model({"definitions/t0.yaml": f"definitions:\n{types}- {{name: T{length - 1}, type: {end}}}\n"})
+
+    assert 200 == len(list(load_chain(200).definitions()))
+    with pytest.raises(ModelError, match=r"t0.yaml:2.*T0 starts a chain of more than 200"):
+        load_chain(201)
+
+
+def test_an_expanded_set_has_a_limit():
+    with pytest.raises(ModelError, match=r":6.*over 1,000,000 characters"):
+        load(f"{{extends: standard, values: {{a: {'word ' * 3000}}}, all: {{description: {'<<a>>' * 3000}}}}}")
 
 
 def test_sets_cannot_extend_each_other():

@@ -9,29 +9,30 @@ from difflib import get_close_matches
 from msgspec.structs import replace
 
 from apiglot.commands.checking.drift import report_drift
-from apiglot.commands.checking.operations import check_operations
+from apiglot.commands.checking.handwritten import check_handwritten_files
 from apiglot.commands.importing.edit_guard import ADVICE, BACKUP_FOLDER, EditedModelError
 from apiglot.commands.importing.planning import ImportRequest, plan_import
 from apiglot.commands.importing.tracking import iter_unchecked_sources, list_missing_sources, list_tracked_sources
 from apiglot.i18n.checks.finding import Finding, create_finding
 from apiglot.kubernetes.stages.release import add_recognized_release
+from apiglot.kubernetes.stages.tables import load_tables
 from apiglot.model.jsonschema import FOLDER as SCHEMAS
 from apiglot.model.order import used_types
 from apiglot.model.overlays.baseline import FILE
 from apiglot.model.overlays.overlay import FOLDER, Content, index_targets, split_model
 from apiglot.model.storage.files import index_files, split_into_files
 from apiglot.model.storage.yaml_reader import escape_pointer, index_lines
-from apiglot.model.suggestions import suggest_name
-from apiglot.model.types import iter_references
+from apiglot.model.suggestions import suggest_name, suggest_spelling
+from apiglot.model.types import iter_references, strip_version
 from apiglot.workspace.model_writing import plan_model
 from apiglot.workspace.state import ProjectState
 
 
 def check_model(project: ProjectState) -> Iterator[Finding]:
-    """Report files that `apiglot update` would rewrite, undefined types, faulty operations and outdated overlays."""
+    """Report files that `apiglot update` would rewrite, undefined types, mistakes of authors and outdated overlays."""
     yield from report_drift(plan_model(project, project.imported), project, project.config.paths.model, "model")
     yield from _check_types(project)
-    yield from check_operations(project)
+    yield from check_handwritten_files(project)
     yield from _check_overlays(project)
 
 
@@ -71,14 +72,17 @@ def _check_types(project: ProjectState) -> Iterator[Finding]:
     paths = index_files(project.model_texts)
     for stem, content in split_model(project.api).items():
         for name in sorted(set(_referenced_types(content)) - defined):
-            if _is_external(name, project, defined):
+            # A source may well be of a newer Kubernetes release than the tables.
+            correction = "" if getattr(content, "source", "") else _correct_kubernetes_type(name)
+            if name in project.config.links or (not correction and _is_kubernetes_type(name, defined)):
                 continue
             files = {each.where: each.text for each in project.overlays if each.page == stem and name in each.text}
             if stem in paths:
                 files[f"{project.config.paths.model}/{paths[stem]}"] = project.model_texts[paths[stem]]
             where, text = next(iter(files.items()), (project.config.paths.model, ""))
             use = re.search(rf"type: .*{re.escape(name)}(?![\w.-])", text)
-            advice = _suggest_type(name, defined) or "; define or import it, or add it to `links` in apiglot.yml"
+            advice = correction or _suggest_type(name, defined)
+            advice = advice or "; define or import it, or add it to `links` in apiglot.yml"
             line = text.count("\n", 0, use.start()) + 1 if use else 0
             yield create_finding("type-undefined", where, f"the type {name} is not defined{advice}", line=line)
 
@@ -92,11 +96,26 @@ def _referenced_types(content: Content) -> Iterator[str]:
         yield from iter_references(parameter.type)
 
 
-def _is_external(name: str, project: ProjectState, defined: set[str]) -> bool:
-    """Return whether a type is documented elsewhere: under `links`, or by Kubernetes, unless it looks misspelled."""
-    if name in project.config.links:
-        return True
-    return name.startswith(("io.k8s.api.", "io.k8s.apimachinery.")) and not get_close_matches(name, defined, 1, 0.98)
+def _is_kubernetes_type(name: str, defined: set[str]) -> bool:
+    """Return whether Kubernetes documents a type, unless it looks like a misspelled one of the model."""
+    if not name.startswith(("io.k8s.api.", "io.k8s.apimachinery.")):
+        return False
+    return name in load_tables().types or not get_close_matches(name, defined, 1, 0.98)
+
+
+def _correct_kubernetes_type(name: str) -> str:
+    """Return a hint if a name is that of a Kubernetes type with a typo, or else "". Other versions are no typos."""
+    if not name.startswith("io.k8s."):
+        return ""
+    known = load_tables().types
+    if name in known or strip_version(name) in map(strip_version, known):
+        return ""
+    package, _, short_name = name.rpartition(".")
+    siblings = [each.rpartition(".")[2] for each in known if each.rpartition(".")[0] == package]
+    namesakes = [each for each in known if each.endswith(f".{short_name}")]
+    matches = [f"{package}.{each}" for each in get_close_matches(short_name, siblings, 1, 0.85)]
+    matches += get_close_matches(name, namesakes, 1, 0.95)
+    return suggest_spelling(name, matches)
 
 
 def _suggest_type(name: str, defined: set[str]) -> str:

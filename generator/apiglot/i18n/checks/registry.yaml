@@ -42,6 +42,12 @@ Model:
     trigger: A hand-written operation has an unknown method or action, a method that contradicts its action, or a path
       that does not match its path parameters.
     fix: Correct the line that the message names.
+  model-invalid:
+    severity: warning
+    trigger: A hand-written file has a group, version or plural that an API server refuses, a default that its schema
+      refuses, a subresource without its field, or a Jinja variable in place of a placeholder. Or a resource lacks the
+      fields that `operations` would imply.
+    fix: Correct the line that the message names.
   overlay-outdated:
     severity: warning
     trigger: An import changed a source description that an overlay overrides.

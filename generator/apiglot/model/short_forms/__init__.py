@@ -1,6 +1,7 @@
 """The short forms of hand-written model files. Reading expands them, so that no other package knows about them.
 
     operation_sets.py   `operations: standard` and model/operations.yaml; standard.yaml has the built-in sets
+    placeholders.py     `<<kind>>` and the other placeholders of a set
     implied.py          the fields, list type and parameters that every kind has
     type_names.py       `LampSpec` for a full name
     expansion.py        applies these to the data of one file

@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import re
 from collections.abc import Callable, Iterator, Mapping
 from functools import cache
 from pathlib import Path
@@ -14,13 +13,14 @@ from msgspec.structs import replace
 from apiglot.model.api import Operation, Parameter, Resource
 from apiglot.model.operation_faults import ACTION_METHODS, find_operation_faults
 from apiglot.model.short_forms.implied import build_name_parameter, read_built_in_parameters
+from apiglot.model.short_forms.placeholders import Placeholders
 from apiglot.model.storage.entries import Entry
 from apiglot.model.storage.yaml_records import ConversionError, convert_data
 from apiglot.model.suggestions import suggest_choice, suggest_name
-from apiglot.model.types import Ref
 from apiglot.record import Record
 
-_PLACEHOLDER = re.compile(r"<<(\w+)>>")
+MAX_CHAIN = 100
+"""The most sets that may each extend the next."""
 _BUILT_IN_MEMBERS = "<<built_in>>"
 _Condition = Literal["always", "namespaced", "cluster", "status", "scale"]
 
@@ -86,6 +86,8 @@ class _FlatSet(NamedTuple):
 
     templates: dict[str, _Template]
     values: dict[str, Entry]
+    length: int = 0
+    """The number of sets in its chain, itself included."""
 
 
 class OperationSets:
@@ -126,13 +128,12 @@ class OperationSets:
             ModelError: An operation has a mistake.
         """
         chosen = self._find_set(choice) if isinstance(choice.value, str) else self._flatten(choice)
-        values = _compute_placeholders(resource, list_type)
-        values |= {name: _fill(entry.value, values, entry) for name, entry in chosen.values.items()}
+        placeholders = Placeholders(resource, list_type, chosen.values)
         names: dict[str, str] = {}
         for name, template in chosen.templates.items():
             if not _applies(template.get("when"), resource):
                 continue
-            operation = _build_operation(template, values, resolve)
+            operation = _build_operation(template, placeholders, resolve)
             kind = operation.kind or resource.gvk
             used = self._collect_parameters(template, operation, kind.kind, parameters)
             operation = replace(operation, kind=kind, parameters=tuple(used))
@@ -143,9 +144,10 @@ class OperationSets:
                     raise template.find_changed(key).error(f"{identity} is also the operation {other!r}; change one")
             yield operation, tuple(used.values())
 
-    def _find_set(self, name: Entry) -> _FlatSet:
+    def _find_set(self, name: Entry, extenders: int = 0) -> _FlatSet:
+        """Return a set by its name. `extenders` counts the sets that are waiting for it, each extending the next."""
         if entry := self._unread.pop(name.value, None):
-            self._sets[name.value] = self._flatten(entry)
+            self._sets[name.value] = self._flatten(entry, extenders)
         if name.value in self._sets:
             return self._sets[name.value]
         if name.value in self._names:
@@ -157,9 +159,14 @@ class OperationSets:
             raise name.error(f"unknown parameter group {name.value!r}{suggest_choice(name.value, self._groups)}")
         return self._groups[name.value]
 
-    def _flatten(self, entry: Entry) -> _FlatSet:
+    def _flatten(self, entry: Entry, extenders: int = 0) -> _FlatSet:
         stated = entry.without("all", "change", "add").convert(OperationSet)
-        base = self._find_set(entry.get("extends")) if stated.extends else _FlatSet({}, {})
+        base = _FlatSet({}, {})
+        if stated.extends and extenders < MAX_CHAIN:
+            base = self._find_set(entry.get("extends"), extenders + 1)
+        if extenders + base.length >= MAX_CHAIN:
+            message = f"more than {MAX_CHAIN} sets extend each other in a chain; merge some of them"
+            raise entry.get("extends").error(message)
         shared, changes = entry.get("all").as_mapping(), entry.get("change").as_mapping()
         dropped = {item.value: item for item in entry.get("drop").as_names()}
         for name, place in (dropped | changes).items():
@@ -176,7 +183,7 @@ class OperationSets:
             if name in templates:
                 raise added.error(f"{stated.extends} already has the operation {name!r}; move it to `change`")
             templates[name] = _Template(added, shared | added.as_mapping())
-        return _FlatSet(templates, base.values | entry.get("values").as_mapping())
+        return _FlatSet(templates, base.values | entry.get("values").as_mapping(), base.length + 1)
 
     def _collect_parameters(
         self, template: _Template, operation: Operation, kind: str, own: Mapping[str, Parameter]
@@ -222,22 +229,6 @@ def quote_status_codes(operation: Any) -> None:
                     response["code"] = str(response["code"])
 
 
-def _compute_placeholders(resource: Resource, list_type: str) -> dict[str, str]:
-    is_namespaced = resource.scope == "Namespaced"
-    words = (*(resource.group or "core").split("."), resource.version)
-    return {
-        "kind": resource.kind,
-        "a_kind": f"{'an' if resource.kind[:1] in 'AEIO' else 'a'} {resource.kind}",
-        "plural": resource.plural,
-        "type": str(Ref(resource.definitions[0].name)),
-        "list_type": str(Ref(list_type)),
-        "base": f"/{'apis' if resource.group else 'api'}/{resource.gvk.api_version}",
-        "collection": f"namespaces/{{namespace}}/{resource.plural}" if is_namespaced else resource.plural,
-        "group_version": "".join(word[:1].upper() + word[1:] for word in words),
-        "namespaced": "Namespaced" if is_namespaced else "",
-    }
-
-
 def _applies(condition: Entry, resource: Resource) -> bool:
     match condition.value:
         case None | "always":
@@ -252,22 +243,10 @@ def _applies(condition: Entry, resource: Resource) -> bool:
     raise condition.error(f"unknown condition {condition.value!r}{advice}")
 
 
-def _fill(value: Any, values: Mapping[str, str], place: Entry) -> Any:
-    """Return a copy of plain data with its placeholders replaced."""
-    if isinstance(value, dict):
-        return {key: _fill(item, values, place) for key, item in value.items()}
-    if isinstance(value, list):
-        return [_fill(item, values, place) for item in value]
-    if not isinstance(value, str) or "<<" not in value:
-        return value
-    try:
-        return _PLACEHOLDER.sub(lambda match: values[match[1]], value)
-    except KeyError as error:
-        raise place.error(f"unknown placeholder <<{error.args[0]}>>{suggest_choice(error.args[0], values)}") from None
-
-
-def _build_operation(template: _Template, values: Mapping[str, str], resolve: Callable[[str], str] | None) -> Operation:
-    data = {key: _fill(entry.value, values, entry) for key, entry in template.keys.items() if entry.value is not None}
+def _build_operation(
+    template: _Template, placeholders: Placeholders, resolve: Callable[[str], str] | None
+) -> Operation:
+    data = {key: placeholders.fill(entry) for key, entry in template.keys.items() if entry.value is not None}
     quote_status_codes(data)
     try:
         filled = convert_data(data, OperationTemplate, resolve)

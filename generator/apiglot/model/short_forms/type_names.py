@@ -6,11 +6,12 @@ from collections import defaultdict
 from collections.abc import Iterable, Sequence
 
 from apiglot.model.short_forms.implied import META
-from apiglot.model.suggestions import suggest_name
+from apiglot.model.suggestions import suggest_spelling
 from apiglot.model.types import SCALARS
 
 _META_TYPES = (
-    "Condition", "DeleteOptions", "LabelSelector", "ListMeta", "ObjectMeta", "Patch", "Status", "Time", "WatchEvent",
+    "Condition", "DeleteOptions", "LabelSelector", "ListMeta", "MicroTime", "ObjectMeta", "Patch", "Status", "Time",
+    "WatchEvent",
 )  # fmt: skip
 _KUBERNETES_TYPES = {name: f"{META}.{name}" for name in _META_TYPES}
 _KUBERNETES_TYPES["Quantity"] = "io.k8s.apimachinery.pkg.api.resource.Quantity"
@@ -48,6 +49,20 @@ class TypeNames:
         built_in = _KUBERNETES_TYPES if in_kubernetes else {}
         if nearest or name in built_in:
             return nearest[0] if nearest else built_in[name]
-        advice = suggest_name(name, [*self._full_names, *built_in, *SCALARS, "object", "any", "int-or-string"])
-        advice = advice or "; use string, integer, number, boolean, '[]string' or the name of a definition"
+        advice = _advise_on_type(name, [*self._full_names, *built_in], in_kubernetes=in_kubernetes)
         raise ValueError(f"{name!r} is not a type{advice}")
+
+
+def _advise_on_type(name: str, known: list[str], *, in_kubernetes: bool) -> str:
+    if name.endswith("[]"):
+        return f"; write a list as '[]{name.removesuffix('[]')}'"
+    if name in ("array", "list"):
+        return "; write a list with the type of its items, as in '[]string'"
+    is_word = name.replace("-", "").replace("_", "").isalnum()
+    spelling = suggest_spelling(name, [*known, *SCALARS, "object", "any", "int-or-string"]) if is_word else ""
+    if spelling:
+        return spelling
+    advice = "; use string, integer, number, boolean, '[]string' or the name of a definition"
+    if in_kubernetes and name[0].isupper():
+        return f"{advice}. A type of Kubernetes needs its full name, as in io.k8s.api.core.v1.PodSpec"
+    return advice

@@ -34,6 +34,7 @@ from apiglot.model.short_forms.expansion import Expander, names_operation_set, r
 from apiglot.model.short_forms.operation_sets import OperationSets, OperationsFile, load_built_in_sets
 from apiglot.model.short_forms.type_names import TypeNames
 from apiglot.model.storage.entries import Entry
+from apiglot.model.storage.type_chains import MAX_CHAIN, find_long_chain
 from apiglot.model.storage.yaml_reader import parse_yaml
 from apiglot.model.storage.yaml_records import convert_if_valid, locate_error
 from apiglot.model.storage.yaml_writer import dump_record
@@ -185,6 +186,7 @@ class _ModelLoader:
         if "api" not in self._paths and any(entry.source for entry in (*pages.values(), *discovery)):
             raise ModelError(f"there is no api.yaml; create it with the line `format: {FORMAT}`", where=self._folder)
         self._check_operations("discovery", discovery)
+        self._check_type_chains({stem: page for stem, page in pages.items() if not page.source})
         for stem, page in pages.items():
             pages[stem] = (
                 self._register_resource(stem, page) if isinstance(page, Resource) else self._register_common(stem, page)
@@ -306,6 +308,17 @@ class _ModelLoader:
                 if key not in self._parameters and stem not in self._set_users:
                     message = f"parameters.yaml has no parameter {key!r}{suggest_name(key, self._parameters)}"
                     raise self._error(message, stem, f"/operations/{index}/parameters/{place}")
+
+    def _check_type_chains(self, pages: Mapping[str, Page]) -> None:
+        definitions, places = {}, {}
+        for stem, page in pages.items():
+            for index, definition in enumerate(page.definitions):
+                definitions[definition.name] = definition
+                places[definition.name] = stem, f"/definitions/{index}"
+        if name := find_long_chain(definitions):
+            short_name = definitions[name].short_name
+            message = f"{short_name} starts a chain of more than {MAX_CHAIN} nested types; flatten some of them"
+            raise self._error(message, *places[name])
 
     def _check_distinct(self, stem: str, pointer: str, names: list[str]) -> None:
         if len(set(names)) < len(names):

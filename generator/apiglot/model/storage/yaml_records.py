@@ -12,7 +12,7 @@ import msgspec
 
 from apiglot.errors import ApiglotError, ModelError
 from apiglot.model.storage.yaml_reader import escape_pointer, index_lines, parse_yaml
-from apiglot.model.suggestions import suggest_name
+from apiglot.model.suggestions import suggest_spelling
 from apiglot.model.types import Json, Type, parse_short_type, parse_type
 from apiglot.record import Record
 
@@ -29,6 +29,13 @@ _JSON_NAMES = {"str": "text", "int": "a whole number", "float": "a number", "boo
 _JSON_NAMES |= {"array": "a list", "object": "a mapping"}
 
 _QUOTABLE = {"a whole number", "a number", "true or false"}
+_FOREIGN_KEYS = {
+    "apiVersion": ("plural", "write its two parts as `group` and `version`"),
+    "properties": ("pattern_fields", "list them under `fields`, each with a `name`"),
+    "required": ("pattern_fields", "put `required: true` on each of those fields"),
+    "type": ("go_type", "the type of the items goes into that of the list, as in `type: '[]string'`"),
+}
+"""Keys of JSON Schema and manifests that the model lacks: a key that identifies the record, and what to write."""
 
 
 def parse_record(text: str, type_: type[_Record], *, where: str, error: type[ApiglotError] = ModelError) -> _Record:
@@ -117,10 +124,7 @@ def _explain_error(message: str, type_: type[Record], data: Any) -> tuple[str, s
     if unknown := _UNKNOWN.match(message):
         key = unknown[1]
         keys = sorted(_keys_at(type_, steps))
-        is_prose = " " in key or key.endswith(".")
-        advice = suggest_name(key, keys) or ("; inside {...}, quote a text that has a comma" if is_prose else "")
-        advice = advice or f"; remove it, or use one of {', '.join(keys)}"
-        return f"{pointer}/{escape_pointer(key)}", f"unknown key {key!r}{advice}"
+        return f"{pointer}/{escape_pointer(key)}", f"unknown key {key!r}{_advise_on_key(key, keys)}"
     if missing := _MISSING.match(message):
         return pointer, f"the key {missing[1]!r} is missing; add it"
     if wrong := _NOT_ONE_OF.match(message):
@@ -132,6 +136,17 @@ def _explain_error(message: str, type_: type[Record], data: Any) -> tuple[str, s
         quotes = "; put it in quotes" if wanted.startswith("text") and found in _QUOTABLE else ""
         return pointer, f"expected {wanted}, found {found}{quotes}"
     return pointer, message
+
+
+def _advise_on_key(key: str, allowed: list[str]) -> str:
+    neighbour, advice = _FOREIGN_KEYS.get(key, ("", ""))
+    if neighbour in allowed:
+        return f"; {advice}"
+    if spelling := suggest_spelling(key, allowed):
+        return spelling
+    if " " in key or key.endswith("."):
+        return "; inside {...}, quote a text that has a comma"
+    return f"; remove it, or use one of {', '.join(allowed)}"
 
 
 def _describe_types(types: str) -> str:

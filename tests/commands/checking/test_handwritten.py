@@ -1,0 +1,75 @@
+"""A mistake that still gives a valid model is a warning at its line."""
+
+import pytest
+from apiglot.commands.checking.model import check_model
+from apiglot.project import Project
+
+from tests.model.short_forms.lamp import LAMP, PAGE
+
+SCALE = "scale_subresource: {spec_replicas_path: .spec.watts, status_replicas_path: .status.replicas}"
+CORE = "io.k8s.api.core.v1"
+
+
+@pytest.fixture
+def check(tmp_path):
+    def list_warnings(files):
+        (tmp_path / "apiglot.yml").write_text("locales: [en]\n")
+        for path, text in files.items():
+            (tmp_path / "model" / path).parent.mkdir(parents=True, exist_ok=True)
+            (tmp_path / "model" / path).write_text(text)
+        findings = [
+            each for each in check_model(Project(tmp_path)) if each.check in ("model-invalid", "type-undefined")
+        ]
+        assert all(each.severity == "warning" for each in findings)
+        return [f"{each.file}:{each.line}: {each.advice}" for each in findings]
+
+    return list_warnings
+
+
+@pytest.mark.parametrize(
+    ("old", "new", "warning"),
+    [
+        ("example.com", "example.com/v1", "1: an API server refuses the group"),
+        ("plural: lamps", "plural: Lamps", "4: an API server refuses the plural"),
+        ("default: 40", "default: 40W", '14: the default "40W" is invalid'),
+        ("default: 40", "default: 40, maximum: 10", "14: the default 40 is invalid"),
+        ("'[]string'", "'[]string', default: red", '15: the default "red" is invalid'),
+        ("'[]string'", f"{CORE}.PodTemplateSpek", f"15: the type {CORE}.PodTemplateSpek is not defined; did you mean"),
+        ("'[]string'", "io.k8s.api.cor.v1.PodSpec", "15: the type io.k8s.api.cor.v1.PodSpec is not defined; did you"),
+        ("standard", "standard\nstatus_subresource: true", "7: Lamp has no field `status`"),
+        ("standard", f"standard\n{SCALE}", "7: Lamp has no field at .status.replicas"),
+        ("standard", "{extends: standard, all: {description: 'A {{ kind }}.'}}", "6: {{ kind }} is not a placeholder"),
+        ("operations: standard\n", "", "3: without `operations`"),
+    ],
+)  # fmt: skip
+def test_a_mistake_in_a_resource_is_a_warning(check, old, new, warning):
+    (found,) = check({PAGE: LAMP.replace(old, new)})
+
+    assert found.startswith(f"model/{PAGE}:{warning}")
+
+
+@pytest.mark.parametrize(
+    ("old", "new"),
+    [
+        ("standard", "none"),
+        ("A lamp lights a room.", "The template {{ kind }} names it."),
+        ("default: 40", "default: null"),
+        ("'[]string'", f"{CORE}.PodTemplateSpec"),
+        ("'[]string'", f"{CORE}.PodLighting"),
+        ("'[]string'", f"{CORE}.PodTemplateSpecPatch"),
+        ("'[]string'", "io.k8s.api.core.v2.PodSpec"),
+        ("definitions:\n- name: Lamp\n", f"{SCALE}\ndefinitions:\n- name: Lamp\n  preserve_unknown_fields: true\n"),
+    ],
+)  # fmt: skip
+def test_ordinary_resources_have_no_warning(check, old, new):
+    assert [] == check({PAGE: LAMP.replace(old, new)})
+
+
+def test_the_shared_files_are_checked_too(check):
+    sets = "sets:\n  ours:\n    extends: standard\n    values: {room: hall}\n    all: {description: 'In {{room}}.'}\n"
+    parameters = "parameters:\n- {key: size, name: size, in: query, type: integer, default: all}\n"
+
+    found = check({PAGE: LAMP, "operations.yaml": sets, "parameters.yaml": parameters})
+
+    assert ["model/parameters.yaml:2:", "model/operations.yaml:5:"] == [line.split()[0] for line in found]
+    assert "write <<room>>" in found[1]
