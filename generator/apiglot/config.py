@@ -82,7 +82,8 @@ class Group(Record, frozen=True, kw_only=True):
     name: str
     """The API group, such as `storage.k8s.io`. Use `""` for the core group."""
     title: str = ""
-    """The group's title. By default, it is derived from the name."""
+    """The group's title. By default, it is derived from the name. Groups with one title share a section of the
+    sidebar."""
     order: int = 0
     """Groups are sorted by this number, then by title."""
 

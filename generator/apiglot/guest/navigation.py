@@ -5,6 +5,7 @@ from __future__ import annotations
 import posixpath
 import re
 from collections.abc import Collection, Iterator, Mapping
+from html import escape
 from itertools import pairwise
 from typing import Any
 
@@ -13,6 +14,7 @@ from mkdocs.structure.files import Files
 from mkdocs.structure.nav import Navigation, Section
 from mkdocs.structure.pages import Page
 
+from apiglot.indexes.navigation import SharedSection
 from apiglot.site.locale.navigation import iter_pages
 
 _LARGE_PAGE = 250_000
@@ -20,7 +22,9 @@ _LARGE_PAGE = 250_000
 _INDENTATION = re.compile(r"\n\s+(?=<)")
 
 
-def insert_reference(nav: Navigation, files: Files, title: str, titles: Mapping[str, str]) -> None:
+def insert_reference(
+    nav: Navigation, files: Files, title: str, titles: Mapping[str, str], shared: Mapping[str, SharedSection]
+) -> None:
     """Expand the entry of the reference's index page into a section, or else append that section.
 
     Pages that the navigation already lists stay where they are.
@@ -30,6 +34,7 @@ def insert_reference(nav: Navigation, files: Files, title: str, titles: Mapping[
         files: The site's files.
         title: The title of the section, unless the navigation gives it one.
         titles: The title of each page by its path, in reading order, starting with the index page.
+        shared: The sections that API groups share, by the path of a group's page.
     """
     pages = {uri: file.page for uri in titles if (file := files.get_file_from_path(uri)) and file.page}
     index_uri = next(iter(titles))
@@ -38,7 +43,12 @@ def insert_reference(nav: Navigation, files: Files, title: str, titles: Mapping[
     added = {uri: page for uri, page in pages.items() if id(page) not in listed}
     root = _create_root(nav, index, title)
     sections = {posixpath.dirname(index_uri): root}
+    shared_sections: dict[str, Section] = {}
     for uri, page in added.items():
+        if place := shared.get(uri):
+            if place.title not in shared_sections:
+                shared_sections[place.title] = _add_section(root, escape(place.title))
+            sections[posixpath.dirname(uri)] = _add_section(shared_sections[place.title], escape(place.subtitle))
         _append(_ensure_section(posixpath.dirname(uri), sections, titles), page)
     nav.pages = list(iter_pages(nav.items))
     ours = {id(page) for page in (index, *added.values())}
@@ -97,9 +107,14 @@ def _ensure_section(directory: str, sections: dict[str, Section], titles: Mappin
     parent = _ensure_section(posixpath.dirname(directory), sections, titles)
     if f"{directory}/index.md" not in titles:
         return parent
-    sections[directory] = Section(titles[f"{directory}/index.md"], [])
-    _append(parent, sections[directory])
+    sections[directory] = _add_section(parent, titles[f"{directory}/index.md"])
     return sections[directory]
+
+
+def _add_section(parent: Section, title: str) -> Section:
+    section = Section(title, [])
+    _append(parent, section)
+    return section
 
 
 def _create_root(nav: Navigation, index: Page, title: str) -> Section:

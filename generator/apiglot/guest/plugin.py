@@ -38,6 +38,7 @@ from apiglot.guest.reference import load_reference
 from apiglot.guest.stubs import iter_titles, render_stubs
 from apiglot.hosting.directive import embeds_page
 from apiglot.hosting.settings import parse_settings
+from apiglot.indexes.navigation import find_shared_sections
 from apiglot.mkdocs_helpers import get_relative_url
 from apiglot.site.files import write_file
 from apiglot.site.themes import OVERWRITTEN_FORK, is_overwritten_fork
@@ -164,7 +165,9 @@ class GuestPlugin(BasePlugin[_NoOptions]):
                     self._parents[self._settings.host_uri(src_uri)] = self._settings.host_uri(parent)
                 else:
                     titles[self._settings.host_uri(src_uri)] = title
-            insert_reference(nav, files, escape(self._document.locale.translations.ui(API_REFERENCE)), titles)
+            sections = find_shared_sections(self._document.groups)
+            shared = {self._settings.host_uri(src_uri): section for src_uri, section in sections.items()}
+            insert_reference(nav, files, escape(self._document.locale.translations.ui(API_REFERENCE)), titles, shared)
             place_subpages(files, self._parents)
 
     def on_env(self, _env: object, /, *, files: Files, **_: Any) -> None:

@@ -13,7 +13,7 @@ from apiglot.document.structure.sitemap import find_parent, folder_uri
 from apiglot.indexes.coverage import LinkFinder, measure_page
 from apiglot.indexes.field_tree import TreeBuilder
 from apiglot.indexes.home import build_home
-from apiglot.indexes.navigation import build_navigation
+from apiglot.indexes.navigation import build_navigation, find_shared_sections
 from apiglot.indexes.originals import Corrections, OriginalCollector
 from apiglot.indexes.records import Indexes, PageCoverage, PageIndex
 from apiglot.indexes.search import build_search_page
@@ -31,6 +31,7 @@ class Indexer:
         self._originals = OriginalCollector(document, corrections)
         self._filters = TreeFilters(document.outline)
         self._titles = build_navigation(document.outline, document.groups)
+        self._shared_sections = find_shared_sections(document.groups)
         self._positions = {src_uri: position for position, src_uri in enumerate(self._titles)}
         overviews = [page.src_uri for page in document.outline.pages if page.template == "overview.md.j2"]
         self._overview = "" if overviews[1:] else "".join(overviews)
@@ -50,10 +51,8 @@ class Indexer:
         trees = TreeBuilder(page, self._document.locale)
         return PageIndex(
             position=self._positions[src_uri],
-            nav_title=self._document.locale.phrase(phrases.OVERVIEW)
-            if src_uri == self._overview
-            else self._titles[src_uri],
-            nav_group=getattr(page, "tag_group", ""),
+            nav_title=self._choose_nav_title(src_uri),
+            nav_group=self._choose_nav_group(src_uri),
             nav_parent=find_parent(page),
             toc_parents={each.anchor: each.under for each in getattr(page, "sections", ()) if each.under},
             fields=trees.build_types(),
@@ -86,16 +85,28 @@ class Indexer:
         """Update the indexes of a page whose own content is unchanged.
 
         Links to the catalogs have line numbers, which any edit can move, and the home page quotes other pages. A new
-        title of one group moves the others.
+        title of one group moves the others, and may share their section.
         """
         if index.home:
             return self.index_page(src_uri)
         return replace(
             index,
             position=self._positions[src_uri],
+            nav_title=self._choose_nav_title(src_uri),
+            nav_group=self._choose_nav_group(src_uri),
             coverage=self._measure_page(src_uri),
             originals=self._originals.refresh(self._document.page(src_uri), index.originals),
         )
+
+    def _choose_nav_title(self, src_uri: str) -> str:
+        if src_uri == self._overview:
+            return self._document.locale.phrase(phrases.OVERVIEW)
+        section = self._shared_sections.get(src_uri)
+        return section.subtitle if section else self._titles[src_uri]
+
+    def _choose_nav_group(self, src_uri: str) -> str:
+        section = self._shared_sections.get(src_uri)
+        return section.title if section else getattr(self._document.page(src_uri), "tag_group", "")
 
     def _measure_page(self, src_uri: str) -> PageCoverage | None:
         return measure_page(self._document.page(src_uri), self._document, self._find_link)

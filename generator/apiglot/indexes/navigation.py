@@ -2,8 +2,9 @@
 
 from __future__ import annotations
 
-from collections import defaultdict
+from collections import Counter, defaultdict
 from collections.abc import Iterator
+from typing import NamedTuple
 
 from apiglot.document.nodes import (
     DefinitionPage,
@@ -17,6 +18,21 @@ from apiglot.document.nodes import (
     SplitPage,
 )
 from apiglot.model.types import version_priority
+
+
+class SharedSection(NamedTuple):
+    """The place of an API group in a section that it shares with the other groups of its title."""
+
+    title: str
+    """`Workloads`."""
+    subtitle: str
+    """The name of the group, by which the section lists it: `apps`."""
+
+
+def find_shared_sections(groups: tuple[GroupRow, ...]) -> dict[str, SharedSection]:
+    """Return the section of each group whose title is not its alone, by the `src_uri` of the group's page."""
+    counts = Counter(row.title for row in groups)
+    return {row.src_uri: SharedSection(row.title, row.group or "core") for row in groups if counts[row.title] > 1}
 
 
 def build_navigation(outline: Outline, groups: tuple[GroupRow, ...] = ()) -> dict[str, str]:
@@ -40,7 +56,10 @@ def _iter_entries(
             kind_title = pages[page.kind.src_uri].title
             parts[page.kind.src_uri].append((page.src_uri, page.title.removeprefix(f"{kind_title} ")))
     yield root.src_uri, ""
-    for group in (pages[row.src_uri] for row in groups):
+    # The groups of one title follow the first of them, whatever their own `order` is.
+    titles = [row.title for row in groups]
+    for row in sorted(groups, key=lambda row: titles.index(row.title)):
+        group = pages[row.src_uri]
         yield group.src_uri, ""
         for kind in group.kinds if isinstance(group, GroupPage) else ():
             for uri in dict.fromkeys((kind.src_uri, *(version.src_uri for version in kind.versions))):

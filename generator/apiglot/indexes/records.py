@@ -223,7 +223,7 @@ class PageIndex(Record, frozen=True, kw_only=True):
     home: Home | None = None
     """Set for the index of the reference."""
     nav_group: str = ""
-    """The title of the group that a tag's page belongs to."""
+    """The title of the section that a tag or an API group shares with others."""
     nav_parent: str = ""
     """The `src_uri` of the tag or shared type that a subpage belongs to."""
     has_requests: bool = False

@@ -7,6 +7,7 @@ import gc
 import os
 from collections.abc import Callable, Iterable
 from html import unescape
+from operator import attrgetter
 from pathlib import Path
 
 from mkdocs.structure.files import Files
@@ -154,10 +155,8 @@ def _decode(indexes: bytes | None) -> Indexes:
 
 
 def _changes_navigation(known: Indexes, changed: Indexes) -> bool:
-    return any(
-        uri not in known or (index.position, index.nav_title) != (known[uri].position, known[uri].nav_title)
-        for uri, index in changed.items()
-    )
+    place = attrgetter("position", "nav_title", "nav_group")
+    return any(uri not in known or place(index) != place(known[uri]) for uri, index in changed.items())
 
 
 def _navigation_state(page: Page) -> object:

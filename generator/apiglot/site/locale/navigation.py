@@ -28,8 +28,8 @@ MAX_SUBPAGES = 300
 """Only the index of a tag lists more operations than this."""
 
 
-class _TagGroup(Section):
-    """A section whose title is already translated."""
+class _SharedSection(Section):
+    """A section of several tags or API groups. Its title is already translated."""
 
 
 class _IndexedSection(Section):
@@ -74,7 +74,7 @@ def arrange_navigation(nav: Navigation, indexes: Indexes, translate: Translator)
     items: list[StructureItem] = []
     for item in _drop_unlisted_pages(nav.items, nested):
         if isinstance(item, Section) and _first_path(item).startswith(REFERENCE):
-            items += _lift_tags(item.children, indexes)
+            items += _lift_reference(item.children, indexes)
         elif _first_path(item) != COVERAGE_PAGE:
             items.append(item)
     items = _nest_subpages(_arrange(items, None, indexes, translate), subpages, indexes)
@@ -86,24 +86,32 @@ def arrange_navigation(nav: Navigation, indexes: Indexes, translate: Translator)
         page.previous_page, page.next_page = previous, following
 
 
-def _lift_tags(items: list[StructureItem], indexes: Indexes) -> Iterator[StructureItem]:
+def _lift_reference(items: list[StructureItem], indexes: Indexes) -> Iterator[StructureItem]:
     """Yield the items of the reference, with the tags of a REST API and their groups in place of their folder."""
+    others = []
     for item in items:
         if not isinstance(item, Section) or not _first_path(item).startswith(OPERATIONS):
-            yield item
+            others.append(item)
             continue
-        lifted: list[StructureItem] = []
-        groups: dict[str, Section] = {}
-        for child in item.children:
-            index = indexes.get(_first_path(child))
-            if index is None or not index.nav_group:
-                lifted.append(child)
-            else:
-                groups.setdefault(index.nav_group, _TagGroup(escape(index.nav_group), [])).children.append(child)
-        item.children = [*lifted, *groups.values()]
+        item.children = _gather_sections(item.children, indexes)
         # A user's own index page makes the folder a section.
-        is_kept = len(item.children) > MAX_LISTED or any(map(_is_index, lifted))
+        is_kept = len(item.children) > MAX_LISTED or any(map(_is_index, item.children))
         yield from [item] if is_kept else item.children
+    yield from _gather_sections(others, indexes)
+
+
+def _gather_sections(items: list[StructureItem], indexes: Indexes) -> list[StructureItem]:
+    """Return the items with those of each `nav_group` in one section."""
+    others: list[StructureItem] = []
+    sections: dict[str, Section] = {}
+    for item in items:
+        path = _first_path(item)
+        title = indexes[path].nav_group if path in indexes else ""
+        if title:
+            sections.setdefault(title, _SharedSection(escape(title), [])).children.append(item)
+        else:
+            others.append(item)
+    return [*others, *sections.values()]
 
 
 def _shorten(item: StructureItem) -> StructureItem:
@@ -170,7 +178,7 @@ def _arrange(
             item.children = _arrange(item.children, item, indexes, translate)
             if own_page := next(filter(_is_index, item.children), None):
                 item.title = str(own_page.title)
-            elif not isinstance(item, _TagGroup):
+            elif not isinstance(item, _SharedSection):
                 item.title = translate(item.title)
         elif (index := indexes.get(_first_path(item))) and index.nav_title:
             item.title = escape(index.nav_title)
