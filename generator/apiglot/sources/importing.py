@@ -33,7 +33,7 @@ from apiglot.sources.reading.references import Registry
 from apiglot.sources.report import LeftOut, Notes, left_out_lines
 from apiglot.sources.schemas.inheritance import inherit_fields
 from apiglot.sources.schemas.zero_values import is_custom_resource
-from apiglot.sources.selection import Selector, select_pages
+from apiglot.sources.selection import NOT_SELECTED, Selector, select_pages
 
 
 class ImportResult(Record, frozen=True, kw_only=True):
@@ -256,7 +256,7 @@ def _count_unselected(whole: Api, api: Api) -> list[LeftOut]:
         "operations without a kind": len(whole.discovery) - len(api.discovery),
     }
     return [
-        LeftOut(reason="not-selected", what=what, explanation="not selected by --only", count=count)
+        LeftOut(reason=NOT_SELECTED, what=what, explanation="not selected by --only", count=count)
         for what, count in counts.items()
         if count
     ]

@@ -11,6 +11,9 @@ from apiglot.model.order import used_types
 from apiglot.model.types import GroupVersionKind
 from apiglot.record import Record
 
+NOT_SELECTED = "not-selected"
+"""The reason that a source records for the parts that `--only` left out."""
+
 
 class Selector(Record, frozen=True, kw_only=True):
     """A group, a version of it, or one kind."""

@@ -313,3 +313,15 @@ def test_a_copy_of_an_earlier_site_is_recognized_by_its_wording(empty):
     assert set(before.parameters) < set(empty.api.parameters)
     assert {"pretty"} == empty.list_parameters("pretty").keys()
     assert ["swagger.json"] == [source.name for source in empty.api.sources]
+
+
+def test_the_history_of_documents_has_only_the_sites_kinds_and_none_of_their_wording(site):
+    old, new = create_document(), create_document(renewed={"type": "boolean"})
+    old["info"]["version"] = "v1.36.0"
+    new["definitions"]["io.k8s.api.batch.v1.JobSpec"]["properties"]["paused"] = {"type": "boolean"}
+    site.write("old.json", json.dumps(old))
+    site.write("new.json", json.dumps(new).replace("Their words.", "Other words."))
+
+    site.run("history", site.root / "old.json", site.root / "new.json")
+
+    assert ["LeaseSpec.renewed"] == [change.label for change in site.api.releases[0].changes]
