@@ -2,13 +2,12 @@
 # The site's settings. docs/en/guides/settings.md describes every setting.
 title: Kubernetes API reference
 locales: [en, {code: uk, title: Довідник API Kubernetes}, {code: ko, title: 쿠버네티스 API 레퍼런스}]
+release: Kubernetes 1.36
 featured_kinds: [StorageClass, CSIDriver, FlowSchema]
 schemas: true
 checks:
   house_style: true
   ignore:
-    - id: source-unchecked
-      reason: The model is a part of the Kubernetes API, whose document is not in this repository
     - id: term-missing
       path: templates/coverage.md.j2
       reason: '"Translation status" is not the status of an object, and Korean has another word for it'

@@ -1,11 +1,6 @@
 # yaml-language-server: $schema=.schema/api.json
 format: 7
 title: Kubernetes
-sources:
-- name: kubernetes
-  format: openapi-v2
-  title: Kubernetes
-  version: '1.36'
 groups:
 - name: flowcontrol.apiserver.k8s.io
   folder: flowcontrol

@@ -1,7 +1,6 @@
 # yaml-language-server: $schema=../.schema/definition.json
 group: meta
 version: v1
-source: kubernetes
 definitions:
 - name: io.k8s.apimachinery.pkg.apis.meta.v1.ShardInfo
   description: |-

@@ -1,5 +1,4 @@
 # yaml-language-server: $schema=../.schema/definition.json
-source: kubernetes
 definitions:
 - name: io.k8s.apimachinery.pkg.api.resource.Quantity
   type: string

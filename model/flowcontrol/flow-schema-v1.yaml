@@ -4,7 +4,6 @@ version: v1
 kind: FlowSchema
 plural: flowschemas
 scope: Cluster
-source: kubernetes
 go_import: k8s.io/api/flowcontrol/v1
 status_subresource: true
 operations: flowcontrol

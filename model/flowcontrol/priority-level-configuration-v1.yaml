@@ -4,7 +4,6 @@ version: v1
 kind: PriorityLevelConfiguration
 plural: prioritylevelconfigurations
 scope: Cluster
-source: kubernetes
 go_import: k8s.io/api/flowcontrol/v1
 status_subresource: true
 operations: flowcontrol

@@ -4,7 +4,6 @@ version: v1
 kind: CSIDriver
 plural: csidrivers
 scope: Cluster
-source: kubernetes
 go_import: k8s.io/api/storage/v1
 operations: storage
 definitions:
@@ -56,6 +55,7 @@ definitions:
 
       Defaults to `ReadWriteOnceWithFSType`.
   - name: nodeAllocatableUpdatePeriodSeconds
+    since: '1.33'
     type: integer(int64)
     description: |-
       The interval, in seconds, between periodic updates of the allocatable capacity of this driver in the CSINode object. If the field is set, both periodic updates and updates that are triggered by capacity-related failures are enabled. If it is not set, no updates take place, neither periodically nor when capacity-related failures are detected, and `allocatable.count` remains static. The minimum value of this field is 10 seconds.
@@ -114,6 +114,7 @@ definitions:
 
       Defaults to `false`.
   - name: serviceAccountTokenInSecrets
+    since: '1.35'
     type: boolean
     description: |-
       With this field, a CSI driver can opt in to receiving service account tokens in the Secrets field of NodePublishVolumeRequest instead of the VolumeContext field. The CSI specification has a dedicated Secrets field for sensitive information such as tokens. That field is the appropriate mechanism for the handling of credentials. The opt-in addresses the security concern that sensitive tokens were logged as part of the volume context.

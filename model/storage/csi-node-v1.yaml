@@ -4,7 +4,6 @@ version: v1
 kind: CSINode
 plural: csinodes
 scope: Cluster
-source: kubernetes
 go_import: k8s.io/api/storage/v1
 operations: storage
 definitions:

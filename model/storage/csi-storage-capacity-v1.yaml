@@ -4,7 +4,6 @@ version: v1
 kind: CSIStorageCapacity
 plural: csistoragecapacities
 scope: Namespaced
-source: kubernetes
 go_import: k8s.io/api/storage/v1
 operations:
   extends: storage

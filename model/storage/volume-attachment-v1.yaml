@@ -4,7 +4,6 @@ version: v1
 kind: VolumeAttachment
 plural: volumeattachments
 scope: Cluster
-source: kubernetes
 go_import: k8s.io/api/storage/v1
 status_subresource: true
 operations: storage
@@ -89,6 +88,7 @@ definitions:
   description: An error that occurred during a volume operation.
   fields:
   - name: errorCode
+    since: '1.33'
     type: integer(int32)
     description: |-
       A numeric gRPC code that represents the error that occurred during an attach or detach operation.

@@ -4,11 +4,11 @@ version: v1
 kind: VolumeAttributesClass
 plural: volumeattributesclasses
 scope: Cluster
-source: kubernetes
 go_import: k8s.io/api/storage/v1
 operations: storage
 definitions:
 - name: io.k8s.api.storage.v1.VolumeAttributesClass
+  since: '1.34'
   description: |-
     A VolumeAttributesClass specifies mutable volume attributes that the CSI driver defines. The class can be specified when PersistentVolumeClaims are provisioned dynamically. After provisioning, it can be changed in the PersistentVolumeClaim spec.
   fields:
