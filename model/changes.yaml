@@ -1,5 +1,92 @@
 # yaml-language-server: $schema=.schema/changes.json
 releases:
+- name: '1.37'
+  base: '1.36'
+  changes:
+  - rule: field-became-required
+    level: error
+    type: io.k8s.api.flowcontrol.v1.FlowSchema
+    field: spec
+    label: FlowSchema.spec
+    page: io.k8s.api.flowcontrol.v1.FlowSchema
+    kind: flowcontrol.apiserver.k8s.io/v1 FlowSchema
+    used_by: 1
+  - rule: field-became-required
+    level: error
+    type: io.k8s.api.flowcontrol.v1.FlowSchemaCondition
+    field: type
+    label: FlowSchemaCondition.type
+    page: io.k8s.api.flowcontrol.v1.FlowSchema
+    kind: flowcontrol.apiserver.k8s.io/v1 FlowSchema
+    used_by: 1
+  - rule: field-became-required
+    level: error
+    type: io.k8s.api.flowcontrol.v1.LimitedPriorityLevelConfiguration
+    field: limitResponse
+    label: LimitedPriorityLevelConfiguration.limitResponse
+    page: io.k8s.api.flowcontrol.v1.PriorityLevelConfiguration
+    kind: flowcontrol.apiserver.k8s.io/v1 PriorityLevelConfiguration
+    used_by: 1
+  - rule: field-became-required
+    level: error
+    type: io.k8s.api.flowcontrol.v1.PriorityLevelConfiguration
+    field: spec
+    label: PriorityLevelConfiguration.spec
+    page: io.k8s.api.flowcontrol.v1.PriorityLevelConfiguration
+    kind: flowcontrol.apiserver.k8s.io/v1 PriorityLevelConfiguration
+    used_by: 1
+  - rule: field-became-required
+    level: error
+    type: io.k8s.api.flowcontrol.v1.PriorityLevelConfigurationCondition
+    field: type
+    label: PriorityLevelConfigurationCondition.type
+    page: io.k8s.api.flowcontrol.v1.PriorityLevelConfiguration
+    kind: flowcontrol.apiserver.k8s.io/v1 PriorityLevelConfiguration
+    used_by: 1
+  - rule: status-subresource-added
+    level: info
+    type: io.k8s.api.storage.v1.CSINode
+    label: CSINode
+    page: io.k8s.api.storage.v1.CSINode
+    kind: storage.k8s.io/v1 CSINode
+    used_by: 1
+  - rule: field-added
+    level: info
+    type: io.k8s.api.storage.v1.CSINode
+    field: status
+    label: CSINode.status
+    page: io.k8s.api.storage.v1.CSINode
+    kind: storage.k8s.io/v1 CSINode
+    revision: io.k8s.api.storage.v1.CSINodeStatus
+    used_by: 1
+  - rule: operation-added
+    level: info
+    label: GET /apis/storage.k8s.io/v1/csinodes/{name}/status
+    page: io.k8s.api.storage.v1.CSINode
+    kind: storage.k8s.io/v1 CSINode
+    used_by: 1
+  - rule: operation-added
+    level: info
+    label: PATCH /apis/storage.k8s.io/v1/csinodes/{name}/status
+    page: io.k8s.api.storage.v1.CSINode
+    kind: storage.k8s.io/v1 CSINode
+    used_by: 1
+  - rule: operation-added
+    level: info
+    label: PUT /apis/storage.k8s.io/v1/csinodes/{name}/status
+    page: io.k8s.api.storage.v1.CSINode
+    kind: storage.k8s.io/v1 CSINode
+    used_by: 1
+  - rule: description-changed
+    level: note
+    type: io.k8s.api.storage.v1.CSIDriverSpec
+    field: preventPodSchedulingIfMissing
+    label: CSIDriverSpec.preventPodSchedulingIfMissing
+    page: io.k8s.api.storage.v1.CSIDriver
+    kind: storage.k8s.io/v1 CSIDriver
+    base: Requires the `VolumeLimitScaling` feature gate (alpha).
+    revision: Requires the `VolumeLimitScaling` feature gate (beta).
+    used_by: 1
 - name: '1.36'
   base: '1.35'
   changes:

@@ -14,6 +14,7 @@ definitions:
   fields:
   - name: spec
     type: FlowSchemaSpec
+    required: true
     description: |-
       The desired behavior of the object.
 
@@ -227,7 +228,5 @@ definitions:
       Every condition must have a status.
   - name: type
     type: string
-    description: |-
-      The type of the condition.
-
-      Every condition must have a type.
+    required: true
+    description: The type of the condition.

@@ -13,6 +13,7 @@ definitions:
   fields:
   - name: spec
     type: PriorityLevelConfigurationSpec
+    required: true
     description: |-
       The desired behavior of the object.
 
@@ -123,6 +124,7 @@ definitions:
       ```
   - name: limitResponse
     type: LimitResponse
+    required: true
     description: What to do with requests that cannot be executed immediately.
   - name: nominalConcurrencyShares
     type: integer(int32)
@@ -204,7 +206,5 @@ definitions:
       Every condition must have a status.
   - name: type
     type: string
-    description: |-
-      The type of the condition.
-
-      Every condition must have a type.
+    required: true
+    description: The type of the condition.

@@ -91,7 +91,7 @@ definitions:
 
       Some components (such as cluster-autoscaler) embed the scheduler and simulate the placement of pods with scheduler plugins. They MUST take into account which CSI drivers are registered according to the CSINode object. During a scheduling simulation, they must create not only Node objects but also simulated CSINode objects. Otherwise, if `preventPodSchedulingIfMissing` is enabled globally for the CSIDriver object, the scheduler may reject any newly created node because the CSI driver information of the node is missing.
 
-      Requires the `VolumeLimitScaling` feature gate (alpha).
+      Requires the `VolumeLimitScaling` feature gate (beta).
 
       Defaults to `false`.
     since: '1.36'

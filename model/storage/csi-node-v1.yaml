@@ -5,6 +5,7 @@ kind: CSINode
 plural: csinodes
 scope: Cluster
 go_import: k8s.io/api/storage/v1
+status_subresource: true
 operations: storage
 definitions:
 - name: io.k8s.api.storage.v1.CSINode
@@ -27,6 +28,10 @@ definitions:
     type: CSINodeSpec
     required: true
     description: The specification of the CSINode.
+  - name: status
+    since: '1.37'
+    type: CSINodeStatus
+    description: The health of the storage systems, as the CSI drivers on this node see it.
 - name: CSINodeSpec
   description: Information about the specification of each CSI driver that is installed on a node.
   fields:
@@ -70,3 +75,51 @@ definitions:
     type: integer(int32)
     description: |-
       How many distinct volumes of this CSI driver the node can use at most. Each volume counts once, even if it is both attached and mounted, or shared by several pods on the node. If the field is not set, there is no limit.
+- name: CSINodeStatus
+  since: '1.37'
+  description: What the CSI drivers on a node report about their storage systems.
+  fields:
+  - name: storageHealth
+    type: '[]StorageHealth'
+    description: The health reports of the drivers that are registered on the node, with at most one for each driver.
+    list_type: map
+    list_map_keys: [name]
+    patch_strategy: merge
+    patch_merge_key: name
+- name: StorageHealth
+  since: '1.37'
+  description: The report of one CSI driver on its storage system, as seen from one node.
+  fields:
+  - name: healthConditions
+    type: '[]StorageHealthCondition'
+    description: The problems that the driver has found. The list has up to 16 items.
+    list_type: atomic
+  - name: name
+    type: string
+    required: true
+    description: The driver that made the report, under the name that it has in `spec.drivers`.
+- name: StorageHealthCondition
+  since: '1.37'
+  description: One problem that a CSI driver has with its storage system on a node.
+  fields:
+  - name: accessMode
+    type: string
+    description: The access mode of the affected volumes. If the field is not set, the problem applies to every access mode.
+  - name: lastTransitionTime
+    type: Time
+    description: When the problem entered its current state.
+  - name: message
+    type: string
+    description: An explanation of the problem for people, in up to 1,024 characters.
+  - name: reason
+    type: string
+    required: true
+    description: The cause as one word in CamelCase, for programs to read. It has up to 256 characters.
+  - name: status
+    type: string
+    required: true
+    description: |-
+      The kind of problem: `StorageUnreachable` or `StorageDegraded`.
+  - name: volumeMode
+    type: string
+    description: The volume mode of the affected volumes. If the field is not set, the problem applies to both volume modes.
