@@ -5,6 +5,8 @@ locales: [en, {code: uk, title: Довідник API Kubernetes}, {code: ko, tit
 release: Kubernetes 1.37
 featured_kinds: [StorageClass, CSIDriver, FlowSchema]
 schemas: true
+links:
+  io.k8s.api.core.v1.PersistentVolumeSpec: https://kubernetes.io/docs/reference/kubernetes-api/core/persistent-volume-v1/#PersistentVolumeSpec
 checks:
   house_style: true
   ignore:

@@ -98,6 +98,8 @@ parameters:
   description: |-
     The maximum number of items that a list call returns. If there are more items, the server sets `continue` in the list metadata. With this value and the same initial query, the next set of results can be retrieved. If all requested objects are filtered out, a list may contain fewer items than the limit, or even no items. To determine whether more results are available, clients should use only the presence of `continue`. If `limit` is specified and `continue` is empty, clients may assume that there are no more results.
 
+    For pagination, set `limit` to the page size, and pass the `continue` token of each response in the next request.
+
     Servers may choose not to support `limit`; they then return all available results. If `watch` is `true`, this parameter is not supported.
 
     The server guarantees that the objects that are returned with `continue` are identical to those that a single list call without a limit returns. Later, continued requests do not include objects that were created, modified or deleted since the first request was issued. This is sometimes called a consistent snapshot. A client that uses `limit` to receive a very large result in smaller chunks can thus be sure to see every object. If objects are updated while a list is retrieved in chunks, the server returns the version that was present when the first list result was calculated.

@@ -10,7 +10,11 @@ operations: flowcontrol
 definitions:
 - name: io.k8s.api.flowcontrol.v1.FlowSchema
   description: |-
-    A FlowSchema defines the schema for a group of flows. A flow is a set of inbound API requests that have similar attributes. A pair of strings identifies a flow: a flow distinguisher and the name of the FlowSchema.
+    A FlowSchema assigns API requests to a priority level in API Priority and Fairness (APF), which protects the API server from overload. Use one to throttle a noisy client, or to give an important one more capacity. It selects requests by sender, verb and resource, and divides them into flows, which share the level fairly.
+
+    To see which FlowSchema matched a request, such as one that failed with HTTP 429, run kubectl with `-v=8`. The response headers `X-Kubernetes-PF-FlowSchema-UID` and `X-Kubernetes-PF-PriorityLevel-UID` give the UIDs of the FlowSchema and its PriorityLevelConfiguration.
+
+    The API server recreates its built-in objects if you delete them, and reverts your edits. To keep an edit, set the annotation `apf.kubernetes.io/autoupdate-spec` to `"false"`. The names `exempt` and `catch-all` are reserved for two mandatory objects, whose `spec` you cannot replace.
   fields:
   - name: spec
     type: FlowSchemaSpec
@@ -31,18 +35,18 @@ definitions:
   - name: distinguisherMethod
     type: FlowDistinguisherMethod
     description: |-
-      How the flow distinguisher is computed for requests that match this FlowSchema. If the field is unset, the distinguisher is disabled and is therefore always the empty string.
+      How matching requests are divided into flows, so that one busy user or namespace does not starve the others. If the field is unset, all requests of this FlowSchema form one flow.
   - name: matchingPrecedence
     type: integer(int32)
     description: |-
-      The precedence of this FlowSchema when several FlowSchema objects match a request. The chosen FlowSchema is one of those with the numerically lowest `matchingPrecedence`; this counts as the logically highest precedence. The value must lie between 1 and 10000, both included.
+      Decides which FlowSchema applies if several match a request: the lowest number wins, and in a tie, the name that sorts first. The value must be from 2 to 10000, because 1 is reserved for the FlowSchema `exempt`.
 
-      Defaults to 1000.
+      To take requests from a built-in FlowSchema, use a lower number than it has. For example, `service-accounts` has 9000 and `global-default` has 9900.
   - name: priorityLevelConfiguration
     type: PriorityLevelConfigurationReference
     required: true
     description: |-
-      The PriorityLevelConfiguration that handles matching requests. If it does not exist, the server ignores this FlowSchema and reports it as invalid in its status.
+      The PriorityLevelConfiguration that handles matching requests. To exempt them from all limits, name the level `exempt`. If the level does not exist, the server ignores this FlowSchema and sets its condition `Dangling` to `True`.
   - name: rules
     type: '[]PolicyRulesWithSubjects'
     description: |-
@@ -64,7 +68,13 @@ definitions:
   - name: type
     type: string
     required: true
-    description: 'The type of the flow distinguisher method: either `ByUser` or `ByNamespace`.'
+    description: |-
+      What separates one flow from another.
+
+      Valid values:
+
+      - `ByUser`: each user or service account has its own flow.
+      - `ByNamespace`: the requests for resources in each namespace have their own flow.
 - name: PriorityLevelConfigurationReference
   description: PriorityLevelConfigurationReference points to the PriorityLevelConfiguration that is used.
   fields:
@@ -122,6 +132,8 @@ definitions:
     required: true
     description: |-
       The verbs to match. The list must not be empty. `*` matches every verb; if present, it must be the only entry.
+
+      The server accepts only `create`, `delete`, `deletecollection`, `get`, `list`, `patch`, `proxy`, `update`, `watch` and `*`.
     list_type: set
 - name: ResourcePolicyRule
   description: |-
@@ -137,6 +149,8 @@ definitions:
     required: true
     description: |-
       The API groups to match. The list must not be empty. `*` matches every API group; if present, it must be the only entry.
+
+      For the core group, which has pods and nodes, write `""`.
     list_type: set
   - name: clusterScope
     type: boolean
@@ -146,6 +160,8 @@ definitions:
     type: '[]string'
     description: |-
       The target namespaces to which the rule is restricted. If a request specifies a target namespace, it matches only if the list contains this namespace or `*`. `*` matches any namespace that is specified, but it does not match a request that specifies no namespace; see `clusterScope` for such requests. The list may be empty only if `clusterScope` is `true`.
+
+      If `*` is present, it must be the only entry. Patterns such as `team-*` are not allowed.
     list_type: set
   - name: resources
     type: '[]string'
@@ -158,6 +174,8 @@ definitions:
     required: true
     description: |-
       The verbs to match. The list must not be empty. `*` matches every verb; if present, it must be the only entry.
+
+      The server accepts only `create`, `delete`, `deletecollection`, `get`, `list`, `patch`, `proxy`, `update`, `watch` and `*`.
     list_type: set
 - name: Subject
   description: |-
@@ -175,7 +193,14 @@ definitions:
   - name: kind
     type: string
     required: true
-    description: States which of the other fields is non-empty.
+    description: |-
+      The kind of subject. Only the field for this kind may be set.
+
+      Valid values:
+
+      - `User`: a user, whom the field `user` must name.
+      - `Group`: a group of users, which the field `group` must name.
+      - `ServiceAccount`: a service account, which the field `serviceAccount` must name.
   - name: serviceAccount
     type: ServiceAccountSubject
     description: Matches ServiceAccount objects.
@@ -200,7 +225,10 @@ definitions:
   - name: namespace
     type: string
     required: true
-    description: The namespace of the ServiceAccount objects to match.
+    description: |-
+      The namespace of the ServiceAccount objects to match.
+
+      `*` is not allowed. To match the service accounts of all namespaces, use the group `system:serviceaccounts`.
 - name: UserSubject
   description: UserSubject holds the details of a subject of the kind `User`.
   fields:
@@ -224,9 +252,10 @@ definitions:
     type: string
     description: |-
       The status of the condition: `True`, `False` or `Unknown`.
-
-      Every condition must have a status.
   - name: type
     type: string
     required: true
-    description: The type of the condition.
+    description: |-
+      The type of the condition.
+
+      The server sets `Dangling`, which is `True` if the priority level of this FlowSchema does not exist.

@@ -9,7 +9,12 @@ status_subresource: true
 operations: flowcontrol
 definitions:
 - name: io.k8s.api.flowcontrol.v1.PriorityLevelConfiguration
-  description: A PriorityLevelConfiguration is the configuration of a priority level.
+  description: |-
+    A PriorityLevelConfiguration gives a class of requests its share of the API server's concurrency in API Priority and Fairness (APF). A FlowSchema sends requests to the level. The limit is on requests that run at the same time, not on requests per second. It is counted in seats: most requests take one, and a large list takes several.
+
+    When the seats are taken, requests wait in a queue or are rejected with HTTP 429 (Too Many Requests). The metric `apiserver_flowcontrol_rejected_requests_total` shows the level and the reason. To reduce this throttling, raise `nominalConcurrencyShares`; to absorb bursts, raise `queueLengthLimit`.
+
+    The API server recreates its built-in objects if you delete them, and reverts your edits. To keep an edit, set the annotation `apf.kubernetes.io/autoupdate-spec` to `"false"`. The names `exempt` and `catch-all` are reserved for two mandatory objects, whose `spec` you cannot replace.
   fields:
   - name: spec
     type: PriorityLevelConfigurationSpec
@@ -50,6 +55,8 @@ definitions:
 
       - `Exempt`: requests of this level have no limit and are therefore never queued. They do not reduce the capacity that is available to other priority levels.
       - `Limited`: requests of this level are subject to limits. Some of the limited capacity of the server is available to this priority level only.
+
+      Only the built-in level named `exempt` can have the type `Exempt`, so your own levels must be `Limited`. To exempt requests, refer to `exempt` in a FlowSchema.
 - name: PriorityLevelConfigurationStatus
   description: The current state of a PriorityLevelConfiguration.
   fields:
@@ -68,8 +75,6 @@ definitions:
     type: integer(int32)
     description: |-
       The percentage of the NominalConcurrencyLimit (NominalCL) of this level that other priority levels can borrow. The value must lie between 0 and 100, both included.
-
-      Defaults to 0.
 
       The LendableConcurrencyLimit (LendableCL) of this level is the number of seats that the other levels can borrow from it. It is computed as follows:
 
@@ -90,7 +95,7 @@ definitions:
 
       A larger value gives this level a larger nominal concurrency limit, at the cost of all other priority levels.
 
-      Defaults to 0.
+      The value cannot be negative.
 - name: LimitedPriorityLevelConfiguration
   description: |-
     LimitedPriorityLevelConfiguration specifies how requests that are subject to limits are handled. LimitedPriorityLevelConfiguration answers two questions:
@@ -115,8 +120,6 @@ definitions:
     description: |-
       The percentage of the NominalConcurrencyLimit (NominalCL) of this level that other priority levels can borrow. The value must lie between 0 and 100, both included.
 
-      Defaults to 0.
-
       The LendableConcurrencyLimit (LendableCL) of this level is the number of seats that the other levels can borrow from it. It is computed as follows:
 
       ```
@@ -138,11 +141,11 @@ definitions:
       sum_ncs = sum[priority level k] NCS(k)
       ```
 
+      ServerCL is the sum of the kube-apiserver flags `--max-requests-inflight` and `--max-mutating-requests-inflight`, which is 600 unless they are changed. Each API server applies the limit on its own.
+
       A larger value gives this level a larger nominal concurrency limit, at the cost of all other priority levels.
 
-      Defaults to 30.
-
-      With the value 0, this priority level can serve as a "jail" that holds some requests.
+      The value cannot be negative. With 0, the level has no seats of its own, and can serve as a "jail" that holds requests back.
 - name: LimitResponse
   description: LimitResponse defines what to do with requests that cannot be executed immediately.
   unions:
@@ -152,7 +155,8 @@ definitions:
   fields:
   - name: queuing
     type: QueuingConfiguration
-    description: The configuration parameters for queuing. Unless `type` is `Queue`, this field must be empty.
+    description: |-
+      The settings of the queues. This field is required if `type` is `Queue`, and forbidden otherwise. To use the defaults, write `queuing: {}`.
   - name: type
     type: string
     required: true
@@ -161,31 +165,27 @@ definitions:
 
       Valid values:
 
-      - `Queue`: the requests are queued until they can be executed or until a queuing limit is reached.
-      - `Reject`: the requests are rejected.
+      - `Queue`: the requests wait in a queue. They are rejected with HTTP 429 if the queue is full or they wait too long.
+      - `Reject`: the requests are rejected at once with HTTP 429.
 - name: QueuingConfiguration
   description: QueuingConfiguration holds the configuration parameters of queuing.
   fields:
   - name: handSize
     type: integer(int32)
     description: |-
-      A small positive number that configures how requests are distributed to queues by shuffle sharding. When a request is put into a queue at this priority level, its flow identifier (a pair of strings) is hashed. With the hash value, the list of queues is shuffled, and a hand of this size is dealt from it. The request goes into one of the shortest queues of the hand.
+      The number of queues that one flow can use. Shuffle sharding picks this many queues from a hash of the flow, and each request joins one of the shortest. With a larger hand, two flows are less likely to block each other, but a few heavy flows can fill most of the queues.
 
-      The value must not be larger than `queues`. It should be significantly smaller, so that a small number of heavy flows does not saturate most of the queues. The user documentation gives more extensive guidance on how to set this field.
-
-      Defaults to 8.
+      The value must be positive and no larger than `queues`, so set it if you have fewer than 8 queues. Also, `handSize * log2(queues)` must not exceed 60: with 64 queues, the maximum is 10.
   - name: queueLengthLimit
     type: integer(int32)
     description: |-
       The maximum number of requests that may wait in one queue of this priority level at the same time. Requests above this limit are rejected. The value must be positive.
 
-      Defaults to 50.
+      One flow can have up to `handSize * queueLengthLimit` waiting requests. Longer queues absorb larger bursts, at the cost of latency and memory.
   - name: queues
     type: integer(int32)
     description: |-
-      The number of queues of this priority level. Each API server has its own, independent queues. The value must be positive. The value 1 in effect rules out shuffle sharding; the distinguisher method of the associated FlowSchema objects is then irrelevant.
-
-      Defaults to 64.
+      The number of queues of this priority level on each API server, from 1 to 10000000. More queues isolate flows better, but use more memory. With 1, all flows share one queue, so the `distinguisherMethod` of a FlowSchema has no effect.
 - name: PriorityLevelConfigurationCondition
   description: A PriorityLevelConfigurationCondition describes a condition of a PriorityLevelConfiguration.
   fields:
@@ -202,8 +202,6 @@ definitions:
     type: string
     description: |-
       The status of the condition: `True`, `False` or `Unknown`.
-
-      Every condition must have a status.
   - name: type
     type: string
     required: true

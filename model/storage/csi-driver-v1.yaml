@@ -9,18 +9,16 @@ operations: storage
 definitions:
 - name: io.k8s.api.storage.v1.CSIDriver
   description: |-
-    A CSIDriver describes a Container Storage Interface (CSI) volume driver that is deployed on the cluster.
+    A CSIDriver tells Kubernetes how to work with a Container Storage Interface (CSI) volume driver. For example, it says whether volumes must be attached, and whether `fsGroup` applies to them.
 
-    The attach-detach controller of Kubernetes reads this object to find out whether an attach operation is required. The kubelet reads it to find out whether it has to pass pod information on mount.
-
-    CSIDriver objects are not namespaced.
+    The object comes with the driver's manifests; creating it does not install the driver. `kubectl get csidrivers` lists the drivers that have one, and the CSINode of a node shows which drivers are registered there. To provision volumes with a driver, name it as the `provisioner` of a StorageClass.
   fields:
   - name: metadata
     type: ObjectMeta
     description: |-
       Standard metadata of the object.
 
-      `metadata.name` is the name of the CSI driver to which this object refers. It MUST be the name that the driver returns from the CSI call `GetPluginName()`. The name must have at most 63 characters. It must begin and end with an alphanumeric character (`[a-z0-9A-Z]`). Dashes (`-`), dots (`.`) and alphanumeric characters are allowed in between.
+      `metadata.name` must be the name that the driver returns from the CSI call `GetPluginInfo`. It has at most 63 characters: lowercase letters, digits, dashes (`-`) and dots (`.`), with a letter or digit at each end.
 
       More info: https://git.k8s.io/community/contributors/devel/sig-architecture/api-conventions.md#metadata
   - name: spec
@@ -35,53 +33,34 @@ definitions:
     description: |-
       Whether volumes need an attach operation before they are mounted, as they do with a driver that implements the CSI method `ControllerPublishVolume()`. If so, the attach-detach controller of Kubernetes requests the operation, and mounting waits until the VolumeAttachment reports the volume as attached. The CSI external-attacher carries out the operation with the driver and then records the result in the status of the VolumeAttachment.
 
-      If the value is `false`, the attach operation is skipped. Otherwise the attach operation is called.
-
-      This field is immutable.
+      With `false`, Kubernetes skips the attach operation and creates no VolumeAttachment. A driver without a CSIDriver object is treated as if the value were `true`, so its pods wait in vain if it has no external-attacher.
   - name: fsGroupPolicy
     type: string
     description: |-
-      Whether the underlying volume supports a change of its ownership and permissions before it is mounted.
-
-      In Kubernetes versions before 1.29 this field was immutable. It is mutable now.
+      Whether Kubernetes changes the ownership and permissions of a volume to match `securityContext.fsGroup` of the pod. Check this field if `fsGroup` has no effect, as on a `ReadWriteMany` volume with the default policy. It is ignored if the driver applies `fsGroup` itself, with the CSI capability `VOLUME_MOUNT_GROUP`.
 
       Valid values:
 
       - `ReadWriteOnceWithFSType`: each volume is examined to determine whether Kubernetes should modify its ownership and permissions. The `fsGroup` is applied only if an fstype is defined and the access mode of the volume contains `ReadWriteOnce`.
       - `File`: Kubernetes changes the ownership and permissions of every file in the volume to match the `fsGroup` that the pod requests, regardless of fstype and access mode.
       - `None`: volumes are mounted without any change of ownership or permissions.
-
-      Further values may be added in the future.
-
-      Defaults to `ReadWriteOnceWithFSType`.
   - name: nodeAllocatableUpdatePeriodSeconds
     since: '1.33'
     type: integer(int64)
     description: |-
       The interval, in seconds, between periodic updates of the allocatable capacity of this driver in the CSINode object. If the field is set, both periodic updates and updates that are triggered by capacity-related failures are enabled. If it is not set, no updates take place, neither periodically nor when capacity-related failures are detected, and `allocatable.count` remains static. The minimum value of this field is 10 seconds.
-
-      Requires the `MutableCSINodeAllocatableCount` feature gate.
-
-      This field is mutable.
   - name: podInfoOnMount
     type: boolean
     description: |-
-      If `true`, this CSI volume driver requires additional information about the pod (such as podName and podUID) during mount operations. If `false`, no pod information is passed on mount.
-
-      Defaults to `false`.
-
-      The CSI driver specifies this value in its deployment. If the value is `true`, the kubelet passes the pod information as VolumeContext in the CSI `NodePublishVolume` calls. It is the responsibility of the CSI driver to parse and validate the information that it receives as VolumeContext.
-
-      If `podInfoOnMount` is `true`, the following VolumeContext is passed. This list might grow, but its keys keep their prefix.
+      Whether the kubelet tells the driver which pod a volume is mounted for. If `true`, it adds these keys to VolumeContext in the CSI call `NodePublishVolume`, and the driver must validate them. More keys with the same prefix may be added.
 
       - `csi.storage.k8s.io/pod.name`: the name of the pod, `pod.Name`
       - `csi.storage.k8s.io/pod.namespace`: the namespace of the pod, `pod.Namespace`
       - `csi.storage.k8s.io/pod.uid`: the UID of the pod, `string(pod.UID)`
+      - `csi.storage.k8s.io/serviceAccount.name`: the name of the pod's service account
       - `csi.storage.k8s.io/ephemeral`: the value `"true"` if a CSIVolumeSource defines the volume as an ephemeral inline volume, otherwise `"false"`
 
-      `csi.storage.k8s.io/ephemeral` was introduced in Kubernetes 1.16. It is required only for drivers that support both values of VolumeLifecycleMode, `Persistent` and `Ephemeral`. Other drivers can leave pod information disabled, ignore this field, or do both. Kubernetes 1.15 does not support this field. On such a cluster, a driver can therefore support only one mode. Its deployment determines which one, for example with a command-line parameter of the driver.
-
-      In Kubernetes versions before 1.29 this field was immutable. It is mutable now.
+      A driver that supports both `Persistent` and `Ephemeral` volumes needs the last key to tell them apart.
   - name: preventPodSchedulingIfMissing
     type: boolean
     description: |-
@@ -90,17 +69,11 @@ definitions:
       If this option is enabled, the scheduler does not schedule pods to nodes on which the CSI driver is not installed. The same applies to any other component that embeds the default scheduler, such as cluster-autoscaler.
 
       Some components (such as cluster-autoscaler) embed the scheduler and simulate the placement of pods with scheduler plugins. They MUST take into account which CSI drivers are registered according to the CSINode object. During a scheduling simulation, they must create not only Node objects but also simulated CSINode objects. Otherwise, if `preventPodSchedulingIfMissing` is enabled globally for the CSIDriver object, the scheduler may reject any newly created node because the CSI driver information of the node is missing.
-
-      Requires the `VolumeLimitScaling` feature gate (beta).
-
-      Defaults to `false`.
     since: '1.36'
   - name: requiresRepublish
     type: boolean
     description: |-
       If `true`, the CSI driver wants `NodePublishVolume` to be called periodically, so that the mounted volume reflects any possible change.
-
-      Defaults to `false`.
 
       Note: after the initial `NodePublishVolume` call has succeeded, later `NodePublishVolume` calls should update only the contents of the volume. A running container does not see new mount points.
   - name: seLinuxMount
@@ -111,8 +84,6 @@ definitions:
       If `true`, the driver must ensure that all of its volumes can be mounted separately, each with a different `-o context` option. This is typical of storage backends whose volumes are filesystems on block devices or independent shared volumes. Kubernetes calls `NodeStage` and `NodePublish` with the mount option `-o context=xyz` when it mounts a `ReadWriteOncePod` volume for a pod whose SELinux context is set explicitly. In the future, this may be extended to other access modes of volumes. In any case, Kubernetes ensures that the volume is mounted with a single SELinux context only.
 
       If `false`, the driver receives no special SELinux mount options from Kubernetes. This is typical of volumes that are subdirectories of a larger shared filesystem.
-
-      Defaults to `false`.
   - name: serviceAccountTokenInSecrets
     since: '1.35'
     type: boolean
@@ -124,18 +95,10 @@ definitions:
       If `false` or not set, the kubelet passes the tokens in VolumeContext, under the key `csi.storage.k8s.io/serviceAccount.tokens`. This is the existing behavior. It maintains backward compatibility with CSI drivers that already exist.
 
       The field can be set only if `tokenRequests` is configured. If a CSIDriver spec sets this field without `tokenRequests`, the API server rejects it.
-
-      By default, if the field is unset, tokens are passed in the VolumeContext field.
   - name: storageCapacity
     type: boolean
     description: |-
-      If `true`, the CSI volume driver wants pod scheduling to take storage capacity into account. The deployment of the driver reports this capacity: it creates CSIStorageCapacity objects with capacity information.
-
-      The check can be enabled immediately when a driver is deployed. The provisioning of new volumes with late binding then pauses until the deployment of the driver has published a suitable CSIStorageCapacity object.
-
-      As an alternative, the field can be unset or `false` when the driver is deployed. It can then be changed after storage capacity information has been published.
-
-      In Kubernetes versions up to and including 1.22 this field was immutable. It is mutable now.
+      Whether the scheduler checks for free storage before it chooses a node for a pod with a new volume. If `true`, the driver must publish CSIStorageCapacity objects. Volumes with `WaitForFirstConsumer` are not provisioned until a suitable one exists, so you may want to set this field only after they are published.
   - name: tokenRequests
     type: '[]TokenRequest'
     description: |-
@@ -151,22 +114,19 @@ definitions:
       }
       ```
 
-      Note: each TokenRequest should have a different audience, and at most one of the audiences is the empty string. To receive a new token after the expiry of the old one, `requiresRepublish` can be used: it triggers `NodePublishVolume` periodically.
+      Each entry must have a different audience. To receive a new token when the old one expires, set `requiresRepublish`.
     list_type: atomic
   - name: volumeLifecycleModes
     type: '[]string'
     description: |-
-      The kinds of volumes that this CSI volume driver supports. If the list is empty, the default is `Persistent`. The CSI specification defines this usage, and Kubernetes implements it with the usual PVs and PVCs.
+      The kinds of volumes that the driver supports. The list can have one or both values.
 
-      The other mode is `Ephemeral`. In this mode, the pod spec defines volumes inline with a CSIVolumeSource, and the lifecycle of each volume is tied to that of the pod. A driver needs to be aware of this mode, because it receives only a `NodePublishVolume` call for such a volume.
+      Valid values:
+
+      - `Persistent`: ordinary volumes, which pods use through a PV and a PVC.
+      - `Ephemeral`: inline volumes, which a pod defines under `csi` in its `volumes` and which last only as long as the pod. The driver receives no provisioning or attach calls for them, and creates them in `NodePublishVolume`.
 
       More info about the implementation of this mode: https://kubernetes-csi.github.io/docs/ephemeral-local-volumes.html
-
-      A driver can support one mode or several modes. In the future, further modes may be added.
-
-      This field is beta.
-
-      This field is immutable.
     list_type: set
 - name: TokenRequest
   description: The parameters of a service account token.
@@ -175,12 +135,10 @@ definitions:
     type: string
     required: true
     description: |-
-      The audience for which the token in TokenRequestSpec is intended.
-
-      Defaults to the audiences of the kube-apiserver.
+      The audience for which the token is intended. The empty string stands for the audiences of the API server.
   - name: expirationSeconds
     type: integer(int64)
     description: |-
-      How long the token in TokenRequestSpec is valid, in seconds.
+      How long the token is valid, in seconds: from 600 (10 minutes) to 4294967296.
 
       It has the same default as `expirationSeconds` in TokenRequestSpec.

@@ -10,13 +10,11 @@ operations: storage
 definitions:
 - name: io.k8s.api.storage.v1.CSINode
   description: |-
-    A CSINode holds information about all CSI drivers that are installed on a node.
+    A CSINode lists the CSI drivers that are registered on a node, with the volume limit and topology keys of each.
 
-    It is not necessary for CSI drivers to create the CSINode object directly. If a driver uses the sidecar container node-driver-registrar, the kubelet automatically fills in the CSINode object for the CSI driver. This is part of the registration of kubelet plugins.
+    You do not write this object. The kubelet creates it with the name of its node, which owns it, and adds each driver that registers through the sidecar container node-driver-registrar.
 
-    A CSINode has the same name as its node. A missing object means one of two things: no CSI drivers are available on the node, or the kubelet has an older version that does not create this object.
-
-    A CSINode has an OwnerReference to the corresponding Node object.
+    If a mount fails with `not found in the list of registered CSI drivers`, look for the driver in `spec.drivers`. If it is missing, check that the driver's pod is running on that node.
   fields:
   - name: metadata
     type: ObjectMeta
@@ -39,7 +37,7 @@ definitions:
     type: '[]CSINodeDriver'
     required: true
     description: |-
-      Information about all CSI drivers that exist on a node. The list can become empty if all drivers in it are uninstalled.
+      The CSI drivers that are registered on the node, each listed once. The list is empty or `null` if there are none.
     list_type: map
     list_map_keys: [name]
     patch_strategy: merge
@@ -49,24 +47,23 @@ definitions:
   fields:
   - name: allocatable
     type: VolumeNodeResources
-    description: |-
-      The volume resources that a node has available for scheduling.
-
-      This field is beta.
+    description: The volume resources that a node has available for scheduling.
   - name: name
     type: string
     required: true
     description: |-
-      The name of the CSI driver to which this object refers. It MUST be the name that the driver returns from the CSI call `GetPluginName()`.
+      The name of the CSI driver, as it returns it from the CSI call `GetPluginInfo`. It has at most 63 characters.
   - name: nodeID
     type: string
     required: true
     description: |-
       The driver's own ID for this node. A storage system may name nodes differently from Kubernetes, so Kubernetes can use this ID in its requests. For example, if the storage system knows `node1` as `nodeA`, a request to attach a volume there names `nodeA`.
+
+      The ID has at most 256 characters.
   - name: topologyKeys
     type: '[]string'
     description: |-
-      The topology keys that the driver supports. During its initialization on a cluster, a driver provides the topology keys that it understands (for example `company.com/zone` and `company.com/region`). During its initialization on a node, the driver provides the same topology keys together with values. The kubelet exposes these keys as labels on its own Node object. For topology-aware provisioning, Kubernetes can use this list: it shows which labels should be retrieved from the Node object and passed back to the driver. Different nodes can use different topology keys. The list can be empty if the driver does not support topology.
+      The keys of the node labels that say where the driver's volumes are accessible, such as `topology.kubernetes.io/zone`. The driver reports keys and values when it registers, and the kubelet sets them as labels of the Node. Topology-aware provisioning passes these labels back to the driver. Nodes can have different keys, and the list is empty if the driver does not support topology.
     list_type: atomic
 - name: VolumeNodeResources
   description: A set of resource limits that apply to the scheduling of volumes.
@@ -74,7 +71,9 @@ definitions:
   - name: count
     type: integer(int32)
     description: |-
-      How many distinct volumes of this CSI driver the node can use at most. Each volume counts once, even if it is both attached and mounted, or shared by several pods on the node. If the field is not set, there is no limit.
+      The maximum number of volumes per node for this CSI driver, also called the attach limit. Each volume counts once, even if several pods on the node share it. The value cannot be negative. If the field is not set, there is no limit.
+
+      When the limit keeps a pod off a node, the scheduler reports `node(s) exceed max volume count`. The value comes from the driver, so change it in the driver's settings. To refresh it periodically, set `nodeAllocatableUpdatePeriodSeconds` in the CSIDriver.
 - name: CSINodeStatus
   since: '1.37'
   description: What the CSI drivers on a node report about their storage systems.

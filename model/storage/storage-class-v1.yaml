@@ -9,19 +9,20 @@ operations: storage
 definitions:
 - name: io.k8s.api.storage.v1.StorageClass
   description: |-
-    A StorageClass describes the parameters of a class of storage from which PersistentVolumes can be provisioned dynamically.
+    A StorageClass tells Kubernetes how to provision a volume when a claim asks for storage. A [PersistentVolumeClaim](https://kubernetes.io/docs/reference/kubernetes-api/core/persistent-volume-claim-v1/) (PVC) names the class in `spec.storageClassName`, and the provisioner of the class creates a [PersistentVolume](https://kubernetes.io/docs/reference/kubernetes-api/core/persistent-volume-v1/) (PV) for it.
 
-    StorageClass objects are not namespaced. The name under which etcd stores a storage class is in `metadata.name`.
+    To make a class the default storage class, set its annotation `storageclass.kubernetes.io/is-default-class` to `"true"`. A new or still unbound PVC without `storageClassName` then gets this class, but a PVC with `storageClassName: ""` does not. If there are several default classes, the newest one is used.
+
+    To change an immutable field, delete the class and create it again. Existing PVs keep the settings with which they were provisioned, and a bound PVC cannot move to another class. To tune an existing volume, use a VolumeAttributesClass.
   fields:
   - name: allowVolumeExpansion
     type: boolean
-    description: Whether the storage class allows volumes to be expanded.
+    description: |-
+      Whether volumes of this class can be expanded. If `true`, you resize a volume by raising `spec.resources.requests.storage` in its PVC. The driver must support expansion, and a volume can never shrink. You can turn this on in an existing class.
   - name: allowedTopologies
     type: '[]io.k8s.api.core.v1.TopologySelectorTerm'
     description: |-
-      Restricts the node topologies in which volumes can be provisioned dynamically. Each volume plugin defines which topology specifications it supports. If the list of TopologySelectorTerms is empty, the topology is not restricted.
-
-      Only servers on which the `VolumeScheduling` feature is enabled honor this field.
+      Restricts the zones or other node topologies in which volumes are provisioned. Each driver defines the topology keys that it supports; a CSINode has them in `topologyKeys`. An empty list means no restriction. With `volumeBindingMode: WaitForFirstConsumer`, this field is rarely needed.
     list_type: atomic
   - name: mountOptions
     type: '[]string'
@@ -30,49 +31,45 @@ definitions:
     list_type: atomic
   - name: parameters
     type: map[string]string
-    description: The parameters for the provisioner that creates the volumes of this storage class.
+    description: |-
+      Settings for the provisioner, such as the disk type or encryption. The keys are in your driver's documentation. Values are strings, so put numbers and booleans in quotes.
+
+      With a CSI driver, keys that start with `csi.storage.k8s.io/` are reserved. `csi.storage.k8s.io/fstype` selects the filesystem, such as `ext4`, and others [name the Secrets](https://kubernetes-csi.github.io/docs/secrets-and-credentials-storage-class.html) that hold credentials for the driver.
+
+      There can be at most 512 parameters, with at most 256 KiB of keys and values in total. Keys cannot be empty.
   - name: provisioner
     type: string
     required: true
-    description: The type of the provisioner.
+    description: |-
+      The name of the CSI driver or other provisioner that creates the volumes, such as `ebs.csi.aws.com`. The API server does not check that it is installed: without it, a PVC that needs a new volume stays `Pending`. For PVs that you create yourself, such as local volumes, use `kubernetes.io/no-provisioner`.
   - name: reclaimPolicy
     type: string
     description: |-
-      The `reclaimPolicy` of PersistentVolumes that are provisioned dynamically with this storage class.
-
-      Defaults to `Delete`.
+      What happens to a provisioned volume and its data when its PVC is deleted. Each new PV gets a copy of this reclaim policy. To change it for an existing volume, edit `spec.persistentVolumeReclaimPolicy` of the PV.
 
       Possible enum values:
-       - `"Delete"` When the volume is released from its claim, it is deleted from Kubernetes. The volume plugin must support deletion.
-       - `"Retain"` The volume stays in its current phase (`Released`) so that the administrator can reclaim it manually. This is the default policy of a PersistentVolume that is created manually.
+       - `"Delete"` The PV is deleted, and so is the disk with its data. The driver must support deletion.
+       - `"Retain"` The PV and its data are kept. The PV has the phase `Released`, and no other PVC can bind to it until an administrator reclaims it.
     enum: [Delete, Retain]
   - name: volumeBindingMode
     type: string
     description: |-
-      How PersistentVolumeClaims should be provisioned and bound. If the field is unset, `Immediate` is used.
-
-      Only servers on which the `VolumeScheduling` feature is enabled honor this field.
+      When a volume is provisioned and bound to its PVC.
 
       Possible enum values:
-       - `"Immediate"` PersistentVolumeClaims should be provisioned and bound immediately. This is the default mode.
-       - `"WaitForFirstConsumer"` PersistentVolumeClaims should be provisioned and bound only after the first pod that references the PersistentVolumeClaim is created. Provisioning and binding of the volume take place during pod scheduling.
+       - `"Immediate"` As soon as the PVC is created. The volume may end up in a zone where its pod cannot run, and the pod then cannot be scheduled because of the node affinity of the volume.
+       - `"WaitForFirstConsumer"` When the first pod that uses the PVC is scheduled, so that the volume is in the same zone as the pod. Until then, it is normal for the PVC to be `Pending`. A pod that sets `nodeName` bypasses the scheduler and leaves the PVC `Pending`; use a node selector instead.
     enum: [Immediate, WaitForFirstConsumer]
 - name: io.k8s.api.core.v1.TopologySelectorTerm
-  description: |-
-    A topology selector term stands for the result of label queries. If the term is null or empty, it matches no objects. The requirements of a term are combined with AND. The term provides a subset of the functionality of a NodeSelectorTerm.
-
-    This is an alpha feature, which may change in the future.
+  description: Selects a topology by node labels. A node must meet all requirements of the term.
   map_type: atomic
   fields:
   - name: matchLabelExpressions
     type: '[]io.k8s.api.core.v1.TopologySelectorLabelRequirement'
-    description: The topology selector requirements, each for one label.
+    description: The requirements, each for a different label. The list must not be empty.
     list_type: atomic
 - name: io.k8s.api.core.v1.TopologySelectorLabelRequirement
-  description: |-
-    A topology selector requirement is a selector for a given label.
-
-    This is an alpha feature, which may change in the future.
+  description: A topology selector requirement is a selector for a given label.
   fields:
   - name: key
     type: string
@@ -81,6 +78,5 @@ definitions:
   - name: values
     type: '[]string'
     required: true
-    description: |-
-      An array of strings. One of them must match the label that is to be selected. The entries of the array are combined with OR.
+    description: The label must have one of these values. The list must not be empty or have duplicates.
     list_type: atomic

@@ -10,9 +10,11 @@ operations: storage
 definitions:
 - name: io.k8s.api.storage.v1.VolumeAttachment
   description: |-
-    A VolumeAttachment captures the intent to attach the specified volume to the specified node, or to detach it from that node.
+    A VolumeAttachment asks a CSI driver to attach a volume to a node, and records the result. Kubernetes creates it when a pod on that node needs the [PersistentVolume](https://kubernetes.io/docs/reference/kubernetes-api/core/persistent-volume-v1/) (PV), and deletes it to have the volume detached. You do not write these objects.
 
-    VolumeAttachment objects are not namespaced.
+    If a volume is stuck attaching or detaching, read `status.attachError` and `status.detachError`. A finalizer keeps a deleted object until the driver has detached the volume; removing the finalizer does not detach it.
+
+    A `ReadWriteOnce` volume must be detached from one node before it is attached to another; until then, events report `Multi-Attach error` or `Waiting for detach`. If the old node is down, follow the steps for a [non-graceful node shutdown](https://kubernetes.io/docs/concepts/cluster-administration/node-shutdown/).
   fields:
   - name: spec
     type: VolumeAttachmentSpec
@@ -31,8 +33,7 @@ definitions:
   - name: attacher
     type: string
     required: true
-    description: |-
-      Which volume driver MUST carry out this request. Use the name that its `GetPluginName()` call reports.
+    description: The name of the CSI driver that must carry out this request. It has at most 63 characters.
   - name: nodeName
     type: string
     required: true
@@ -70,17 +71,12 @@ definitions:
 
       This field must be set only by the entity that completes the detach operation, that is, by the external-attacher.
 - name: VolumeAttachmentSource
-  description: |-
-    A volume that should be attached. At present, only PersistentVolumes can be attached with the external-attacher. Inline volumes in pods may also be allowed in the future. Exactly one of `inlineVolumeSpec` and `persistentVolumeName` must be set.
+  description: The volume to attach. Exactly one of `inlineVolumeSpec` and `persistentVolumeName` must be set.
   fields:
   - name: inlineVolumeSpec
     type: io.k8s.api.core.v1.PersistentVolumeSpec
     description: |-
-      All the information that is needed to attach a PersistentVolume that the inline VolumeSource of a pod defines. It consists of the fields of this VolumeSource, translated to a PersistentVolumeSpec. The field is populated only for the `CSIMigration` feature.
-
-      This field is beta.
-
-      Only servers on which the `CSIMigration` feature is enabled honor this field.
+      A volume that a pod defines inline for an in-tree plugin, translated to a PersistentVolumeSpec. Kubernetes sets this field only if the plugin has been migrated to a CSI driver.
   - name: persistentVolumeName
     type: string
     description: The name of the PersistentVolume to attach.
@@ -90,14 +86,13 @@ definitions:
   - name: errorCode
     since: '1.33'
     type: integer(int32)
-    description: |-
-      A numeric gRPC code that represents the error that occurred during an attach or detach operation.
-
-      This field requires the `MutableCSINodeAllocatableCount` feature gate: it can be set only if the gate is enabled.
+    description: A numeric gRPC code that represents the error that occurred during an attach or detach operation.
   - name: message
     type: string
     description: |-
       The error that occurred during an attach or detach operation. The string may be logged. For this reason, it should not contain sensitive information.
+
+      The message has at most 1,024 bytes.
   - name: time
     type: Time
     description: The time at which the error occurred.

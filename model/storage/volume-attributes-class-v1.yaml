@@ -10,20 +10,17 @@ definitions:
 - name: io.k8s.api.storage.v1.VolumeAttributesClass
   since: '1.34'
   description: |-
-    A VolumeAttributesClass specifies mutable volume attributes that the CSI driver defines. The class can be specified when PersistentVolumeClaims are provisioned dynamically. After provisioning, it can be changed in the PersistentVolumeClaim spec.
+    A VolumeAttributesClass holds volume settings that can change after provisioning, such as IOPS and throughput. The CSI driver must support the modification of volumes.
+
+    A [PersistentVolumeClaim](https://kubernetes.io/docs/reference/kubernetes-api/core/persistent-volume-claim-v1/) (PVC) names the class in `spec.volumeAttributesClassName`, in addition to its StorageClass. To modify a volume, create a class with the new parameters and name that class in the PVC. `status.modifyVolumeStatus` of the PVC shows the progress.
   fields:
   - name: driverName
     type: string
     required: true
-    description: |-
-      The name of the CSI driver.
-
-      This field is immutable.
+    description: The name of the CSI driver.
   - name: parameters
     type: map[string]string
     description: |-
-      The volume attributes that the CSI driver defines. Their values are opaque to Kubernetes, which passes them directly to the CSI driver. The storage provider behind the driver supports changes of these attributes for a volume that exists already. However, the `parameters` field itself cannot be changed. To start an update of a volume, a new VolumeAttributesClass with new parameters should be created. The PersistentVolumeClaim should then be updated so that it references the new VolumeAttributesClass.
+      The volume attributes, of which there must be at least one. Kubernetes passes them to the CSI driver unchanged, and the keys are in the driver's documentation. If the driver rejects them, `status.modifyVolumeStatus` of the PVC reports `Infeasible`.
 
-      The field is required and must hold at least one key/value pair. Keys cannot be empty. There can be at most 512 parameters, with a cumulative size of at most 256K. If invalid parameters are rejected by the CSI driver, the target PersistentVolumeClaim is set to the state `Infeasible` in the `modifyVolumeStatus` field.
-
-      This field is immutable.
+      There can be at most 512 parameters, with at most 256 KiB of keys and values in total. Keys cannot be empty.

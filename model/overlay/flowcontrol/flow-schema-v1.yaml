@@ -7,7 +7,7 @@ example: |
   spec:
     priorityLevelConfiguration:
       name: controllers
-    matchingPrecedence: 800
+    matchingPrecedence: 8000
     distinguisherMethod:
       type: ByNamespace
     rules:
@@ -18,6 +18,15 @@ example: |
               name: controller
         resourceRules:
           - apiGroups: [example.com]
-            resources: [widgets, widgets/status]
+            resources:
+              - widgets
+              - widgets/status
             verbs: ['*']
             namespaces: ['*']
+links:
+- text: API Priority and Fairness
+  url: https://kubernetes.io/docs/concepts/cluster-administration/flow-control/
+- text: Flow control diagnostics
+  url: https://kubernetes.io/docs/reference/debug-cluster/flow-control/
+badges:
+  FlowSchemaSpec.matchingPrecedence: {default: 1000}

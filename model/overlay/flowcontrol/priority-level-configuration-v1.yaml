@@ -14,3 +14,20 @@ example: |
           queues: 64
           handSize: 6
           queueLengthLimit: 50
+links:
+- text: API Priority and Fairness
+  url: https://kubernetes.io/docs/concepts/cluster-administration/flow-control/
+- text: Flow control diagnostics
+  url: https://kubernetes.io/docs/reference/debug-cluster/flow-control/
+badges:
+  ExemptPriorityLevelConfiguration.lendablePercent: {default: 0}
+  ExemptPriorityLevelConfiguration.nominalConcurrencyShares: {default: 0}
+  LimitedPriorityLevelConfiguration.lendablePercent: {default: 0}
+  LimitedPriorityLevelConfiguration.nominalConcurrencyShares: {default: 30}
+  QueuingConfiguration.handSize: {default: 8}
+  QueuingConfiguration.queueLengthLimit: {default: 50}
+  QueuingConfiguration.queues: {default: 64}
+patch:
+  definitions:
+    # Kubernetes declares a union with one member and a value, Queuing, that the server refuses.
+    io.k8s.api.flowcontrol.v1.LimitResponse: {unions: null}

@@ -10,3 +10,18 @@ example: |
     fsGroupPolicy: File
     volumeLifecycleModes:
       - Persistent
+links:
+- text: CSI volumes
+  url: https://kubernetes.io/docs/concepts/storage/volumes/#csi
+- text: CSIDriver Object
+  url: https://kubernetes-csi.github.io/docs/csi-driver-object.html
+badges:
+  CSIDriverSpec.attachRequired: {default: true, immutable: true}
+  CSIDriverSpec.fsGroupPolicy: {default: ReadWriteOnceWithFSType}
+  CSIDriverSpec.podInfoOnMount: {default: false}
+  CSIDriverSpec.preventPodSchedulingIfMissing: {default: false}
+  CSIDriverSpec.requiresRepublish: {default: false}
+  CSIDriverSpec.seLinuxMount: {default: false}
+  # Without a stage, the kind CSIStorageCapacity in the description is taken for the former gate of that name.
+  CSIDriverSpec.storageCapacity: {default: false, stage: stable}
+  CSIDriverSpec.volumeLifecycleModes: {default: [Persistent], immutable: true}

@@ -1,6 +1,5 @@
 # yaml-language-server: $schema=../../.schema/overlay.json
 example: |
-  # The kubelet writes this object when a driver registers on the node.
   apiVersion: storage.k8s.io/v1
   kind: CSINode
   metadata:
@@ -13,3 +12,11 @@ example: |
           - topology.kubernetes.io/zone
         allocatable:
           count: 25
+links:
+- text: Node-specific Volume Limits
+  url: https://kubernetes.io/docs/concepts/storage/storage-limits/
+- text: CSINode Object
+  url: https://kubernetes-csi.github.io/docs/csi-node-object.html
+badges:
+  CSINodeDriver.nodeID: {immutable: true}
+  CSINodeDriver.topologyKeys: {immutable: true}

@@ -1,6 +1,5 @@
 # yaml-language-server: $schema=../../.schema/overlay.json
 example: |
-  # The driver writes this object: how much room is left for a class in one zone.
   apiVersion: storage.k8s.io/v1
   kind: CSIStorageCapacity
   metadata:
@@ -9,6 +8,12 @@ example: |
   storageClassName: fast
   nodeTopology:
     matchLabels:
-      topology.kubernetes.io/zone: zone-a
+      topology.kubernetes.io/zone: a
   capacity: 500Gi
   maximumVolumeSize: 100Gi
+links:
+- text: Storage Capacity
+  url: https://kubernetes.io/docs/concepts/storage/storage-capacity/
+badges:
+  CSIStorageCapacity.nodeTopology: {immutable: true}
+  CSIStorageCapacity.storageClassName: {immutable: true}

@@ -10,3 +10,12 @@ example: |
     iops: '6000'
   allowVolumeExpansion: true
   volumeBindingMode: WaitForFirstConsumer
+links:
+- text: Storage Classes
+  url: https://kubernetes.io/docs/concepts/storage/storage-classes/
+- text: Persistent Volumes
+  url: https://kubernetes.io/docs/concepts/storage/persistent-volumes/
+badges:
+  StorageClass.reclaimPolicy: {default: Delete}
+  StorageClass.volumeBindingMode: {default: Immediate}
+  TopologySelectorTerm.matchLabelExpressions: {required: true}

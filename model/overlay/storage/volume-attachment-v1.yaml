@@ -1,6 +1,5 @@
 # yaml-language-server: $schema=../../.schema/overlay.json
 example: |
-  # Kubernetes writes this object to have a volume attached to a node.
   apiVersion: storage.k8s.io/v1
   kind: VolumeAttachment
   metadata:
@@ -10,3 +9,12 @@ example: |
     nodeName: worker-1
     source:
       persistentVolumeName: data
+links:
+- text: Persistent Volumes
+  url: https://kubernetes.io/docs/concepts/storage/persistent-volumes/
+- text: CSI external-attacher
+  url: https://kubernetes-csi.github.io/docs/external-attacher.html
+badges:
+  VolumeAttachmentSpec.attacher: {immutable: true}
+  VolumeAttachmentSpec.nodeName: {immutable: true}
+  VolumeAttachmentSpec.source: {immutable: true}

@@ -8,3 +8,9 @@ example: |
   parameters:
     iops: '8000'
     throughput: '250'
+links:
+- text: Volume Attributes Classes
+  url: https://kubernetes.io/docs/concepts/storage/volume-attributes-classes/
+badges:
+  VolumeAttributesClass.driverName: {immutable: true}
+  VolumeAttributesClass.parameters: {required: true, immutable: true}
