@@ -75,7 +75,7 @@ def build_commands(source):
 @pytest.mark.parametrize(
     ("path", "expected"),
     [
-        ("/reset/{token}", '/reset/$PATH_TOKEN" \\\n  -H "Authorization: Bearer $TOKEN"'),
+        ("/reset/{token}", '/reset/${PATH_TOKEN:?}" \\\n  -H "Authorization: Bearer $TOKEN"'),
         ("/nested-deep-object", "page%5Btoken%5D=$PAGE_TOKEN"),
         ("/own-server-default", "https://us.example.com/"),
         ("/key-and-body", """--data-raw '{"a":1}\n{"a":2}\n'"""),

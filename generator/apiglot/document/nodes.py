@@ -14,7 +14,7 @@ from typing import Literal
 from msgspec.structs import replace
 
 from apiglot.compat.template_nodes import with_released_attributes
-from apiglot.document.requests import Pieces, Request, RequestBody
+from apiglot.document.requests import ExpectedResponse, Pieces, Request, RequestBody
 from apiglot.kubernetes.examples.requirements import FieldRequirements
 from apiglot.model.api import Link as WebLink
 from apiglot.model.types import GroupVersionKind
@@ -444,6 +444,8 @@ class ServerChoice(Record, frozen=True, kw_only=True):
     """The start of the URL."""
     url: str
     """The same, as a curl command has it."""
+    key: str = ""
+    """The URL in the menu, if the command adds guards to its variables."""
     title: str = ""
     """The author's description as plain text, if it is short. It is translated."""
     source_title: str = ""
@@ -475,6 +477,8 @@ class Connection(Record, frozen=True, kw_only=True):
     bodies: tuple[RequestBody, ...] = ()
     accepted: tuple[str, ...] = ()
     """The media types that the `Accept` header can have."""
+    responses: tuple[tuple[str, ExpectedResponse], ...] = ()
+    """Those of them that are saved or streamed."""
     languages: tuple[str, ...] = ()
     """The language of each of the author's code samples."""
 

@@ -17,6 +17,8 @@ class Variable(Record, frozen=True, array_like=True):
     name: str
 
 
+SERVER_VARIABLE = Variable("APISERVER")
+"""Starts the URL if the document names no host."""
 Pieces = tuple[str | Variable, ...]
 """A value that is joined from literals and variables."""
 Pair = tuple[str, Pieces]
@@ -47,10 +49,21 @@ class RequestBody(Record, frozen=True, kw_only=True):
     parts: tuple[FormPart, ...] = ()
 
 
+class ExpectedResponse(Record, frozen=True, kw_only=True):
+    """A response that a sample cannot print as one text: a `file`, or else a stream."""
+
+    file: str = ""
+    """The name under which it is saved. It needs no quoting."""
+    is_stream: bool = False
+
+
 class Request(Record, frozen=True, kw_only=True):
     """One call of an operation. The literals of its URL and cookies are percent-encoded."""
 
     method: str
+    writes: bool = False
+    """Whether the method can change data. A sample then stops if a variable of the path is unset or empty, because
+    `DELETE /labels/` can mean all labels."""
     server: Pieces = ()
     path: Pieces
     query: tuple[Pair, ...] = ()
@@ -61,3 +74,5 @@ class Request(Record, frozen=True, kw_only=True):
     certificate: tuple[Variable, Variable] | None = None
     """The paths of a client certificate and its key."""
     body: RequestBody | None = None
+    response: ExpectedResponse | None = None
+    """None if the response is printed when it is complete."""

@@ -3,9 +3,9 @@
     overview.py     the introduction; connections.py has the choices of servers and credentials
     tags.py         a page for each tag; large_tags.py and overflow.py divide one, by the estimate in page_sizes.py
     inline_types.py the page for the small inline types of a tag
-    operations.py   one operation, with payloads.py, body_fields.py, sample_entries.py and code_samples.py
+    operations.py   one operation, with summaries.py, payloads.py, body_fields.py, sample_entries.py and code_samples.py
     bodies/         the samples of bodies
-    request_builder.py  the request that sends one, with variables.py; curl.py prints it
+    request_builder.py  the request that sends one, with variables.py and receiving.py; curl.py prints it
     callbacks.py    links callbacks to their operations; links.py resolves the links in descriptions
 
 templates/parts/exchange.md.j2 lays an operation out. A page contains every choice of media type and sample, and a

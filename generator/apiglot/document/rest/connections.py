@@ -6,8 +6,10 @@ from collections.abc import Iterable, Iterator
 from itertools import product
 from math import prod
 
+from msgspec.structs import replace
+
 from apiglot.document.nodes import Connection, CredentialChoice, Entry, OperationSection, Sample, ServerChoice
-from apiglot.document.requests import Pieces, Request, RequestBody
+from apiglot.document.requests import Request, RequestBody
 from apiglot.document.rest import curl
 from apiglot.document.rest.code_samples import name_language
 from apiglot.document.rest.request_builder import RequestBuilder, clean_header
@@ -27,13 +29,15 @@ def build_connection(builder: RequestBuilder, request: Request, section: Operati
     if len({each.request for each in credentials}) == 1:
         credentials = credentials[:1]
     bodies = (request.body, *list_bodies(section.samples)) if request.body else ()
+    accepted = _list_accepted(request, section)
     return Connection(
         source=source,
         program=curl.format_program(request),
-        servers=tuple(_list_servers(builder, request.path)),
+        servers=tuple(_list_servers(builder, request)),
         credentials=credentials,
         bodies=tuple(dict.fromkeys(bodies)),
-        accepted=_list_accepted(request, section),
+        accepted=accepted,
+        responses=tuple((name, response) for name in accepted if (response := builder.responses.get(name))),
         languages=tuple(map(name_language, section.code_samples)),
     )
 
@@ -65,7 +69,8 @@ def _list_credentials(builder: RequestBuilder) -> Iterator[CredentialChoice]:
         )
 
 
-def _list_servers(builder: RequestBuilder, path: Pieces) -> Iterator[ServerChoice]:
+def _list_servers(builder: RequestBuilder, request: Request) -> Iterator[ServerChoice]:
+    unguarded = replace(request, writes=False)
     seen = set()
     for server in builder.list_servers():
         title = _read_title(server)
@@ -73,8 +78,9 @@ def _list_servers(builder: RequestBuilder, path: Pieces) -> Iterator[ServerChoic
             pieces = builder.fill_server(server.url, values)
             if pieces not in seen:
                 seen.add(pieces)
-                url = curl.format_server(pieces, path)
-                yield ServerChoice(pieces=pieces, url=url, title=read_short_title(title), source_title=title)
+                url, key = curl.format_server(pieces, request), curl.format_server(pieces, unguarded)
+                choice = ServerChoice(pieces=pieces, url=url, title=read_short_title(title), source_title=title)
+                yield choice if key == url else replace(choice, key=key)
 
 
 def _list_values(server: Server) -> list[dict[str, str]]:

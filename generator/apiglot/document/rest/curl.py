@@ -12,7 +12,16 @@ from collections.abc import Iterable, Iterator
 from itertools import zip_longest
 from urllib.parse import quote, unquote
 
-from apiglot.document.requests import FormPart, Pair, Pieces, Request, RequestBody, Variable
+from apiglot.document.requests import (
+    SERVER_VARIABLE,
+    ExpectedResponse,
+    FormPart,
+    Pair,
+    Pieces,
+    Request,
+    RequestBody,
+    Variable,
+)
 
 _SPECIAL_IN_DOUBLE_QUOTES = re.compile(r'[$`"\\!]')
 _SPECIAL_TO_CURL = re.compile(r'\A[\s@<"(]|;|\s\Z')
@@ -25,7 +34,7 @@ _PRINTF_ESCAPES = str.maketrans({"\\": r"\\", "%": "%%", "'": r"\047", "!": r"\0
 
 def format_command(request: Request) -> str:
     """Return the command that sends a request."""
-    start = f'{format_program(request)}"{format_server(request.server, request.path)}{format_target(request)}"'
+    start = f'{format_program(request)}"{format_server(request.server, request)}{format_target(request)}"'
     body = list_body_options(request.body) if request.body else ()
     return " \\\n  ".join((start, *list_options(request), *body))
 
@@ -36,15 +45,18 @@ def format_program(request: Request) -> str:
     return "curl " + implied.get(request.method, f"-X {shlex.quote(request.method)} ")
 
 
-def format_server(server: Pieces, path: Pieces) -> str:
-    """Return the start of a URL that continues with a path, escaped for double quotes."""
-    return _expand(server, following=path[0] if path else "")
+def format_server(server: Pieces, request: Request) -> str:
+    """Return the start of a request's URL, escaped for double quotes."""
+    return _expand(server, following=request.path[0] if request.path else "", is_guarded=request.writes)
 
 
 def format_target(request: Request) -> str:
     """Return the path and the query, escaped for double quotes."""
-    path = _expand(request.path)
-    return path + ("&" if "?" in path else "?") + _join_pairs(request.query, "&") if request.query else path
+    path = _expand(request.path, is_guarded=request.writes)
+    if not request.query:
+        return path
+    has_query = any(isinstance(piece, str) and "?" in piece for piece in request.path)
+    return path + ("&" if has_query else "?") + _join_pairs(request.query, "&")
 
 
 def list_options(request: Request) -> Iterator[str]:
@@ -56,9 +68,22 @@ def list_options(request: Request) -> Iterator[str]:
         scheme, user, password = request.login
         yield f'{"--digest " if scheme == "digest" else ""}-u "${user.name}:${password.name}"'
     for name, value in request.headers:
-        yield format_header(name, value)
+        yield format_accept(value, request.response) if name == "Accept" else format_header(name, value)
     if request.cookies:
         yield f'-b "{_join_pairs(request.cookies, "; ")}"'
+    if request.response and "Accept" not in dict(request.headers):
+        yield _format_output(request.response)
+
+
+def format_accept(media_type: Pieces, response: ExpectedResponse | None) -> str:
+    """Return the options that ask for a media type and receive it. The browser replaces them together."""
+    header = format_header("Accept", media_type)
+    return f"{header} {_format_output(response)}" if response else header
+
+
+def _format_output(response: ExpectedResponse) -> str:
+    # Without --fail, the message of an error would be saved as the file.
+    return "--no-buffer" if response.is_stream else f"--fail -o {response.file}"
 
 
 def format_header(name: str, value: Pieces) -> str:
@@ -110,12 +135,17 @@ def _join_pairs(pairs: Iterable[Pair], separator: str) -> str:
     return separator.join(f"{name}={_expand(value)}" for name, value in pairs)
 
 
-def _expand(pieces: Pieces, following: str | Variable = "") -> str:
-    """Join pieces for double quotes. Their literals have no special character but `$`."""
+def _expand(pieces: Pieces, following: str | Variable = "", *, is_guarded: bool = False) -> str:
+    """Join pieces for double quotes. Their literals have no special character but `$`.
+
+    With `is_guarded`, the shell refuses an unset or empty variable. curl itself refuses a URL without its server.
+    """
     words = []
     for piece, after in zip_longest(pieces, pieces[1:], fillvalue=following):
         if isinstance(piece, str):
             words.append(piece.replace("$", "\\$"))
+        elif is_guarded and piece != SERVER_VARIABLE:
+            words.append(f"${{{piece.name}:?}}")
         elif isinstance(after, str) and _CONTINUES_VARIABLE.match(after):
             words.append(f"${{{piece.name}}}")
         else:

@@ -16,10 +16,20 @@ from urllib.parse import quote
 from msgspec import UNSET
 from msgspec.structs import replace
 
-from apiglot.document.requests import FormPart, Pair, Pieces, Request, RequestBody, Variable
+from apiglot.document.requests import (
+    SERVER_VARIABLE,
+    ExpectedResponse,
+    FormPart,
+    Pair,
+    Pieces,
+    Request,
+    RequestBody,
+    Variable,
+)
 from apiglot.document.rest.bodies.choices import BodySample, Part
 from apiglot.document.rest.bodies.forms import RESERVED, encode_name, format_plain
 from apiglot.document.rest.bodies.samples import BodySamples
+from apiglot.document.rest.receiving import find_common_response, list_expected_responses
 from apiglot.document.rest.variables import VariableNames
 from apiglot.kubernetes.schema import NO_FACTS
 from apiglot.model.api import Body, Field, Operation, Parameter, SecurityScheme, Server, ServerVariable, Source
@@ -32,6 +42,9 @@ _IPV6_HOST = re.compile(r"\A((?:https?:)?//)%5B([0-9A-Fa-f:.]+)%5D")
 _BOUNDARY = re.compile(r"\s*--([\w'()+,./:=?-]+)\r?\n", re.ASCII)
 _FOR_WILDCARD = {"json": "application/json", "text": "text/plain", "multipart": "multipart/form-data"}
 _MAX_ONE_LINE_BODY = 72
+_SAFE_METHODS = frozenset({"GET", "HEAD", "OPTIONS", "QUERY", "TRACE"})
+_VANISHING_SEGMENTS = ("", ".", "..")
+"""With one of these as the value of a parameter, a path names another resource."""
 
 Way = tuple[SecurityScheme, ...]
 """The security schemes that authenticate a request together."""
@@ -51,6 +64,7 @@ class RequestBuilder:
         self._samples = samples
         self._variables = VariableNames(self._source.security_schemes)
         self._body = None if operation.method == "HEAD" else operation.body
+        self._writes = operation.method not in _SAFE_METHODS
 
     def build(self, sample: BodySample | None = None) -> Request:
         """Return the request with the first server, the first way to authenticate, and all required inputs.
@@ -69,13 +83,19 @@ class RequestBuilder:
         return {way: self._build_for(way) for way in self._list_ways()}
 
     @cached_property
+    def responses(self) -> dict[str, ExpectedResponse | None]:
+        """How a sample receives each media type of the successful responses."""
+        expected = list_expected_responses(self._operation, self._samples)
+        return {clean_header(name): response for name, response in expected.items()}
+
+    @cached_property
     def _first(self) -> Request:
         request, server = next(iter(self.by_way.values())), self.list_servers()[0]
         defaults = {each.name: each.default for each in server.variables}
         return replace(request, server=self.fill_server(server.url, defaults))
 
     def _build_for(self, way: Way) -> Request:
-        request = Request(method=self._operation.method, path=())
+        request = Request(method=self._operation.method, writes=self._writes, path=())
         # The first input with a location and name wins. The body decides its own type and length.
         inputs: _Inputs = {("header", "content-type"): [], ("header", "content-length"): []} if self._body else {}
         for scheme in way:
@@ -93,7 +113,15 @@ class RequestBuilder:
         for (location, _), own in inputs.items():
             pairs[location if location in pairs else "cookie"] += tuple(own)
         path = self._fill(self._operation.path, "path", in_path)
-        return replace(request, path=path, query=pairs["query"], headers=pairs["header"], cookies=pairs["cookie"])
+        request = replace(request, path=path, query=pairs["query"], headers=pairs["header"], cookies=pairs["cookie"])
+        return replace(request, response=self._expect_response(request))
+
+    def _expect_response(self, request: Request) -> ExpectedResponse | None:
+        """Return the response that a request asks for, or else the one that all media types have in common."""
+        for name, value in request.headers:
+            if name.lower() == "accept" and value[0] in self.responses:
+                return self.responses[str(value[0])]
+        return find_common_response(self.responses.values())
 
     def list_servers(self) -> list[Server]:
         """Return the servers of the operation. If it has none, the result has one with an empty URL."""
@@ -121,7 +149,7 @@ class RequestBuilder:
             if url.startswith("//"):
                 url = f"https:{url}"
             is_absolute = url.startswith(("http://", "https://"))
-            pieces[:1] = [url] if is_absolute else [Variable("APISERVER"), f"/{url.lstrip('./')}"]
+            pieces[:1] = [url] if is_absolute else [SERVER_VARIABLE, f"/{url.lstrip('./')}"]
         if isinstance(end := pieces[-1], str):
             pieces[-1] = end.rstrip("/")
         return _join(pieces)
@@ -171,7 +199,7 @@ class RequestBuilder:
     def _format_segment(self, parameter: Parameter) -> Pieces:
         value, (style, explode) = self._find_value(parameter), parameter.serialization
         prefix = {"label": ".", "matrix": f";{_encode(parameter.name)}="}.get(style, "")
-        if value is UNSET:
+        if value is UNSET or (self._writes and "".join(map(format_plain, _flatten(value))) in _VANISHING_SEGMENTS):
             return prefix, self._variables.name("path", parameter.name)
         if isinstance(value, dict) and explode:
             pairs = (f"{_encode(key)}={_encode(item)}" for key, item in value.items())

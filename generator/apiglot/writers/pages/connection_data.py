@@ -1,7 +1,7 @@
 """Write the requests of a REST operation as JSON for assets/operations/requests.js.
 
 Each choice has its part of the request record, and its part of the curl command. A project's copy of the connection.js
-of 0.6.0 reads `program`, and all but the last item of each server and credential.
+of 0.6.0 reads `program`, the first two items of each server, and the first three of each credential.
 """
 
 from __future__ import annotations
@@ -10,9 +10,9 @@ import json
 
 from msgspec import to_builtins
 
-from apiglot.document.nodes import Connection
-from apiglot.document.requests import RequestBody
-from apiglot.document.rest.curl import format_header, list_body_options
+from apiglot.document.nodes import Connection, ServerChoice
+from apiglot.document.requests import ExpectedResponse, RequestBody
+from apiglot.document.rest.curl import format_accept, list_body_options
 
 _TEXT_SLOT = "\0"
 """Stands for the text of a body in an option, so that the data has it only once. No command contains a NUL."""
@@ -20,16 +20,27 @@ _TEXT_SLOT = "\0"
 
 def encode_connection(connection: Connection) -> str:
     """Return the choices for the samples of an operation as JSON, in ASCII."""
+    responses = dict(connection.responses)
     data = {
         "source": connection.source,
         "program": connection.program,
-        "servers": [(each.url, each.title, each.pieces) for each in connection.servers],
+        "servers": [_encode_server(each) for each in connection.servers],
         "credentials": [(each.schemes, each.target, each.options, each.request) for each in connection.credentials],
         "bodies": [(_list_options(body), body) for body in connection.bodies],
-        "accepted": [(name, format_header("Accept", (name,))) for name in connection.accepted],
+        "accepted": [_encode_media_type(name, responses.get(name)) for name in connection.accepted],
         "languages": connection.languages,
     }
     return json.dumps(to_builtins({key: value for key, value in data.items() if value}), separators=(",", ":"))
+
+
+def _encode_server(server: ServerChoice) -> tuple[object, ...]:
+    items = (server.url, server.title, server.pieces)
+    return (*items, server.key) if server.key else items
+
+
+def _encode_media_type(name: str, response: ExpectedResponse | None) -> tuple[object, ...]:
+    items = (name, format_accept((name,), response))
+    return (*items, response) if response else items
 
 
 def _list_options(body: RequestBody) -> list[str]:

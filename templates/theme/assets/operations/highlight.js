@@ -5,11 +5,11 @@
   /** The name of each group is a class. */
   const TOKENS = {
     curl: /(?<s1>'[^']*'|"\$\(printf -- '[^']*'\)")|(?<s2>"(?:\\.|[^"\\])*")|(?<se>\\\n)/g,
-    python: /(?<s1>"""(?:\\.|[^\\])*?"""|"(?:\\.|[^"\\])*"(?!:))|(?<nt>"(?:\\.|[^"\\])*")|(?<s2>f"(?:\\.|[^"\\])*")|\b(?:(?<k>import|from)|(?<kc>True|False|None|\d[\d.]*)|(?<nv>[A-Z][A-Z\d_]*))\b/g,
-    javascript: /(?<s1>"(?:\\.|[^"\\])*"(?!:))|(?<nt>"(?:\\.|[^"\\])*")|(?<s2>`(?:\\.|[^`\\])*`)|(?<c1>\/\/.*)|(?<!\.)\b(?:(?<k>import|from|const|await|new)|(?<kc>true|false|null|\d[\d.]*)|(?<nv>process\.env\.\w+))\b/g,
+    python: /(?<s1>"""(?:\\.|[^\\])*?"""|"(?:\\.|[^"\\])*"(?!:))|(?<nt>"(?:\\.|[^"\\])*")|(?<s2>f"(?:\\.|[^"\\])*")|\b(?:(?<k>import|from|for|in|if|not|raise|with|as)|(?<kc>True|False|None|\d[\d.]*)|(?<nv>[A-Z][A-Z\d_]*))\b/g,
+    javascript: /(?<s1>"(?:\\.|[^"\\])*"(?!:))|(?<nt>"(?:\\.|[^"\\])*")|(?<s2>`(?:\\.|[^`\\])*`)|(?<c1>\/\/.*)|(?<!\.)\b(?:(?<k>import|from|const|await|new|for|of|if|throw)|(?<kc>true|false|null|\d[\d.]*)|(?<nv>process\.env\.\w+))\b/g,
   };
   /** The variables inside a string of the class `s2`. */
-  const VARIABLES = { curl: /((?<!\\)\$(?:\w+|\{\w+\}))/, python: /(\{\w+\})/, javascript: /((?<!\\)\$\{[^}]*\})/ };
+  const VARIABLES = { curl: /((?<!\\)\$(?:\w+|\{\w+(?::\?)?\}))/, python: /(\{\w+\})/, javascript: /((?<!\\)\$\{[^}]*\})/ };
 
   /** Returns a sample as a fragment of text and spans. */
   function highlight(text, language) {

@@ -27,6 +27,14 @@
     return ["TRACE", "TRACK"].includes(method) || (method === "GET" && Boolean(body)) || headers.some(([name]) => name.toLowerCase() === "host");
   }
 
+  /** Returns the statements that stop a request that writes, if a variable of its path is missing. */
+  function listGuards({ writes, server, path }) {
+    const names = new Set([...server, ...path].filter(isVariable).map(([name]) => quote(name)));
+    if (!writes || !names.size) return [];
+    const stop = "if (!process.env[name]) throw new Error(`${name} is unset or empty`);";
+    return [`for (const name of [${[...names].join(", ")}]) {`, INDENT + stop, "}"];
+  }
+
   class JavaScriptProgram {
     /** The imported names, by module. */
     #imports = new Map();
@@ -48,9 +56,21 @@
       if (certificate) options.push(this.#addCertificate(certificate));
 
       const send = this.#addClient(request);
-      const result = send === "request" ? "response.statusCode, await response.body.text()" : "response.status, await response.text()";
       const call = `const response = await ${send}(url${options.length ? `, ${formatObject(options)}` : ""});`;
-      return joinParagraphs(this.#listImports(), this.#statements, [call, `console.log(${result});`]);
+      const output = this.#listOutput(send, request.response);
+      return joinParagraphs(this.#listImports(), listGuards(request), this.#statements, [call, ...output]);
+    }
+
+    /** Returns the statements that print or save the response of the function `send`. */
+    #listOutput(send, { file, is_stream: isStream } = {}) {
+      const [status, content] = send === "request" ? ["response.statusCode", "response.body"] : ["response.status", "response"];
+      if (isStream) return [`console.log(${status});`, "for await (const chunk of response.body ?? []) {", `${INDENT}process.stdout.write(chunk);`, "}"];
+      if (!file) return [`console.log(${status}, await ${content}.text());`];
+      return [
+        `if (${status} >= 400) throw new Error(\`HTTP \${${status}}\`);`,
+        `const content = Buffer.from(await ${content}.arrayBuffer());`,
+        `await ${this.#use("writeFile", "node:fs/promises")}(${quote(file)}, content);`,
+      ];
     }
 
     #use(name, module) {

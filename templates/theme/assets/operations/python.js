@@ -19,6 +19,23 @@
     return /["\n]/.test(text) ? `"""${escapeLines(text).replace(/"(?="|$)/g, '\\"')}"""` : quote(text);
   }
 
+  /** Returns the statements that stop a request that writes, if a variable of its path is missing. */
+  function listGuards({ writes, server, path }) {
+    const names = new Set([...server, ...path].filter(isVariable).map(([name]) => quote(name)));
+    if (!writes || !names.size) return [];
+    const stop = 'raise SystemExit(f"{name} is unset or empty")';
+    return [`for name in [${[...names].join(", ")}]:`, `${INDENT}if not os.environ.get(name):`, INDENT + INDENT + stop];
+  }
+
+  /** Returns the statements that print or save the response. */
+  function listOutput({ file, is_stream: isStream } = {}) {
+    if (file) return ["response.raise_for_status()", `with open(${quote(file)}, "wb") as file:`, `${INDENT}file.write(response.content)`];
+    if (!isStream) return ["print(response.status_code, response.text)"];
+    // A larger piece would be held back until it is full, unless the server sends chunks.
+    const loop = ["for text in response.iter_content(1, decode_unicode=True):", `${INDENT}print(text, end="", flush=True)`];
+    return ["print(response.status_code)", 'response.encoding = "utf-8"', ...loop];
+  }
+
   class PythonProgram {
     #imports = new Set(["import requests"]);
     /** The expression of each environment variable, by its name. */
@@ -27,7 +44,7 @@
     #headers = [];
 
     print(request) {
-      const { method, server, login, certificate, body } = request;
+      const { method, server, login, certificate, body, response } = request;
       const { target, parameters } = splitTarget(request);
       this.#encodeVariables(target);
       const args = [this.#format([...server, ...target])];
@@ -39,13 +56,15 @@
       if (login) args.push(`auth=${this.#formatLogin(login)}`);
       if (certificate) args.push(`cert=(${certificate.map((each) => this.#read(each)).join(", ")})`);
       if (content) args.push(content);
+      if (response?.is_stream) args.push("stream=True");
 
       const call = `response = requests.${METHODS.includes(method) ? method.toLowerCase() : "request"}(`;
       return joinParagraphs(
         [...(this.#variables.size ? ["import os"] : []), ...this.#imports],
+        listGuards(request),
         [...this.#variables].map((pair) => pair.join(" = ")),
         this.#statements,
-        [enclose(call, args, ")", INDENT), "print(response.status_code, response.text)"],
+        [enclose(call, args, ")", INDENT), ...listOutput(response)],
       );
     }
 

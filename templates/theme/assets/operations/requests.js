@@ -13,10 +13,11 @@
       source,
       program,
       languages,
-      servers: servers.map(([url, title, pieces]) => ({ key: url, title, pieces })),
+      servers: servers.map(([url, title, pieces, key = url]) => ({ key, url, title, pieces })),
       credentials: credentials.map(([schemes, target, options, request]) => ({ key: schemes.join(" + "), target, options, request })),
       bodies: bodies.map(([options, record]) => ({ record, options: options.map((each) => each.replace("\0", () => record.text)) })),
       accepted: new Map(accepted),
+      responses: new Map(accepted.map(([name, , response]) => [name, response])),
     };
   }
 
@@ -35,7 +36,7 @@
     if (!/^https?:$/.test(url.protocol) || url.username || url.password || !HOST.test(url.hostname)) return null;
     const path = url.pathname.replace(/[^\w.~/:@%=,+-]/g, (sign) => `%${sign.charCodeAt(0).toString(16).toUpperCase()}`);
     const key = url.origin + path.replace(/\/+$/, "");
-    return { key, pieces: [key] };
+    return { key, url: key, pieces: [key] };
   }
 
   /** Returns the sample in `curl`, `python` or `javascript`. `accept` is the media type to ask for. */
@@ -44,9 +45,10 @@
     if (choices.accepted.has(accept)) {
       const slots = [...choices.accepted.values()];
       options = options.map((option) => (slots.includes(option) ? choices.accepted.get(accept) : option));
-      request = { ...request, headers: request.headers.map(([name, value]) => [name, name === "Accept" ? [accept] : value]) };
+      const headers = request.headers.map(([name, value]) => [name, name === "Accept" ? [accept] : value]);
+      request = { ...request, headers, response: choices.responses.get(accept) };
     }
-    if (language === "curl") return [`${choices.program}"${server.key}${credential.target}"`, ...options, ...(body?.options ?? [])].join(" \\\n  ");
+    if (language === "curl") return [`${choices.program}"${server.url}${credential.target}"`, ...options, ...(body?.options ?? [])].join(" \\\n  ");
     const print = language === "python" ? printPython : printJavaScript;
     return print({ ...request, server: server.pieces, body: body?.record });
   }

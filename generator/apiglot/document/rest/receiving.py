@@ -1,0 +1,78 @@
+"""Decide what a sample does with a successful response: print it, print it as it arrives, or save it."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Iterable
+
+from apiglot.document.requests import ExpectedResponse
+from apiglot.document.rest.bodies.choices import is_success
+from apiglot.document.rest.bodies.samples import BodySamples
+from apiglot.kubernetes.schema import NO_FACTS
+from apiglot.model.api import MediaType, Operation
+from apiglot.model.media_types import find_syntax
+
+_STREAMS = ("text/event-stream", "json-seq", "/stream+json")
+_TEXT_FORMATS = frozenset({"graphql", "javascript", "json", "jwt", "pem", "sql", "text", "toml", "xml", "yaml"})
+"""A media type with one of these words can be printed, as `application/x-amz-json-1.1` can."""
+_EXTENSIONS = {
+    "application/gzip": "gz",
+    "application/x-gzip": "gz",
+    "application/vnd.ms-excel": "xls",
+    "application/vnd.openxmlformats-officedocument.spreadsheetml.sheet": "xlsx",
+    "application/vnd.openxmlformats-officedocument.wordprocessingml.document": "docx",
+    "audio/mpeg": "mp3",
+    "image/svg+xml": "svg",
+    "text/plain": "txt",
+}
+"""The common extensions that are not the subtype itself. Python's own table depends on its version and the system."""
+_SHORT_SUBTYPE = re.compile(r"[a-z]+/(?:x-)?([a-z0-9]{2,4})")
+
+
+def list_expected_responses(operation: Operation, samples: BodySamples) -> dict[str, ExpectedResponse | None]:
+    """Return the media types of an operation's successful responses. None stands for text that is printed whole."""
+    if operation.method == "HEAD":
+        return {}
+    successes = [response for response in operation.responses if is_success(response, operation)]
+    formats = [media for response in successes for media in operation.list_content(response)]
+    has_schemas = any(response.type or response.content for response in operation.responses)
+    if not has_schemas and any(response.code == "200" for response in successes):
+        # Swagger 2 can name the media type of a response that has no schema.
+        formats = [MediaType(name=name) for name in operation.produces]
+
+    expected: dict[str, ExpectedResponse | None] = {}
+    for media in formats:
+        has_binary_schema = media.type is not None and samples.is_file(media.type, media.facts or NO_FACTS)
+        expected.setdefault(media.name, _classify(media, has_binary_schema=has_binary_schema))
+    return expected
+
+
+def find_common_response(responses: Iterable[ExpectedResponse | None]) -> ExpectedResponse | None:
+    """Return how to receive a response whose media type the server chooses. Files of several types get a neutral name."""
+    distinct = set(responses)
+    if len(distinct) == 1:
+        return distinct.pop()
+    are_files = all(response and response.file for response in distinct)
+    return ExpectedResponse(file="response.bin") if distinct and are_files else None
+
+
+def _classify(media: MediaType, *, has_binary_schema: bool) -> ExpectedResponse | None:
+    name = media.name.partition(";")[0].strip().lower()
+    if media.stream or name.endswith(_STREAMS) or find_syntax(name) == "json-lines":
+        return ExpectedResponse(is_stream=True)
+    if has_binary_schema or not _is_text(name):
+        return ExpectedResponse(file=f"response.{_choose_extension(name)}")
+    return None
+
+
+def _is_text(name: str) -> bool:
+    """Return whether a media type can be printed. So can a name such as `string`, which is no media type."""
+    if name.startswith(("image/", "multipart/")):
+        return False
+    words = re.split(r"[/.+-]", name)
+    return "/" not in name or find_syntax(name) != "other" or not _TEXT_FORMATS.isdisjoint(words)
+
+
+def _choose_extension(name: str) -> str:
+    subtype = _SHORT_SUBTYPE.fullmatch(name)
+    return _EXTENSIONS.get(name, subtype[1] if subtype else "bin")

@@ -1,0 +1,127 @@
+"""A sample saves a file, and prints a stream as it arrives."""
+
+import os
+import subprocess
+import sys
+import threading
+from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
+
+import pytest
+
+from tests.rest.pages import render
+from tests.rest.programs import LANGUAGES, needs_programs
+from tests.rest.test_languages import print_page
+from tests.rest.test_missing_values import print_command
+
+ARCHIVE = b"PK\x03\x04\xff\xfe\x00\x80"
+EVENT = "data: жито\r\n".encode()
+BINARY = {"schema": {"type": "string", "format": "binary"}}
+OBJECT = {"schema": {"type": "object"}}
+PROGRAMS = {"curl": ["sh", "-c"], "python": [sys.executable, "-c"], "javascript": ["node", "--input-type=module", "-e"]}
+
+
+def respond(content, code="200"):
+    return {"responses": {code: {"description": "OK", "content": content}}}
+
+
+@pytest.mark.parametrize(
+    ("media_type", "media", "option"),
+    [
+        ("application/zip", BINARY, "--fail -o response.zip"),
+        ("application/pdf", {}, "--fail -o response.pdf"),
+        ("audio/mpeg", {}, "--fail -o response.mp3"),
+        ("image/*", {}, "--fail -o response.bin"),
+        ("text/csv; charset=utf-8", BINARY, "--fail -o response.csv"),
+        ("application/vnd.openxmlformats-officedocument.spreadsheetml.sheet", {}, "--fail -o response.xlsx"),
+        ("application/x-$(id)", OBJECT, "--fail -o response.bin"),
+        ("*/*", BINARY, "--fail -o response.bin"),
+        ("text/event-stream", BINARY, "--no-buffer"),
+        ("application/x-ndjson", OBJECT, "--no-buffer"),
+        ("application/json-seq", {}, "--no-buffer"),
+        ("*/*", OBJECT, ""),
+        ("text/html", {}, ""),
+        ("application/problem+json", OBJECT, ""),
+        ("application/x-amz-json-1.1", OBJECT, ""),
+    ],
+)
+def test_the_media_type_and_the_schema_decide_how_a_response_is_received(media_type, media, option):
+    command = print_command("/a", "get", **respond({media_type: media}))
+    assert command.partition(" \\\n  ")[2] == option
+
+
+@pytest.mark.parametrize(("method", "code"), [("head", "200"), ("get", "404")])
+def test_nothing_is_saved_without_a_successful_body(method, code):
+    assert " -o " not in print_command("/a", method, **respond({"application/zip": BINARY}, code))
+
+
+def test_a_swagger_operation_without_a_schema_saves_what_it_produces():
+    operation = {"tags": ["Shop"], "produces": ["application/zip"], "responses": {"200": {"description": "OK"}}}
+    document = {"swagger": "2.0", "info": {"title": "Shop", "version": "1"}, "paths": {"/a": {"get": operation}}}
+    assert "-o response.zip" in render(document, "operations/shop").find(".//pre").text_content()
+
+
+class Files(BaseHTTPRequestHandler):
+    def do_GET(self):
+        self.send_response(404 if self.path == "/missing" else 200)
+        self.end_headers()
+        self.wfile.write(EVENT if self.path == "/events" else ARCHIVE)
+        if self.path == "/events":
+            self.server.finished.wait(20)
+
+    def log_message(self, *_arguments):
+        """Keep the output of tests clean."""
+
+
+@pytest.fixture(scope="module")
+def server():
+    with ThreadingHTTPServer(("127.0.0.1", 0), Files) as running:
+        running.finished = threading.Event()
+        threading.Thread(target=running.serve_forever, args=(0.01,), daemon=True).start()
+        yield running
+        running.finished.set()
+        running.shutdown()
+
+
+@pytest.fixture(scope="module")
+def samples(server):
+    """The samples by path, after the reader has chosen the ZIP response wherever there is a choice."""
+    paths = {
+        "/events": {"get": respond({"text/event-stream": {}})},
+        "/manual": {"get": respond({"application/json": OBJECT, "application/zip": BINARY})},
+        "/missing": {"get": respond({"application/zip": BINARY})},
+    }
+    printed = print_page(f"http://127.0.0.1:{server.server_port}", paths, accept="application/zip")
+    return dict(zip(paths, printed, strict=True))
+
+
+def start(sample, language, folder):
+    environment = {"PATH": os.environ["PATH"], "no_proxy": "*", "PYTHONUTF8": "1"}
+    program = f"exec {sample[language]}" if language == "curl" else sample[language]
+    arguments = [*PROGRAMS[language], program]
+    return subprocess.Popen(arguments, cwd=folder, env=environment, stdout=subprocess.PIPE, stderr=subprocess.DEVNULL)
+
+
+@pytest.mark.slow
+@pytest.mark.samples
+@needs_programs
+@pytest.mark.parametrize("language", LANGUAGES)
+class TestPrograms:
+    def test_the_chosen_file_is_saved_unchanged(self, samples, language, tmp_path):
+        with start(samples["/manual"], language, tmp_path) as program:
+            assert program.wait(20) == 0
+        assert (tmp_path / "response.zip").read_bytes() == ARCHIVE
+        assert " -o " not in samples["/manual"]["built"]
+
+    def test_an_error_is_not_saved_as_the_file(self, samples, language, tmp_path):
+        with start(samples["/missing"], language, tmp_path) as program:
+            assert program.wait(20) != 0
+        assert list(tmp_path.iterdir()) == []
+
+    def test_an_event_is_printed_while_its_stream_is_open(self, samples, language, tmp_path):
+        with start(samples["/events"], language, tmp_path) as program:
+            deadline = threading.Timer(10, program.kill)
+            deadline.start()
+            has_event = EVENT in iter(program.stdout.readline, b"")
+            deadline.cancel()
+            program.kill()
+        assert has_event
