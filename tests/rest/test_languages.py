@@ -237,6 +237,23 @@ def test_code_in_a_path_or_a_typed_server_arrives_as_text(receiver):
     assert [unquote(each.target) for each in send_samples(samples, receiver)] == [f"{typed}{path}$my-id"]
 
 
+@pytest.mark.parametrize(
+    ("server", "typed", "target"),
+    [
+        ("/api/v1", "", "/api/v1/a"),
+        ("https://{region}.shop.example/{tenant}/v1", "", "/my-tenant/v1/a"),
+        ("https://shop.example", "", "/a"),
+        ("/api/v1", "/v2", "/v2/a"),
+        ("/api/v1", "/", "/a"),
+    ],
+)
+def test_a_typed_host_keeps_the_base_path(receiver, server, typed, target):
+    host = receiver.url.removeprefix("http://")
+    samples = print_page(host + typed, {"/a": {"post": {"servers": [{"url": server}]}}})
+
+    assert [each.target for each in send_samples(samples, receiver)] == [target]
+
+
 def test_a_typed_server_is_completed_or_refused():
     expected = {
         " api.shop.example/v2/ ": "https://api.shop.example/v2",

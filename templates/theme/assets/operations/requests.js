@@ -5,6 +5,7 @@
   const { printJavaScript, printPython } = window.apiglotOperations;
   const LOOPBACK = /^(?:(?:.+\.)?localhost|127(?:\.\d+){3}|0\.0\.0\.0|\[::1?\])$/;
   const HOST = /^(?:[\w.-]+|\[[\da-f:]+\])$/;
+  const ORIGIN = /^(?:[^/]*\/\/)?[^/]*/;
 
   /** Returns the choices of an operation. Each has its part of the request, and its part of the curl command. */
   function readChoices(json) {
@@ -21,7 +22,10 @@
     };
   }
 
-  /** Returns the server at a URL that a reader has typed, or null. The result needs no quoting in any language. */
+  /**
+   * Returns the server at a URL that a reader has typed, or null. The result needs no quoting in any language.
+   * Its `text` reads as the same server again: a host with a final slash has no base path.
+   */
   function parseServer(text) {
     const typed = text.trim();
     const hasScheme = typed.includes("://");
@@ -36,11 +40,23 @@
     if (!/^https?:$/.test(url.protocol) || url.username || url.password || !HOST.test(url.hostname)) return null;
     const path = url.pathname.replace(/[^\w.~/:@%=,+-]/g, (sign) => `%${sign.charCodeAt(0).toString(16).toUpperCase()}`);
     const key = url.origin + path.replace(/\/+$/, "");
-    return { key, url: key, pieces: [key] };
+    const isHost = !typed.replace(ORIGIN, "");
+    return { key, url: key, pieces: [key], isHost, text: isHost || key !== url.origin ? key : `${key}/` };
+  }
+
+  /** Returns a typed server with the base path of a listed one, if the reader has typed only a host. */
+  function keepBasePath(typed, listed) {
+    if (!typed.isHost) return typed;
+    const move = (url) => typed.key + url.replace(ORIGIN, "");
+    // Braces mark the variables, since a literal has them percent-encoded.
+    const template = listed.pieces.map((piece) => (Array.isArray(piece) ? `{${piece[0]}}` : piece)).join("");
+    const pieces = move(template).split(/[{}]/).map((piece, index) => (index % 2 ? [piece] : piece));
+    return { key: move(listed.key), url: move(listed.url), pieces: pieces.filter(Boolean) };
   }
 
   /** Returns the sample in `curl`, `python` or `javascript`. `accept` is the media type to ask for. */
   function printSample(choices, language, { server = choices.servers[0], credential = choices.credentials[0], body, accept }) {
+    const { url, pieces } = keepBasePath(server, choices.servers[0]);
     let { options, request } = credential;
     if (choices.accepted.has(accept)) {
       const slots = [...choices.accepted.values()];
@@ -48,10 +64,10 @@
       const headers = request.headers.map(([name, value]) => [name, name === "Accept" ? [accept] : value]);
       request = { ...request, headers, response: choices.responses.get(accept) };
     }
-    if (language === "curl") return [`${choices.program}"${server.url}${credential.target}"`, ...options, ...(body?.options ?? [])].join(" \\\n  ");
+    if (language === "curl") return [`${choices.program}"${url}${credential.target}"`, ...options, ...(body?.options ?? [])].join(" \\\n  ");
     const print = language === "python" ? printPython : printJavaScript;
-    return print({ ...request, server: server.pieces, body: body?.record });
+    return print({ ...request, server: pieces, body: body?.record });
   }
 
-  Object.assign(window.apiglotOperations, { parseServer, printSample, readChoices });
+  Object.assign(window.apiglotOperations, { keepBasePath, parseServer, printSample, readChoices });
 }

@@ -1,7 +1,8 @@
 // The controls for the server of an operation's samples: a menu of the document's servers, and a field for any other.
 "use strict";
 {
-  const { Menu, element, parseServer, preferences } = window.apiglotOperations;
+  // A project's copy of the requests.js of 0.7.0 has no `keepBasePath`.
+  const { Menu, element, keepBasePath = (typed) => typed, parseServer, preferences } = window.apiglotOperations;
   /** Sites can share an origin. This script is two folders below the root, which all locales have in common. */
   const SITE = document.currentScript?.src.split("/").slice(0, -3).join("/");
 
@@ -42,15 +43,16 @@
       const typed = parseServer(preferences.getTypedServer(this.#api));
       const listed = preferences.find("servers", this.#servers);
       if (typed && document.activeElement !== this.#input) this.#isEditing = false;
+      const server = typed ? keepBasePath(typed, listed) : listed;
       const isOther = Boolean(typed) || this.#isEditing;
       this.#menu.show([...this.#servers, this.#other], isOther ? this.#other : listed, ({ key, title }) => (title ? `${title} · ${key}` : key));
       this.#field.hidden = this.#servers.length > 1 && !isOther;
       this.#input.placeholder = listed.key;
       if (!this.#isEditing) {
-        this.#input.value = (typed ?? listed).key;
+        this.#input.value = server.text ?? server.key;
         this.#showProblem(false);
       }
-      return typed ?? listed;
+      return server;
     }
 
     #select(server) {
@@ -72,7 +74,7 @@
       const isWrong = !isListed && !server;
       this.#isEditing = !isFinished || isWrong;
       this.#showProblem(isFinished && isWrong);
-      preferences.setTypedServer(this.#api, server?.key);
+      preferences.setTypedServer(this.#api, server?.text ?? server?.key);
     }
 
     #showProblem(isShown) {
