@@ -13,6 +13,12 @@ from apiglot.document.rest.bodies.adaptation import ExampleAdapter
 from apiglot.document.rest.bodies.placeholders import MAX_LENGTH, iter_placeholders, iter_variations
 from apiglot.document.rest.bodies.references import choose_naming_fields, says_nothing
 from apiglot.document.rest.bodies.shapes import Shape, ShapeFinder
+from apiglot.document.rest.bodies.suggestions import (
+    MAX_SUGGESTED_FIELDS,
+    find_tags,
+    suggest_body_fields,
+    suggest_inner_field,
+)
 from apiglot.kubernetes.schema import NO_FACTS
 from apiglot.model.api import Facts, Field
 from apiglot.model.types import AnyType, Array, Json, Map, Object, Ref, Type, iter_references
@@ -28,8 +34,6 @@ _MAX_STEPS = 4_000
 """The total work on one sample. Trying a candidate is one step, and so is validating one of its parts."""
 _MAX_LEVELS = 3
 _MAX_DEPTH = 24
-_SUGGESTED_FIELDS = 5
-"""The number of fields in a request for which the schema requires none and has no examples."""
 
 
 class Composed(NamedTuple):
@@ -45,6 +49,8 @@ class Composed(NamedTuple):
     """The fields of an object that have placeholders."""
     is_unchecked: bool = False
     """Whether an invented part has a pattern that could not be evaluated."""
+    has_only_defaults: bool = False
+    """Whether every part of it is a default."""
 
 
 class _BudgetError(Exception):
@@ -187,7 +193,7 @@ class ValueComposer:
                 value = self._adapter.remove_absent_fields(shapes, stated.value)
                 lines = count_lines(value)
                 if lines <= MAX_LINES or stated in constants:
-                    yield Composed(value, lines=lines)
+                    yield Composed(value, lines=lines, has_only_defaults=stated in defaults and stated not in examples)
 
     def _iter_generated(self, shape: Shape, levels: int) -> Iterator[Composed]:
         match shape.type:
@@ -246,7 +252,7 @@ class ValueComposer:
                 entries.append((key.value, shape.type.values, shape.items))
         for name, type_, facts in entries:
             if inner := self._compose(type_, facts, levels):
-                yield join_fields({name: inner})._replace(has_placeholders=True)
+                yield join_fields({name: inner})._replace(has_placeholders=True, has_only_defaults=False)
 
     def _iter_objects(self, shape: Shape, levels: int) -> Iterator[Composed]:
         fields = {name: field for name, field in shape.fields.items() if not self._converter.is_absent(field)}
@@ -267,11 +273,16 @@ class ValueComposer:
             return
 
         optional = [field for field in fields.values() if field.name not in required and not field.deprecated]
-        for chosen in self._iter_field_sets(shape, optional, levels, needed=needed):
+        tags = {field.name for field in find_tags(shape, list(fields.values()))}
+        for chosen in self._iter_tagged_sets(shape, optional, levels, needed=needed):
             values = self._add_optional(shape, needed, chosen, levels)
-            composed = join_fields({name: values[name] for name in fields if name in values})
-            lacks_fields = any(field.name not in values for field in optional)
-            yield composed._replace(is_shortened=composed.is_shortened or lacks_fields)
+            has_only_defaults = join_fields(values).has_only_defaults and tags.isdisjoint(values)
+            # An object changes a request by its presence, as a filter does. It stays only if the schema needs it.
+            useful = {name: value for name, value in values.items() if name in needed or not _is_default_object(value)}
+            for kept in (useful, values) if len(useful) < len(values) else (values,):
+                composed = join_fields({name: kept[name] for name in fields if name in kept})
+                is_shortened = composed.is_shortened or any(field.name not in kept for field in optional)
+                yield composed._replace(is_shortened=is_shortened, has_only_defaults=has_only_defaults)
 
     def _add_optional(
         self, shape: Shape, needed: dict[str, Composed], optional: list[Field], levels: int
@@ -286,6 +297,16 @@ class ValueComposer:
                 raise _BudgetError  # The previous attempt has more of the outer fields, which matter more.
         return values
 
+    def _iter_tagged_sets(
+        self, shape: Shape, optional: list[Field], levels: int, *, needed: Collection[str]
+    ) -> Iterator[list[Field]]:
+        """Yield each set of optional fields with the constants that name an alternative, and then without them."""
+        tags = find_tags(shape, optional)
+        for chosen in self._iter_field_sets(shape, optional, levels, needed=needed):
+            if missing := [tag for tag in tags if tag not in chosen]:
+                yield missing + chosen
+            yield chosen
+
     def _iter_field_sets(
         self, shape: Shape, optional: list[Field], levels: int, *, needed: Collection[str]
     ) -> Iterator[list[Field]]:
@@ -298,10 +319,10 @@ class ValueComposer:
             yield optional[:1]
         yield []
         # One more field may be what tells this alternative from the others.
-        yield from ([field] for field in optional[:_SUGGESTED_FIELDS])
+        yield from ([field] for field in optional[:MAX_SUGGESTED_FIELDS])
 
     def _choose_for_request(self, shape: Shape, optional: list[Field], levels: int) -> list[Field]:
-        """Return the fields that have examples, or else the first few if the request would say nothing without them."""
+        """Return the fields that have examples, or else a few others if the request would say nothing without them."""
         illustrated = [field for field in optional if self._has_example(field, levels)]
         own_fields = (
             shape.alternative.fields if shape.alternative and shape.alternative.fields else shape.fields.values()
@@ -309,9 +330,8 @@ class ValueComposer:
         telling = {field.name for field in own_fields if len(field.enum) != 1} - shape.selectors.keys()
         if not telling.isdisjoint((*shape.required, *(field.name for field in illustrated))):
             return illustrated
-        is_outermost = levels == self._top_levels
-        suggested = [field for field in optional if field.name in telling]
-        return illustrated + suggested[: _SUGGESTED_FIELDS if is_outermost else 1]
+        suggest = suggest_body_fields if levels == self._top_levels else suggest_inner_field
+        return illustrated + suggest([field for field in optional if field.name in telling])
 
     def _has_example(self, field: Field, levels: int) -> bool:
         """Return whether the author gave an example for a field, or for a field of its own if it is not recursive."""
@@ -338,6 +358,12 @@ def _is_selected(shape: Shape, candidate: Composed) -> bool:
     return True
 
 
+def _is_default_object(composed: Composed) -> bool:
+    """Return whether a value is an object, or a list of objects, that has only defaults."""
+    items = composed.value if isinstance(composed.value, list) else [composed.value]
+    return composed.has_only_defaults and any(isinstance(item, dict) for item in items)
+
+
 def _count_items(shape: Shape) -> int:
     return min(max(layer.min_items or 1 for layer in shape.layers), MAX_LENGTH)
 
@@ -355,6 +381,7 @@ def join_items(items: list[Composed]) -> Composed:
         is_shortened=any(item.is_shortened for item in items),
         lines=sum(item.lines for item in items) + 2,
         is_unchecked=any(item.is_unchecked for item in items),
+        has_only_defaults=all(item.has_only_defaults for item in items),
     )
 
 
@@ -368,6 +395,7 @@ def join_fields(fields: dict[str, Composed]) -> Composed:
         lines=sum(field.lines for field in fields.values()) + (2 if fields else 1),
         invented_fields=invented,
         is_unchecked=any(field.is_unchecked for field in fields.values()),
+        has_only_defaults=bool(fields) and all(field.has_only_defaults for field in fields.values()),
     )
 
 
