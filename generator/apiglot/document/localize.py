@@ -41,6 +41,7 @@ from apiglot.document.nodes import (
 )
 from apiglot.document.rest.links import resolve_link
 from apiglot.document.rest.overflow import link_topics
+from apiglot.document.rest.summaries import find_opening_sentence, format_title, is_only_title
 from apiglot.document.traversal import BLOCK_TYPES, attributes_with_text
 from apiglot.document.type_words import join_words
 from apiglot.document.wholes import Wholes, list_anchors
@@ -382,10 +383,25 @@ class Document:
         return {"title": translate(section.title), "uses": tuple(uses)}
 
     def _title_operation(self, node: OperationSection, blocks: tuple[Block, ...]) -> dict[str, Any]:
+        if node.title_source:
+            return self._title_from_opening(node)
         # A title has no room for the further blocks of a whole translation.
         fits = len(blocks) == 1 and isinstance(blocks[0], Paragraph)
         summary: Any = (blocks if fits else map_texts(node.summary, self.locale.translate))[0]
-        title = self.locale.label_title(plain_text(summary.text), is_draft=summary.state == "draft")
+        return self._show_as_title(node, summary, plain_text(summary.text))
+
+    def _title_from_opening(self, node: OperationSection) -> dict[str, Any]:
+        """Return the attributes of an operation whose title is the first sentence of a translated text."""
+        blocks = self._translate_blocks(parse_description(node.title_source).blocks)
+        sentence = find_opening_sentence(blocks)
+        changes = self._show_as_title(node, sentence, format_title(sentence)) if sentence else {"summary": ()}
+        if not node.blocks and not is_only_title(blocks):
+            # The English fits into the title, but its translation does not.
+            changes["blocks"] = blocks
+        return changes
+
+    def _show_as_title(self, node: OperationSection, summary: Text, text: str) -> dict[str, Any]:
+        title = self.locale.label_title(text, is_draft=summary.state == "draft")
         lang = self.locale.find_title_lang(add_contexts(summary.msgid, (summary.context,))) if summary.lang else ""
         return {"summary": (summary,), "title": node.title.filled(text=title), "title_lang": lang}
 

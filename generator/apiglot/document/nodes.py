@@ -494,7 +494,9 @@ class OperationSection(Record, frozen=True, kw_only=True):
     title_lang: str = ""
     """The language of an untranslated title, unless that is English."""
     summary: tuple[Block, ...] = ()
-    """The paragraph that `title` shows, if the author wrote a summary."""
+    """The summary or the first sentence that `title` shows, if the author wrote one."""
+    title_source: str = ""
+    """The long summary or the description whose first sentence is the title, as the author wrote it."""
     facts: tuple[Phrase, ...] = ()
     """The id, servers and authentication of a REST operation. The first fact of a webhook says that it is one."""
     security: tuple[Phrase, ...] = ()

@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator
 from itertools import dropwhile
 
 from apiglot.config import ENGLISH, language_of
@@ -12,7 +11,7 @@ from apiglot.document.nodes import Phrase, Text
 from apiglot.i18n.languages.locale_matching import language_tag
 from apiglot.i18n.languages.source_language import SourceLanguage
 from apiglot.text.blocks import Block, Paragraph, iter_translatable, split_first_sentence
-from apiglot.text.inline import Span, iter_leaf_spans, parse_spans, plain_text
+from apiglot.text.inline import has_only_images, plain_text
 
 
 def first_sentence(blocks: tuple[Block, ...], default: str = "") -> Paragraph:
@@ -26,14 +25,7 @@ def describe_page(blocks: tuple[Block, ...]) -> str:
 
 
 def _has_only_images(block: Block) -> bool:
-    if not isinstance(block, Paragraph):
-        return False
-    return all(span.is_image or not span.text.strip() for span in _iter_innermost_spans(block.text))
-
-
-def _iter_innermost_spans(text: str) -> Iterator[Span]:
-    for span in iter_leaf_spans(text):
-        yield from parse_spans(span.text) if span.kind == "link" and not span.is_image else (span,)
+    return isinstance(block, Paragraph) and has_only_images(block.text)
 
 
 def source_of(text: Text, source: SourceLanguage) -> Paragraph:

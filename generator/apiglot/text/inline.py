@@ -340,6 +340,16 @@ SELDOM_FINAL = frozenset({"etc", "al", "ін", "no", "fig", "рис"})
 """Abbreviations that end a sentence only before a capital."""
 
 
+def has_only_images(text: str) -> bool:
+    """Return whether a text has no words beside its images, as a logo or a row of linked badges."""
+    return all(span.is_image or not span.text.strip() for span in _iter_innermost_spans(text))
+
+
+def _iter_innermost_spans(text: str) -> Iterator[Span]:
+    for span in iter_leaf_spans(text):
+        yield from parse_spans(span.text) if span.kind == "link" and not span.is_image else (span,)
+
+
 def split_sentence(text: str) -> tuple[str, str]:
     """Return the first full sentence of a text and what follows it; the whole text if it has no full stop."""
     sentence, rest = split_sentence_for_msgid(text if text.isascii() else _mask_enclosed_stops(text))

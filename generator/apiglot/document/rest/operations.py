@@ -19,7 +19,7 @@ from apiglot.document.rest.curl import format_command
 from apiglot.document.rest.overview import locate_overviews, scheme_anchor
 from apiglot.document.rest.payloads import PayloadGroups
 from apiglot.document.rest.request_builder import RequestBuilder
-from apiglot.document.rest.summaries import add_summary
+from apiglot.document.rest.summaries import add_title
 from apiglot.document.structure.sitemap import SiteMap
 from apiglot.kubernetes.badges.deciding import BadgeResolver
 from apiglot.kubernetes.commands import commands_with_query
@@ -48,7 +48,7 @@ class RestSections:
             builder = RequestBuilder(operation, parameters, self._sources.get(operation.source), self._samples)
         if groups := tuple(self._payloads.build(operation, section.anchor, builder.build if builder else None)):
             section = replace(section, groups=section.groups + groups)
-        section = add_summary(section, operation.summary)
+        section = add_title(section, operation)
         if not operation.is_rest:
             query = [each.name for each in parameters if each.required and each.location == "query"]
             return replace(section, commands=commands_with_query(operation, query)) if query else section

@@ -43,6 +43,7 @@ def link_operation(section: OperationSection, src_uri: str) -> LinkedOperation:
         anchor=section.anchor,
         title=section.title,
         summary=section.summary,
+        title_source=section.title_source,
         method=section.method,
         path=section.path,
         badges=section.badges,
