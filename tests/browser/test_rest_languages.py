@@ -66,6 +66,15 @@ def test_the_language_is_remembered_and_copied_but_paper_has_curl(page, address)
     assert [each in read(page.locator("article")) for each in ("Base URL", "import")] == [True, False]
 
 
+@pytest.mark.parametrize(("typed", "shown"), [("seeds.example", "/v1"), ("seeds.example/", "/")])
+def test_the_field_shows_whether_a_typed_host_keeps_the_base_path(page, typed, shown):
+    type_server(page, typed)
+    page.reload()
+
+    expect(page.get_by_label("Server")).to_have_value(f"https://seeds.example{shown}")
+    assert read_sample(page) == f'curl "https://seeds.example{shown.rstrip("/")}/packets"'
+
+
 def test_a_typed_server_is_remembered_only_for_its_api(page, address):
     type_server(page, "seeds.example/v2/")
 

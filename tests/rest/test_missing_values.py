@@ -31,7 +31,8 @@ TRY_JAVASCRIPT = """
 import { json } from "node:stream/consumers";
 for (const [index, [program, environment]] of (await json(process.stdin)).entries()) {
   process.env = environment;
-  await import(`data:text/javascript,${encodeURIComponent(program)}//${index}`).catch((error) => console.log(error.message));
+  const url = `data:text/javascript,${encodeURIComponent(program)}//${index}`;
+  await import(url).catch((error) => console.log(error.message));
 }
 """
 RUNNERS = {

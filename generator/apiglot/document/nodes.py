@@ -483,6 +483,16 @@ class Connection(Record, frozen=True, kw_only=True):
     """The language of each of the author's code samples."""
 
 
+class SchemeNote(Record, frozen=True, kw_only=True):
+    """The description of a security scheme, which is shown beside the commands that use it."""
+
+    source: str
+    """The name of the API's source."""
+    link: Link
+    """The scheme's name and its place on the overview."""
+    blocks: tuple[Block, ...]
+
+
 @with_released_attributes
 class OperationSection(Record, frozen=True, kw_only=True):
     """One operation."""
@@ -520,6 +530,10 @@ class OperationSection(Record, frozen=True, kw_only=True):
     """None unless it is a REST operation with a command."""
     base_url: Phrase | None = None
     """The fact that lists the servers of that command."""
+    variables: Phrase | None = None
+    """The line that names the environment variables of its commands."""
+    scheme_notes: tuple[SchemeNote, ...] = ()
+    """The described security schemes among its credentials."""
     code_samples: tuple[CodeSample, ...] = ()
     notes: tuple[Phrase, ...] = ()
     """Cautions about the commands."""

@@ -549,6 +549,8 @@ OR_SCHEME = N_("or {scheme}")
 WITH_SCOPES = N_("scopes: {scopes}")
 # Translators: the operation also accepts anonymous requests
 OPTIONAL_AUTHENTICATION = N_("Authentication is optional")
+# Translators: a line below a sample command; {names} are those that it reads, such as `OWNER, TOKEN`
+VARIABLES_TO_SET = N_("Environment variables to set: {names}")
 # Translators: a heading; "request" is a noun: an HTTP request
 REQUEST_EXAMPLES = N_("Request examples")
 # Translators: a heading; {code} is an HTTP status, such as 200

@@ -36,8 +36,8 @@ EXAMPLE_MODULES = ("assets/example/rules.js", "assets/example/fragment.js")
 """The build puts these at the start of EXAMPLE_SCRIPT, which also runs beside a project's own TREE_SCRIPT."""
 OPERATIONS_SCRIPT = "assets/operations.js"
 _OPERATIONS_NAMES = (
-    "controls folding literals python javascript requests highlight preferences server accept connection "
-    "panel continued exchange rail main"
+    "controls folding literals python javascript requests highlight preferences server accept needs connection "
+    "panel continued exchange rail try main"
 )
 OPERATIONS_MODULES = tuple(f"assets/operations/{name}.js" for name in _OPERATIONS_NAMES.split())
 """The parts of OPERATIONS_SCRIPT, in the same way."""

@@ -8,7 +8,7 @@ from msgspec.structs import replace
 
 from apiglot.document import phrases
 from apiglot.document.fields.sections import TypeSections
-from apiglot.document.nodes import Details, Link, OperationSection, ParameterGroup, Phrase
+from apiglot.document.nodes import Connection, Details, Link, OperationSection, ParameterGroup, Phrase, SchemeNote
 from apiglot.document.rest.bodies.samples import BodySamples
 from apiglot.document.rest.bodies.value_examples import ValueExamples
 from apiglot.document.rest.body_fields import BodyFieldFinder
@@ -20,10 +20,12 @@ from apiglot.document.rest.overview import locate_overviews, scheme_anchor
 from apiglot.document.rest.payloads import PayloadGroups
 from apiglot.document.rest.request_builder import RequestBuilder
 from apiglot.document.rest.summaries import add_title
+from apiglot.document.rest.variables import iter_variables
 from apiglot.document.structure.sitemap import SiteMap
 from apiglot.kubernetes.badges.deciding import BadgeResolver
 from apiglot.kubernetes.commands import commands_with_query
 from apiglot.model.api import Api, Body, Operation, Response
+from apiglot.text.description import parse_description
 
 
 class RestSections:
@@ -67,10 +69,14 @@ class RestSections:
             return section
         request = builder.build()
         command = next((sample.command for sample in section.samples if sample.is_default), "")
+        connection = build_connection(builder, request, section, operation.source)
+        variables = tuple(dict.fromkeys(iter_variables((request, connection.bodies))))
         return replace(
             section,
             commands=(command or format_command(request),),
-            connection=build_connection(builder, request, section, operation.source),
+            connection=connection,
+            variables=phrases.VARIABLES_TO_SET.filled(names=variables) if variables else None,
+            scheme_notes=tuple(self._describe_schemes(connection)),
             base_url=next((fact for fact in section.facts if fact.msgid == phrases.BASE_URL.msgid), None),
         )
 
@@ -103,6 +109,18 @@ class RestSections:
         if operation.produces and not any(each.type or each.content for each in operation.responses):
             yield phrases.RESPONSE_TYPES.filled(types=operation.produces)
 
+    def _describe_schemes(self, connection: Connection) -> Iterator[SchemeNote]:
+        source = self._sources.get(connection.source)
+        descriptions = {scheme.name: scheme.description for scheme in source.security_schemes} if source else {}
+        for name in dict.fromkeys(name for choice in connection.credentials for name in choice.schemes):
+            if blocks := parse_description(descriptions[name]).blocks:
+                yield SchemeNote(
+                    source=connection.source, link=self._link_scheme(connection.source, name), blocks=blocks
+                )
+
+    def _link_scheme(self, source: str, name: str) -> Link:
+        return Link(text=name, src_uri=self._overviews[source], anchor=scheme_anchor(name))
+
     def _describe_security(self, operation: Operation) -> Iterator[Phrase]:
         source = self._sources.get(operation.source)
         defined = {scheme.name for scheme in source.security_schemes} if source else set()
@@ -111,11 +129,7 @@ class RestSections:
             for position, credential in enumerate(credentials):
                 name = credential.scheme
                 phrase = phrases.AND_SCHEME if position else phrases.OR_SCHEME if index else phrases.AUTHENTICATED_BY
-                link = (
-                    Link(text=name, src_uri=self._overviews[operation.source], anchor=scheme_anchor(name))
-                    if name in defined
-                    else None
-                )
+                link = self._link_scheme(operation.source, name) if name in defined else None
                 yield replace(phrase.filled(scheme=name), link=link)
                 if credential.scopes:
                     yield phrases.WITH_SCOPES.filled(scopes=credential.scopes)

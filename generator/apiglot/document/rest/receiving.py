@@ -48,7 +48,7 @@ def list_expected_responses(operation: Operation, samples: BodySamples) -> dict[
 
 
 def find_common_response(responses: Iterable[ExpectedResponse | None]) -> ExpectedResponse | None:
-    """Return how to receive a response whose media type the server chooses. Files of several types get a neutral name."""
+    """Return how to receive a response whose media type the server chooses. Different files get a neutral name."""
     distinct = set(responses)
     if len(distinct) == 1:
         return distinct.pop()

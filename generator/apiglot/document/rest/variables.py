@@ -3,11 +3,14 @@
 from __future__ import annotations
 
 import re
-from collections.abc import Sequence
+from collections.abc import Iterator, Sequence
 from itertools import chain, count
+
+from msgspec.structs import astuple
 
 from apiglot.document.requests import Variable
 from apiglot.model.api import SecurityScheme
+from apiglot.record import Record
 
 _ALREADY_SET = frozenset(
     {"APISERVER", "DISPLAY", "EDITOR", "GROUPS", "HOME", "HOST", "HOSTNAME", "LANG", "LANGUAGE", "LINES", "MAIL",
@@ -40,6 +43,17 @@ class VariableNames:
             self._names[location, name] = free = next(each for each in candidates if each not in self._taken)
             self._taken.add(free)
         return Variable(self._names[location, name])
+
+
+def iter_variables(part: object) -> Iterator[str]:
+    """Yield the name of each variable in a request, or in a part or tuple of them, as often as it occurs."""
+    if isinstance(part, Variable):
+        yield part.name
+    elif isinstance(part, Record):
+        yield from iter_variables(astuple(part))
+    elif isinstance(part, tuple):
+        for item in part:
+            yield from iter_variables(item)
 
 
 def _to_identifier(name: str) -> str:

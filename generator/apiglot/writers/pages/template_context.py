@@ -36,6 +36,7 @@ from apiglot.document.nodes import (
     ResourcePage,
     ResponseRow,
     Rule,
+    SchemeNote,
     Section,
     Setup,
     Text,
@@ -107,6 +108,7 @@ class PageMarkdown(ReleasedLayouts):
         """The signs of the page's language, for templates that join labels and values."""
         self._cache = {} if cache is None else cache
         self._reused: dict[tuple[object, ...], str] = {}
+        self._shown_notes: set[SchemeNote] = set()
         self._marks = TemplateMarks(self, jinja)
         self._unlinked = markdown.Prose(marks=self._marks, punctuation=self.punctuation)
 
@@ -287,6 +289,16 @@ class PageMarkdown(ReleasedLayouts):
         """Format an attribute list that passes UI strings to a script, as percent-encoded `data-` attributes."""
         values = {f"data-{name}": markdown.encode_punctuation(unescaped(text)) for name, text in labels.items()}
         return markdown.attr(anchor, classes, **values)
+
+    def take_new(self, notes: Iterable[SchemeNote]) -> list[SchemeNote]:
+        """Return the descriptions of security schemes that the page does not have yet, and count them as shown."""
+        new = [note for note in notes if note not in self._shown_notes]
+        self._shown_notes.update(new)
+        return new
+
+    def variables_label(self) -> str:
+        """Return the line that names environment variables, with `{names}` for a script to fill in."""
+        return self._locale.fill(phrases.VARIABLES_TO_SET, {"names": "{names}"})
 
     @staticmethod
     def connection_json(connection: Connection) -> str:

@@ -1,7 +1,7 @@
 // Shows the commands of a panel in the reader's language, with the reader's server and credentials.
 "use strict";
 {
-  const { Menu, ServerControls, element, highlight, preferences, printSample, readChoices } = window.apiglotOperations;
+  const { Menu, Needs, ServerControls, element, highlight, listVariables, preferences, printSample, readChoices } = window.apiglotOperations;
   /** The panels of a continued operation share their labels, which are then read once. */
   const choicesByLabels = new WeakMap();
 
@@ -28,6 +28,8 @@
     #choices;
     #commands;
     #chosen;
+    /** The body of the command that is shown. */
+    #body;
 
     constructor(panel, labels, commands) {
       const choices = findChoices(labels);
@@ -35,6 +37,10 @@
       this.#choices = choices;
       this.#commands = commands;
       this.#chosen = { language: "curl", server: choices.servers[0], credential: choices.credentials[0] };
+      this.#body = commands[0].body;
+      // A project's copy of the requests.js or parts/connection.md.j2 of 0.7.0 leaves the line as the build wrote it.
+      this.needs = listVariables && labels.variables ? new Needs(choices, labels.variables, panel.querySelector(".needed")) : null;
+      this.#showNeeds();
       const servers = new ServerControls(choices, labels);
       const credentials = new Menu(labels.credential, ({ key }) => preferences.prefer("credentials", key));
       this.menus = [...servers.menu, ...servers.field, ...(choices.credentials.length > 1 ? [credentials.label] : [])];
@@ -57,8 +63,22 @@
         if (language === "curl") code.replaceChildren(print("curl", suffix));
         else code.replaceChildren(element("span", "on-paper", print("curl", suffix)), element("span", "on-screen", print(language)));
       }
+      this.#showNeeds();
       // A project's copy of the accept.js of 0.6.0 waits for this.
       this.#panel.dispatchEvent(new CustomEvent("apiglot:commands"));
+    }
+
+    /** Names the variables of the command in the box of a sample. */
+    showSample(box) {
+      this.#body = this.#commands.find(({ code }) => box?.contains(code))?.body ?? this.#body;
+      this.#showNeeds();
+    }
+
+    #showNeeds() {
+      if (!this.needs) return;
+      const list = (body) => listVariables({ ...this.#chosen, body });
+      const allNames = new Set(this.#commands.flatMap(({ body }) => list(body)));
+      this.needs.show(list(this.#body), [...allNames], this.#chosen.credential);
     }
   }
 

@@ -80,9 +80,20 @@
       const head = element("div", "panel-head", this.#heading);
       box.append(head, this.#menus, this.#content);
       if (labels.connection) this.#menus.prepend(...createConnectionMenus(box, labels));
+      this.#addNeeds();
       this.#addViews(head, labels);
       head.append(this.#mediaType);
       box.classList.add("panel");
+    }
+
+    /** Ends the panel with what the reader must supply. The text of the page is for its first choices, and for paper. */
+    #addNeeds() {
+      const written = listChildren(this.box, ":is(.needed, .scheme-note)");
+      this.box.append(...written);
+      const needs = this.box.connection?.needs;
+      if (!needs) return;
+      for (const each of written) each.classList.add("on-paper");
+      this.box.append(needs.box);
     }
 
     /** Returns the tabs. In each language, the author's code precedes the generated sample. */
@@ -170,6 +181,7 @@
       }
       this.#none.hidden = Boolean(sample) || !offered.length;
       this.box.classList.toggle("vacant", !offered.length && !this.#content.querySelector(".cmd, .code-sample"));
+      this.box.connection?.showSample?.(sample?.box);
       if (sample) offerFolds(sample.box);
     }
 

@@ -15,7 +15,7 @@
       program,
       languages,
       servers: servers.map(([url, title, pieces, key = url]) => ({ key, url, title, pieces })),
-      credentials: credentials.map(([schemes, target, options, request]) => ({ key: schemes.join(" + "), target, options, request })),
+      credentials: credentials.map(([schemes, target, options, request]) => ({ key: schemes.join(" + "), schemes, target, options, request })),
       bodies: bodies.map(([options, record]) => ({ record, options: options.map((each) => each.replace("\0", () => record.text)) })),
       accepted: new Map(accepted),
       responses: new Map(accepted.map(([name, , response]) => [name, response])),
@@ -69,5 +69,15 @@
     return print({ ...request, server: pieces, body: body?.record });
   }
 
-  Object.assign(window.apiglotOperations, { keepBasePath, parseServer, printSample, readChoices });
+  /** Returns the names of the environment variables that a sample reads, in any language. */
+  function listVariables({ server, credential, body }) {
+    const { path, query = [], headers = [], cookies = [], login = [], certificate = [] } = credential.request;
+    const { fields = [], parts = [] } = body?.record ?? {};
+    const readValues = (pairs) => pairs.flatMap(([, pieces]) => pieces);
+    const inHead = [...server.pieces, ...path, ...readValues([...query, ...headers, ...cookies]), ...login, ...certificate];
+    const inBody = [...readValues(fields), ...parts.flatMap(({ name, value }) => [name, value])];
+    return [...new Set([...inHead, ...inBody].filter(Array.isArray).map(([name]) => name))];
+  }
+
+  Object.assign(window.apiglotOperations, { keepBasePath, listVariables, parseServer, printSample, readChoices });
 }

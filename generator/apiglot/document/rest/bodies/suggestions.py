@@ -24,7 +24,7 @@ def suggest_body_fields(fields: list[Field]) -> list[Field]:
 
 
 def suggest_inner_field(fields: list[Field]) -> list[Field]:
-    """Return one field of a nested object: its name or title, unless its first field has a value that is not invented."""
+    """Return one field of a nested object: its name or title, unless its first field has a default."""
     if fields and fields[0].default is not UNSET:
         return fields[:1]
     return (_find_names(fields) or fields)[:1]

@@ -1,0 +1,51 @@
+// Says what a reader must supply to the sample that a panel shows: its environment variables, and its credentials.
+"use strict";
+{
+  const { element } = window.apiglotOperations;
+
+  /** Returns a copy of the description of a security scheme. parts/needs.md.j2 puts each on a page only once. */
+  function copyNote(source, name) {
+    const titles = [...document.querySelectorAll(".scheme-note > [data-scheme]")];
+    const title = titles.find(({ dataset }) => decodeURIComponent(dataset.scheme) === `${source ?? ""}/${name}`);
+    if (!title) return [];
+    const copy = element("div", "scheme", ...title.parentElement.cloneNode(true).children);
+    for (const each of copy.querySelectorAll("[id]")) each.removeAttribute("id");
+    return [copy];
+  }
+
+  class Needs {
+    box = element("div", "needs");
+    #variables = element("p");
+    #notes = new Map();
+    #onPaper;
+    #label;
+
+    /** `label` is the translated line, with `{names}` in place of the variables. `onPaper` is that line of the page. */
+    constructor(choices, label, onPaper) {
+      this.#onPaper = onPaper;
+      this.#label = label;
+      // The copies are made now, so that originals.js gives them their English too.
+      for (const { key, schemes } of choices.credentials) {
+        this.#notes.set(key, element("div", "", ...schemes.flatMap((name) => copyNote(choices.source, name))));
+      }
+      this.box.append(this.#variables, ...this.#notes.values());
+    }
+
+    /** Names the variables of the sample on screen, and of all the samples that paper has. */
+    show(names, allNames, credential) {
+      this.#fill(this.#variables, names);
+      if (this.#onPaper) this.#fill(this.#onPaper, allNames);
+      for (const [key, notes] of this.#notes) notes.hidden = key !== credential.key || !notes.children.length;
+      this.box.hidden = [...this.box.children].every((child) => child.hidden);
+    }
+
+    #fill(line, names) {
+      const [before, after] = this.#label.split("{names}");
+      const codes = names.flatMap((name, index) => [index ? ", " : "", element("code", "", name)]);
+      line.replaceChildren(before, ...codes, after ?? "");
+      line.hidden = !names.length;
+    }
+  }
+
+  Object.assign(window.apiglotOperations, { Needs });
+}

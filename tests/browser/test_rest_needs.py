@@ -1,0 +1,32 @@
+"""The end of a request's panel names what the reader must supply for the choices that it shows."""
+
+from tests.browser.rest_sites import serving_document
+from tests.browser.test_accessibility import barriers
+from tests.browser.test_rest_choices import read
+from tests.rest.test_needs import PREFIX, describe_shed
+
+LINE = "Environment variables to set:"
+
+
+def test_the_variables_and_the_scheme_follow_the_choices(tabs, tmp_path):
+    with serving_document(describe_shed(), tmp_path) as address, tabs.lent(address) as tab:
+        page = tab.open("en/reference/operations/shed/")
+        first, panel = page.locator(".request-panel").all()
+
+        def read_needs():
+            return " ".join(read(panel.locator(".needs")).split())
+
+        assert read_needs() == f"{LINE} APISERVER, ID, AUTHORIZATION Key {PREFIX}"
+        assert read(first).count(PREFIX) == read(first).count(LINE) == 1
+        assert barriers(page) == []
+
+        panel.get_by_label("Authentication").select_option("Login")
+        panel.get_by_label("Media type").select_option("multipart/form-data")
+        panel.get_by_label("Server").fill("shed.example")
+        assert read_needs() == f"{LINE} ID, API_USER, API_PASSWORD, PHOTO Login Use your member number."
+
+        panel.get_by_label("Authentication").select_option("None")
+        assert not first.locator(".needs").is_visible()
+        page.emulate_media(media="print")
+        assert read(page.locator(".needed").last) == f"{LINE} ID, PHOTO"
+        assert tab.troubles == []

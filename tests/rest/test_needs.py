@@ -1,0 +1,51 @@
+"""A page says what a reader must supply to its commands. tests/browser/test_rest_needs.py follows the reader's choices."""
+
+import pytest
+
+from tests.rest.pages import OK, describe_api, render, text_of
+from tests.rest.test_bodies import STRING, requiring
+from tests.rest.test_download import create_project, translate
+from tests.rest.test_sent_bodies import FILE, MULTIPART
+
+PREFIX = 'Put "token" and a space before the key.'
+
+
+def describe_shed():
+    content = {"application/json": {"schema": requiring(note=STRING)}, MULTIPART: {"schema": requiring(photo=FILE)}}
+    paths = {
+        "/tools": {"get": {"tags": ["Shed"], "responses": OK}},
+        "/tools/{id}": {"put": {"tags": ["Shed"], "requestBody": {"content": content}, "responses": OK}},
+    }
+    document = describe_api(paths, servers=[{"url": "/v1"}], security=[{"Key": []}, {"Login": []}, {}])
+    document["components"]["securitySchemes"] = {
+        "Key": {"type": "apiKey", "in": "header", "name": "Authorization", "description": PREFIX},
+        "Login": {"type": "http", "scheme": "basic", "description": "Use your **member** number."},
+        "Unused": {"type": "http", "scheme": "bearer", "description": "For the staff."},
+    }
+    return document
+
+
+def test_each_operation_names_its_variables_and_a_page_describes_each_scheme_once():
+    page = render(describe_shed(), "operations/shed")
+
+    assert list(map(text_of, page.find_class("needed"))) == [
+        "Environment variables to set: APISERVER, AUTHORIZATION",
+        "Environment variables to set: APISERVER, ID, AUTHORIZATION, PHOTO",
+    ]
+    assert list(map(text_of, page.find_class("scheme-note"))) == [f"Key {PREFIX}", "Login Use your member number."]
+
+
+def test_a_command_without_variables_has_no_such_line():
+    document = describe_shed() | {"servers": [{"url": "https://shed.example"}], "security": []}
+    assert len(render(document, "operations/shed").find_class("needed")) == 1
+
+
+@pytest.mark.slow
+def test_the_line_and_the_description_are_translated(tmp_path):
+    create_project(tmp_path, describe_shed())
+
+    translate(tmp_path, {PREFIX: "Додайте «token» і пробіл перед ключем."}).generate()
+
+    page = (tmp_path / "docs/uk/reference/operations/shed.md").read_text(encoding="utf-8")
+    assert "Задайте змінні середовища: `APISERVER`, `AUTHORIZATION`" in page
+    assert "Додайте «token» і пробіл перед ключем." in page
