@@ -19,7 +19,11 @@ from apiglot.kubernetes.examples.choosing import COMMENT_CONTEXT, list_built_in_
 from apiglot.workspace.state import ProjectState
 
 _ROOT = PACKAGE_DIR.parents[1]
-_MODULES = ("generator/apiglot/document/phrases.py", "generator/apiglot/fragments/theme_strings.py")
+_MODULES = (
+    "generator/apiglot/document/phrases.py",
+    "generator/apiglot/document/console_phrases.py",
+    "generator/apiglot/fragments/theme_strings.py",
+)
 
 
 def format_catalogs() -> dict[str, bytes]:

@@ -1,4 +1,6 @@
-// Starts Scalar on the downloads of a locale. `?operation=GET /plots` opens that operation.
+// Starts Scalar on the downloads of a locale. `#operation=GET /plots&scheme=dark` opens the form of that operation.
+//
+// The pages share this tab, and change only its fragment. So credentials last for a visit, although they are only in memory.
 "use strict";
 {
   const METHODS = ["get", "put", "post", "delete", "options", "head", "patch", "trace", "query"];
@@ -8,6 +10,18 @@
   const escapeSign = (sign) => `~${sign.codePointAt(0).toString(16)}`;
   const generateTagSlug = ({ name }) => String(name).replace(/[^\p{L}\p{N}_-]/gu, escapeSign);
   const generateOperationSlug = ({ method, path }) => `${method}${path}`.replace(/[^\w/{}-]|\/(?=\/|$)/gu, escapeSign);
+
+  /** Returns the labels as Scalar takes them: `a.b` is the key `b` of the object `a`. */
+  function nestLabels(labels) {
+    const nested = {};
+    for (const [path, text] of Object.entries(labels)) {
+      const keys = path.split(".");
+      const last = keys.pop();
+      const owner = keys.reduce((parent, key) => (parent[key] ??= {}), nested);
+      owner[last] = text;
+    }
+    return nested;
+  }
 
   const OPTIONS = {
     // Nothing but the reader's own requests may leave the site.
@@ -21,8 +35,13 @@
     persistAuth: false,
     // The reference has these.
     hideModels: true,
+    hideDarkModeToggle: true,
     documentDownloadType: "none",
-    localization: { locale: document.documentElement.lang.replace(/^zh-(Hant|HK).*/, "zh-TW") },
+    localization: {
+      locale: document.documentElement.lang.replace(/^zh-(Hant|HK).*/, "zh-TW"),
+      // The page of a locale that a build has kept can be older than this script.
+      translations: nestLabels(JSON.parse(container.dataset.labels ?? "{}")),
+    },
     generateTagSlug,
     generateOperationSlug,
   };
@@ -69,25 +88,102 @@
     return item[method.toLowerCase()] ?? item.additionalOperations?.[method];
   }
 
-  /** Returns the fragment under which Scalar shows a request such as `GET /plots`, or "". */
-  function findFragment(configurations, request) {
+  /** Returns the document and Scalar's ID of a request such as `GET /plots`, or null. */
+  function locateRequest(configurations, request) {
     const [method] = request.split(" ");
     const path = request.slice(method.length + 1);
     for (const { content, slug } of configurations) {
       const operation = findOperation(content, method, path);
       if (!operation) continue;
-      const parts = configurations.length > 1 ? [slug] : [];
-      if (operation.tags?.length) parts.push("tag", generateTagSlug({ name: operation.tags[0] }));
-      return `#${[...parts, generateOperationSlug({ method, path })].join("/")}`;
+      const tag = operation.tags?.length ? ["tag", generateTagSlug({ name: operation.tags[0] })] : [];
+      const inDocument = [...tag, generateOperationSlug({ method, path })].join("/");
+      const id = `${slug}/${inDocument}`;
+      const requirements = operation.security ?? content.security ?? [];
+      const needsLogin = requirements.some((schemes) => Object.keys(schemes ?? {}).length);
+      return { slug, id, needsLogin, fragment: `#${configurations.length > 1 ? id : inDocument}` };
     }
-    return "";
+    return null;
+  }
+
+  /** Scalar has no call that changes its colours later, and each form that it opens reads them from storage again. */
+  function applyScheme(scheme) {
+    if (scheme !== "dark" && scheme !== "light") return;
+    for (const each of ["dark", "light"]) document.body.classList.toggle(`${each}-mode`, each === scheme);
+    document.documentElement.style.colorScheme = scheme;
+    try {
+      localStorage.setItem("colorMode", scheme);
+    } catch {
+      // Storage is blocked.
+    }
+  }
+
+  /** Opens the first section of the form, once it exists. Scalar folds it if its first operation needs no login. */
+  function unfoldLogin(attempts = 100) {
+    const toggle = document.querySelector("[role=dialog] [role=tabpanel] button[aria-expanded]");
+    if (toggle?.ariaExpanded === "false") toggle.click();
+    else if (!toggle && attempts) setTimeout(unfoldLogin, 50, attempts - 1);
+  }
+
+  class Console {
+    #configurations;
+    #scalar = null;
+    /** The document that Scalar has loaded and shows. */
+    #slug = null;
+    /** The operation whose form opens as soon as its document is shown. */
+    #wanted = null;
+
+    constructor(configurations) {
+      const onLoaded = (slug) => {
+        this.#slug = slug;
+        this.#openForm();
+      };
+      this.#configurations = configurations.map((each) => ({ ...each, onLoaded }));
+      this.#followLink();
+      // This listener precedes Scalar's, which then finds a fragment of its own.
+      addEventListener("popstate", () => this.#followLink());
+      this.#scalar = window.Scalar.createApiReference(container, this.#configurations);
+    }
+
+    #followLink() {
+      // Pages of 0.7.0 put the operation into the query.
+      const link = new URLSearchParams(`${location.hash.slice(1)}&${location.search.slice(1)}`);
+      if (!link.has("operation")) return;
+      applyScheme(link.get("scheme"));
+      this.#wanted = locateRequest(this.#configurations, link.get("operation"));
+      history.replaceState(null, "", location.pathname + (this.#wanted?.fragment ?? ""));
+      // The form of another operation must not stay open in place of this one.
+      this.#emit("ui:close:client-modal");
+      if (this.#wanted && this.#slug && this.#wanted.slug !== this.#slug) this.#showDocument(this.#wanted.slug);
+      else this.#openForm();
+    }
+
+    /** Scalar changes to the first document when their order changes, and keeps the credentials of all. */
+    #showDocument(slug) {
+      const [first] = this.#configurations;
+      const wanted = this.#configurations.find((each) => each.slug === slug);
+      const others = this.#configurations.filter((each) => each !== wanted);
+      // If the reader has left the first document through Scalar's own menu, another one goes first for a moment.
+      this.#configurations = wanted === first ? [...others, wanted] : [wanted, ...others];
+      this.#scalar.updateConfiguration(this.#configurations);
+      if (wanted === first) setTimeout(() => this.#showDocument(slug));
+    }
+
+    #openForm() {
+      if (!this.#wanted || this.#wanted.slug !== this.#slug) return;
+      this.#emit("ui:open:client-modal", { id: this.#wanted.id });
+      if (this.#wanted.needsLogin) setTimeout(unfoldLogin);
+      this.#wanted = null;
+    }
+
+    /** Only Scalar's root component exposes its events. If a later version hides them, the reader opens the form. */
+    #emit(name, payload) {
+      container._vnode?.component?.subTree?.component?.exposed?.eventBus?.emit(name, payload);
+    }
   }
 
   const start = async () => {
-    const configurations = await Promise.all(JSON.parse(container.dataset.documents).map(loadConfiguration));
-    const request = new URLSearchParams(location.search).get("operation");
-    if (request) history.replaceState(null, "", location.pathname + findFragment(configurations, request));
-    window.Scalar.createApiReference(container, configurations);
+    window.name = container.dataset.tab ?? "";
+    new Console(await Promise.all(JSON.parse(container.dataset.documents).map(loadConfiguration)));
   };
 
   start().catch((error) => {

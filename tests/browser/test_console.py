@@ -1,6 +1,7 @@
-"""The real Scalar opens the operation that a page links to, and calls the API and no other host."""
+"""The real Scalar opens the form of the operation that a page links to, and calls the API and no other host."""
 
 import json
+import re
 import threading
 from contextlib import contextmanager
 from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
@@ -37,6 +38,7 @@ class Api(BaseHTTPRequestHandler):
 
     def do_POST(self):
         self.server.received.append((self.path, json.loads(self.rfile.read(int(self.headers["Content-Length"])))))
+        self.server.logins.append(self.headers["X-Key"])
         self.do_OPTIONS()
         self.wfile.write(b'{"state": "sprouting"}')
 
@@ -49,7 +51,7 @@ def api():
     if not SCALAR.is_file():
         pytest.skip("no Scalar; `npm install --prefix build/scalar @scalar/api-reference@1.82.1` brings it")
     with ThreadingHTTPServer(("127.0.0.1", 0), Api) as server:
-        server.received, server.url = [], f"http://127.0.0.1:{server.server_port}"
+        server.received, server.logins, server.url = [], [], f"http://127.0.0.1:{server.server_port}"
         threading.Thread(target=server.serve_forever, args=(0.05,), daemon=True).start()
         yield server
         server.shutdown()
@@ -71,7 +73,11 @@ def site(api, tmp_path_factory):
     paths |= {path: describe_post(f"Awkward {number}", tags) for number, (path, tags) in enumerate(AWKWARD.items())}
     groups = {"x-tagGroups": [{"name": "Garden", "tags": ["beds"]}]}
     info = {"description": "A garden. <img src=x onerror='window.ran=1'> [Run](javascript:window.ran=1)"}
-    create_project(folder, describe_api(paths, servers=[{"url": f"{api.url}/replaced"}], info=info, **groups))
+    document = describe_api(paths, servers=[{"url": f"{api.url}/replaced"}], info=info, **groups)
+    document["components"]["securitySchemes"] = {"Key": {"type": "apiKey", "in": "header", "name": "X-Key"}}
+    for path in ("/plots", "/water"):
+        paths[path]["post"]["security"] = [{"Key": []}]
+    create_project(folder, document)
     with (folder / "apiglot.yml").open("a", encoding="utf-8") as settings:
         settings.write(f"console: {SCALAR}\nservers: [{api.url}/v1, {api.url}/sandbox]\n")
     assert translate(folder, {"Plant a plot": "Засадити ділянку"}).build(strict=True).published
@@ -94,64 +100,86 @@ def visit(browser, site, api):
         page = context.new_page()
         yield page
         # The page's policy stops a request before the route sees it.
-        assert attempts + [url for url in page.evaluate("blocked") if "//" in url] == []
-        assert page.evaluate("window.ran") is None
+        for tab in context.pages:
+            assert attempts + [url for url in tab.evaluate("blocked") if "//" in url] == []
+            assert tab.evaluate("window.ran") is None
 
 
-def send(page, api, summary):
-    heading = page.get_by_role("heading", name=summary)
-    expect(heading).to_be_in_viewport()
-    page.locator("section", has=heading).last.get_by_role("button", name="Test Request").click()
-    page.get_by_role("dialog").get_by_role("button", name="Send").first.click()
-    expect(page.get_by_role("dialog")).to_contain_text("sprouting")
+def expect_form(console, summary):
+    expect(console.get_by_role("dialog").get_by_role("heading", name=summary)).to_be_visible(timeout=30_000)
+
+
+def send(console, api, summary, button="Send"):
+    expect_form(console, summary)
+    with console.expect_response(lambda response: response.request.method == "POST"):
+        console.get_by_role("dialog").get_by_role("button", name=button).first.click()
+    expect(console.get_by_role("dialog")).to_contain_text("sprouting")
     return api.received.pop()
 
 
-def follow_link(page, site, summary):
-    """Click the link of an operation on its English page."""
-    for file in sorted(site.glob("en/reference/operations/*/index.md")):
+def follow_link(page, site, summary, locale="en"):
+    """Click the link of an operation on its page, and return the tab of the console."""
+    for file in sorted(site.glob(f"{locale}/reference/operations/*/index.md")):
         if f"## {summary}" in file.read_text(encoding="utf-8"):
             page.goto(quote(f"{file.parent.relative_to(site)}/"))
-    page.locator(f"h2:has-text('{summary}') + .http > a.try").click()
-    page.wait_for_url("**/console/#**")
+    link = page.locator(f"h2:has-text('{summary}') + .http > a.try")
+    if len(page.context.pages) > 1:
+        link.click()
+    else:
+        with page.context.expect_page():
+            link.click()
+    (console,) = (tab for tab in page.context.pages if tab is not page)
+    return console
 
 
-def test_a_ukrainian_reader_sends_a_request_to_another_port(browser, site, api):
+def test_a_ukrainian_reader_logs_in_once_and_sends_two_operations(browser, site, api):
     with visit(browser, site, api) as page:
-        page.goto("uk/reference/operations/plots/")
-        page.get_by_role("link", name="Спробувати").click()
-        page.wait_for_url("**/uk/console/#**")
-        assert send(page, api, "Засадити ділянку") == ("/v1/plots", {"crop": "жито"})
-        expect(page.locator("html")).to_have_attribute("lang", "uk")
+        console = follow_link(page, site, "Засадити ділянку", "uk")
+        expect_form(console, "Засадити ділянку")
+        expect(console.locator("html")).to_have_attribute("lang", "uk")
+        console.get_by_role("dialog").get_by_role("textbox", name="Значення").fill("open-sesame", timeout=10_000)
+        assert send(console, api, "Засадити ділянку", "Надіслати") == ("/v1/plots", {"crop": "жито"})
+
+        assert follow_link(page, site, LONG_TITLE, "uk") is console
+        assert send(console, api, LONG_TITLE, "Надіслати")[0] == "/v1/water"
+
+        assert api.logins[-2:] == ["open-sesame"] * 2
+        stored = console.evaluate("JSON.stringify([localStorage, sessionStorage, document.cookie, location.href])")
+        assert "sesame" not in stored + json.dumps(page.context.storage_state(indexed_db=True))
+
+
+def test_the_console_follows_the_colour_scheme_of_the_page(browser, site, api):
+    with visit(browser, site, api) as page:
+        for summary, toggle, scheme in (("Plant a plot", "dark", "dark-mode"), ("Bed 1", "light", "light-mode")):
+            page.goto("en/reference/operations/plots/")
+            page.get_by_title(f"Switch to {toggle} mode").click()
+            console = follow_link(page, site, summary)
+            expect_form(console, summary)
+            assert re.findall(r"\w+-mode", console.locator("body").get_attribute("class")) == [scheme]
 
 
 def test_a_reader_who_chose_the_sandbox_does_not_call_production(browser, site, api):
     with visit(browser, site, api) as page:
         page.goto("en/reference/operations/plots/")
         page.get_by_role("combobox", name="Server").select_option(label=f"{api.url}/sandbox")
-        follow_link(page, site, "Plant a plot")
-        assert send(page, api, "Plant a plot")[0] == "/sandbox/plots"
+        assert send(follow_link(page, site, "Plant a plot"), api, "Plant a plot")[0] == "/sandbox/plots"
 
 
-def test_a_long_title_does_not_widen_the_console_on_a_phone(browser, site, api):
+def test_a_link_of_0_7_0_opens_the_form_and_does_not_widen_a_phone(browser, site, api):
     with visit(browser, site, api) as page:
         page.set_viewport_size({"width": 360, "height": 720})
-        follow_link(page, site, LONG_TITLE)
+        page.goto("en/console/?operation=POST+/water")
+        expect_form(page, LONG_TITLE)
+        page.keyboard.press("Escape")
         expect(page.locator("#console header").get_by_text(LONG_TITLE)).to_be_in_viewport()
         assert page.evaluate("document.documentElement.scrollWidth") == 360
 
 
-def test_an_operation_keeps_its_own_server(browser, site, api):
+def test_each_link_opens_the_form_of_its_operation(browser, site, api):
     with visit(browser, site, api) as page:
-        follow_link(page, site, "Add a photo")
-        assert send(page, api, "Add a photo")[0] == "/files/photos"
-
-
-@pytest.mark.parametrize("number", range(len(AWKWARD)), ids=list(AWKWARD))
-def test_a_link_arrives_at_its_operation(browser, site, api, number):
-    with visit(browser, site, api) as page:
-        follow_link(page, site, f"Awkward {number}")
-        expect(page.get_by_role("heading", name=f"Awkward {number}").first).to_be_in_viewport()
+        assert send(follow_link(page, site, "Add a photo"), api, "Add a photo")[0] == "/files/photos"
+        for number in (*range(len(AWKWARD)), len(AWKWARD) - 1):
+            expect_form(follow_link(page, site, f"Awkward {number}"), f"Awkward {number}")
 
 
 def test_a_link_arrives_in_a_second_document_that_is_swagger_without_a_scheme(browser, api, tmp_path):
@@ -166,8 +194,10 @@ def test_a_link_arrives_in_a_second_document_that_is_swagger_without_a_scheme(br
     write_sources(tmp_path, {"api/a.yaml": describe_api({"/plots": describe_post("Plant", [])}), "api/b.yaml": swagger})
     Project.from_sources(tmp_path / "api", settings={"console": str(SCALAR)}).build(site_dir=tmp_path / "site")
     with visit(browser, tmp_path / "site", api) as page:
-        follow_link(page, tmp_path / "site", "Lend a rake")
-        assert send(page, api, "Lend a rake") == ("/shed/rakes", {"size": 1})
+        for _ in range(2):
+            console = follow_link(page, tmp_path / "site", "Lend a rake")
+            assert send(console, api, "Lend a rake") == ("/shed/rakes", {"size": 1})
+            expect_form(follow_link(page, tmp_path / "site", "Plant"), "Plant")
 
 
 def test_a_console_that_cannot_load_its_document_says_so(browser, site, api):

@@ -8,6 +8,7 @@ from urllib.request import urlopen
 import lxml.html
 import pytest
 from apiglot.commands.publishing.labels import find_labels
+from apiglot.document.console_phrases import translate_labels
 from apiglot.errors import ConfigError
 from apiglot.project import Project
 from apiglot.site.assembly.preview import EVENTS
@@ -53,15 +54,15 @@ def test_the_console_comes_and_goes_with_its_setting(folder):
     policy = (site / "content-security-policy.txt").read_bytes()
 
     assert configure(folder).build(strict=True).published
-    assert list_links((site / PAGE).read_bytes()) == ["../../../console/?operation=POST+/plots"]
-    assert find_files(site, "console/?") == [PAGE.replace("uk/", "en/"), PAGE]
+    assert list_links((site / PAGE).read_bytes()) == ["../../../console/#operation=POST+/plots"]
+    assert find_files(site, "console/#") == [PAGE.replace("uk/", "en/"), PAGE]
     assert find_files(folder / "docs", "console") == []
     assert find_files(site, SCRIPT) == ["assets/console/scalar.js"]
     assert find_files(site, " https://plots.example;") == ["en/console/index.html", "uk/console/index.html"]
     assert (site / "content-security-policy.txt").read_bytes() == policy
 
     configure(folder, "").build(locales=["en"])
-    assert find_files(site, "console/?") == [PAGE]
+    assert find_files(site, "console/#") == [PAGE]
     assert find_files(site, SCRIPT) == ["assets/console/scalar.js"]
 
     Project.load(folder).build()
@@ -72,7 +73,7 @@ def test_the_console_comes_and_goes_with_its_setting(folder):
 @pytest.mark.parametrize(
     ("settings", "files", "message"),
     [
-        ("console: missing.js", {}, "missing.js is not a readable file; run `npm install"),
+        ("console: missing.js", {}, r"[/\\]missing.js is not a readable file; run `npm install"),
         ("console: api.yaml", {}, "is not Scalar's standalone script"),
         ("console: scalar.js\ndownload: false", {}, "remove `download: false`"),
         ("console: scalar.js\nhide: [POST /plots]", {}, "needs an OpenAPI document with REST operations"),
@@ -149,6 +150,50 @@ def test_the_preview_has_a_console_that_follows_translations(folder):
     finally:
         stop.set()
         thread.join()
+
+
+def test_the_error_for_a_missing_script_names_the_one_above_the_project(tmp_path):
+    script = "node_modules/@scalar/api-reference/dist/browser/standalone.js"
+    write_sources(tmp_path, {script: SCRIPT})
+    create_project(tmp_path / "api", DOCUMENT)
+
+    with pytest.raises(ConfigError) as raised:
+        configure(tmp_path / "api", f"console: {script}").build()
+
+    assert f"{tmp_path.resolve() / 'api' / script} is not a readable file" in str(raised.value)
+    assert f"set it to ../{script}" in str(raised.value)
+
+
+@pytest.mark.parametrize(
+    ("servers", "settings", "target"),
+    [
+        ([], {}, "the site's own host"),
+        ([{"url": "/api/v1"}], {}, "the site's own host"),
+        ([{"url": "http://{host}:8000", "variables": {"host": {"default": "0.0.0.0"}}}], {}, "http://0.0.0.0:8000"),  # noqa: S104 - a document's text
+        ([{"url": "https://localhost"}], {}, "https://localhost"),
+        ([{"url": "https://localhost"}, {"url": "https://plots.example"}], {}, ""),
+        ([], {"servers": ["http://localhost:8000"]}, ""),
+        ([], {"console": ""}, ""),
+    ],
+)
+def test_a_console_without_a_usable_server_names_the_setting(tmp_path, servers, settings, target):
+    document = describe_api({"/plots": PLANT}, servers=servers)
+
+    notices = render(open_sources(tmp_path, document, **{"console": "scalar.js", **settings})).notices
+
+    assert [f"to {target}; list the API's base URLs under `servers`" in each for each in notices] == [True] * bool(
+        target
+    )
+
+
+@pytest.mark.parametrize(("locale", "is_needed"), [("pl", True), ("es-MX", False), ("zh_Hant", False)])
+def test_the_labels_of_the_form_are_translated_only_where_scalar_lacks_the_language(tmp_path, locale, is_needed):
+    project = open_sources(tmp_path, DOCUMENT, locales=["en", locale], console="scalar.js")
+
+    labels = translate_labels(locale, lambda msgid, _context: msgid.upper())
+
+    assert labels.get("apiClient.addressBar.send") == ("SEND" if is_needed else None)
+    assert (("console", "Send") in find_labels(project)) == is_needed
 
 
 @pytest.mark.parametrize("console", ["", "scalar.js"])

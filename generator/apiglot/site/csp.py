@@ -93,6 +93,7 @@ def format_console_policy(origins: Iterable[str], image_hosts: Iterable[str], *,
         # Scalar previews a response from a blob.
         " ".join(["img-src 'self' data: blob:", *image_hosts]),
         "media-src blob:",
+        "frame-src blob:",
         " ".join(["connect-src 'self'", *sorted(origins)]),
         "base-uri 'none'",
         "form-action 'none'",

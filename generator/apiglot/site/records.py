@@ -18,6 +18,8 @@ SCHEMAS = "schemas"
 """The folder of a locale's JSON Schemas, and the key in MkDocs' `extra` that says whether the build writes them."""
 CONSOLE_PAGE = "console/index.html"
 """The API console, relative to a locale."""
+CONSOLE_TAB = "apiglot-console"
+"""The name of the browser tab that the links to the console share."""
 
 ProgressCallback = Callable[[str, int, int], None]
 """Called with a locale, its number of finished pages and its total."""
@@ -67,7 +69,7 @@ class Downloads(Record, frozen=True, kw_only=True):
     refusals: tuple[tuple[str, str], ...] = ()
     """Each source that has no download, with the reason."""
     warnings: tuple[str, ...] = ()
-    """The translations that the files lack."""
+    """The translations that the files lack, and the servers that their console lacks."""
 
     @property
     def notices(self) -> tuple[str, ...]:

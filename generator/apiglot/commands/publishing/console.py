@@ -3,16 +3,15 @@
 from __future__ import annotations
 
 from collections.abc import Iterable
+from pathlib import Path
 
 from apiglot.config import FILE_NAME
 from apiglot.errors import ConfigError
 from apiglot.site.records import Downloads
 from apiglot.workspace.state import ProjectState
 
-_ADVICE = (
-    "run `npm install @scalar/api-reference@1.82.1`, "
-    "and name node_modules/@scalar/api-reference/dist/browser/standalone.js"
-)
+_INSTALL = "npm install --prefix . @scalar/api-reference@1.82.1"
+_SCRIPT = "node_modules/@scalar/api-reference/dist/browser/standalone.js"
 
 
 def read_console_script(project: ProjectState) -> bytes:
@@ -26,14 +25,25 @@ def read_console_script(project: ProjectState) -> bytes:
         return b""
     if not project.config.download:
         raise ConfigError("`console` needs the download; remove `download: false`", where=FILE_NAME)
+    root = project.root.resolve()
     try:
-        script = (project.root / path).read_bytes()
+        script = (root / path).read_bytes()
     except (OSError, ValueError):
-        raise ConfigError(f"`console`: {path} is not a readable file; {_ADVICE}", where=FILE_NAME) from None
+        raise ConfigError(
+            f"`console`: {root / path} is not a readable file; {_advise(root)}", where=FILE_NAME
+        ) from None
     # The package's other builds are modules that import further files.
     if b"window.Scalar" not in script or b"./chunks/" in script:
-        raise ConfigError(f"`console`: {path} is not Scalar's standalone script; {_ADVICE}", where=FILE_NAME)
+        raise ConfigError(f"`console`: {path} is not Scalar's standalone script; {_advise(root)}", where=FILE_NAME)
     return script
+
+
+def _advise(root: Path) -> str:
+    """Return the fix for a wrong path: the script that is installed in or above the project, or how to install it."""
+    for depth, folder in enumerate((root, *root.parents)):
+        if (folder / _SCRIPT).is_file():
+            return f"the path is relative to the project, so set it to {'../' * depth}{_SCRIPT}"
+    return f"run `{_INSTALL}` in {root}, and name {_SCRIPT}"
 
 
 def require_downloads(locales: Iterable[Downloads]) -> None:

@@ -9,6 +9,7 @@ from weakref import WeakKeyDictionary
 from apiglot.commands.publishing.exports.layouts import lay_out_export
 from apiglot.commands.publishing.generating import create_writer, render_export
 from apiglot.config import ENGLISH
+from apiglot.document import console_phrases
 from apiglot.document.briefs import build_briefs
 from apiglot.document.commonmark import find_unseen_texts
 from apiglot.document.localize import Locale, localize, translate_comments
@@ -122,6 +123,8 @@ def _record_labels(project: ProjectState) -> list[MessageKey]:
         trees.build_tree()
     for phrase in (TRY_IT, CONSOLE, CONSOLE_FAILED) if project.config.console else ():
         locale.phrase(phrase)
+    for code in project.languages.targets if project.config.console else ():
+        console_phrases.translate_labels(code, recorder.gettext)
     deque(writer.render_partials(), maxlen=0)
     # A description that equals a UI string, such as "Accepted", is translated as that string.
     texts = (*project.languages.texts(project.api), *project.languages.source_messages)

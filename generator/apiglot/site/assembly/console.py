@@ -7,12 +7,14 @@ from pathlib import Path
 
 from apiglot.bundled import bundled_path
 from apiglot.document import phrases
+from apiglot.document.console_phrases import translate_labels
 from apiglot.errors import ConfigError
+from apiglot.fragments.theme_strings import load_ui_translations
 from apiglot.site.assembly.root import create_root_environment, describe_locale
 from apiglot.site.cache import read_file
 from apiglot.site.csp import format_console_policy
 from apiglot.site.files import write_file
-from apiglot.site.records import CONSOLE_PAGE, BuiltLocale, Site
+from apiglot.site.records import CONSOLE_PAGE, CONSOLE_TAB, BuiltLocale, Site
 
 _SCALAR = "assets/console/scalar.js"
 _STARTER = "assets/console/start.js"
@@ -35,6 +37,8 @@ def write_console_page(folder: Path, built: BuiltLocale, site: Site, *, is_live:
         failure=phrases.CONSOLE_FAILED.msgid,
         policy=format_console_policy(origins, site.image_hosts, is_live=is_live),
         documents=[{"path": each.path, "servers": each.servers} for each in downloads],
+        labels=translate_labels(built.locale, load_ui_translations(built.locale, site.project).gettext),
+        tab=CONSOLE_TAB,
         scripts=(_SCALAR, _STARTER),
     )
     write_file(folder / CONSOLE_PAGE, page)

@@ -16,7 +16,7 @@ from mkdocs.structure.pages import Page
 from apiglot.document import phrases
 from apiglot.indexes.urls import relative_url
 from apiglot.site.locale.downloads import list_downloads
-from apiglot.site.records import CONSOLE_PAGE
+from apiglot.site.records import CONSOLE_PAGE, CONSOLE_TAB
 
 # A heading, any notices, and the line with the method and path up to its end tag, unless an override omits that line.
 _HEADING = re.compile(
@@ -38,9 +38,10 @@ def add_console_links(
         request = requests.get(unescape(heading["anchor"]))
         if request not in offered:
             return heading[0]
-        query = urlencode({"operation": request}, safe="/")
-        # With a target, the theme's instant navigation leaves the link to the browser.
-        link = f'<a class="try" href="{url}?{query}" target="_self">{escape(translate(phrases.TRY_IT.msgid))}</a>'
+        # The links differ only in their fragment, so the tab does not load again, and keeps the reader's login.
+        fragment = urlencode({"operation": request}, safe="/")
+        label = escape(translate(phrases.TRY_IT.msgid))
+        link = f'<a class="try" href="{url}#{fragment}" target="{CONSOLE_TAB}">{label}</a>'
         return f"{heading[0]} {link}" if heading["line"] else f"{heading[0]}<p>{link}</p>"
 
     html = page.content or ""

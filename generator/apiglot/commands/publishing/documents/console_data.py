@@ -16,8 +16,9 @@ from apiglot.commands.publishing.documents.download_servers import (
     iter_paths,
     list_operations,
 )
+from apiglot.config import FILE_NAME
 from apiglot.model.api import Server, Source
-from apiglot.model.views.servers import order_urls
+from apiglot.model.views.servers import add_scheme, order_urls
 from apiglot.site.records import Download
 
 _ORIGIN = re.compile(r"https?://(\*\.)?[a-z0-9-]+(\.[a-z0-9-]+)*(:[0-9]{1,5})?")
@@ -46,6 +47,33 @@ def add_console_data(download: Download, bundle: JsonObject, source: Source, con
         servers=tuple(declared.get(url, {}) | {"url": url} for url in urls),
         origins=_list_origins(_iter_called_urls(source)),
     )
+
+
+def find_server_notice(bundle: JsonObject, source: str) -> str:
+    """Return a notice if the console has no server of a document that a reader could reach, or else ""."""
+    for _, item in iter_paths(bundle):
+        for operation in list_operations(item).values():
+            servers = index_servers(operation) or index_servers(item) or index_servers(bundle)
+            urls = [_fill_defaults(url, server) for url, server in servers.items()]
+            hosted = [url for url in urls if "://" in url]
+            if all(map(_is_local, hosted)):
+                target = hosted[0] if hosted else "the site's own host"
+                fix = f"list the API's base URLs under `servers` in {FILE_NAME}"
+                return f"the console sends requests of {source} to {target}; {fix}"
+    return ""
+
+
+def _is_local(url: str) -> bool:
+    """Return whether a URL names the reader's own machine, which is when it would get HTTP by default."""
+    return add_scheme("//" + url.partition("://")[2]).startswith("http:")
+
+
+def _fill_defaults(url: str, server: JsonObject) -> str:
+    variables = server.get("variables")
+    for name, variable in variables.items() if isinstance(variables, dict) else ():
+        if isinstance(variable, dict):
+            url = url.replace(f"{{{name}}}", str(variable.get("default", "")))
+    return add_scheme(url)
 
 
 def _iter_called_urls(source: Source) -> Iterator[str]:

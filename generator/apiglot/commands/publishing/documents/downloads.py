@@ -13,7 +13,7 @@ from typing import Any
 import msgspec
 
 from apiglot.commands.publishing.documents import download_checks
-from apiglot.commands.publishing.documents.console_data import add_console_data
+from apiglot.commands.publishing.documents.console_data import add_console_data, find_server_notice
 from apiglot.commands.publishing.documents.download_servers import replace_servers
 from apiglot.commands.publishing.documents.source_translation import SourceTranslation
 from apiglot.document.rest.overview import locate_overviews
@@ -65,15 +65,19 @@ class DownloadWriter:
                 path = next(each for each in paths if all(each != file.path for file in files))
                 page = overviews.get(source.name, INDEX)
                 download = Download(path=path, name=f"{stem}.{locale}.json", title=title, page=page, content=content)
-                files.append(self._add_console_data(download, source.name))
+                if self._project.config.console:
+                    download, notice = self._prepare_console(download, source.name)
+                    warnings += [notice] if notice else []
+                files.append(download)
         return Downloads(files=tuple(files), refusals=tuple(refusals), warnings=tuple(warnings))
 
-    def _add_console_data(self, download: Download, source: str) -> Download:
-        config = self._project.config
-        if not config.console:
-            return download
+    def _prepare_console(self, download: Download, source: str) -> tuple[Download, str]:
+        """Return a download with the data of its console, and any notice about its servers."""
+        bundle = json.loads(download.content)
+        configured = self._project.config.get_servers(source)
         shown = next(each for each in self._project.visible.api.sources if each.name == source)
-        return add_console_data(download, json.loads(download.content), shown, config.get_servers(source))
+        notice = "" if configured else find_server_notice(bundle, source)
+        return add_console_data(download, bundle, shown, configured), notice
 
 
 class _SourceCopier:
