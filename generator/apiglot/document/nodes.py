@@ -14,7 +14,7 @@ from typing import Literal
 from msgspec.structs import replace
 
 from apiglot.compat.template_nodes import with_released_attributes
-from apiglot.document.requests import Pieces, Request, RequestBody
+from apiglot.document.requests import ExpectedResponse, Pieces, Request, RequestBody
 from apiglot.kubernetes.examples.requirements import FieldRequirements
 from apiglot.model.api import Link as WebLink
 from apiglot.model.types import GroupVersionKind
@@ -444,6 +444,8 @@ class ServerChoice(Record, frozen=True, kw_only=True):
     """The start of the URL."""
     url: str
     """The same, as a curl command has it."""
+    key: str = ""
+    """The URL in the menu, if the command adds guards to its variables."""
     title: str = ""
     """The author's description as plain text, if it is short. It is translated."""
     source_title: str = ""
@@ -475,8 +477,20 @@ class Connection(Record, frozen=True, kw_only=True):
     bodies: tuple[RequestBody, ...] = ()
     accepted: tuple[str, ...] = ()
     """The media types that the `Accept` header can have."""
+    responses: tuple[tuple[str, ExpectedResponse], ...] = ()
+    """Those of them that are saved or streamed."""
     languages: tuple[str, ...] = ()
     """The language of each of the author's code samples."""
+
+
+class SchemeNote(Record, frozen=True, kw_only=True):
+    """The description of a security scheme, which is shown beside the commands that use it."""
+
+    source: str
+    """The name of the API's source."""
+    link: Link
+    """The scheme's name and its place on the overview."""
+    blocks: tuple[Block, ...]
 
 
 @with_released_attributes
@@ -490,7 +504,9 @@ class OperationSection(Record, frozen=True, kw_only=True):
     title_lang: str = ""
     """The language of an untranslated title, unless that is English."""
     summary: tuple[Block, ...] = ()
-    """The paragraph that `title` shows, if the author wrote a summary."""
+    """The summary or the first sentence that `title` shows, if the author wrote one."""
+    title_source: str = ""
+    """The long summary or the description whose first sentence is the title, as the author wrote it."""
     facts: tuple[Phrase, ...] = ()
     """The id, servers and authentication of a REST operation. The first fact of a webhook says that it is one."""
     security: tuple[Phrase, ...] = ()
@@ -514,6 +530,10 @@ class OperationSection(Record, frozen=True, kw_only=True):
     """None unless it is a REST operation with a command."""
     base_url: Phrase | None = None
     """The fact that lists the servers of that command."""
+    variables: Phrase | None = None
+    """The line that names the environment variables of its commands."""
+    scheme_notes: tuple[SchemeNote, ...] = ()
+    """The described security schemes among its credentials."""
     code_samples: tuple[CodeSample, ...] = ()
     notes: tuple[Phrase, ...] = ()
     """Cautions about the commands."""
