@@ -29,7 +29,7 @@ on:
         description: The key of the endpoint.
         required: false
       token:
-        description: A token for the push and the pull request. With the default one, they start no other workflow.
+        description: A token for the push and the pull request. With the default one, a maintainer must approve the checks of the pull request.
         required: false
 permissions: {}
 jobs:
