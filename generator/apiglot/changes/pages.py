@@ -15,6 +15,7 @@ PageState = Literal["changed", "added", "removed", "restyled"]
 PAGE_STATES: tuple[PageState, ...] = ("changed", "added", "removed", "restyled")
 TranslationState = Literal["lost", "outdated", "changed", "added"]
 TRANSLATION_STATES: tuple[TranslationState, ...] = ("lost", "outdated", "changed", "added")
+Role = Literal["heading", "term", "text", "code"]
 PageRule = Literal["url-removed", "translation-lost", "page-edited"]
 PAGE_RULES: tuple[PageRule, ...] = ("url-removed", "translation-lost", "page-edited")
 """The ids that `diff.levels` and acknowledgements accept besides those of the API rules."""
@@ -76,6 +77,25 @@ class PassageChange(Record, frozen=True, kw_only=True):
     places: tuple[Place, ...]
     partial: str = ""
     """The name of the shared partial that contains the passage, if one does."""
+    is_back_reference: bool = False
+    """Whether only a list such as "Appears in" changed, which follows from a change on another page."""
+
+
+class AddedPassage(NamedTuple):
+    """A heading, term, paragraph, list item, table row or code block of an added page."""
+
+    runs: Runs
+    role: Role = "text"
+    is_back_reference: bool = False
+    """Whether it is a list such as "Appears in"."""
+
+
+class AddedPage(Record, frozen=True, kw_only=True):
+    """The text of a page that only the revision has, in one locale."""
+
+    locale: str
+    src_uri: str
+    passages: tuple[AddedPassage, ...]
 
 
 class Wording(Record, frozen=True, kw_only=True):
@@ -110,6 +130,11 @@ class TranslationChange(Record, frozen=True, kw_only=True):
     line: int = 0
     src_uris: tuple[str, ...] = ()
     """The pages that show it. Empty for a UI string, which any template may use."""
+
+    @property
+    def problem_path(self) -> str:
+        """The `path` of the problem that its loss is."""
+        return ": ".join(filter(None, (self.locale, self.context, self.english)))
 
     @property
     def is_built_in(self) -> bool:
@@ -174,12 +199,16 @@ class PageDiff(Record, frozen=True, kw_only=True):
     """The locales of either side, in the order of the settings. Empty if no page could be compared."""
     pages: tuple[PageChange, ...] = ()
     passages: tuple[PassageChange, ...] = ()
+    added: tuple[AddedPage, ...] = ()
+    """The text of the added pages. A new language has none."""
     translations: tuple[TranslationChange, ...] = ()
     edited: tuple[EditedPage, ...] = ()
     problems: tuple[Problem, ...] = ()
     not_compared: tuple[Skipped, ...] = ()
     site_url: str = ""
     """The public URL of the site, if it has one."""
+    project_path: str = ""
+    """The project's folder in its repository, such as `website/api/`. Annotations need it before a file."""
 
     @property
     def open_problems(self) -> tuple[Problem, ...]:

@@ -6,9 +6,11 @@ API text appears only in code spans, code blocks or escaped HTML, so it cannot i
 from __future__ import annotations
 
 import re
+import textwrap
 from collections import Counter
-from collections.abc import Iterator, Sequence
+from collections.abc import Callable, Iterator, Sequence
 from dataclasses import dataclass
+from itertools import accumulate
 from typing import NamedTuple
 
 from apiglot.changes.change import LEVELS, Change, Level
@@ -43,9 +45,10 @@ from apiglot.changes.reports.content import (
     split_breaking,
 )
 from apiglot.changes.reports.counterexample import format_counterexample
+from apiglot.changes.reports.new_pages import NewPage, list_new_pages, share_room
+from apiglot.changes.reports.page_annotations import list_page_annotations
 from apiglot.changes.reports.pages import (
     PageList,
-    list_page_annotations,
     list_page_details,
     list_page_problems,
     render_pages_table,
@@ -71,15 +74,20 @@ NO_NEWS = "<!-- nothing changed -->"
 COMMENT_LIMIT = 60_000
 """Characters; GitHub refuses a comment of more than 65,536."""
 SUMMARY_LIMIT = 1_000_000
-"""Characters; GitHub refuses a job summary of more than 1 MiB."""
+"""Bytes; GitHub refuses a job summary of more than 1 MiB."""
 _COMMANDS: dict[Level, AnnotationLevel] = {"error": "error", "warning": "warning", "info": "notice", "note": "notice"}
 _OPEN_UP_TO = 5
 """Up to this many items, a part starts expanded. Errors and breaking changes always do."""
 _LISTED_MEMBERS = 10
 _LISTED_OPERATIONS = 20
 _NAMED_MESSAGES = 10
+_PAGE_WIDTH = 100
+_SHORTEST_EXCERPT = 2000
+"""The least room that is worth giving to one of many added pages."""
 _RESERVE = 400
-"""Characters kept free for the line that says what was left out."""
+"""The room kept free for the line that says what was left out."""
+_Measure = Callable[[str], int]
+"""Returns the size of a text in the unit of a limit."""
 
 
 class _Item(NamedTuple):
@@ -103,15 +111,15 @@ class _Part:
     shown_items: int = 0
     shown_counterexamples: int = 0
 
-    def measure_items(self) -> Iterator[int]:
-        """Yield the number of characters that each item adds."""
+    def measure_items(self, measure: _Measure) -> Iterator[int]:
+        """Yield the size that each item adds."""
         for position, item in enumerate(self.items):
-            frame = 0 if position else len(self.title) + len("<details open><summary></summary></details>") + 8
-            yield frame + len(self._format_heading(position) + item.text) + 1
+            frame = 0 if position else measure(self.title) + len("<details open><summary></summary></details>") + 8
+            yield frame + measure(self._format_heading(position) + item.text) + 1
 
-    def measure_counterexamples(self) -> Iterator[int]:
-        """Yield the number of characters that each counterexample adds."""
-        return (len(item.counterexample) for item in self.items if item.counterexample)
+    def measure_counterexamples(self, measure: _Measure) -> Iterator[int]:
+        """Yield the size that each counterexample adds."""
+        return (measure(item.counterexample) for item in self.items if item.counterexample)
 
     def render(self) -> Iterator[str]:
         """Yield the lines of what fits."""
@@ -137,6 +145,14 @@ def render_markdown(report: Report, where: Locator = locate_nothing, *, limit: i
 
     If the comment would exceed `limit` characters, the least important items are left out and counted.
     """
+    return _render_within(report, where, limit, len)
+
+
+def _count_bytes(text: str) -> int:
+    return len(text.encode(errors="replace"))
+
+
+def _render_within(report: Report, where: Locator, limit: int, measure: _Measure) -> str:
     head = list(_render_head(report))
     tables = [*_render_table(report), *render_pages_table(report.pages), *_render_translation_table(report)]
     urgent, others = split_breaking(report.changes)
@@ -151,13 +167,18 @@ def render_markdown(report: Report, where: Locator = locate_nothing, *, limit: i
     pages = report.pages or PageDiff()
     (problems, skipped), details = _convert_lists(list_page_problems(pages)), _convert_lists(list_page_details(pages))
 
-    room = limit - _RESERVE - len("\n".join([*head, *tables, *footer]))
+    room = limit - _RESERVE - measure("\n".join([*head, *tables, *footer]))
     major = [errors, problems, breaks, omissions, skipped, warnings, offer]
     minor = [*details, accepted, messages, infos, notes]
-    left_out = _fit(major, minor, room)
+    new_pages = [_convert_new_page(page) for page in list_new_pages(pages)]
+    # The text of new pages may take a third of the room from the minor parts, and whatever those leave.
+    reserved = min(sum(sum(part.measure_items(measure)) for part in new_pages), max(room, 0) // 3)
+    left_out, room = _fit(major, minor, room, reserved, measure)
+    left_out += _fit_new_pages(new_pages, room, measure)
 
     lines = [*head, *_render_parts(errors, breaks, problems, offer), "", *tables]
     lines += _render_parts(warnings, omissions, skipped, infos, notes, *details, messages, accepted)
+    lines += _render_parts(*new_pages)
     lines += ["", *footer]
     if left_out:
         lines += ["", f"Left out to fit the size limit: {', '.join(left_out)}. The JSON report is complete."]
@@ -174,28 +195,58 @@ def _convert_lists(lists: list[PageList]) -> list[_Part]:
     return [_Part(each.title, each.noun, list(map(_Item, each.lines)), each.is_open) for each in lists]
 
 
-def _fit(major: list[_Part], minor: list[_Part], room: int) -> list[str]:
-    """Give room to the major parts, their counterexamples and the minor parts in turn. Return what is left out.
+def _fit(major: list[_Part], minor: list[_Part], room: int, reserved: int, measure: _Measure) -> tuple[list[str], int]:
+    """Give room to the major parts, their counterexamples and the minor parts in turn.
 
-    Once something does not fit, nothing after it is shown.
+    Once something does not fit, nothing after it is shown. The minor parts leave `reserved` free.
+
+    Returns:
+        What is left out, and the remaining room.
     """
 
-    def take(sizes: Iterator[int], noun: str) -> int:
+    def take(sizes: Iterator[int], noun: str, floor: int) -> int:
         nonlocal room
         taken = 0
         for size in sizes:
-            room -= size
-            taken += room >= 0
-            missing[noun] += room < 0
+            if missing or room - size < floor:
+                missing[noun] += 1
+            else:
+                room -= size
+                taken += 1
         return taken
 
     missing: Counter[str] = Counter()
-    for parts in (major, minor):
+    for parts, floor in ((major, 0), (minor, reserved)):
         for part in parts:
-            part.shown_items = take(part.measure_items(), part.noun)
+            part.shown_items = take(part.measure_items(measure), part.noun, floor)
         for part in parts:
-            part.shown_counterexamples = take(part.measure_counterexamples(), "counterexample")
-    return [format_count(number, noun) for noun, number in missing.items() if number]
+            part.shown_counterexamples = take(part.measure_counterexamples(measure), "counterexample", floor)
+    return [format_count(number, noun) for noun, number in missing.items()], room
+
+
+def _convert_new_page(new_page: NewPage) -> _Part:
+    """Return the text of an added page. Each line is indented, so all are one code block that no text can close."""
+    title = f"Added page: {html_code(truncate_middle(new_page.page.title))}"
+    items = [_Item(f"    {row}") for line in new_page.lines for row in _wrap_line(line)]
+    return _Part(title, "line", items)
+
+
+def _wrap_line(line: str) -> list[str]:
+    indent = " " * min(len(line) - len(line.lstrip(" ")), _PAGE_WIDTH // 2)
+    # Sanitized after wrapping, since a row that starts with `::` would be a workflow command.
+    rows = textwrap.wrap(line, _PAGE_WIDTH - len(indent), break_long_words=False, break_on_hyphens=False)
+    return [indent + sanitize_value(row) for row in rows]
+
+
+def _fit_new_pages(parts: list[_Part], room: int, measure: _Measure) -> list[str]:
+    """Give each added page a fair share of the room, as far as each gets enough to read. Return what is left out."""
+    sizes = [list(part.measure_items(measure)) for part in parts]
+    totals = [sum(each) for each in sizes]
+    count = len(parts) if sum(totals) <= room else max(room // _SHORTEST_EXCERPT, 1)
+    for part, item_sizes, share in zip(parts, sizes, share_room(totals[:count], room), strict=False):
+        part.shown_items = sum(used <= share for used in accumulate(item_sizes))
+    missing = sum(len(part.items) - part.shown_items for part in parts)
+    return [f"{format_count(missing, 'line')} of added pages"] if missing else []
 
 
 def _render_head(report: Report) -> Iterator[str]:
@@ -368,7 +419,8 @@ def render_github(report: Report, where: Locator = locate_nothing) -> GithubRepo
         if shown[command] < MAX_ANNOTATIONS and not has_no_effect(entry.change):
             shown[command] += 1
             annotations.append(_render_annotation(command, entry, where))
-    return GithubReport(annotations=tuple(annotations), summary=render_markdown(report, where, limit=SUMMARY_LIMIT))
+    summary = _render_within(report, where, SUMMARY_LIMIT, _count_bytes)
+    return GithubReport(annotations=tuple(annotations), summary=summary)
 
 
 def _rank_annotation(entry: ReportEntry) -> tuple[bool, int]:

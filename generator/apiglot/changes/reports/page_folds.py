@@ -27,6 +27,11 @@ class Edit(NamedTuple):
         """The causes in any language."""
         return sort_causes(cause for version in self.versions for cause in version.causes)
 
+    @property
+    def is_back_reference(self) -> bool:
+        """Whether only a list such as "Appears in" changed."""
+        return all(version.is_back_reference for version in self.versions)
+
 
 class RepeatedEdit(NamedTuple):
     """The same words changed on several pages, or in a shared partial."""
@@ -45,6 +50,8 @@ class PageFold(NamedTuple):
     """Those that no other page has."""
     repeated: tuple[int, ...]
     """The positions of the repeated edits that it has too."""
+    has_only_back_references: bool = False
+    """Whether it changed only in lists such as "Appears in"."""
 
     @property
     def locales(self) -> tuple[str, ...]:
@@ -70,7 +77,9 @@ def fold_pages(diff: PageDiff) -> tuple[list[PageFold], list[RepeatedEdit]]:
     folds = []
     for (src_uri, state), versions in pages.items():
         edits, shared = (own_edits[src_uri], positions[src_uri]) if state == "changed" else ([], [])
-        folds.append(PageFold(tuple(versions), tuple(edits), tuple(shared)))
+        all_edits = [*edits, *(repeated[position].edits[0] for position in shared)]
+        is_minor = bool(all_edits) and all(edit.is_back_reference for edit in all_edits)
+        folds.append(PageFold(tuple(versions), tuple(edits), tuple(shared), is_minor))
     return folds, repeated
 
 
@@ -121,4 +130,4 @@ def _separate_repeats(edits: Iterable[Edit]) -> tuple[defaultdict[str, list[Edit
             repeated.append(RepeatedEdit(tuple(distinct.values()), tuple(first_places.values())))
         else:
             own_edits[group[0].place.src_uri] += group
-    return own_edits, sorted(repeated, key=lambda repeat: -len(repeat.places))
+    return own_edits, sorted(repeated, key=lambda repeat: (repeat.edits[0].is_back_reference, -len(repeat.places)))

@@ -132,12 +132,15 @@ def sort_translations(changes: Iterable[TranslationChange]) -> list[TranslationC
 
 
 def group_passages(passages: Iterable[PassageChange]) -> list[Passages]:
-    """Group the passages that have the same edit, those on the most pages first. Partials stay apart."""
+    """Group the passages that have the same edit, those on the most pages first. Partials stay apart.
+
+    Lists such as "Appears in" come last.
+    """
     groups: defaultdict[object, list[PassageChange]] = defaultdict(list)
     for passage in passages:
         groups[passage.locale, passage.causes, bool(passage.partial), list_edited_words(passage)].append(passage)
     found = [Passages(first, tuple(others)) for first, *others in groups.values()]
-    return sorted(found, key=lambda group: -len(group.src_uris))
+    return sorted(found, key=lambda group: (group.first.is_back_reference, -len(group.src_uris)))
 
 
 def list_edited_words(passage: PassageChange) -> tuple[str, ...]:

@@ -19,6 +19,7 @@ from apiglot.changes.pages import (
     TranslationChange,
     join_runs,
 )
+from apiglot.changes.reports.new_pages import list_new_pages
 from apiglot.changes.reports.page_summary import (
     PROBLEM_TITLES,
     Passages,
@@ -37,9 +38,7 @@ from apiglot.changes.reports.page_summary import (
 )
 from apiglot.changes.reports.words import compare_words
 from apiglot.output import (
-    AnnotationLevel,
     code_span,
-    format_annotation,
     format_count,
     format_list,
     html_code,
@@ -52,11 +51,11 @@ Span = tuple[str, str]
 """A text and its style in the terminal."""
 _LISTED = 10
 """The entries of each list in a summary."""
+_ADDED_PAGES, _ADDED_LINES = 3, 40
+"""How much of the added pages a terminal shows."""
 _OPEN_UP_TO = 5
 _NAMED_PAGES = 6
 _LONGEST_TITLE = 60
-_ANNOTATED = 5
-"""GitHub shows ten annotations of a level, and API changes need some."""
 _WORD_MARKS = {"": "{}", "removed": "[-{}-]", "added": "{{+{}+}}"}
 """The notation of `git diff --word-diff`, which needs no colour."""
 _WORD_TAGS = {"": "{}", "removed": "<del>{}</del>", "added": "<ins>{}</ins>"}
@@ -67,6 +66,7 @@ def list_page_sections(diff: PageDiff) -> dict[str, Iterator[tuple[Span, ...]]]:
     return {
         "Page problems": _list_problems_text(diff),
         "Pages": _list_pages_text(diff),
+        "Added pages": _list_added_text(diff),
         "Changed passages": _list_passages_text(diff),
         "Translations": _list_translations_text(diff.translations),
         "Outside the page diff": (
@@ -86,6 +86,15 @@ def _list_pages_text(diff: PageDiff) -> Iterator[tuple[Span, ...]]:
             causes = f"  ({name_causes(page.causes)}{redirect})"
             yield (f"    {page.state:<9}", ""), (sanitize_value(page.url or "/"), "code"), (causes, "faint")
         yield from (((f"    {line}", "faint"),) for line in _count_rest(pages))
+
+
+def _list_added_text(diff: PageDiff) -> Iterator[tuple[Span, ...]]:
+    new_pages = list_new_pages(diff)
+    for page, lines in new_pages[:_ADDED_PAGES]:
+        yield (f"  {page.locale} ", ""), (sanitize_value(page.title), "code")
+        yield from (((f"    {sanitize_value(line)}", "added"),) for line in lines[:_ADDED_LINES])
+        yield from (((f"    {line}", "faint"),) for line in _count_rest(lines, _ADDED_LINES))
+    yield from (((f"  {line}", "faint"),) for line in _count_rest(new_pages, _ADDED_PAGES))
 
 
 def _list_passages_text(diff: PageDiff) -> Iterator[tuple[Span, ...]]:
@@ -217,16 +226,6 @@ def _tag_words(before: Runs, after: Runs) -> str:
     return f"<code>{''.join(parts).replace('</del><ins>', '</del> <ins>')}</code>"
 
 
-def list_page_annotations(diff: PageDiff | None) -> Iterator[tuple[AnnotationLevel, str]]:
-    """Yield the level and the GitHub annotation of the first few problems that are errors or warnings."""
-    for problem in list_problems(diff)[:_ANNOTATED] if diff else ():
-        if problem.level in {"error", "warning"} and not problem.reason:
-            level: AnnotationLevel = "error" if problem.level == "error" else "warning"
-            subject = truncate_middle(sanitize_value(problem.path + name_languages(problem)))
-            text = f"{PROBLEM_TITLES[problem.rule]}: {subject}"
-            yield level, format_annotation(level, text, title=problem.rule)
-
-
 def convert_pages(diff: PageDiff) -> dict[str, Any]:
     """Return the whole page diff as plain data. docs/en/guides/json-reports.md describes the keys."""
     return {
@@ -236,6 +235,9 @@ def convert_pages(diff: PageDiff) -> dict[str, Any]:
         },
         "pages": [asdict(page) for page in diff.pages],
         "passages": [_convert_passage(passage) for passage in diff.passages],
+        "added": [
+            asdict(page) | {"passages": [join_runs(passage.runs) for passage in page.passages]} for page in diff.added
+        ],
         "translations": [
             asdict(change)
             | {"is_built_in": change.is_built_in}

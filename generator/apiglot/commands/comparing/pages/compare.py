@@ -24,7 +24,7 @@ from apiglot.commands.comparing.pages.translations import compare_translations, 
 from apiglot.commands.comparing.sides.loading import Side
 from apiglot.errors import ApiglotError, RenderError
 from apiglot.output import format_count
-from apiglot.workspace.state import ProjectState
+from apiglot.workspace.state import ProjectState, path_in_repository
 
 
 def compare_pages(base: Side, revision: Side, project: ProjectState | None) -> tuple[PageDiff, list[Notice]]:
@@ -56,7 +56,8 @@ def compare_pages(base: Side, revision: Side, project: ProjectState | None) -> t
         notices.append(
             Notice(reason="not-checked", what=what, explanation=explanation, detail=str(error), rules=("page-edited",))
         )
-    return replace(diff, problems=(*diff.problems, *list_other_problems(diff))), notices
+    problems = (*diff.problems, *list_other_problems(diff))
+    return replace(diff, problems=problems, project_path=path_in_repository(project.root) if project else ""), notices
 
 
 def _blame_failure(error: ApiglotError, revision: Side) -> Notice:
@@ -126,6 +127,7 @@ class _Comparison:
                 diff,
                 pages=(*diff.pages, *part.pages),
                 passages=(*diff.passages, *part.passages),
+                added=(*diff.added, *part.added),
                 translations=(*diff.translations, *part.translations),
                 not_compared=(*diff.not_compared, *part.not_compared),
             )
@@ -136,8 +138,9 @@ class _Comparison:
         readers = [find_reader(locale) for find_reader in finders]
         part = PageDiff()
         if self._new_site.has_reference:
-            pages, passages = LocaleComparison(self._steps, readers).compare()
-            part = PageDiff(pages=tuple(pages), passages=tuple(passages))
+            comparison = LocaleComparison(self._steps, readers)
+            pages, passages = comparison.compare()
+            part = PageDiff(pages=tuple(pages), passages=tuple(passages), added=tuple(comparison.read_added_pages()))
         if readers[-1].document.locale.translations.has_messages:
             part = _add_translations(part, self._steps, readers)
         part = self._place(part)
@@ -171,7 +174,10 @@ class _Comparison:
         for change in part.translations:
             src_uris = change.src_uris if self._new_site.has_reference else ()
             translations.append(replace(change, src_uris=tuple(locate(change.locale, uri).src_uri for uri in src_uris)))
-        return replace(part, pages=tuple(pages), passages=tuple(passages), translations=tuple(translations))
+        added = tuple(replace(page, src_uri=locate(page.locale, page.src_uri).src_uri) for page in part.added)
+        return replace(
+            part, pages=tuple(pages), passages=tuple(passages), added=added, translations=tuple(translations)
+        )
 
 
 def _open_reader(edition: Edition, locale: str, *, use_overrides: bool) -> PageReader:

@@ -8,9 +8,19 @@ from collections.abc import Iterable, Iterator, Sequence
 from itertools import pairwise
 from typing import NamedTuple
 
-from apiglot.changes.pages import Cause, PageChange, PageState, PassageChange, Place, Runs, sort_causes
+from apiglot.changes.pages import (
+    AddedPage,
+    AddedPassage,
+    Cause,
+    PageChange,
+    PageState,
+    PassageChange,
+    Place,
+    Runs,
+    sort_causes,
+)
 from apiglot.commands.comparing.pages.editions import Step, blame_steps
-from apiglot.commands.comparing.pages.passages import Hunk, Passage, find_hunks, split_versions
+from apiglot.commands.comparing.pages.passages import Hunk, Passage, find_hunks, split_passages, split_versions
 from apiglot.commands.comparing.pages.reading import PageReader, list_includes, read_partial
 from apiglot.document.nodes import Outline
 from apiglot.document.structure.sitemap import folder_uri
@@ -25,6 +35,7 @@ class _Edit(NamedTuple):
     after: Runs
     causes: tuple[Cause, ...]
     partial: str = ""
+    is_back_reference: bool = False
 
 
 class LocaleComparison:
@@ -52,6 +63,18 @@ class LocaleComparison:
             pages.append(self._describe_page(src_uri, "added" if src_uri in new else "removed", causes))
         places = self._places.items()
         return pages, [PassageChange(locale=self._locale, places=tuple(at), **edit._asdict()) for edit, at in places]
+
+    def read_added_pages(self) -> Iterator[AddedPage]:
+        """Yield the text of each page that only the revision has.
+
+        Raises:
+            RenderError: A template fails.
+        """
+        reader = self.readers[-1]
+        for src_uri in sorted(self._src_uris[-1] - self._src_uris[0]):
+            html = reader.convert_page(src_uri, reader.expand(reader.render_page(src_uri), {}))
+            passages = (AddedPassage(each.runs, each.role, each.is_back_reference) for each in split_passages(html))
+            yield AddedPage(locale=self._locale, src_uri=src_uri, passages=tuple(passages))
 
     def _find_candidates(self) -> set[str]:
         """Return the pages that can differ, without rendering any."""
@@ -102,7 +125,7 @@ class LocaleComparison:
         for hunk, causes in blame_hunks(self._steps, versions):
             first = (hunk.after or hunk.before)[0]
             place = Place(src_uri=src_uri, anchor=first.anchor, label=first.label)
-            self._places[_Edit(*hunk.texts, causes)].append(place)
+            self._places[_Edit(*hunk.texts, causes, is_back_reference=hunk.is_back_reference)].append(place)
             found += causes
         return found
 

@@ -12,7 +12,7 @@ from typing import Any, NamedTuple
 
 import lxml.html
 
-from apiglot.changes.pages import Run, Runs, join_runs
+from apiglot.changes.pages import Role, Run, Runs, join_runs
 from apiglot.changes.reports.words import merge_runs
 
 _HEADINGS = frozenset({"h1", "h2", "h3", "h4", "h5", "h6"})
@@ -28,6 +28,8 @@ _PART_START = re.compile(r'\n(?=<(?:h[2-6]|dt) (?:[^<>]* )?id=")')
 _PART_TITLE = re.compile(r"<(h[2-6]|dt) .*?</\1>", re.DOTALL)
 _HIDDEN_TEXT = re.compile(r"<(?:!--(?!.*-->)|script|style|template)")
 """A heading inside one of these starts no section."""
+_ROLES: dict[str, Role] = {"dt": "term", **dict.fromkeys(_HEADINGS, "heading")}
+_BACK_REFERENCE_CLASS = "used"
 _MAX_REPEATS = 30
 _CELL_SEPARATOR = " | "
 _LABEL_SEPARATOR = " > "
@@ -41,6 +43,9 @@ class Passage(NamedTuple):
     """The nearest anchor at or before the passage."""
     label: str
     """The heading and the term that the passage is under."""
+    role: Role = "text"
+    is_back_reference: bool = False
+    """Whether it is in a list such as "Appears in"."""
 
     @property
     def key(self) -> tuple[str, Runs]:
@@ -58,6 +63,11 @@ class Hunk(NamedTuple):
     def texts(self) -> tuple[Runs, Runs]:
         """The old and the new text."""
         return join_passages(self.before), join_passages(self.after)
+
+    @property
+    def is_back_reference(self) -> bool:
+        """Whether it has only lists such as "Appears in"."""
+        return all(passage.is_back_reference for passage in (*self.before, *self.after))
 
 
 def split_passages(html: str) -> list[Passage]:
@@ -122,6 +132,7 @@ class _Reader:
         self.passages: list[Passage] = []
         self._runs: list[Run] = []
         self._anchor = self._heading = self._term = ""
+        self._in_back_reference = False
 
     def read(self, element: Any, *, is_code: bool = False) -> None:
         tag = element.tag
@@ -131,8 +142,10 @@ class _Reader:
             self._end_passage()
         self._anchor = element.get("id") or self._anchor
         if tag == "pre":
-            self._add_passage((Run(element.text_content().strip("\n"), is_code=True),))
+            self._add_passage((Run(element.text_content().strip("\n"), is_code=True),), "code")
             return
+        was_in_back_reference = self._in_back_reference
+        self._in_back_reference |= _BACK_REFERENCE_CLASS in element.get("class", "").split()
         is_code = is_code or tag == "code"
         self._add_text(_describe_start(element))
         self._add_text(element.text, is_code=is_code)
@@ -142,7 +155,8 @@ class _Reader:
         self._add_text(_describe_target(element))
         if tag not in _INLINE:
             self._name_position(element)
-            self._end_passage()
+            self._end_passage(_ROLES.get(tag, "text"))
+        self._in_back_reference = was_in_back_reference
 
     def _name_position(self, element: Any) -> None:
         if element.tag in _HEADINGS:
@@ -159,15 +173,15 @@ class _Reader:
         if text:
             self._runs.append(Run(text, is_code))
 
-    def _end_passage(self) -> None:
+    def _end_passage(self, role: Role = "text") -> None:
         if self._runs:
             last = self._runs.pop()
-            self._add_passage(merge_runs((*self._runs, Run(last.text.rstrip(" "), last.is_code))))
+            self._add_passage(merge_runs((*self._runs, Run(last.text.rstrip(" "), last.is_code))), role)
             self._runs = []
 
-    def _add_passage(self, runs: Runs) -> None:
+    def _add_passage(self, runs: Runs, role: Role) -> None:
         label = _LABEL_SEPARATOR.join(filter(None, (self._heading, self._term)))
-        self.passages.append(Passage(runs, self._anchor, label))
+        self.passages.append(Passage(runs, self._anchor, label, role, self._in_back_reference))
 
 
 def _describe_start(element: Any) -> str:

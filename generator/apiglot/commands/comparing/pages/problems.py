@@ -29,8 +29,7 @@ def list_other_problems(diff: PageDiff) -> Iterator[Problem]:
     """Yield a problem for each lost translation and each edited page."""
     for each in diff.translations:
         if each.state == "lost":
-            path = ": ".join(filter(None, (each.locale, each.context, each.english)))
-            yield Problem(rule="translation-lost", path=path, locales=(each.locale,))
+            yield Problem(rule="translation-lost", path=each.problem_path, locales=(each.locale,))
     for page in diff.edited:
         yield Problem(rule="page-edited", path=page.file, locales=(page.locale,), edit=page.edit)
 

@@ -1,0 +1,72 @@
+"""The GitHub annotations of the page diff. A loss gets one at any level, because a passing run shows nothing else."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+from typing import NamedTuple
+
+from apiglot.changes.pages import PageDiff, Problem, TranslationChange
+from apiglot.changes.reports.page_summary import PROBLEM_TITLES, list_problems, name_languages
+from apiglot.output import AnnotationLevel, format_annotation, format_count, sanitize_value, truncate_middle
+
+_ANNOTATED = 5
+"""GitHub shows ten annotations of a level, and API changes need some."""
+_NOTICES = 4
+"""For each kind of loss."""
+_LOST, _EDITED = "translation-lost", "page-edited"
+_REPLACED = "Translation removed; readers see a built-in or shared one"
+
+
+class _Loss(NamedTuple):
+    text: str
+    file: str = ""
+    line: int = 0
+
+
+def list_page_annotations(diff: PageDiff | None) -> Iterator[tuple[AnnotationLevel, str]]:
+    """Yield the level and the annotation of the first few errors and warnings, then those of the other losses."""
+    if diff is None:
+        return
+    for problem in list_problems(diff)[:_ANNOTATED]:
+        if problem.level in {"error", "warning"} and not problem.reason:
+            level: AnnotationLevel = "error" if problem.level == "error" else "warning"
+            yield level, format_annotation(level, _describe(problem), title=problem.rule)
+
+    minor = [problem for problem in diff.open_problems if problem.level not in {"error", "warning"}]
+    lost = {change.problem_path: change for change in diff.translations if change.state == "lost"}
+    translations = [_locate(_describe(each), lost.get(each.path), diff) for each in minor if each.rule == _LOST]
+    replaced = filter(_is_replaced_by_inherited, diff.translations)
+    translations += [_locate(f"{_REPLACED}: {_shorten(each.problem_path)}", each, diff) for each in replaced]
+    pages = [_Loss(_describe(each), diff.project_path + each.path) for each in minor if each.rule == _EDITED]
+    yield from _annotate_losses(translations, _LOST, "lost translation")
+    yield from _annotate_losses(pages, _EDITED, "edited page")
+
+
+def _is_replaced_by_inherited(change: TranslationChange) -> bool:
+    """Return whether a person's text was emptied where another translation takes its place, so that none is lost."""
+    before, after = change.before, change.after
+    if before is None or after is None or change.previous_english:
+        return False
+    return before.origin == "project" and after.origin != "project" and before.text != after.text
+
+
+def _annotate_losses(losses: list[_Loss], rule: str, noun: str) -> Iterator[tuple[AnnotationLevel, str]]:
+    """Yield a notice for each of the first losses, and one that counts the others."""
+    named = losses if len(losses) <= _NOTICES else losses[: _NOTICES - 1]
+    for text, file, line in named:
+        yield "notice", format_annotation("notice", text, file=sanitize_value(file), line=line, title=rule)
+    if rest := len(losses) - len(named):
+        text = f"{format_count(rest, f'more {noun}')}; the HTML report lists them all"
+        yield "notice", format_annotation("notice", text, title=rule)
+
+
+def _locate(text: str, change: TranslationChange | None, diff: PageDiff) -> _Loss:
+    return _Loss(text, diff.project_path + change.file, change.line) if change and change.file else _Loss(text)
+
+
+def _describe(problem: Problem) -> str:
+    return f"{PROBLEM_TITLES[problem.rule]}: {_shorten(problem.path + name_languages(problem))}"
+
+
+def _shorten(subject: str) -> str:
+    return truncate_middle(sanitize_value(subject))
