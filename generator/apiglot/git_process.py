@@ -2,15 +2,24 @@
 
 from __future__ import annotations
 
+import io
 import os
 import re
 import subprocess
+from collections.abc import Iterable
 from pathlib import Path
 
 _REPOSITORY_VARIABLES = re.compile(
     r"GIT_(DIR|WORK_TREE|IMPLICIT_WORK_TREE|COMMON_DIR|INDEX_FILE|PREFIX|OBJECT_DIRECTORY|\w+_PATHSPECS)"
 )
 """Git sets these for hooks. They would make it take the current folder for the top of the repository."""
+_OPERATIONS = {
+    "MERGE_HEAD": ("MERGE_HEAD",),
+    "CHERRY_PICK_HEAD": ("CHERRY_PICK_HEAD",),
+    "REBASE_HEAD": ("rebase-merge", "rebase-apply"),
+}
+"""The commit that each operation brings in, and the files that show that it is under way. REBASE_HEAD outlives it."""
+_OBJECT_HEADER = re.compile(rb"[0-9a-f]+ (\w+) (\d+)\n")
 
 
 def copy_environment() -> dict[str, str]:
@@ -67,3 +76,35 @@ def list_changed_files(folder: Path, *commits: str) -> set[Path]:
 def _list_files(folder: Path, *arguments: str) -> set[Path]:
     names = read_git_output(folder, *arguments, "--").split(b"\0")
     return {folder / os.fsdecode(name) for name in names if name}
+
+
+def read_blobs(folder: Path, names: Iterable[str]) -> dict[str, bytes]:
+    """Return the content of the files that exist among some object names, such as `HEAD:./index.md`."""
+    wanted = [name for name in dict.fromkeys(names) if "\n" not in name]
+    if not wanted:
+        return {}
+    request = os.fsencode("".join(f"{name}\n" for name in wanted))
+    try:
+        output = io.BytesIO(run_git(folder, "cat-file", "--batch", stdin=request).stdout)
+    except FileNotFoundError:
+        return {}
+
+    blobs = {}
+    for name in wanted:
+        if header := _OBJECT_HEADER.fullmatch(output.readline()):
+            content = output.read(int(header[2]) + 1)[:-1]
+            if header[1] == b"blob":
+                blobs[name] = content
+    return blobs
+
+
+def find_incoming_commit(folder: Path) -> tuple[str, str] | None:
+    """Return the commit that a stopped merge, cherry-pick or rebase brings in, and the base of that merge."""
+    git_folder = read_git_output(folder, "rev-parse", "--absolute-git-dir").rstrip(b"\r\n")
+    for name, signs in _OPERATIONS.items() if git_folder else ():
+        if not any(Path(os.fsdecode(git_folder), sign).exists() for sign in signs):
+            continue
+        if commit := read_git_output(folder, "rev-parse", "--verify", "--quiet", name).decode().strip():
+            arguments = ("merge-base", "HEAD", commit) if name == "MERGE_HEAD" else ("rev-parse", f"{commit}^")
+            return commit, read_git_output(folder, *arguments).decode().strip()
+    return None

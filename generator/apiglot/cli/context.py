@@ -37,7 +37,12 @@ class Run:
         """Load the project given by --project, or the nearest one."""
         from apiglot.project import Project
 
-        project = Project.load(self._folder(), on_scaffold=lambda plan: print_plan(plan, ""))
+        project = Project.load(
+            self._folder(),
+            on_scaffold=lambda plan: print_plan(plan, ""),
+            log=self.info,
+            warn=lambda line: print_to_stderr(f"warning: {line}"),
+        )
         for notice in project.recovery_notices:
             print_to_stderr(notice)
         return project

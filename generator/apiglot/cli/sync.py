@@ -18,6 +18,9 @@ def sync(run: Run) -> None:
     each language has left to translate. Run it after you change a source, the model, a template, a PO file or
     apiglot.yml.
 
+    After a merge conflict, resolve the files that people wrote and run it: it resolves the pages, the catalogs and the
+    imported model. It stops if two people translated one message differently, and stages nothing.
+
     \b
     Example:
       apiglot sync

@@ -1,6 +1,7 @@
 """The logic of the commands: functions that take a project and return plans, findings and reports.
 
     starting/     `init` and `templates`
+    merging/      the first step of `sync` and `import`, which finishes a git merge
     importing/    `import` and `adopt`
     intake.py     `import --update`
     translating/  `update`, `harvest`, `translate` and `stats`

@@ -6,6 +6,7 @@
     journal.py       undoes the changes after an error or a kill; signals.py lets a stopped command clean up
     locking.py       the project's write lock
     state_folder.py  the only way into `.apiglot/`, which refuses symbolic links
+    conflicts.py     reads git's merge conflicts
     stamps.py        detects changed files without reading them
 
 Write inside `Project.writing()` or `locking.write_project`, so that a command's writes are all or nothing. A file that

@@ -12,7 +12,7 @@ from pathlib import Path, PurePosixPath
 
 from apiglot.errors import FileChangedError, OutputError
 from apiglot.files.journal import PROJECT_JOURNAL, TEMPORARY_SUFFIX, Journal
-from apiglot.files.ownership.last_written import keep_other_versions, remember_documents
+from apiglot.files.ownership.last_written import ReplacedEdit, keep_other_versions, remember_documents
 from apiglot.files.ownership.proof import require_proof
 from apiglot.files.plan import (
     NOT_A_FOLDER,
@@ -33,11 +33,14 @@ _JOURNAL: ContextVar[Journal | None] = ContextVar("journal", default=None)
 _ANY_WRITE_PERMISSION = stat.S_IWUSR | stat.S_IWGRP | stat.S_IWOTH
 
 
-def apply_plan(plan: Plan, root: Path, folder: str = "", *, project: Path | None = None) -> None:
+def apply_plan(plan: Plan, root: Path, folder: str = "", *, project: Path | None = None) -> list[ReplacedEdit]:
     """Write a plan whose paths are relative to `root / folder`. `project` has the state folder, if `root` has not.
 
     Predictable failures are raised before the first write. Each file is replaced atomically, so a concurrent reader or
     an interrupted run never sees a partial file. After an error or an interrupt, all files are as before.
+
+    Returns:
+        The manual edits of generated files that were replaced. The state folder has a copy of each.
 
     Raises:
         FileChangedError: A file is no longer as the plan read it. Nothing was changed.
@@ -53,10 +56,11 @@ def apply_plan(plan: Plan, root: Path, folder: str = "", *, project: Path | None
     with locate_errors_in(folder):
         _check_targets(plan, top)
         plan = require_proof(plan, top)
-    keep_other_versions(plan, project or root, top)
+    edits = keep_other_versions(plan, project or root, top)
     with locate_errors_in(folder):
         _apply(plan, top)
         remember_documents(plan, root, top)
+    return edits
 
 
 @contextlib.contextmanager

@@ -16,6 +16,7 @@ from msgspec.structs import replace
 from apiglot.config import FILE_NAME, By, FormatName, LayoutName, Output, load_config, parse_config, require_choice
 from apiglot.errors import ApiglotError, ConfigError, ModelError
 from apiglot.files.locking import lock_project, recover_project, write_project
+from apiglot.files.ownership.last_written import ReplacedEdit, describe_replaced_edits
 from apiglot.files.plan import Plan, merge_plans, retry_if_changed, summarize_steps
 from apiglot.files.writing import apply_plan
 from apiglot.model.overlays.adoption import STANDALONE
@@ -61,14 +62,25 @@ class Project(ProjectState):
     """What `load` did about the unfinished writes of a command that was killed."""
     _writing_thread: int | None = None
     _on_scaffold: Callable[[Plan], None] | None = None
+    _log: Callable[[str], None] | None = None
+    _warn: Callable[[str], None] | None = None
 
     @classmethod
-    def load(cls, path: str | Path = ".", *, on_scaffold: Callable[[Plan], None] | None = None) -> Self:
+    def load(
+        cls,
+        path: str | Path = ".",
+        *,
+        on_scaffold: Callable[[Plan], None] | None = None,
+        log: Callable[[str], None] | None = None,
+        warn: Callable[[str], None] | None = None,
+    ) -> Self:
         """Open the project in a directory.
 
         Args:
             path: The directory that contains apiglot.yml.
             on_scaffold: Called with the files that a method created for a newly added locale.
+            log: Called with each line about the merge conflicts that a method resolved.
+            warn: Called with a line when a method replaces a manual edit of a generated file.
 
         Raises:
             ConfigError: apiglot.yml is missing or invalid.
@@ -77,6 +89,7 @@ class Project(ProjectState):
         project = cls(Path(path))
         project.recovery_notices = notices
         project._on_scaffold = on_scaffold
+        project._log, project._warn = log, warn
         return project
 
     @classmethod
@@ -256,6 +269,33 @@ class Project(ProjectState):
             super()._forget_model()
             raise
 
+    @contextmanager
+    def _writing_after_merge(self, *, joins_duplicates: bool = False) -> Iterator[None]:
+        """Like `writing`, but first finish a git merge. Two texts for one entry are written, and then raised."""
+        from apiglot.commands.merging.planning import plan_duplicate_removal, plan_merge
+
+        summary: list[str] = []
+        with self.writing():
+            for plan_step in (plan_merge, plan_duplicate_removal) if joins_duplicates else (plan_merge,):
+                merge = plan_step(self)
+                if merge.plan:
+                    self._report_edits(apply_plan(merge.plan, merge.top, project=self.root))
+                    self._forget_model()
+                summary += merge.summary
+                if merge.disagreement:
+                    break
+            else:
+                yield
+        if self._log:
+            for line in summary:
+                self._log(line)
+        if merge.disagreement:
+            raise merge.disagreement
+
+    def _report_edits(self, edits: Sequence[ReplacedEdit]) -> None:
+        if edits and self._warn:
+            self._warn(describe_replaced_edits(edits))
+
     def import_sources(
         self,
         *sources: str | Path,
@@ -313,7 +353,7 @@ class Project(ProjectState):
                 store_imported_model(self.root, result.files, result.api)
             return result
 
-        with self.writing():
+        with self._writing_after_merge():
             try:
                 # Standard input cannot be read twice.
                 result = write_model() if "-" in request.sources else retry_if_changed(write_model, self._forget_model)
@@ -339,7 +379,7 @@ class Project(ProjectState):
         from apiglot.commands.intake import Intake, needs_update_first
         from apiglot.commands.translating.backlog import collect_backlogs
 
-        with self.writing():
+        with self._writing_after_merge(joins_duplicates=True):
             early_update = self.update_catalogs() if needs_update_first(self) else None
             imported = None
             if sources or options.get("cluster") or not if_present or can_import(self):
@@ -368,7 +408,8 @@ class Project(ProjectState):
             return None
         from apiglot.commands.translating.updating import UpdateOptions
 
-        update = self._write_catalogs(UpdateOptions(draft=True, mark_labels=True), migrates_model=migrates_model)
+        options = UpdateOptions(draft=True, mark_labels=True, start_archives=True)
+        update = self._write_catalogs(options, migrates_model=migrates_model)
         self.languages.reload_catalogs()
         return update
 
@@ -605,8 +646,10 @@ class Project(ProjectState):
             plans += plan_exports(self, selected, outputs, replace_harvested=replace_harvested)
             if with_site and not dry_run:
                 self._scaffold_locales()
+            edits: list[ReplacedEdit] = []
             for folder, plan in () if dry_run else plans:
-                apply_plan(plan, self.root, folder)
+                edits += apply_plan(plan, self.root, folder)
+        self._report_edits(edits)
         by_folder: dict[str, Plan] = {}
         for folder, plan in plans:
             by_folder[folder] = merge_plans(by_folder[folder], plan) if folder in by_folder else plan
@@ -820,7 +863,7 @@ class Project(ProjectState):
         from apiglot.commands.publishing.schema_files import plan_schemas
 
         plan = plan_schemas(self, self.config.select_locales(locales), Path(folder))
-        apply_plan(plan, self.root, str(Path(folder).absolute()))
+        self._report_edits(apply_plan(plan, self.root, str(Path(folder).absolute())))
         return plan
 
     def explain(self, query: str, *, locale: str = "", api_version: str = "", recursive: bool = False) -> Any:
@@ -878,7 +921,7 @@ class Project(ProjectState):
         with self.writing():
             pages, statistics = generated.plan_pages(locales), generated.plan_statistics()
             self._scaffold_locales()
-            apply_plan(pages, self.root, self.config.paths.docs)
+            self._report_edits(apply_plan(pages, self.root, self.config.paths.docs))
             apply_plan(statistics, self.root)
         return pages
 

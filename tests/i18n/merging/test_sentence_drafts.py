@@ -81,7 +81,7 @@ def test_an_unedited_draft_is_not_kept_when_its_english_changes(project):
     run(project, "import", write_crd(project, KNOWN | {"shade": "The shade of the lamp."}), "--update")
 
     assert read_entries(project, "de")["The shade of the lamp."].notes == ""
-    assert not po_file(project, "de", "archive").exists()
+    assert po_file(project, "de", "archive").read_text(encoding="utf-8").count("msgid ") == 1, "only the header"
 
 
 def test_a_draft_is_not_a_source_of_sentences(project):

@@ -3,7 +3,8 @@
 import pytest
 from apiglot.i18n.merging.provenance import record_machine_draft
 from apiglot.i18n.po.entries import Catalog, Entry
-from apiglot.i18n.po.three_way import merge_versions
+from apiglot.i18n.po.three_way import is_disagreement, merge_versions
+from msgspec.structs import replace
 
 EMPTY = Entry(msgid="A lamp.")
 DRAFT = record_machine_draft(Entry(msgid="A lamp.", msgstr="Ein Licht.", flags=("fuzzy",)))
@@ -56,3 +57,37 @@ def test_a_comment_on_a_replaced_draft_is_kept():
     (entry,) = merge(EMPTY, DRAFT.with_notes("Ask the makers."), REVIEWED)
 
     assert (entry.msgstr, entry.notes) == (REVIEWED.msgstr, "Ask the makers.")
+
+
+APPROVED = DRAFT.as_reviewed()
+CORRECTED = replace(APPROVED, msgstr="Eine Leuchte.")
+
+
+@pytest.mark.parametrize(
+    ("base", "one", "other", "expected"),
+    [
+        (EMPTY, REVIEWED, CORRECTED, True),
+        (EMPTY, REVIEWED, EDITED, True),
+        (DRAFT, APPROVED, EDITED, True),
+        (DRAFT, APPROVED, CORRECTED, False),
+        (EMPTY, REVIEWED, REVIEWED.as_fuzzy(), False),
+        (EMPTY, REVIEWED, DRAFT, False),
+        (REVIEWED, REVIEWED.with_notes("Checked."), CORRECTED, False),
+    ],
+)
+def test_only_two_peoples_texts_are_a_disagreement(base, one, other, expected):
+    assert is_disagreement(base, one, other) == is_disagreement(base, other, one) == expected
+
+
+@pytest.mark.parametrize("sides", [(APPROVED, CORRECTED), (CORRECTED, APPROVED)])
+def test_an_approved_correction_replaces_the_draft_that_the_other_side_approved(sides):
+    (entry,) = merge(DRAFT, *sides)
+
+    assert (entry.msgstr, entry.translated) == (CORRECTED.msgstr, True)
+
+
+@pytest.mark.parametrize("order", [1, -1])
+def test_a_comment_does_not_restore_an_approval_that_the_other_side_withdrew(order):
+    (entry,) = merge(REVIEWED, *(REVIEWED.with_notes("Ask the makers."), REVIEWED.as_fuzzy())[::order])
+
+    assert (entry.fuzzy, entry.notes) == (True, "Ask the makers.")

@@ -11,6 +11,7 @@ from msgspec.structs import replace
 from apiglot.bundled import bundled_path
 from apiglot.commands.publishing.labels import find_labels, find_unused_labels
 from apiglot.commands.translating.catalog_history import find_last_versions
+from apiglot.commands.translating.mixed_approvals import undo_mixed_approvals
 from apiglot.commands.translating.mixed_entries import mark_mixed_entries
 from apiglot.commands.translating.reviewing import (
     Place,
@@ -43,7 +44,7 @@ from apiglot.i18n.merging.merge import Merged, MergeReport, merge_catalogs
 from apiglot.i18n.merging.proposals import with_proposals
 from apiglot.i18n.merging.provenance import carry_record, is_model_written
 from apiglot.i18n.merging.sentence_drafts import add_sentence_drafts, annotate_known_sentences
-from apiglot.i18n.merging.supplied import is_supplied
+from apiglot.i18n.merging.supplied import has_own_text, is_supplied
 from apiglot.i18n.merging.unused_labels import read_unused_labels, set_aside_labels
 from apiglot.i18n.po.displacement import find_former_file
 from apiglot.i18n.po.files import Catalog, Entry, MessageKey, format_po, read_po
@@ -84,6 +85,8 @@ class UpdateOptions(Record, frozen=True, kw_only=True):
     """Start untranslated messages from their known sentences. Catalogs without such drafts are not stale."""
     mark_labels: bool = False
     """Find the unused labels anew. Catalogs are stale only if they lack a label that a page shows."""
+    start_archives: bool = False
+    """Give each locale with a translation an archive. Two branches that both created it would conflict."""
 
 
 class Update(Record, frozen=True, kw_only=True):
@@ -139,7 +142,7 @@ def plan_update(project: ProjectState, options: UpdateOptions | None = None) -> 
     if options.fix:
         result = replace(result, catalogs=_change_locales(result, locales, _apply_fixes))
 
-    plan = plan_catalogs(project, result, locales=options.locales)
+    plan = plan_catalogs(project, result, locales=options.locales, start_archives=options.start_archives)
     return Update(
         plan=plan,
         report=result.report,
@@ -282,6 +285,7 @@ def merge_project(
     languages.require_same_source_language()
     stored = languages.catalogs.readable()
     catalogs = mark_mixed_entries(project.root, stored)
+    catalogs = undo_mixed_approvals(project.root, catalogs, dict(stored.contents))
     messages = list_catalog_messages(languages, catalogs, arriving, unused_labels)
     return merge_catalogs(stored.pots, catalogs, messages, languages.layout, languages.find_earlier_text)
 
@@ -309,13 +313,16 @@ def list_catalog_messages(
     return set_aside_labels(languages.list_messages(arriving), unused - titles, catalogs, languages.own_labels)
 
 
-def plan_catalogs(project: ProjectState, result: Merged, *, locales: Sequence[str] = ()) -> Plan:
+def plan_catalogs(
+    project: ProjectState, result: Merged, *, locales: Sequence[str] = (), start_archives: bool = False
+) -> Plan:
     """Plan writing the result of a merge. A PO file whose messages did not change is left alone.
 
     Args:
         project: The project.
         result: Its catalogs after the merge.
         locales: If given, the files of other locales are not rewritten just to refresh their hints.
+        start_archives: See `UpdateOptions`.
 
     Raises:
         CatalogError: A POT file has a translation, which writing it would delete.
@@ -336,6 +343,7 @@ def plan_catalogs(project: ProjectState, result: Merged, *, locales: Sequence[st
         built_in, shared = languages.built_in(locale), languages.shared(locale).texts
         catalogs = [catalog for catalog in result.catalogs if catalog.locale == locale]
         memory = languages.collect_sentences(locale, catalogs)
+        catalogs += _list_empty_archive(languages, locale, catalogs, start=start_archives)
         keeps_hints = has_same_messages and bool(locales) and locale not in locales
         gone = existing.keys() - {catalog.where for catalog in catalogs}
         removed = [
@@ -364,6 +372,19 @@ def plan_catalogs(project: ProjectState, result: Merged, *, locales: Sequence[st
             desired[path] = listing
 
     return plan_files(desired, existing, remove=existing, taken_in=existing)
+
+
+def _list_empty_archive(
+    languages: Languages, locale: str, catalogs: Sequence[Catalog], *, start: bool
+) -> list[Catalog]:
+    """Return the archive of a locale that has nothing to put in it, if the file exists or is to be started."""
+    if any(catalog.domain == ARCHIVE for catalog in catalogs):
+        return []
+    existing = next((catalog for catalog in languages.catalogs.of(locale) if catalog.domain == ARCHIVE), None)
+    archive = languages.layout.po(locale, ARCHIVE, (), existing)
+    is_free = archive.where not in languages.catalogs.foreign
+    has_translation = any(has_own_text(entry) for catalog in catalogs for entry in catalog.entries)
+    return [archive] if existing or (start and is_free and has_translation) else []
 
 
 def _find_settled_files(languages: Languages, result: Merged) -> Iterator[str]:

@@ -1,52 +1,114 @@
-"""Remember in a project's state folder what Apiglot last wrote, and keep any other version that it replaces.
+"""Remember in a project's state folder what Apiglot wrote, and keep a version that may be a person's.
 
-Who made that version does not matter: a person, git and a formatter are all treated alike.
+edit_evidence.py tells such a version from one that git or a formatter left.
 """
 
 from __future__ import annotations
 
 import os
 import zlib
+from collections.abc import Mapping, Sequence
 from contextlib import suppress
 from pathlib import Path
+from typing import NamedTuple
 
 import msgspec
 
 from apiglot.config import FILE_NAME
 from apiglot.errors import OutputError
+from apiglot.files.ownership.edit_evidence import Replacement, judge_replacements, strip_markup
 from apiglot.files.plan import Plan, convert_os_error, relative_path
-from apiglot.files.state_folder import CACHE_DIR, locate_state, write_cache_file, write_replaced_files
+from apiglot.files.state_folder import CACHE_DIR, REPLACED_DIR, locate_state, write_cache_file, write_replaced_files
+from apiglot.output import format_list
+
+_REMEMBERED = 20
+"""The number of versions of each file. Git can bring back any of them, as after `stash pop`."""
+_NAMED = 3
 
 
-def keep_other_versions(plan: Plan, project: Path, top: Path) -> None:
-    """Copy the outputs that a plan replaces or removes in the folder `top`, unless they are as last written.
+class ReplacedEdit(NamedTuple):
+    """A generated file that someone had changed. Both paths are relative to the project."""
+
+    path: str
+    copy: str
+
+
+def keep_other_versions(plan: Plan, project: Path, top: Path) -> list[ReplacedEdit]:
+    """Copy the outputs that a plan replaces or removes in the folder `top`, unless nobody has edited them.
+
+    Returns:
+        Those that were edited. A file about which nothing is known is copied, but not returned.
 
     Raises:
         OutputError: The project is writable but a copy is not, so the plan must not be applied.
     """
     if not plan.outputs or not (project / FILE_NAME).is_file():
-        return
-    name = _name_cache_file("written", project, top)
-    try:
-        written = msgspec.msgpack.decode(_read_cache_file(project, name), type=dict[str, list[int]])
-    except (msgspec.DecodeError, UnicodeError):
-        written = {}
+        return []
+    names = [_name_cache_file(prefix, project, top) for prefix in ("written", "wording")]
+    written, wordings = (_read_checksums(project, name) for name in names)
 
     old, new = dict(plan.read), {file.path: file.content for file in (*plan.added, *plan.changed)}
-    copies = {}
+    others = {}
     for path in plan.outputs:
-        if (content := old.get(path)) and _compute_checksum(content) not in written.get(path, ()):
-            inner_path = relative_path(top / path, project.resolve()).replace("../", "").replace(":", "").lstrip("/")
-            copies[name_version(inner_path, content)] = content
-        written[path] = [_compute_checksum(new[path])] if path in new else []
+        earlier = written.get(path, [])
+        if (content := old.get(path)) and _compute_checksum(content) not in earlier:
+            others[path] = Replacement(
+                old=content,
+                new=new.get(path, b""),
+                was_written=bool(earlier),
+                is_rewritten=path in new and earlier[-1:] == [_compute_checksum(new[path])],
+                is_reformatted=_digest_wording(content) in (*wordings.get(path, ()), _digest_wording(new.get(path))),
+            )
+        if path in new:
+            checksum = _compute_checksum(new[path])
+            written[path] = [*(each for each in earlier if each != checksum), checksum][-_REMEMBERED:]
+            wordings[path] = [_digest_wording(new[path])]
+
+    edits = _copy_versions(plan, others, project, top)
+    with suppress(OSError, OutputError, UnicodeError):
+        for name, checksums in zip(names, (written, wordings), strict=True):
+            write_cache_file(project, name, msgspec.msgpack.encode(checksums))
+    return edits
+
+
+def _copy_versions(plan: Plan, others: Mapping[str, Replacement], project: Path, top: Path) -> list[ReplacedEdit]:
+    copies, edits = {}, []
+    for path, verdict in judge_replacements(top, others).items():
+        if verdict == "unedited":
+            continue
+        place = relative_path(top / path, project.resolve())
+        copy = name_version(place.replace("../", "").replace(":", "").lstrip("/"), others[path].old)
+        copies[copy] = others[path].old
+        # The command has stored the text of a file that it took in, and reports that itself.
+        if verdict == "edited" and path not in plan.taken_in:
+            edits.append(ReplacedEdit(place, f"{REPLACED_DIR}/{copy}"))
     try:
         write_replaced_files(project, copies)
     except OSError as error:
         # A read-only project cannot remember what it wrote to another folder, so every update would stop here.
         if os.access(project, os.W_OK):
             raise convert_os_error(error, project) from None
-    with suppress(OSError, OutputError, UnicodeError):
-        write_cache_file(project, name, msgspec.msgpack.encode(written))
+        return []
+    return edits
+
+
+def describe_replaced_edits(edits: Sequence[ReplacedEdit]) -> str:
+    """Return one line that names some replaced edits, says where they are kept, and where such changes belong."""
+    paths = format_list([edit.path for edit in edits], _NAMED)
+    kept = f"your version is {edits[0].copy}" if len(edits) == 1 else f"your versions are in {REPLACED_DIR}/"
+    advice = "make such changes in a source, the model, a PO file or a template"
+    return f"replaced changes that Apiglot did not generate in {paths}; {kept}; {advice}"
+
+
+def _read_checksums(project: Path, name: str) -> dict[str, list[int]]:
+    try:
+        return msgspec.msgpack.decode(_read_cache_file(project, name), type=dict[str, list[int]])
+    except (msgspec.DecodeError, UnicodeError):
+        return {}
+
+
+def _digest_wording(content: bytes | None) -> int:
+    return zlib.crc32(strip_markup(content or b""))
 
 
 def name_version(path: str, content: bytes) -> str:

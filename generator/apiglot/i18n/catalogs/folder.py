@@ -88,7 +88,7 @@ def read_catalogs(project: FilePath, layout: Layout, domain: str = "*", find_key
     recognized = select_own_files(files, find_keys)
     copies = find_copies(recognized, find_keys)
     own = [file for file in recognized if file not in copies]
-    readable = [_restore_authors(file.parsed, project, layout) for file in own if isinstance(file.parsed, Catalog)]
+    readable = [restore_authors(file.parsed, project, layout) for file in own if isinstance(file.parsed, Catalog)]
 
     errors = [file.parsed for file in own if isinstance(file.parsed, CatalogError)]
     glossaries = []
@@ -106,7 +106,8 @@ def read_catalogs(project: FilePath, layout: Layout, domain: str = "*", find_key
     )
 
 
-def _restore_authors(catalog: Catalog, project: FilePath, layout: Layout) -> Catalog:
+def restore_authors(catalog: Catalog, project: FilePath, layout: Layout) -> Catalog:
+    """Mark the model-written entries of a PO file again, if a tool has dropped its comments."""
     if not catalog.locale or catalog.domain == ARCHIVE:
         return catalog
     listing = read_model_written(project, layout.model_written_path(catalog.locale))

@@ -23,7 +23,8 @@ def read_model_written(root: Path, path: str) -> bytes:
 def format_model_written(catalogs: Iterable[Catalog]) -> bytes:
     """Return the list for the PO files of one locale, or nothing if they have no such entry."""
     checksums = {_checksum(entry) for catalog in catalogs for entry in catalog.entries if is_model_written(entry)}
-    return "\n".join([_HEADER, *sorted(checksums), ""]).encode() if checksums else b""
+    # The blank lines let git merge the removal of neighbouring checksums.
+    return ("\n\n".join([_HEADER, *sorted(checksums)]) + "\n").encode() if checksums else b""
 
 
 def restore_model_written(catalog: Catalog, listing: bytes) -> Catalog:

@@ -30,6 +30,12 @@ def interpret_catalogs(files: Sequence[Catalog]) -> Iterator[Catalog]:
             yield interpret_entries(file if file.domain == ARCHIVE else _restore(file, pots.get(file.domain), archived))
 
 
+def restore_review_states(file: Catalog, pot: Catalog | None, archive: Catalog | None) -> Catalog:
+    """Return one PO file, as `read_po` returns it, with the review states that a tool has dropped."""
+    is_current = pot is not None and read_format(pot) == FORMAT
+    return _restore(file, pot if is_current else None, _Archived(archive or _NO_ARCHIVE))
+
+
 class _Archived:
     """The texts of one locale's archive."""
 

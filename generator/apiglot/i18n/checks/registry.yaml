@@ -93,7 +93,7 @@ Catalogs:
     severity: error
     trigger: A PO file or glossary cannot be read, for example because of a syntax error, conflict markers, a
       duplicate message, its encoding or the wrong language. Commands write nothing and exit with code 3.
-    fix: Correct the reported line.
+    fix: Correct the reported line. During a merge, `apiglot sync` resolves conflict markers and duplicates.
   catalog-missing:
     severity: error
     message: is missing; run `apiglot sync` and commit the result

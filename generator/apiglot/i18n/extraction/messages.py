@@ -19,6 +19,7 @@ from msgspec.structs import replace
 
 from apiglot.errors import RenderError, explain_template_syntax
 from apiglot.i18n.extraction.contexts import HARVESTED, Contexts, Splits
+from apiglot.i18n.extraction.shared_texts import is_shared_text, label_shared_text, locate_shared_text
 from apiglot.i18n.extraction.texts import UI, Described, Path, TextPlace, iter_descriptions, iter_parameter_uses
 from apiglot.i18n.languages.grammar import PLACEHOLDER
 from apiglot.i18n.po.entries import CONTINUES_VALUE, SEVERAL_ENTRIES
@@ -54,12 +55,14 @@ class Message(Record, frozen=True, kw_only=True):
     paths: tuple[Path, ...] = ()
     """Every path that has this text, in model order; the first one defines the message."""
     file: str = ""
-    """The model file that defines it, or the template: POSIX, relative to the project."""
+    """The model file that defines it, or the template: POSIX, relative to the project. A shared text has a folder."""
     flags: tuple[str, ...] = ()
     locales: tuple[str, ...] | None = None
     """The locales that need to translate it; None for all."""
     is_optional: bool = False
     """Whether it only repeats a name wherever it occurs. Only the locales that already have a text for it list it."""
+    is_shared: bool = False
+    """Whether it belongs to no single type. Such messages come last in their catalog, in an order of their own."""
 
     @property
     def key(self) -> MessageKey:
@@ -137,7 +140,12 @@ def _make_api_message(key: MessageKey, texts: list[Described]) -> Message:
     context, msgid = key
     first = texts[0]
     is_pattern = match_pattern(first.text) is not None
-    comment = explain_placeholders(msgid) if is_pattern else first.label
+    is_shared = is_pattern or is_shared_text(texts)
+    comment = first.label
+    if is_pattern:
+        comment = explain_placeholders(msgid)
+    elif is_shared:
+        comment = label_shared_text(texts)
     is_optional = all(text.is_name for text in texts)
     return Message(
         msgid=msgid,
@@ -145,9 +153,10 @@ def _make_api_message(key: MessageKey, texts: list[Described]) -> Message:
         domain=TextPlace.shared_domain({text.place for text in texts}),
         comment=f"{comment}\n{OPTIONAL}" if is_optional else comment,
         paths=tuple(dict.fromkeys(text.path for text in texts)),
-        file=first.place.file,
+        file=locate_shared_text(texts) if is_shared else first.place.file,
         flags=(FLAG,) if is_pattern else (),
         is_optional=is_optional,
+        is_shared=is_shared,
     )
 
 

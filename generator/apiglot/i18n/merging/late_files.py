@@ -90,11 +90,11 @@ def _group_by_field(items: Iterable[Entry | Message]) -> dict[str, list[MessageK
     fields: dict[str, list[MessageKey]] = {}
     for item in items:
         if item.comment and FLAG not in item.flags:
-            fields.setdefault(_identify_field(item.comment), []).append(item.key)
+            fields.setdefault(identify_field(item.comment), []).append(item.key)
     return fields
 
 
-def _identify_field(comment: str) -> str:
+def identify_field(comment: str) -> str:
     """Reduce `storage/v1 CSIDriver.spec (CSIDriverSpec), paragraph 2` to `storageCSIDriver.spec`.
 
     White space does not count, because editors wrap comments.

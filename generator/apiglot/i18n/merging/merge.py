@@ -166,7 +166,12 @@ def _group_by_domain(messages: Iterable[Message]) -> list[tuple[str, list[Messag
     groups: dict[str, list[Message]] = {}
     for message in messages:
         groups.setdefault(message.domain, []).append(message)
-    return sorted(groups.items())
+    return [(domain, sorted(members, key=_rank_in_catalog)) for domain, members in sorted(groups.items())]
+
+
+def _rank_in_catalog(message: Message) -> tuple[str, ...]:
+    """Keep the model order, but put the shared messages last. Their first use changes with unrelated kinds."""
+    return (message.comment.partition("\n")[0], *message.key) if message.is_shared else ()
 
 
 class _Succession(NamedTuple):

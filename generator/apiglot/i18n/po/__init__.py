@@ -4,8 +4,9 @@
     files.py           reads and formats a whole file; syntax.py is its parser
     headers.py         the header; plurals.py has the plural rules, and formats.py the number of the catalog format
     updating.py        changes as few lines as possible, and keeps the line wrapping of other tools
+    archive_slots.py   spreads the entries of an archive, so that Git can merge additions
     stored_entries.py  guards entries against Git's merges, with displacement.py
-    three_way.py       merges two versions entry by entry, for the git driver of the translation workflow
+    three_way.py       merges two versions entry by entry, for `sync` and the translation workflow
 
 We use our own reader and writer because the libraries drop comments and reformat files. A new kind of comment or flag
 needs a new number in formats.py, unless the current number is still unreleased.

@@ -37,9 +37,22 @@ def read_po(data: bytes, where: str, domain: str, locale: str = "") -> Catalog:
         CatalogError: The file has a syntax error, conflict markers or a duplicate message, is not in the encoding that
             it declares, is too large, or is for another language.
     """
-    text, encoding = _decode(data, where)
-    entries = parse_entries(text, where, encoding)
+    entries = _parse(data, where)
     _reject_duplicates(entries, where)
+    return _build_catalog(entries, where, domain, locale)
+
+
+def read_po_with_duplicates(data: bytes, where: str, domain: str, locale: str = "") -> Catalog:
+    """Parse a file like `read_po`, but allow several entries for one message, as a merge of lines can leave them."""
+    return _build_catalog(_parse(data, where), where, domain, locale)
+
+
+def _parse(data: bytes, where: str) -> list[Entry]:
+    text, encoding = _decode(data, where)
+    return parse_entries(text, where, encoding)
+
+
+def _build_catalog(entries: list[Entry], where: str, domain: str, locale: str) -> Catalog:
     head = next((entry for entry in entries if entry.key == ("", "") and not entry.obsolete), Entry(msgid=""))
     header = _parse_header(head.msgstr)
     language = dict(header).get("Language", "")
@@ -72,7 +85,8 @@ def _decode(data: bytes, where: str) -> tuple[str, str]:
     text = text.replace("\r\n", "\n").replace("\r", "\n")
     if conflict := _CONFLICT.search(text):
         lineno = text.count("\n", 0, conflict.start()) + 1
-        raise CatalogError("the file has conflict markers; resolve the merge first", where=where, lineno=lineno)
+        advice = "`apiglot sync` resolves them until the merge is committed; after that, remove them by hand"
+        raise CatalogError(f"the file has conflict markers; {advice}", where=where, lineno=lineno)
     return text, encoding
 
 

@@ -8,6 +8,7 @@ from msgspec.structs import replace
 
 from apiglot.i18n.catalogs.english_copies import clear_english_copies
 from apiglot.i18n.machine.drafting import may_be_persons_text, needs_draft
+from apiglot.i18n.merging.provenance import awaits_approval, is_model_written
 from apiglot.i18n.merging.supplied import has_own_text
 from apiglot.i18n.po.entries import Catalog, Entry, MessageKey
 
@@ -15,9 +16,8 @@ from apiglot.i18n.po.entries import Catalog, Entry, MessageKey
 def merge_versions(base: Catalog, ours: Catalog, theirs: Catalog) -> Catalog:
     """Merge our and their changes to `base`, entry by entry and in their order. No person's text is lost.
 
-    If both sides changed an entry, a reviewed text wins over an unreviewed one, then a person's work over a model's,
-    then ours. A losing text that a person wrote is quoted in the winner's comment. An entry that one side removed stays
-    if a person on the other has worked on it, for `update` to archive.
+    `merge_entry` decides if both sides changed an entry. An entry that one side removed stays if a person on the other
+    has worked on it, for `update` to archive.
     """
     ours, theirs = _clear_rival_copies(ours, theirs), _clear_rival_copies(theirs, ours)
     additions = _find_additions(base, ours, theirs)
@@ -25,7 +25,7 @@ def merge_versions(base: Catalog, ours: Catalog, theirs: Catalog) -> Catalog:
     for key, their_entry in theirs.by_key.items():
         base_entry, our_entry = base.by_key.get(key), ours.by_key.get(key)
         if our_entry is not None:
-            entries.append(_merge_entry(base_entry, our_entry, their_entry))
+            entries.append(merge_entry(base_entry, our_entry, their_entry))
         elif _survives_alone(base_entry, their_entry):
             entries.append(their_entry)
         entries += additions[key]
@@ -73,31 +73,102 @@ def _survives_alone(base: Entry | None, entry: Entry) -> bool:
     return base is None or _is_persons_change(base, entry)
 
 
-def _merge_entry(base: Entry | None, ours: Entry, theirs: Entry) -> Entry:
-    if _describe_work(ours) == _describe_work(base):
+def merge_entry(base: Entry | None, ours: Entry, theirs: Entry) -> Entry:
+    """Merge the versions of one entry. A text and its review state always come from the same side.
+
+    If both sides changed them, a reviewed text wins over an unreviewed one, then a person's work over a model's, then
+    ours. A losing text that a person wrote is quoted in the winner's comment.
+    """
+    if describe_work(ours) == describe_work(base):
         return theirs
     ours = replace(ours, comment=theirs.comment, references=theirs.references)
-    if _describe_work(theirs) == _describe_work(base):
+    if describe_work(theirs) == describe_work(base):
         return ours
 
     winner, loser = (ours, theirs) if _rank(base, ours) >= _rank(base, theirs) else (theirs, ours)
     remarks = [remark for remark in loser.remarks if base is None or remark not in base.notes]
-    alternatives = loser.forms if may_be_persons_text(loser) else ()
+    was_replaced = base is not None and loser.forms == base.forms and not _is_new_approval(base, loser)
+    is_worth_quoting = may_be_persons_text(loser) and not was_replaced and not (loser.fuzzy and loser.has_english)
+    alternatives = loser.forms if is_worth_quoting else ()
+    new_flags = [flag for flag in loser.flags if "ignore" in flag and (base is None or flag not in base.flags)]
+    winner = replace(winner, flags=tuple(dict.fromkeys((*winner.flags, *new_flags))))
     return winner.with_remarks(*remarks).with_alternatives(*alternatives)
+
+
+def is_disagreement(base: Entry | None, ours: Entry, theirs: Entry) -> bool:
+    """Return whether two people want different texts for an entry.
+
+    They do if each wrote one, or if one approved a draft while the other rewrote it and left it for review. An approved
+    correction replaces the text that the other side only approved.
+    """
+    if ours.forms == theirs.forms:
+        return False
+    for entry, other in ((ours, theirs), (theirs, ours)):
+        is_rival = _has_new_wording(base, other) or (entry.fuzzy and _is_new_approval(base, other))
+        if _has_new_wording(base, entry) and is_rival:
+            return True
+    return False
+
+
+def join_duplicate_entries(catalog: Catalog, *, keep_rivals: bool) -> Catalog:
+    """Merge the entries that have the same message into the first. `keep_rivals` leaves a disagreement as it is."""
+    entries: list[Entry] = []
+    positions: dict[MessageKey, int] = {}
+    for entry in catalog.entries:
+        position = None if entry.obsolete else positions.setdefault(entry.key, len(entries))
+        if position is None or position == len(entries) or (keep_rivals and _are_rivals(entries[position], entry)):
+            entries.append(entry)
+            continue
+        first = entries[position]
+        references = first.references if first.has_text else tuple(dict.fromkeys(first.references + entry.references))
+        entries[position] = replace(merge_entry(None, first, entry), comment=first.comment, references=references)
+    return replace(catalog, entries=tuple(entries))
+
+
+def _are_rivals(first: Entry, second: Entry) -> bool:
+    """Without a base, an approved text and a fuzzy copy of it are rivals too: either state can be the newer one."""
+    has_other_state = first.has_text and first.forms == second.forms and first.fuzzy != second.fuzzy
+    return has_other_state or is_disagreement(None, first, second)
 
 
 def _rank(base: Entry | None, entry: Entry) -> tuple[bool, ...]:
     """Order the versions of an entry. An unrevised outdated text is there only because the English changed."""
     is_persons_work = entry.is_deleted_draft or (_is_persons_change(base, entry) and not needs_draft(entry))
-    return entry.translated, is_persons_work, has_own_text(entry), entry.has_text
+    return (
+        _describe_text(entry) != _describe_text(base),
+        not awaits_approval(entry) and entry.translated,
+        _has_new_wording(base, entry),
+        is_persons_work and not is_model_written(entry) and not entry.has_english,
+        has_own_text(entry) and not entry.has_english,
+        entry.has_text,
+    )
+
+
+def _has_new_wording(base: Entry | None, entry: Entry) -> bool:
+    """Return whether a person wrote an entry's text for this message, and after the base."""
+    if not may_be_persons_text(entry) or is_model_written(entry) or needs_draft(entry) or entry.has_english:
+        return False
+    return base is None or entry.forms != base.forms
+
+
+def _is_new_approval(base: Entry | None, entry: Entry) -> bool:
+    return base is not None and awaits_approval(base) and entry.translated and not awaits_approval(entry)
+
+
+def _describe_text(entry: Entry | None) -> tuple[object, ...]:
+    """Return an entry's text and review state. A side that changed neither has only commented on it."""
+    if entry is None or not (entry.has_text or entry.is_deleted_draft):
+        return ()
+    return entry.forms, entry.state, awaits_approval(entry)
 
 
 def _is_persons_change(base: Entry | None, entry: Entry) -> bool:
-    return may_be_persons_text(entry) and _describe_work(entry) != _describe_work(base)
+    return may_be_persons_text(entry) and describe_work(entry) != describe_work(base)
 
 
-def _describe_work(entry: Entry | None) -> tuple[object, ...]:
+def describe_work(entry: Entry | None) -> tuple[object, ...]:
     """Return the parts of an entry that translators and models write. An absent entry is like an empty one."""
     if entry is None or not (entry.has_text or entry.notes):
         return ()
-    return entry.forms, entry.fuzzy, entry.notes, entry.previous, {flag for flag in entry.flags if "ignore" in flag}
+    dismissals = frozenset(flag for flag in entry.flags if "ignore" in flag)
+    return entry.forms, entry.fuzzy, entry.notes, entry.previous, dismissals

@@ -13,7 +13,9 @@ from msgspec.structs import replace
 
 from apiglot.errors import CatalogError
 from apiglot.i18n.catalogs.folder import PLACEHOLDER_FLAG
+from apiglot.i18n.extraction.texts import ARCHIVE
 from apiglot.i18n.merging.provenance import awaits_approval
+from apiglot.i18n.po.archive_slots import join_in_slots
 from apiglot.i18n.po.entries import AWAITS_REVIEW, Catalog, Entry
 from apiglot.i18n.po.files import format_entry, format_po, format_string, header_entry, quote, read_po
 from apiglot.i18n.po.formats import read_format
@@ -41,23 +43,47 @@ def update_po(existing: bytes | None, catalog: Catalog, former: Catalog | None =
     Raises:
         CatalogError: The existing content cannot be parsed.
     """
+    if catalog.domain == ARCHIVE:
+        return _update_archive(existing, prepare_entries(catalog, None))
     if existing is None:
         return format_po(prepare_entries(catalog, former)).encode()
     old = read_po(existing, catalog.where, catalog.domain, catalog.locale)
     catalog = prepare_entries(catalog, old)
     if existing == format_po(catalog).encode():
         return existing
-    entries = (header_entry(catalog), *catalog.entries)
+    return existing if _is_current(old, catalog) else "\n".join(format_entries(existing, old, catalog)).encode()
+
+
+def _update_archive(existing: bytes | None, catalog: Catalog) -> bytes:
+    """Return an archive with its numbered lines. One that another tool has saved gets them with its next change."""
+    if existing:
+        old = read_po(existing, catalog.where, catalog.domain, catalog.locale).mapped(_drop_comment)
+        if _is_current(old, catalog) and existing != format_po(old).encode():
+            return existing
+        header, *texts = format_entries(existing, old, catalog.mapped(_drop_comment))
+    else:
+        header, *texts = map(format_entry, (header_entry(catalog), *map(_drop_comment, catalog.entries)))
+    return join_in_slots(header, zip(catalog.entries, texts, strict=True)).encode()
+
+
+def _drop_comment(entry: Entry) -> Entry:
+    return replace(entry, comment="")
+
+
+def _is_current(old: Catalog, new: Catalog) -> bool:
+    has_same_head = old.notes == new.notes and read_format(old) == read_format(new) and not _needs_new_header(old)
+    return has_same_head and set(map(_content, old.entries)) == set(map(_content, new.entries))
+
+
+def format_entries(existing: bytes, old: Catalog, new: Catalog) -> list[str]:
+    """Return the text of the header and of each entry of `new`, in the layout of the file whose catalog is `old`."""
+    entries = (header_entry(new), *new.entries)
     if _needs_new_header(old):
         # The file may be in another encoding, in which case only its ASCII strings are recognised.
         wrapping = Wrapping(existing.decode("utf-8-sig", errors="replace").replace("\r\n", "\n"))
-        return "\n".join(format_entry(entry, wrapping.format_string) for entry in entries).encode()
-    has_same_head = old.notes == catalog.notes and read_format(old) == read_format(catalog)
-    if has_same_head and set(map(_content, old.entries)) == set(map(_content, catalog.entries)):
-        return existing
-
+        return [format_entry(entry, wrapping.format_string) for entry in entries]
     texts, format_usual = _learn_layout(existing, old)
-    return "\n".join(texts.get(_content(each)) or format_entry(each, format_usual) for each in entries).encode()
+    return [texts.get(_content(entry)) or format_entry(entry, format_usual) for entry in entries]
 
 
 def _learn_layout(

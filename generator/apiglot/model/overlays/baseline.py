@@ -94,7 +94,7 @@ def parse_baseline(data: bytes | None, *, where: str) -> Baseline:
     try:
         file = msgspec.json.decode(data, type=_BaselineFile)
     except (msgspec.DecodeError, UnicodeError):
-        message = "is damaged, perhaps by a merge conflict; restore it from git, or delete it and import again"
+        message = "is damaged; in a merge, run `apiglot sync`; else restore it from git, or delete it and import again"
         raise ModelError(message, where=where) from None
     groups: dict[EntryPath, dict[str, str]] = {(section,): lines for section, lines in file.entries.items()}
     groups |= {("definitions", name, "fields"): lines for name, lines in file.fields.items()}
@@ -107,9 +107,13 @@ def parse_baseline(data: bytes | None, *, where: str) -> Baseline:
 
 
 def format_baseline(baseline: Baseline) -> str:
-    """Return the text of the baseline file: one line per entry, so that git merges it like the model."""
+    """Return the text of the baseline file: one line per entry, and a blank line between two entries.
+
+    Git merges changes of two lines only if another line separates them.
+    """
     file = _BaselineFile(about=_ABOUT, sources=sorted(baseline.sources), entries={}, fields={})
     for (section, name, *field), digests in sorted(baseline.digests.items()):
         lines = file.fields.setdefault(name, {}) if field else file.entries.setdefault(section, {})
         lines[field[-1] if field else name] = " ".join(map("=".join, sorted(digests.items())))
-    return msgspec.json.format(msgspec.json.encode(file), indent=1).decode() + "\n"
+    text = msgspec.json.format(msgspec.json.encode(file), indent=1).decode()
+    return text.replace('",\n   "', '",\n\n   "') + "\n"

@@ -10,6 +10,7 @@ from __future__ import annotations
 import re
 from bisect import bisect_left, bisect_right
 from collections import defaultdict
+from collections.abc import Container
 from typing import Any, NamedTuple
 
 import yaml
@@ -56,9 +57,12 @@ def find_comments(text: str) -> list[Comment]:
     return comments
 
 
-def copy_comments(old: str, new: str) -> str:
-    """Return `new` with every comment of `old`. The comment of a removed entry moves to the enclosing entry."""
-    comments = find_comments(old)
+def copy_comments(old: str, new: str, *, skip: Container[str] = ()) -> str:
+    """Return `new` with every comment of `old`. The comment of a removed entry moves to the enclosing entry.
+
+    `skip` has the texts of comments to leave out.
+    """
+    comments = [comment for comment in find_comments(old) if comment.text not in skip]
     if not comments:
         return new
     outermost = {line: path for path, line in reversed(index_entries(old).items())}

@@ -15,6 +15,7 @@ from typing import Any, NamedTuple
 import yaml
 
 from apiglot.errors import OutputError, SourceError
+from apiglot.files.conflicts import split_sides
 from apiglot.model.storage.limits import Limits, Usage
 from apiglot.sources.prose.rewriting import iter_comments
 from apiglot.sources.reading.documents import Document, parse_values
@@ -25,7 +26,6 @@ DATA_SUFFIXES = (".json", ".yaml", ".yml")
 _HEADER = f"# Apiglot detects edits of the document by these checksums of its values. Commit it. Format {FORMAT}\n"
 _FORMAT = re.compile(rb"^# Apiglot .* Format (\d{1,9})\s*$", re.MULTILINE)
 _CHECKSUM = re.compile(rb"\b[0-9a-f]{8}\b")
-_CONFLICT = re.compile(rb"^<{7} .*?\n(.*?)(?:^\|{7} .*?)?^={7}\r?\n(.*?)^>{7} [^\n]*\n?", re.MULTILINE | re.DOTALL)
 _BOUNDARY = re.compile(
     r"""
     ^[ \t>]* (?: [-*+] | \d+[.)] ) [ ]    # the marker of a list item
@@ -59,7 +59,7 @@ class Passage(NamedTuple):
 def list_passages(name: str, content: bytes, limits: Limits) -> list[Passage]:
     """Return the passages of a file. After a merge conflict, they are those of both sides."""
     passages: list[Passage] = []
-    for side in dict.fromkeys((_CONFLICT.sub(rb"\1", content), _CONFLICT.sub(rb"\2", content))):
+    for side in dict.fromkeys(split_sides(content)):
         for keys, value in list_values(name, side, limits, yaml_1_2=True):
             passages += (Passage(keys, *each, str(value)) for each in enumerate(split_passages(str(value))))
     return passages
@@ -123,5 +123,5 @@ def parse_checksums(content: bytes) -> set[int]:
 
 def has_recorded_lines(content: bytes, checksums: set[int]) -> bool:
     """Return whether all lines of a document are among some checksums of format 1."""
-    lines = _CONFLICT.sub(rb"\1\2", content).removeprefix(b"\xef\xbb\xbf").rstrip().split(b"\n")
+    lines = [line for side in split_sides(content.removeprefix(b"\xef\xbb\xbf")) for line in side.rstrip().split(b"\n")]
     return all(zlib.crc32(line.rstrip()) in checksums for line in lines)

@@ -4,13 +4,13 @@ from __future__ import annotations
 
 import posixpath
 import shlex
-from collections.abc import Iterator
+from collections.abc import Iterator, Sequence
 
 from markdown_it import MarkdownIt
 from msgspec.structs import replace
 
 from apiglot.commands.publishing.documents import checksums
-from apiglot.commands.publishing.documents.evidence import Evidence, weigh_passages
+from apiglot.commands.publishing.documents.evidence import Evidence, find_deleted_passages, weigh_passages
 from apiglot.files.ownership import plan_output, read_record
 from apiglot.files.ownership.last_written import name_version
 from apiglot.files.ownership.records import Listing
@@ -44,6 +44,8 @@ class DocumentFolder:
         self._edited: dict[str, str] = {}
         self._reviewed: dict[str, bytes] = {}
         """The content of the files that may be replaced or removed."""
+        self._unedited: set[str] = set()
+        """The files that need no copy."""
         self._harvested: list[str] = []
         self._foreign: list[str] = []
         self._copies: list[File] = []
@@ -70,11 +72,21 @@ class DocumentFolder:
                 return
             evidence = weigh_passages(self._project, Listing("source", self._root, name), locale, old, content)
             if not (evidence.edited or evidence.unproven):
+                self._unedited.add(name)
+                self._warn_of_restored_parts(name, old, content)
                 return
 
         path = posixpath.normpath(f"{self._folder}/{name}")
         replacement = Replacement(path, old, content, source, list(_iter_generated_texts(evidence)))
         self._protect_text(name, locale, replacement, is_edited=bool(evidence.edited))
+
+    def _warn_of_restored_parts(self, name: str, old: bytes, new: bytes) -> None:
+        deleted = find_deleted_passages(self._project, Listing("source", self._root, name), old, new)
+        if deleted:
+            self._warnings.append(
+                f"{name} lacked {_name_part(deleted)}, which is now restored; "
+                "a translated document has every part of its source, so remove it there"
+            )
 
     def _protect_text(self, name: str, locale: str, replacement: Replacement, *, is_edited: bool) -> None:
         """Refuse to replace a file that has text of its own, or keep that text elsewhere."""
@@ -103,6 +115,8 @@ class DocumentFolder:
             self._block(name, f"was edited, and is no longer among the documents in {locale}; move or delete it")
         elif evidence.unproven:
             self._keep_version(name, old)
+        else:
+            self._unedited.add(name)
 
     def plan(self, *, given_up: set[str], replace_harvested: bool) -> Plan:
         """Return the changes. `given_up` are the recorded files that have become sources.
@@ -134,6 +148,7 @@ class DocumentFolder:
             documents=tuple(File(path=name, content=content) for name, content in self._desired.items()),
             unchanged=plan.unchanged - len(self._kept),
             edited=tuple(self._edited.items()),
+            outputs=tuple(name for name in plan.outputs if name not in self._unedited),
             warnings=tuple(self._warnings),
         )
         return self._add_checksums(plan)
@@ -200,6 +215,16 @@ class DocumentFolder:
 
     def _warn_of_kept_text(self, name: str, where: str) -> None:
         self._warnings.append(f"{name} had text that was either outdated or typed by hand; it is kept in {where}")
+
+
+def _name_part(passages: Sequence[checksums.Passage]) -> str:
+    """Return the keys that lead to the first of some passages, as far as the following ones share them."""
+    keys = passages[0].keys
+    shared = keys
+    while any(passage.keys[: len(shared)] != shared for passage in passages):
+        shared = shared[:-1]
+    path = " > ".join(filter(None, shared or keys))
+    return (path or "a passage") + ("" if shared or len(passages) == 1 else " and more")
 
 
 def _iter_generated_texts(evidence: Evidence) -> Iterator[str]:

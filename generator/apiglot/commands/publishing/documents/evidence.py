@@ -10,6 +10,7 @@ from typing import NamedTuple
 from apiglot.commands.publishing.documents import checksums
 from apiglot.commands.publishing.documents.checksums import Passage
 from apiglot.errors import CatalogError
+from apiglot.files.conflicts import find_marker_line
 from apiglot.files.ownership.last_written import recall_document
 from apiglot.files.ownership.records import Listing
 from apiglot.files.plan import read_files
@@ -81,6 +82,22 @@ def weigh_passages(project: ProjectState, listing: Listing, locale: str, old: by
         else:
             evidence.unproven.append(passage)
     return evidence
+
+
+def find_deleted_passages(project: ProjectState, listing: Listing, old: bytes, new: bytes) -> list[Passage]:
+    """Return the passages that a document was generated with and would get again, but that its `old` content lacks."""
+    name = checksums.name_checksums(listing.path)
+    stored = read_files(listing.folder, [name]).get(name, b"")
+    # Git changes committed checksums without touching an ignored document, and a conflict has those of two documents.
+    if old == recall_document(project.root, listing.folder / listing.path) or find_marker_line(stored):
+        return []
+    recorded = checksums.parse_checksums(stored)
+    present = {passage.checksum for passage in checksums.list_passages(listing.path, old, project.config.limits)}
+    if not present < recorded:
+        return []
+    missing = recorded - present
+    passages = checksums.list_passages(listing.path, new, project.config.limits)
+    return [passage for passage in passages if passage.checksum in missing]
 
 
 def _collect_catalog_texts(project: ProjectState, file: Path, locale: str) -> tuple[set[str], set[str]]:

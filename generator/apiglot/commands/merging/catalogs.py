@@ -1,0 +1,244 @@
+"""Merge the conflicted PO and POT files of a project, entry by entry."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Iterator, Mapping, Sequence
+from contextlib import suppress
+from functools import partial
+from pathlib import PurePosixPath
+from typing import NamedTuple
+
+from msgspec.structs import replace
+
+from apiglot.commands.merging.catalog_sides import SideReader, Sides
+from apiglot.commands.merging.displaced_entries import Rivals, follow_displaced_entries, replace_entries
+from apiglot.errors import CatalogError, DuplicateMessageError
+from apiglot.files.conflicts import Conflict
+from apiglot.files.ownership.signatures import is_signed_catalog
+from apiglot.files.plan import read_files, read_tree, relative_path
+from apiglot.i18n.catalogs.folder import Catalogs, Layout, restore_authors
+from apiglot.i18n.catalogs.round_trips import restore_review_states
+from apiglot.i18n.extraction.texts import ARCHIVE
+from apiglot.i18n.po.entries import Catalog, Entry
+from apiglot.i18n.po.files import format_entry, format_po, read_po, read_po_with_duplicates
+from apiglot.i18n.po.stored_entries import interpret_entry, prepare_entries
+from apiglot.i18n.po.three_way import is_disagreement, join_duplicate_entries, merge_versions
+from apiglot.i18n.po.updating import format_entries, update_po
+from apiglot.output import format_list
+from apiglot.workspace.state import ProjectState
+
+_OURS, _THEIRS = "<<<<<<< our translation", ">>>>>>> their translation"
+"""The markers around two whole entries. A file that has them is merged apart from those entries."""
+_OPEN_DISAGREEMENT = re.compile(rf"^{_OURS}\r?$".encode(), re.MULTILINE)
+_NAMED = 8
+
+
+class MergedCatalogs(NamedTuple):
+    """The outcome for all catalogs of a project."""
+
+    files: dict[str, bytes]
+    """The new content, by path in the project."""
+    read: dict[str, bytes]
+    """The content that it replaces."""
+    disagreements: list[tuple[str, int]]
+    """The file and the line of each entry that has two texts."""
+
+
+def merge_catalog_files(project: ProjectState, conflicts: Sequence[Conflict]) -> MergedCatalogs:
+    """Merge the catalogs among some conflicts. Other catalogs change too if an entry has moved to them.
+
+    Raises:
+        CatalogError: A version of a catalog cannot be read.
+    """
+    folder = relative_path(project.root / project.config.paths.locales, project.root)
+    layout = replace(project.languages.layout, folder=folder)
+    result = MergedCatalogs({}, {}, [])
+    for conflict in conflicts:
+        is_pot = conflict.path == layout.pot_path(_name_domain(conflict.path))
+        if is_pot and conflict.marker_line and any(map(is_signed_catalog, conflict.sides)):
+            result.files[conflict.path] = _merge_pot(conflict)
+
+    for locale in layout.locales:
+        own = [each for each in conflicts if each.path == layout.po_path(locale, _name_domain(each.path))]
+        if own:
+            merge = _LocaleMerge(project, layout, locale, result.files)
+            result.files.update(merge.merge(own))
+            result.read.update(merge.contents)
+    for path, content in sorted(result.files.items()):
+        lines = (content.count(b"\n", 0, match.start()) + 1 for match in _OPEN_DISAGREEMENT.finditer(content))
+        result.disagreements.extend((path, line) for line in lines)
+    return result
+
+
+def report_disagreements(places: Sequence[tuple[str, int]]) -> CatalogError | None:
+    """Return the error for the entries that have two texts, if there are any."""
+    if not places:
+        return None
+    (path, line), *others = places
+    more = f" (also {format_list([f'{file}:{number}' for file, number in others], _NAMED)})" if others else ""
+    advice = "keep one of the two entries, delete the marker lines, and run `apiglot sync` again"
+    return CatalogError(f"both sides translated this message differently{more}; {advice}", where=path, lineno=line)
+
+
+def join_duplicates(stored: Catalogs) -> dict[str, bytes]:
+    """Return the new content of the catalogs whose duplicate entries do not contradict each other."""
+    contents, files = dict(stored.contents), {}
+    for error in stored.errors:
+        if not isinstance(error, DuplicateMessageError):
+            continue
+        path = error.where.rpartition(":")[0]
+        catalog = read_po_with_duplicates(contents[path], path, _name_domain(path))
+        joined = join_duplicate_entries(catalog, keep_rivals=True)
+        if len(joined.by_key) == sum(not entry.obsolete for entry in joined.entries):
+            files[path] = "\n".join(format_entries(contents[path], catalog, joined)).encode()
+    return files
+
+
+def _merge_pot(conflict: Conflict) -> bytes:
+    """Return a POT file with the messages and paths of both sides, which tell the update what a new text replaced."""
+    empty = Catalog(domain=_name_domain(conflict.path), where=conflict.path)
+    reader = SideReader(conflict, empty, lambda stored: stored)
+    base, ours, theirs = reader.read_sides()
+
+    def merge_paths(entry: Entry) -> Entry:
+        old, first, second = (side.by_key.get(entry.key, Entry(msgid="")).references for side in (base, ours, theirs))
+        removed = set(old) - set(first).intersection(second)
+        return replace(
+            entry, references=tuple(path for path in dict.fromkeys((*first, *second)) if path not in removed)
+        )
+
+    return format_po(merge_versions(base, ours, theirs).mapped(merge_paths)).encode()
+
+
+class _LocaleMerge:
+    """The merge of one locale's PO files.
+
+    Attributes:
+        contents: The files in the work tree, by path.
+    """
+
+    def __init__(self, project: ProjectState, layout: Layout, locale: str, merged_pots: Mapping[str, bytes]) -> None:
+        self._root, self._layout, self._locale = project.root, layout, locale
+        self._merged_pots = merged_pots
+        self._archive_path = layout.po_path(locale, ARCHIVE)
+        self.contents = read_tree(self._root, str(PurePosixPath(self._archive_path).parent), suffixes=(".po",))
+        self._catalogs: dict[str, Catalog] = {}
+        self._rivals: dict[str, Rivals] = {}
+
+    def merge(self, conflicts: Sequence[Conflict]) -> dict[str, bytes]:
+        """Return the new content of files, by path."""
+        files, pending = {}, []
+        for conflict in conflicts:
+            if _OPEN_DISAGREEMENT.search(conflict.content):
+                files[conflict.path] = conflict.content
+            elif _is_pending(conflict) and self._is_own(conflict.path, conflict.sides):
+                pending.append(conflict)
+        if not pending:
+            return files
+
+        # The archive comes first, because it restores the review states that a tool has dropped from the others.
+        pending.sort(key=lambda conflict: conflict.path != self._archive_path)
+        self._read_other_files({conflict.path for conflict in pending})
+        sides = {conflict.path: self._merge_file(conflict) for conflict in pending}
+        before = dict(self._catalogs)
+        for path in sorted(sides.keys() - {self._archive_path}):
+            for home, rivals in follow_displaced_entries(path, sides[path], self._catalogs).items():
+                self._rivals.setdefault(home, {}).update(rivals)
+
+        marked = {conflict.path: conflict for conflict in pending if conflict.marker_line}
+        for path, catalog in self._catalogs.items():
+            if path in marked or catalog != before[path] or self._rivals.get(path):
+                layout = marked[path].sides[-1] if path in marked else self.contents[path]
+                files[path] = _format_catalog(catalog, layout, self._rivals.get(path, {}))
+        return files
+
+    def _is_own(self, path: str, versions: Sequence[bytes]) -> bool:
+        pot = self._read_pot_content(_name_domain(path))
+        return any(map(is_signed_catalog, (*versions, pot)))
+
+    def _read_other_files(self, pending: set[str]) -> None:
+        for path in sorted(self.contents.keys() - pending, key=lambda path: path != self._archive_path):
+            # A copy of a catalog has no POT file. The update reports an unreadable file.
+            is_in_use = path == self._archive_path or self._read_pot_content(_name_domain(path))
+            if is_in_use and self._is_own(path, [self.contents[path]]):
+                with suppress(CatalogError):
+                    stored = read_po(self.contents[path], path, _name_domain(path), self._locale)
+                    self._catalogs[path] = self._interpret(stored)
+
+    def _merge_file(self, conflict: Conflict) -> Sides:
+        empty = Catalog(domain=_name_domain(conflict.path), locale=self._locale, where=conflict.path)
+        reader = SideReader(conflict, empty, self._interpret)
+        sides = reader.read_sides()
+        if not conflict.marker_line:
+            # One side deleted the file. The update moves or archives the texts that the other side has.
+            self._catalogs[conflict.path] = sides.theirs if conflict.ours is None else sides.ours
+            return sides
+
+        # In the archive, the second text becomes a comment: no page shows either.
+        rivals = {} if conflict.path == self._archive_path else dict(_find_rivals(sides))
+        edited, settled = reader.find_hand_work(sides)
+        decided = {key: settled[key] for key in rivals.keys() & settled.keys()} | edited
+        self._catalogs[conflict.path] = replace_entries(merge_versions(*sides), {**decided})
+        self._rivals[conflict.path] = {key: pair for key, pair in rivals.items() if key not in decided}
+        return sides
+
+    def _interpret(self, stored: Catalog) -> Catalog:
+        """Restore what an export has dropped. Once the merge has written the file, nothing shows that it was one."""
+        if stored.domain != ARCHIVE:
+            stored = restore_authors(stored, self._root, self._layout)
+            archive = self._catalogs.get(self._archive_path)
+            stored = restore_review_states(stored, self._read_pot(stored.domain), archive)
+        return stored.mapped(interpret_entry)
+
+    def _read_pot(self, domain: str) -> Catalog | None:
+        try:
+            return read_po(self._read_pot_content(domain), self._layout.pot_path(domain), domain)
+        except CatalogError:
+            return None
+
+    def _read_pot_content(self, domain: str) -> bytes:
+        path = self._layout.pot_path(domain)
+        return self._merged_pots.get(path) or read_files(self._root, [path]).get(path, b"")
+
+
+def _is_pending(conflict: Conflict) -> bool:
+    """Return whether a file has markers, or is still as the side that did not delete it left it."""
+    if conflict.marker_line:
+        return True
+    return [side.splitlines() for side in conflict.sides] == [conflict.content.splitlines()]
+
+
+def _find_rivals(sides: Sides) -> Iterator[tuple[tuple[str, str], tuple[Entry, Entry]]]:
+    for key, ours in sides.ours.by_key.items():
+        theirs = sides.theirs.by_key.get(key)
+        if theirs is not None and is_disagreement(sides.base.by_key.get(key), ours, theirs):
+            yield key, (ours, theirs)
+
+
+def _format_catalog(catalog: Catalog, layout: bytes, rivals: Rivals) -> bytes:
+    """Return a catalog in the layout of an earlier version, with both of each pair of rivals between markers."""
+    try:
+        content = update_po(layout, catalog)
+    except DuplicateMessageError:
+        content = update_po(None, catalog)
+    if not rivals:
+        return content
+
+    format_stored = partial(_format_stored_entry, catalog)
+    stored = read_po(content, catalog.where, catalog.domain, catalog.locale)
+    texts = format_entries(content, stored, stored)
+    for position, entry in enumerate(stored.entries, 1):
+        if entry.key in rivals and not entry.obsolete:
+            ours, theirs = map(format_stored, rivals[entry.key])
+            texts[position] = f"{_OURS}\n{ours}=======\n{theirs}{_THEIRS}\n"
+    return "\n".join(texts).encode()
+
+
+def _format_stored_entry(catalog: Catalog, entry: Entry) -> str:
+    (stored,) = prepare_entries(replace(catalog, entries=(entry,)), None).entries
+    return format_entry(stored)
+
+
+def _name_domain(path: str) -> str:
+    return PurePosixPath(path).stem

@@ -1,0 +1,90 @@
+"""Follow an entry that one branch took out of its file, while a person on the other branch worked on it.
+
+The first branch left copies of the entry as it was: in another catalog if the message moved, or in the archive and
+below its successor if the source text changed. Those copies must not hide the person's newer work.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, MutableMapping
+
+from msgspec.structs import replace
+
+from apiglot.commands.merging.catalog_sides import Sides
+from apiglot.i18n.extraction.texts import ARCHIVE
+from apiglot.i18n.merging.cosmetic import carry_translation
+from apiglot.i18n.merging.late_files import identify_field
+from apiglot.i18n.merging.provenance import awaits_approval
+from apiglot.i18n.merging.supplied import has_own_text
+from apiglot.i18n.po.entries import Catalog, Entry, MessageKey
+from apiglot.i18n.po.three_way import describe_work, is_disagreement, merge_entry
+
+Rivals = dict[MessageKey, tuple[Entry, Entry]]
+"""Our and their version of each entry for which two people have different texts."""
+
+
+def follow_displaced_entries(path: str, sides: Sides, catalogs: MutableMapping[str, Catalog]) -> dict[str, Rivals]:
+    """Change the merged `catalogs` of one locale for the entries that left the file `path` on one side.
+
+    Returns:
+        The disagreements that this reveals, by the path of the file that has the entry now.
+    """
+    rivals: dict[str, Rivals] = {}
+    for key, base in sides.base.by_key.items():
+        if (key in sides.ours.by_key) == (key in sides.theirs.by_key):
+            continue
+        is_ours = key in sides.ours.by_key
+        stayed = (sides.ours if is_ours else sides.theirs).by_key[key]
+        home = _find_new_home(key, path, catalogs)
+        if home is not None:
+            moved = home.by_key[key]
+            pair = (stayed, moved) if is_ours else (moved, stayed)
+            merged = replace(merge_entry(base, *pair), comment=moved.comment, references=moved.references)
+            catalogs[home.where] = replace_entries(home, {key: merged})
+            catalogs[path] = replace_entries(catalogs[path], {key: None})
+            if is_disagreement(base, *pair):
+                rivals.setdefault(home.where, {})[key] = pair
+        elif key in catalogs[path].by_key and describe_work(stayed) != describe_work(base):
+            _remove_copies(base, stayed, path, sides, catalogs)
+    return rivals
+
+
+def replace_entries(catalog: Catalog, changes: dict[MessageKey, Entry | None]) -> Catalog:
+    """Return a catalog with other versions of some entries. None removes one, and an unknown one comes last."""
+    entries = [entry if entry.obsolete else changes.get(entry.key, entry) for entry in catalog.entries]
+    entries += [entry for key, entry in changes.items() if key not in catalog.by_key]
+    return replace(catalog, entries=tuple(entry for entry in entries if entry is not None))
+
+
+def _find_new_home(key: MessageKey, path: str, catalogs: MutableMapping[str, Catalog]) -> Catalog | None:
+    others = (catalog for catalog in catalogs.values() if catalog.where != path and catalog.domain != ARCHIVE)
+    return next((catalog for catalog in others if key in catalog.by_key), None)
+
+
+def _remove_copies(base: Entry, stayed: Entry, path: str, sides: Sides, catalogs: MutableMapping[str, Catalog]) -> None:
+    """Remove the copies of an entry's earlier text. The update then makes them anew, as for a late file."""
+    if not has_own_text(stayed):
+        return
+    for where, catalog in catalogs.items():
+        archived = catalog.by_key.get(base.key) if catalog.domain == ARCHIVE else None
+        if archived and archived.forms == base.forms and set(archived.remarks) <= set(base.remarks):
+            catalogs[where] = replace_entries(catalog, {base.key: None})
+
+    successors = _iter_untouched_successors(base, sides, catalogs[path])
+    catalogs[path] = replace_entries(catalogs[path], dict.fromkeys(successors))
+
+
+def _iter_untouched_successors(base: Entry, sides: Sides, merged: Catalog) -> Iterator[MessageKey]:
+    """Yield the new messages of an entry's field that have only what an update gave them."""
+    field = identify_field(base.comment)
+    for key, entry in merged.by_key.items():
+        if key in sides.base.by_key or identify_field(entry.comment) != field:
+            continue
+        if not set(entry.remarks) <= set(base.remarks):
+            continue
+        is_outdated_copy = entry.state == "outdated" and entry.forms == base.forms
+        is_carried = awaits_approval(entry) == awaits_approval(base) and entry.msgstr == carry_translation(
+            base.msgstr, base.msgid, entry.msgid
+        )
+        if not has_own_text(entry) or is_outdated_copy or is_carried:
+            yield key

@@ -1,0 +1,97 @@
+"""Remove the conflicts from files that hold nobody's work: pages, exports, schemas and lists."""
+
+from __future__ import annotations
+
+import posixpath
+from collections.abc import Iterator, Sequence
+from pathlib import Path, PurePosixPath
+
+from apiglot.files.conflicts import Conflict, split_sides
+from apiglot.files.ownership import Writer, format_record, is_generated_page, read_record, record_name
+from apiglot.files.ownership.records import Records
+from apiglot.files.ownership.signatures import is_signed
+from apiglot.files.plan import is_inner_path, relative_path
+from apiglot.git_process import read_git_output
+from apiglot.model.jsonschema import FOLDER
+from apiglot.workspace.state import ProjectState
+from apiglot.writers.pages.snippets import PARTIALS
+
+_WRITERS: tuple[Writer, ...] = ("pages", "export", "forwarding", "source")
+"""Those of `sync`."""
+_LISTS = ("harvested.txt", "harvested-places.txt", "model-written.txt")
+"""The files in a locale's folder whose lines are independent facts."""
+
+
+def reset_generated_files(project: ProjectState, conflicts: Sequence[Conflict]) -> dict[str, bytes]:
+    """Return the new content of files, by path in the project.
+
+    A page gets our version, for `generate` to replace. A list gets the lines of both sides. Translated documents and
+    their checksums keep their markers, because `generate` looks for edits on both sides of those.
+    """
+    root, listings = project.root.resolve(), Records()
+    folders = tuple(_list_output_folders(project))
+    locales = relative_path(root / project.config.paths.locales, root)
+    files: dict[str, bytes] = {}
+    records: dict[tuple[str, Writer], set[str]] = {}
+
+    def open_record(folder: str, writer: Writer) -> set[str]:
+        # A record with markers lists the files of both sides.
+        return records.setdefault((folder, writer), set(read_record(root / folder, writer) or ()))
+
+    for conflict in conflicts:
+        folder, name = posixpath.split(conflict.path)
+        is_output = any(is_inner_path(posixpath.relpath(conflict.path, each)) for each in folders)
+        if not conflict.marker_line:
+            # One side deleted the file, and its line in the record. Only a listed file can be removed.
+            if is_output and len(conflict.sides) == 1 and (listing := _find_former_listing(root, conflict.path)):
+                record_folder, writer, listed_path = listing
+                open_record(record_folder, writer).add(listed_path)
+        elif name in _LISTS and posixpath.dirname(folder) == locales:
+            files[conflict.path] = _unite_lines(conflict.content)
+        elif is_output and (writers := [each for each in _WRITERS if record_name(each) == name]):
+            open_record(folder, writers[0])
+        elif is_output and _is_generated(root, conflict, listings):
+            files[conflict.path] = conflict.sides[0]
+
+    for (folder, writer), paths in records.items():
+        files[posixpath.join(folder, record_name(writer))] = format_record(paths)
+    return files
+
+
+def _list_output_folders(project: ProjectState) -> Iterator[str]:
+    """Yield the folders into which `sync` generates files. Another project of the repository has its own."""
+    config, root = project.config, project.root.resolve()
+    folders = [f"{config.paths.model}/{FOLDER}", config.paths.docs]
+    for output in config.outputs:
+        folder = posixpath.dirname(output.folder) if output.is_file else output.folder
+        folders += [folder.replace("{locale}", locale) for locale in config.select_locales(output.locales)]
+    for folder in folders:
+        yield relative_path(root / folder, root)
+
+
+def _is_generated(root: Path, conflict: Conflict, listings: Records) -> bool:
+    """Return whether both sides of a file are a generated page, a partial or a schema of the model."""
+    file = (root / conflict.path).resolve()
+    if file.parent.name == FOLDER:
+        return all(is_signed(file.as_posix(), side) for side in conflict.sides)
+    is_partial = any(listing.folder.name == PARTIALS for listing in listings.find_listings(file))
+    return is_partial or all(map(is_generated_page, conflict.sides))
+
+
+def _find_former_listing(root: Path, path: str) -> tuple[str, Writer, str] | None:
+    """Return the folder and the writer of the record that had a file in some commit, and its path in that record."""
+    for parent in PurePosixPath(path).parents:
+        folder, listed_path = "" if parent.name == "" else str(parent), str(PurePosixPath(path).relative_to(parent))
+        for writer in _WRITERS:
+            record = posixpath.join(folder, record_name(writer))
+            if not (root / record).is_file():
+                continue
+            if read_git_output(root, "log", "--all", "-1", "--format=%h", f"-S./{listed_path}\n", "--", record):
+                return folder, writer, listed_path
+    return None
+
+
+def _unite_lines(content: bytes) -> bytes:
+    ours, theirs = split_sides(content)
+    lines = dict.fromkeys((*ours.splitlines(), *theirs.splitlines()))
+    return b"".join(line + b"\n" for line in lines)

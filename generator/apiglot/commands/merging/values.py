@@ -1,0 +1,79 @@
+"""Merge three versions of the plain data of a model file or a record. None stands for an absent value."""
+
+from __future__ import annotations
+
+from collections import defaultdict
+from collections.abc import Iterable, Mapping
+from typing import Any, TypeVar
+
+from apiglot.model.overlays.patches import CHILDREN, IDENTITY
+
+_Key = TypeVar("_Key")
+_NAMED_LISTS = ("groups", "former")
+"""The lists at the top of api.yaml whose items are independent of each other."""
+
+
+def merge_value(base: Any, first: Any, second: Any) -> Any:
+    """Return the version that changed. If both did, the first wins."""
+    return second if _is_same(first, base) else first
+
+
+def merge_mappings(base: Mapping[_Key, Any], first: Mapping[_Key, Any], second: Mapping[_Key, Any]) -> dict[_Key, Any]:
+    """Apply `merge_value` to each key."""
+    merged = {key: merge_value(base.get(key), first.get(key), second.get(key)) for key in _unite_keys(first, second)}
+    return {key: value for key, value in merged.items() if value is not None}
+
+
+def merge_entry(base: Any, first: Any, second: Any, section: str = "") -> Any:
+    """Merge a model file, or one of the entries in its list `section`. Where both changed one attribute, `first` wins.
+
+    An attribute is never merged inside, because the record of the import has one digest for it.
+    """
+    if not (isinstance(first, dict) and isinstance(second, dict)):
+        return merge_value(base, first, second)
+    base = base if isinstance(base, dict) else {}
+    # A default of null is a value too, so each is wrapped.
+    wrapped = ({key: [value] for key, value in version.items()} for version in (base, first, second))
+    merged = {key: value for key, (value,) in merge_mappings(*wrapped).items()}
+
+    for key in (*CHILDREN.get(section, ()), *(() if section else _NAMED_LISTS)):
+        lists = [version.get(key, []) for version in (base, first, second)]
+        if any(lists) and all(isinstance(each, list) for each in lists):
+            merged[key] = _merge_list(key, *lists)
+    return merged
+
+
+def _merge_list(section: str, *versions: list[Any]) -> list[Any]:
+    base, first, second = ({_identify(section, item): item for item in version} for version in versions)
+    merged = (
+        merge_entry(base.get(key), first.get(key), second.get(key), section) for key in _unite_keys(first, second)
+    )
+    return [item for item in merged if item is not None]
+
+
+def _identify(section: str, item: Any) -> str:
+    if section in IDENTITY and isinstance(item, dict):
+        return repr([item.get(key) for key in IDENTITY[section]])
+    return repr(item)
+
+
+def _unite_keys(first: Iterable[_Key], second: Iterable[_Key]) -> list[_Key]:
+    """Return the keys of both. One that only `second` has follows the same key as it does there."""
+    shared = dict.fromkeys(first)
+    followers: defaultdict[_Key | None, list[_Key]] = defaultdict(list)
+    last_shared = None
+    for key in second:
+        if key in shared:
+            last_shared = key
+        else:
+            followers[last_shared].append(key)
+
+    keys = list(followers[None])
+    for key in shared:
+        keys += [key, *followers[key]]
+    return keys
+
+
+def _is_same(one: Any, other: Any) -> bool:
+    # As text, since True equals 1.
+    return repr(one) == repr(other)

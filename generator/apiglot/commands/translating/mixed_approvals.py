@@ -1,0 +1,72 @@
+"""Find the drafts that git approved: one branch removed the fuzzy flag, while the other changed the text.
+
+The msgid stands between the two lines, so git sees no conflict. Only the two sides show that nobody approved that text.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Mapping, Sequence
+from pathlib import Path
+
+from msgspec.structs import replace
+
+from apiglot.errors import CatalogError
+from apiglot.files.conflicts import merge_lines
+from apiglot.git_process import find_incoming_commit, list_changed_files, read_blobs, read_git_output
+from apiglot.i18n.po.entries import Catalog, Entry, MessageKey
+from apiglot.i18n.po.files import read_po
+from apiglot.i18n.po.stored_entries import interpret_entry
+
+_TWO_PARENTS = 2
+
+
+def undo_mixed_approvals(root: Path, catalogs: Sequence[Catalog], contents: Mapping[str, bytes]) -> tuple[Catalog, ...]:
+    """Return PO files in which such entries are drafts again, and quote the text that was approved.
+
+    This looks at a merge that has stopped, or else at the checked-out merge commit.
+    """
+    commits = _find_merged_commits(root) if catalogs else None
+    if commits is None:
+        return tuple(catalogs)
+    base, ours, theirs = commits
+    changed_by_both = list_changed_files(root, base, ours) & list_changed_files(root, base, theirs)
+
+    result = []
+    for catalog in catalogs:
+        drafts: dict[MessageKey, Entry] = {}
+        if root / catalog.where in changed_by_both:
+            names = [f"{commit}:./{catalog.where}" for commit in commits]
+            blobs = read_blobs(root, names)
+            drafts = _find_drafts(catalog, contents[catalog.where], [blobs.get(name, b"") for name in names])
+        entries = (entry if entry.obsolete else drafts.get(entry.key, entry) for entry in catalog.entries)
+        result.append(replace(catalog, entries=tuple(entries)) if drafts else catalog)
+    return tuple(result)
+
+
+def _find_merged_commits(root: Path) -> tuple[str, str, str] | None:
+    """Return the base and the two sides."""
+    if incoming := find_incoming_commit(root):
+        theirs, base = incoming
+        return (base, "HEAD", theirs) if base else None
+    parents = read_git_output(root, "rev-parse", "HEAD^@").decode().split()
+    if len(parents) != _TWO_PARENTS:
+        return None
+    base = read_git_output(root, "merge-base", *parents).decode().strip()
+    return (base, parents[0], parents[1]) if base else None
+
+
+def _find_drafts(merged: Catalog, content: bytes, versions: Sequence[bytes]) -> dict[MessageKey, Entry]:
+    try:
+        sides = [read_po(version, merged.where, merged.domain).by_key for version in versions[1:]]
+    except CatalogError:
+        return {}
+    drafts = {}
+    for key, entry in merged.by_key.items():
+        if not entry.translated or not all(key in side for side in sides):
+            continue
+        draft, approved = sorted((side[key] for side in sides), key=lambda version: version.translated)
+        if draft.fuzzy and approved.translated and draft.forms == entry.forms != approved.forms:
+            drafts[key] = interpret_entry(draft).with_alternatives(*approved.forms)
+    # In any other file, a person may have made that choice.
+    is_merged_by_git = bool(drafts) and merge_lines(*versions).splitlines() == content.splitlines()
+    return drafts if is_merged_by_git else {}

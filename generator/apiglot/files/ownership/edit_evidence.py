@@ -1,0 +1,134 @@
+"""Decide whether a person has changed a generated file that is not as Apiglot wrote it on this machine.
+
+Most such files come from git: a pull, another branch or a merge. Those need no copy and no warning.
+"""
+
+from __future__ import annotations
+
+import os
+from collections.abc import Iterable, Iterator, Mapping
+from functools import cache
+from pathlib import Path
+from typing import Literal, NamedTuple
+
+from apiglot.files.conflicts import find_conflicts
+from apiglot.git_process import find_incoming_commit, read_blobs, read_git_output
+
+Verdict = Literal["edited", "unedited", "unknown"]
+_MARKUP = b" \t\r\n*_\\|-+#>:'\""
+_INPUT_SUFFIXES = (b".yaml", b".yml", b".po", b".pot", b".csv", b".j2", b".jinja", b".html")
+"""A change of a source document changes the model too."""
+_SEARCHED_COMMITS = 50
+
+
+class Replacement(NamedTuple):
+    """A file that is about to be replaced or removed, and what the state folder knows about it."""
+
+    old: bytes
+    new: bytes
+    was_written: bool
+    """Whether Apiglot has written any version of it on this machine."""
+    is_rewritten: bool
+    """Whether the new content is the one that it wrote last, so that no change of the inputs explains the old one."""
+    is_reformatted: bool
+    """Whether the old content differs from a generated one only in white space and markup."""
+
+
+def strip_markup(content: bytes) -> bytes:
+    """Return a file without the characters that formatters choose."""
+    return content.translate(None, _MARKUP)
+
+
+def judge_replacements(folder: Path, files: Mapping[str, Replacement]) -> dict[str, Verdict]:
+    """Return a verdict for each file, by its path in a folder."""
+    if not files:
+        return {}
+    conflicts = {conflict.path: conflict for conflict in find_conflicts(folder)}
+    incoming = [*(find_incoming_commit(folder) or ())][:1]
+    # `stash pop` keeps the stash after a conflict.
+    merged_commits = incoming or (["refs/stash"] if conflicts else [])
+    blobs = read_blobs(folder, [f"{source}:./{path}" for path in files for source in ("HEAD", ":0", *merged_commits)])
+
+    verdicts: dict[str, Verdict] = {}
+    for path, file in files.items():
+        committed, staged = blobs.get(f"HEAD:./{path}"), blobs.get(f":0:./{path}")
+        others = [blobs[name] for commit in merged_commits if (name := f"{commit}:./{path}") in blobs]
+        if _is_same(file.old, committed) or any(_is_same(file.old, other) for other in others):
+            verdicts[path] = "unedited"
+        elif path in conflicts:
+            verdicts[path] = "edited" if conflicts[path].has_typed_lines else "unedited"
+        elif others and _is_same(file.old, staged) and _is_mixture(file.old, committed or b"", others[0]):
+            verdicts[path] = "unedited"
+        else:
+            verdicts[path] = _judge_uncommitted(file, staged)
+
+    from_git = {path: file for path, file in files.items() if verdicts[path] == "unedited" and not file.is_reformatted}
+    return verdicts | dict.fromkeys(_find_committed_edits(folder, from_git, ["HEAD", *incoming]), "edited")
+
+
+def _judge_uncommitted(file: Replacement, staged: bytes | None) -> Verdict:
+    if file.is_reformatted:
+        return "unknown"
+    if staged is None:
+        return "edited" if file.was_written else "unknown"
+    if _is_same(file.old, staged):
+        # A squash or a soft reset stages the pages of another machine.
+        return "edited" if file.is_rewritten else "unknown"
+    # `stash pop` merges the lines of two generated versions, and leaves no trace of that.
+    is_merged = not _is_same(file.new, staged) and _is_mixture(file.old, staged, file.new)
+    return "unknown" if is_merged or _has_same_wording(file.old, staged) else "edited"
+
+
+def _is_mixture(content: bytes, one: bytes, other: bytes) -> bool:
+    """Return whether a file has only lines of two versions, and all that they share."""
+    lines, first, second = (set(version.splitlines()) for version in (content, one, other))
+    return first & second <= lines <= first | second
+
+
+def _find_committed_edits(folder: Path, files: Mapping[str, Replacement], tips: Iterable[str]) -> Iterator[str]:
+    """Yield the files whose last commit is being undone, although no change of the inputs accounts for that."""
+    if not files:
+        return
+    changes = [change for tip in tips for change in _list_last_changes(folder, tip, files.keys())]
+    blobs = read_blobs(folder, [f"{commit}{up}:./{path}" for path, commit in changes for up in ("", "^")])
+
+    @cache
+    def has_changed_inputs(*commits: str) -> bool:
+        names = read_git_output(folder, "--no-optional-locks", "diff", "-z", "--name-only", "--no-relative", *commits)
+        return any(name.endswith(_INPUT_SUFFIXES) for name in names.split(b"\0"))
+
+    for path, commit in changes:
+        before, after = blobs.get(f"{commit}^:./{path}"), blobs.get(f"{commit}:./{path}")
+        if before is None or after is None or not _is_undone(before, after, files[path].new):
+            continue
+        if not (has_changed_inputs(f"{commit}^", commit) and has_changed_inputs(commit)):
+            yield path
+
+
+def _list_last_changes(folder: Path, tip: str, paths: Iterable[str]) -> list[tuple[str, str]]:
+    """Return each of some files that one of the latest commits changed, with the last such commit."""
+    options = ("--format=%x01%H", "--name-only", "-z", "--relative", "--no-renames", "--no-show-signature")
+    log = read_git_output(folder, "log", f"-{_SEARCHED_COMMITS}", *options, tip, "--", ".")
+    wanted, commits = set(paths), {}
+    for entry in log.split(b"\x01")[:0:-1]:
+        commit, *names = entry.split(b"\0")
+        changed = wanted.intersection(os.fsdecode(name.lstrip(b"\n")) for name in names)
+        commits.update(dict.fromkeys(changed, commit.decode()))
+    return list(commits.items())
+
+
+def _is_undone(before: bytes, after: bytes, new: bytes) -> bool:
+    """Return whether `new` has all the lines that a commit removed from a file, and none that it added."""
+    if not new or _has_same_wording(before, after):
+        return False
+    old_lines, committed_lines, new_lines = (set(version.splitlines()) for version in (before, after, new))
+    removed, added = old_lines - committed_lines, committed_lines - old_lines
+    return bool(removed or added) and removed <= new_lines and added.isdisjoint(new_lines)
+
+
+def _is_same(content: bytes, blob: bytes | None) -> bool:
+    return blob is not None and content.replace(b"\r\n", b"\n") == blob.replace(b"\r\n", b"\n")
+
+
+def _has_same_wording(one: bytes, other: bytes) -> bool:
+    return strip_markup(one) == strip_markup(other)

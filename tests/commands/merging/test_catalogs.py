@@ -1,0 +1,234 @@
+"""`sync` merges catalogs by entry, and stops only if two people want different texts."""
+
+import re
+import shutil
+import subprocess
+
+import polib
+import pytest
+
+from tests.commands.merging.conftest import DEPTH, DRAFT, GERMAN, LIGHT, LINE, OWNER, SOUND, TAIL
+from tests.commands.merging.team import WAYS
+
+pytestmark = pytest.mark.slow
+SEA = "locales/de/LC_MESSAGES/sea.po"
+DEEPER = "How far down the chain reaches."
+
+
+def add_kind(team, kind, group="sea"):
+    team.add_kind(kind, group, name=f"What sailors call this {kind.lower()}.")
+    team.run("sync")
+    team.translate(f"What sailors call this {kind.lower()}.", f"Wie man dieses {kind} nennt.")
+
+
+def add_two_kinds(team, way="merge"):
+    unmerged = team.diverge(lambda: add_kind(team, "Raft"), lambda: add_kind(team, "Reef"), way)
+    assert f"api/{SEA}" in unmerged
+
+
+def translate_differently(team):
+    def translate(word):
+        team.translate(DEPTH, f"Die Tiefe in Metern, {word}.")
+        team.translate(OWNER, f"Das Hafenamt, {word}.")
+        add_kind(team, word.capitalize())
+
+    team.diverge(lambda: translate("links"), lambda: translate("rechts"))
+
+
+def keep_their_first_entry(team):
+    pattern = r"<<<<<<<.*?\n=======\n(.*?)>>>>>>>[^\n]*\n"
+    (team.folder / SEA).write_text(re.sub(pattern, r"\1", team.read(SEA), count=1, flags=re.DOTALL), encoding="utf-8")
+
+
+@pytest.mark.parametrize("way", WAYS)
+@pytest.mark.parametrize("style", ["merge", "diff3", "zdiff3"])
+@pytest.mark.ci_each_value
+def test_two_new_kinds_keep_their_translations(team, way, style):
+    team.git(f"config merge.conflictStyle {style}")
+    add_two_kinds(team, way)
+
+    output = team.finish()
+
+    assert re.search(rf"merged by entry: .*{SEA}", output)
+    assert "warning" not in output
+    assert "Wie man dieses Raft nennt." in team.read("docs/de/reference/sea/raft-v1.md")
+    assert "Wie man dieses Reef nennt." in team.read("docs/de/reference/sea/reef-v1.md")
+    assert not (team.folder / ".apiglot/replaced").exists()
+
+
+def test_files_that_were_staged_with_long_markers_are_resolved(team):
+    (team.top / ".git/info").mkdir(exist_ok=True)
+    (team.top / ".git/info/attributes").write_text("* conflict-marker-size=12\n")
+    add_two_kinds(team)
+    team.git("add -A")
+
+    team.finish()
+
+    assert team.list_entries()["What sailors call this reef."].translated
+
+
+def test_two_rewordings_merge_without_a_conflict(templates, tmp_path):
+    team = templates["ignored"].copy(tmp_path / "clone")
+
+    unmerged = team.diverge(lambda: team.reword(DEPTH, DEEPER), lambda: team.reword(LIGHT, "Its glow after dusk."))
+
+    assert unmerged == []
+    assert team.list_entries(archived=True).keys() == {DEPTH, LIGHT}
+    team.run("check")
+
+
+def test_two_new_archives_are_united(team):
+    (team.folder / "locales/de/LC_MESSAGES/archive.po").unlink()
+    team.commit()
+    unmerged = team.diverge(lambda: team.reword(DEPTH, DEEPER), lambda: team.reword(LINE, "Its reach.", "kite"))
+    assert "api/locales/de/LC_MESSAGES/archive.po" in unmerged
+
+    team.finish()
+
+    archived = {msgid: entry.msgstr for msgid, entry in team.list_entries(archived=True).items()}
+    assert archived == {DEPTH: GERMAN[DEPTH], LINE: GERMAN[LINE]}
+
+
+def test_two_texts_for_one_entry_stop_the_merge_until_a_person_has_chosen(team):
+    translate_differently(team)
+
+    message = team.run("sync", status=3)
+
+    lines = team.read(SEA).splitlines()
+    first, second = (number for number, line in enumerate(lines, 1) if line.startswith("<<<<<<<"))
+    assert f"{SEA}:{first}: both sides translated this message differently (also {SEA}:{second})" in message
+    for text in ("Metern, links.", "Metern, rechts.", "dieses Links", "dieses Rechts"):
+        assert team.read(SEA).count(text) == 1
+
+    keep_their_first_entry(team)
+    assert "also" not in team.run("sync", status=3)
+    keep_their_first_entry(team)
+    team.finish()
+
+    entries = team.list_entries()
+    assert (entries[DEPTH].msgstr, entries[DEPTH].translated) == ("Die Tiefe in Metern, rechts.", True)
+
+
+def test_work_in_a_file_that_still_has_markers_is_kept(team):
+    translate_differently(team)
+    keep_their_first_entry(team)
+    team.substitute(SEA, GERMAN[LIGHT], "Die Farbe bei Nacht.")
+
+    team.run("sync", status=3)
+
+    assert "Metern, links." not in team.read(SEA)
+    assert "Die Farbe bei Nacht." in team.read(SEA)
+    assert team.read(SEA).count("<<<<<<<") == 1
+
+
+@pytest.mark.parametrize("way", ["merge", "rebase"])
+@pytest.mark.parametrize(
+    ("msgid", "reworded", "state"),
+    [(DEPTH, DEEPER, "outdated"), (OWNER, DEEPER, "outdated"), (DEPTH, DEPTH.rstrip("."), "translated")],
+    ids=["corrected", "newly translated", "cosmetic change"],
+)
+@pytest.mark.ci_each_value
+def test_a_translation_follows_the_text_that_the_other_side_reworded(team, way, msgid, reworded, state):
+    team.diverge(lambda: team.reword(msgid, reworded), lambda: team.translate(msgid, "Der neue Wortlaut."), way)
+
+    team.finish()
+
+    entry = team.list_entries()[reworded]
+    assert (entry.msgstr.rstrip("."), entry.state) == ("Der neue Wortlaut", state)
+    assert team.list_entries(archived=True)[msgid].msgstr == "Der neue Wortlaut."
+
+
+def test_a_correction_follows_a_message_to_another_catalog(team):
+    team.diverge(lambda: team.add_kind("Well", "land", depth=DEPTH), lambda: team.translate(DEPTH, "Die Ankertiefe."))
+
+    team.finish()
+
+    entry = team.list_entries()[DEPTH]
+    assert (entry.msgstr, entry.notes) == ("Die Ankertiefe.", "")
+
+
+@pytest.mark.parametrize("way", ["merge", "rebase"])
+def test_a_correction_in_a_catalog_that_the_other_side_deleted_is_archived(team, way):
+    remove_kind = (team.folder / "crds/kite.yaml").unlink
+    unmerged = team.diverge(remove_kind, lambda: team.translate(LINE, "Die Schnurlänge."), way)
+    assert "api/locales/de/LC_MESSAGES/sky.po" in unmerged
+
+    team.finish()
+
+    assert team.list_entries(archived=True)[LINE].msgstr == "Die Schnurlänge."
+    assert not list(team.folder.glob("docs/*/reference/sky/*"))
+
+
+def test_one_message_that_both_sides_added_at_different_places_is_joined(team):
+    def add_field(name, translation):
+        team.reword(
+            f"              {name}:\n",
+            f"              {name[:-1]}: {{type: string, description: Its name.}}\n              {name}:\n",
+        )
+        team.run("sync")
+        team.translate("Its name.", translation)
+
+    team.diverge(lambda: add_field("depth", ""), lambda: add_field("sound", "Ihr Name."), "rebase")
+    assert team.read(SEA).count('msgid "Its name."') == 2
+
+    team.finish()
+
+    assert team.list_entries()["Its name."].msgstr == "Ihr Name."
+
+
+def test_git_does_not_approve_a_draft_that_the_reviewer_never_saw(team):
+    rewritten = "Ob bei Sturm eine Glocke läutet."
+    unmerged = team.diverge(lambda: team.translate(SOUND), lambda: team.translate(SOUND, rewritten, fuzzy=True))
+    assert (unmerged, team.list_entries()[SOUND].translated) == ([], True)
+
+    team.finish()
+
+    entry = team.list_entries()[SOUND]
+    assert (entry.msgstr, entry.state) == (rewritten, "draft")
+    assert DRAFT in entry.notes
+
+
+def test_an_export_without_comments_keeps_an_outdated_entry_outdated(team):
+    team.reword(DEPTH, DEEPER)
+    team.save()
+
+    def export():
+        catalog = polib.pofile(str(team.folder / SEA))
+        for entry in catalog:
+            entry.comment, entry.tcomment, entry.occurrences, entry.previous_msgid = "", "", [], None
+        catalog.find(OWNER).msgstr = "Das Hafenamt."
+        catalog.save()
+
+    assert f"api/{SEA}" in team.diverge(export, lambda: team.reword(SOUND, "Whether it has a horn."))
+    team.finish()
+
+    entries = team.list_entries()
+    assert (entries[DEEPER].state, entries[OWNER].state) == ("outdated", "translated")
+
+
+@pytest.mark.gettext
+def test_gettext_reads_an_archive_with_its_numbered_lines(team):
+    if not shutil.which("msgcat"):
+        pytest.skip("no gettext")
+    team.reword(DEPTH, DEEPER)
+    team.run("sync")
+    archive = team.folder / "locales/de/LC_MESSAGES/archive.po"
+    subprocess.run(["msgfmt", "--check", "-o", "-", archive], check=True, capture_output=True)
+
+    assert [entry.msgid for entry in polib.pofile(str(archive))] == [DEPTH]
+    subprocess.run(["msgcat", "-o", archive, archive], check=True)
+    team.reword(DEEPER, DEPTH)
+    team.run("sync")
+    assert team.list_entries()[DEPTH].translated
+
+
+def test_a_new_kind_leaves_the_entries_of_shared_messages_as_they_are(team):
+    team.add_kind("Well", "land", tail=TAIL, depth=DEPTH)
+    team.run("sync")
+    before = team.read("locales/de/LC_MESSAGES/common.po")
+    assert TAIL in before
+
+    team.add_kind("Adit", "cave", tail=TAIL)
+    team.run("sync")
+
+    assert team.read("locales/de/LC_MESSAGES/common.po") == before
