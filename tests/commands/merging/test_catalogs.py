@@ -176,9 +176,10 @@ def test_one_message_that_both_sides_added_at_different_places_is_joined(team):
     assert team.list_entries()["Its name."].msgstr == "Ihr Name."
 
 
-def test_git_does_not_approve_a_draft_that_the_reviewer_never_saw(team):
+@pytest.mark.parametrize("way", ["merge", "rebase"])
+def test_git_does_not_approve_a_draft_that_the_reviewer_never_saw(team, way):
     rewritten = "Ob bei Sturm eine Glocke läutet."
-    unmerged = team.diverge(lambda: team.translate(SOUND), lambda: team.translate(SOUND, rewritten, fuzzy=True))
+    unmerged = team.diverge(lambda: team.translate(SOUND), lambda: team.translate(SOUND, rewritten, fuzzy=True), way)
     assert (unmerged, team.list_entries()[SOUND].translated) == ([], True)
 
     team.finish()

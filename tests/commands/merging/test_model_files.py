@@ -3,8 +3,10 @@
 import shutil
 
 import pytest
+import yaml
 
 from tests.commands.merging.conftest import DEPTH, LIGHT
+from tests.commands.merging.team import Team
 from tests.small_sources import write
 
 pytestmark = pytest.mark.slow
@@ -114,3 +116,32 @@ def test_exports_and_translated_documents_outside_the_project_are_generated_agai
 
     assert "warning" not in team.finish()
     assert "Reef" in team.read("../out/de/index.md")
+
+
+def test_two_new_operations_with_their_own_parameters_are_merged(tmp_path):
+    def describe(*names):
+        paths = {}
+        for name in ("trips", *names):
+            parameter = {
+                "name": "limit",
+                "in": "query",
+                "description": f"The most {name}.",
+                "schema": {"type": "integer"},
+            }
+            responses = {"200": {"description": f"The {name}."}}
+            paths[f"/{name}"] = {"get": {"tags": [name], "parameters": [parameter], "responses": responses}}
+        document = {"openapi": "3.0.3", "info": {"title": "Ferry", "version": "1"}, "paths": paths}
+        write(tmp_path, {"api.yaml": yaml.safe_dump(document)})
+
+    team = Team(tmp_path)
+    team.git("init -qb main")
+    describe()
+    team.run("init . api.yaml --locales en,de --commit-pages")
+    team.save()
+    assert "model/discovery.yaml" in team.diverge(lambda: describe("boats"), lambda: describe("crews"))
+    describe("boats", "crews")
+
+    team.finish()
+
+    for name in ("boats", "crews"):
+        assert f"The most {name}." in team.read(f"docs/en/reference/operations/{name}.md")

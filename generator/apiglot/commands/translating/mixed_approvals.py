@@ -5,6 +5,7 @@ The msgid stands between the two lines, so git sees no conflict. Only the two si
 
 from __future__ import annotations
 
+import re
 from collections.abc import Mapping, Sequence
 from pathlib import Path
 
@@ -18,12 +19,13 @@ from apiglot.i18n.po.files import read_po
 from apiglot.i18n.po.stored_entries import interpret_entry
 
 _TWO_PARENTS = 2
+_FINISHED_REBASE = re.compile(r".* \(finish\): \S+ onto ([0-9a-f]+)\n([0-9a-f]+) ")
 
 
 def undo_mixed_approvals(root: Path, catalogs: Sequence[Catalog], contents: Mapping[str, bytes]) -> tuple[Catalog, ...]:
     """Return PO files in which such entries are drafts again, and quote the text that was approved.
 
-    This looks at a merge that has stopped, or else at the checked-out merge commit.
+    This looks at a merge that has stopped, or else at the checked-out merge commit, or at a rebase that just ended.
     """
     commits = _find_merged_commits(root) if catalogs else None
     if commits is None:
@@ -50,9 +52,18 @@ def _find_merged_commits(root: Path) -> tuple[str, str, str] | None:
         return (base, "HEAD", theirs) if base else None
     parents = read_git_output(root, "rev-parse", "HEAD^@").decode().split()
     if len(parents) != _TWO_PARENTS:
+        parents = _find_rebased_commits(root)
+    if not parents:
         return None
     base = read_git_output(root, "merge-base", *parents).decode().strip()
     return (base, parents[0], parents[1]) if base else None
+
+
+def _find_rebased_commits(root: Path) -> list[str]:
+    """Return the upstream commit and the former tip, if a rebase was the last change of the current branch."""
+    reflog = read_git_output(root, "log", "--walk-reflogs", "-2", "--no-show-signature", "--format=%H %gs", "@{0}")
+    rebase = _FINISHED_REBASE.match(reflog.decode(errors="replace"))
+    return list(rebase.groups()) if rebase else []
 
 
 def _find_drafts(merged: Catalog, content: bytes, versions: Sequence[bytes]) -> dict[MessageKey, Entry]:
