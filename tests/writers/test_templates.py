@@ -15,7 +15,7 @@ from apiglot.writers.overrides import OverrideEnvironment
 from apiglot.writers.pages.mkdocs import MkDocsWriter
 from apiglot.writers.pages.template_context import PageMarkdown
 from apiglot.writers.sandbox import Sandbox
-from apiglot.writers.templates import create_environment
+from apiglot.writers.templates import create_environment, render_template
 
 from tests.conftest import ROOT
 from tests.guide_runner import blocks, parse_blocks
@@ -163,6 +163,14 @@ def render_with(folder, templates, kind=OverrideEnvironment):
     document = document_of(outline())
     jinja = create_environment((folder / "templates", ROOT / "templates"), document.locale.translations, kind)
     return MkDocsWriter(document, jinja).render_page(PAGE)
+
+
+def test_a_built_in_template_that_extends_itself_gets_advice(tmp_path):
+    (tmp_path / "page.md.j2").write_text("{% extends 'page.md.j2' %}")
+    jinja = create_environment((tmp_path, tmp_path), document_of(outline()).locale.translations)
+
+    with pytest.raises(RenderError, match=r"page.md.j2:1: the template extends.*edit them in place"):
+        render_template(jinja, "page.md.j2", PAGE)
 
 
 @pytest.mark.parametrize("kind", [OverrideEnvironment, Sandbox])

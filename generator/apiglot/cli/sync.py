@@ -25,7 +25,7 @@ def sync(run: Run) -> None:
     Example:
       apiglot sync
     """
-    from apiglot.commands.checking.operations import check_operations
+    from apiglot.commands.checking.handwritten import check_handwritten_files
     from apiglot.commands.checking.source_status import list_release_warnings
     from apiglot.commands.importing.tracking import list_missing_sources
     from apiglot.i18n.checks.suppression import apply_ignores
@@ -33,7 +33,7 @@ def sync(run: Run) -> None:
     project = run.project()
     intake = project.import_and_update(if_present=True)
     print_intake(run, project, intake)
-    findings = apply_ignores(check_operations(project), project.config.checks.ignore, {}, ())
+    findings = apply_ignores(check_handwritten_files(project), project.config.checks.ignore, {}, ())
     warnings = [f"{finding.file}:{finding.line}: {finding.advice}" for finding in findings if finding.line]
     if not intake.imported and (missing := list_missing_sources(project).values()):
         warnings.append(f"nothing was imported, because {min(missing)} does not exist; restore it, or correct its path")

@@ -186,6 +186,10 @@ FEATURE_GATE_UNCONFIRMED = N_("Feature gate: {gate} (according to the descriptio
 ALPHA_UNCONFIRMED = N_("alpha according to the description")
 # Translators: a badge with the stage of a feature; the description may be out of date
 BETA_UNCONFIRMED = N_("beta according to the description")
+# Translators: a badge with the stage of a feature in that Kubernetes release, the last one that is known
+ALPHA_AS_OF = N_("alpha as of Kubernetes {release}")
+# Translators: a badge with the stage of a feature in that Kubernetes release, the last one that is known
+BETA_AS_OF = N_("beta as of Kubernetes {release}")
 # Translators: a badge on a field that works only after a cluster administrator enables its feature gate
 OFF_BY_DEFAULT = N_("off by default")
 # Translators: a badge on a field whose feature gate is off in that Kubernetes release, the last one that is known

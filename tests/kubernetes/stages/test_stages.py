@@ -126,9 +126,34 @@ def test_overlay_overrides_the_tables(tmp_path, correction, badges, constraints)
     assert ("off by default" in badges) == bool(shown(project, "PodSchedulingGroup", "podGroupName")[0])
 
 
-@pytest.mark.parametrize("version", ["v1.99.0", "unversioned"])
-def test_newer_release_states_only_settled_facts(tmp_path, version):
-    document = kubernetes(37, STALE, version=version)
+def test_newer_release_keeps_the_last_known_facts_with_their_date(tmp_path):
+    project = opened(tmp_path, kubernetes(37, STALE, version="v1.99.0"))
+    off = "off by default as of Kubernetes 1.37"
+
+    assert (
+        ["alpha as of Kubernetes 1.37", off, "added in 1.33"],
+        ["Feature gate: ContainerStopSignals"],
+    ) == shown(project, "Lifecycle", "stopSignal")
+    assert (
+        ["beta as of Kubernetes 1.37", "added in 1.32"],
+        ["Feature gate: PodLevelResources (on by default in Kubernetes 1.37)", OUTDATED],
+    ) == shown(project, "PodSpec", "resources")
+    assert [off] == shown(project, "PodSchedulingGroup", "podGroupName")[0]
+    assert "Stable since Kubernetes 1.35" in shown(project, "PodSecurityContext", "supplementalGroupsPolicy")[1]
+    assert 1 == sum("shown as of 1.37" in notice for notice in project.notices)
+
+
+def test_later_stage_in_the_description_of_a_newer_release_wins(tmp_path):
+    project = opened(tmp_path, kubernetes(37, {"Lifecycle.stopSignal": "This is a beta field."}, version="v1.99.0"))
+
+    badges, constraints = shown(project, "Lifecycle", "stopSignal")
+
+    assert ["beta according to the description", "off by default as of Kubernetes 1.37", "added in 1.33"] == badges
+    assert OUTDATED not in constraints
+
+
+def test_unknown_release_states_only_settled_facts(tmp_path):
+    document = kubernetes(37, STALE, version="unversioned")
     fields_of(document, f"{CORE}PodSpec")["teleport"] = {"type": "string"}
     project = opened(tmp_path, document)
 

@@ -53,6 +53,7 @@ _ELSEWHERE = {"default": phrases.DEFAULT_ELSEWHERE, "immutable": phrases.UPDATES
 _MAX_DEFAULT_LENGTH = 32
 _GATES = {"alpha": phrases.FEATURE_GATE_ALPHA, "beta": phrases.FEATURE_GATE_BETA}
 _UNCONFIRMED = {"alpha": phrases.ALPHA_UNCONFIRMED, "beta": phrases.BETA_UNCONFIRMED}
+_DATED_STAGES = {"alpha": phrases.ALPHA_AS_OF, "beta": phrases.BETA_AS_OF}
 _STABLE = {"stable": phrases.STABLE_SINCE, "ungated": phrases.UNGATED_SINCE}
 AMONG_CONSTRAINTS = frozenset({*_STABLE, "history", "feature-gate", "outdated-status"})
 _HISTORIES = {
@@ -165,6 +166,8 @@ def _label(badge: ResolvedBadge, labels: Mapping[str, Phrase]) -> Phrase:
         return phrases.OFF_BY_DEFAULT_AS_OF.filled(release=badge.release) if badge.history else phrases.OFF_BY_DEFAULT
     if badge.is_unconfirmed:
         return _UNCONFIRMED[badge.name]
+    if badge.history and badge.name in _DATED_STAGES:
+        return _DATED_STAGES[badge.name].filled(release=badge.release)
     # A parameter goes into a URL, where quotes would be wrong.
     formatter = format_value if labels is PARAMETER_LABELS else format_default
     values = {"value": formatter(badge.value)} if badge.value else {}

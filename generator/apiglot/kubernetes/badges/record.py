@@ -46,7 +46,7 @@ class Badge(Record, frozen=True, kw_only=True):
     release: str = ""
     """The Kubernetes release in which the badge is true, or since which."""
     history: History | None = None
-    """Set where the reader's release is unknown, so that only dated statements are true."""
+    """Set where the reader's release is unknown or newer than the tables, so that only dated statements are true."""
     is_unconfirmed: bool = False
     """Whether only a description states it, although it changes with Kubernetes' releases."""
 

@@ -17,7 +17,7 @@ from apiglot.kubernetes.stages.maturity import (
     find_own_first_release,
     list_all_gates,
 )
-from apiglot.kubernetes.stages.tables import format_release
+from apiglot.kubernetes.stages.tables import format_release, load_tables
 from apiglot.model.api import BadgeOverrides
 from apiglot.model.types import Json, stability
 from apiglot.text.inference import infer_gate_default, infer_status
@@ -43,6 +43,9 @@ def apply_tables(badges: Badges, placement: Placement | None, description: str) 
         _replace_status(badges, _describe_maturity(subject, maturity, release, description))
     elif 0 < stable_from <= release:
         _replace_status(badges, _describe_stable(subject, description))
+    elif release > (newest := load_tables().releases[-1]) and (maturity := find_maturity(subject, newest)):
+        mark_unconfirmed(badges)
+        _replace_status(badges, _describe_last_known(subject, maturity, newest, badges))
     else:
         mark_unconfirmed(badges)
         if stable_from:
@@ -75,6 +78,25 @@ def _describe_maturity(subject: Subject, maturity: Maturity, release: int, descr
         yield _create_gate_badge("off-by-default", maturity.disabled_gates, release)
     if _contradicts(description, subject, maturity):
         yield Badge(name="outdated-status", origin="built-in")
+
+
+def _describe_last_known(subject: Subject, maturity: Maturity, release: int, stated: Badges) -> list[Badge]:
+    """Return the facts of the tables' last release with their date, for a model of a later one.
+
+    A feature never goes back to an earlier stage. So the description is newer than the tables if it states a later
+    stage, and out of date if it states an earlier one.
+    """
+    history = find_history(subject)
+    status = []
+    for badge in _describe_maturity(subject, maturity, release, description=""):
+        is_dated = badge.name in (*STAGES, "off-by-default")
+        status.append(replace(badge, release=format_release(release), history=history) if is_dated else badge)
+    stages = [badge.name for badge in status if badge.name in STAGES]
+    if stages == ["alpha"] and "beta" in stated:
+        return [stated["beta"], *(badge for badge in status if badge.name != "alpha")]
+    if stages == ["beta"] and "alpha" in stated:
+        status.append(Badge(name="outdated-status", origin="built-in"))
+    return status
 
 
 def _describe_stable(subject: Subject, description: str) -> Iterator[Badge]:

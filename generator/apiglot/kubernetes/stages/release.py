@@ -222,8 +222,7 @@ def _describe_release(release: int | None, stated: int | None) -> StatusLine:
             f"the `release` setting says {name}, but the source is {actual}; correct or remove the setting"
         )
     if release not in covered:
-        advice = "; upgrade Apiglot" if release > covered[-1] else ""
-        return create_warning(
-            f"{name} is outside the built-in tables ({_format_covered_releases()}), {_CONSEQUENCE}{advice}"
-        )
+        dated = f"so stages and feature gates are shown as of {format_release(covered[-1])}; upgrade Apiglot"
+        consequence = dated if release > covered[-1] else _CONSEQUENCE
+        return create_warning(f"{name} is outside the built-in tables ({_format_covered_releases()}), {consequence}")
     return StatusLine(f"release: {name}")
