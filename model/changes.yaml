@@ -146,6 +146,14 @@ releases:
     kind: storage.k8s.io/v1 CSIDriver
     revision: boolean
     used_by: 1
+  - rule: version-removed
+    level: info
+    type: io.k8s.api.storage.v1alpha1.VolumeAttributesClass
+    label: VolumeAttributesClass
+    page: io.k8s.api.storage.v1alpha1.VolumeAttributesClass
+    kind: storage.k8s.io/v1alpha1 VolumeAttributesClass
+    revision: v1, v1beta1
+    used_by: 1
   - rule: list-type-withdrawn
     level: note
     type: io.k8s.apimachinery.pkg.apis.meta.v1.Status
@@ -157,30 +165,13 @@ releases:
 - name: '1.34'
   base: '1.33'
   changes:
-  - rule: kind-added
+  - rule: version-added
     level: info
     type: io.k8s.api.storage.v1.VolumeAttributesClass
     label: VolumeAttributesClass
     page: io.k8s.api.storage.v1.VolumeAttributesClass
     kind: storage.k8s.io/v1 VolumeAttributesClass
-    used_by: 1
-  - rule: enum-published
-    level: note
-    type: io.k8s.api.storage.v1.StorageClass
-    field: reclaimPolicy
-    label: StorageClass.reclaimPolicy
-    page: io.k8s.api.storage.v1.StorageClass
-    kind: storage.k8s.io/v1 StorageClass
-    revision: '"Delete", "Recycle", "Retain"'
-    used_by: 1
-  - rule: enum-published
-    level: note
-    type: io.k8s.api.storage.v1.StorageClass
-    field: volumeBindingMode
-    label: StorageClass.volumeBindingMode
-    page: io.k8s.api.storage.v1.StorageClass
-    kind: storage.k8s.io/v1 StorageClass
-    revision: '"Immediate", "WaitForFirstConsumer"'
+    base: v1beta1, v1alpha1
     used_by: 1
 - name: '1.33'
   base: '1.32'

@@ -50,6 +50,7 @@ definitions:
       Possible enum values:
        - `"Delete"` The PV is deleted, and so is the disk with its data. The driver must support deletion.
        - `"Retain"` The PV and its data are kept. The PV has the phase `Released`, and no other PVC can bind to it until an administrator reclaims it.
+    # The OpenAPI document also lists Recycle, but the API server refuses it in a StorageClass.
     enum: [Delete, Retain]
   - name: volumeBindingMode
     type: string

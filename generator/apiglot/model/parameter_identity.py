@@ -6,10 +6,15 @@ import re
 from collections import defaultdict
 from collections.abc import Collection, Iterable, Mapping
 
-from msgspec import UNSET
-from msgspec.structs import replace
+from msgspec.structs import fields
 
 from apiglot.model.api import Api, Operation, Parameter
+
+_WORDING = frozenset(
+    {"key", "title", "description", "example", "examples", "values", "go_type", "badges", "deprecated", "sunset"}
+)
+"""The attributes that only document a parameter."""
+_SCHEMA_KEYS = {each.name: each.encode_name for each in fields(Parameter) if each.name not in _WORDING}
 
 
 def match_parameters(imported: Api, current: Api, candidates: Collection[str]) -> dict[str, str]:
@@ -35,7 +40,7 @@ def match_parameters(imported: Api, current: Api, candidates: Collection[str]) -
         same_keys = []
         for other in namesakes[parameter.name]:
             is_used_alike = not old_uses[other.key] or not old_uses[other.key].isdisjoint(new_uses[parameter.key])
-            if is_used_alike and _strip_wording(other) == _strip_wording(parameter):
+            if is_used_alike and not list_schema_differences(other, parameter):
                 same_keys.append(other.key)
         if key := _choose_key(parameter, same_keys, candidates):
             matches[parameter.key] = key
@@ -57,11 +62,9 @@ def _choose_key(parameter: Parameter, same_keys: Iterable[str], candidates: Coll
     return general_keys[0] if is_general and len(general_keys) == 1 else ""
 
 
-def _strip_wording(parameter: Parameter) -> Parameter:
-    """Return the name, location and schema of a parameter, without all that only documents it."""
-    return replace(
-        parameter, key="", title="", description="", example=UNSET, examples=(), values=(), go_type="", badges=None
-    )
+def list_schema_differences(first: Parameter, second: Parameter) -> list[str]:
+    """Return the keys in which two parameters differ, apart from their wording."""
+    return [key for name, key in _SCHEMA_KEYS.items() if getattr(first, name) != getattr(second, name)]
 
 
 def _index_uses(api: Api) -> Mapping[str, set[str]]:

@@ -9,6 +9,8 @@ from collections.abc import Collection, Iterable
 _WORD = re.compile(r"[A-Z]+(?![a-z])|[A-Z]?[a-z0-9]+")
 _EXTENSION_PREFIX = re.compile(r"\Ax-(?:kubernetes-)?")
 _MIN_SIMILARITY = 0.7
+_MIN_WORD_SIMILARITY = 0.6
+_MIN_JOINED_SIMILARITY = 0.85
 
 
 def suggest_name(name: str, names: Iterable[str], *, prefix: str = "") -> str:
@@ -31,8 +33,19 @@ def suggest_spelling(name: str, names: Iterable[str]) -> str:
     if not close:
         return ""
     candidate = by_spelling[close[0]]
-    own_words, other_words = set(words), set(_split_words(candidate))
-    return "" if own_words < other_words or own_words > other_words else f"; did you mean {candidate}?"
+    return f"; did you mean {candidate}?" if _is_misspelling(words, _split_words(candidate)) else ""
+
+
+def _is_misspelling(words: list[str], correct: list[str]) -> bool:
+    """Return whether each word resembles its counterpart. Words may also be run together, as in `minlenght`."""
+    if len(words) == len(correct):
+        return all(_measure_similarity(*pair) >= _MIN_WORD_SIMILARITY for pair in zip(words, correct, strict=True))
+    is_part = set(words) < set(correct) or set(words) > set(correct)
+    return not is_part and _measure_similarity("".join(words), "".join(correct)) >= _MIN_JOINED_SIMILARITY
+
+
+def _measure_similarity(first: str, second: str) -> float:
+    return difflib.SequenceMatcher(None, first, second).ratio()
 
 
 def _split_words(name: str) -> list[str]:

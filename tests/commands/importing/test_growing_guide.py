@@ -2,6 +2,7 @@
 
 import shutil
 
+import pytest
 from apiglot.project import Project
 
 from tests.data_folder import require_data
@@ -13,7 +14,8 @@ DOCUMENTS = {
 }
 
 
-def test_the_guide_adds_groups_and_takes_in_a_release(sample, data, tmp_path):
+@pytest.mark.usefixtures("data")
+def test_the_guide_adds_groups_and_takes_in_a_release(sample, tmp_path):
     root = shutil.copytree(sample, tmp_path / "site", ignore=shutil.ignore_patterns("docs", ".apiglot"))
     for name, path in DOCUMENTS.items():
         shutil.copy(require_data(path), root / name)

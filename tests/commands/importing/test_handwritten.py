@@ -121,7 +121,7 @@ def test_an_imported_field_refers_to_the_short_name_of_a_handwritten_kind(site):
     output = site.take_in(create_document())
 
     assert "io.k8s.coordination.v1.LeaseSpec" == str(site.field("lease").type)
-    assert "kept as written by hand: 1 kind, 1 type, 1 parameter" in output
+    assert "kept as written by hand: 1 kind (Lease), 1 type (ObjectMeta), 1 parameter (pretty)" in output
     assert "review:" not in output
 
 
@@ -183,6 +183,7 @@ def test_a_handwritten_kind_is_compared_with_its_crd(empty):
     output = empty.run("import", SPECS / "edits/lamp.yaml")
 
     assert own == empty.read("model/light/lamp-v1.yaml")
+    assert "storage version" not in output
     assert "in which:\n  LampSpec.colour became required\n  LampSpec.watts is new: number\n" in output
 
 
@@ -233,7 +234,7 @@ def test_another_schema_or_the_wording_of_one_kind_is_another_parameter(site, ol
 
 def test_a_numbered_key_of_an_earlier_import_stays(site):
     site.edit(PARAMETERS, "string", "boolean")
-    site.take_in(create_document())
+    assert "imported as pretty.2: the hand-written parameter pretty differs in type" in site.take_in(create_document())
     site.edit(PARAMETERS, "boolean", "string")
 
     site.take_in(create_document())
@@ -301,10 +302,13 @@ def test_short_files_that_name_a_source_are_marked_as_handwritten(site, newline)
 
 
 @pytest.mark.slow
-def test_a_copy_of_an_earlier_site_is_recognized_by_its_wording(empty):
+@pytest.mark.parametrize("has_crd", [False, True])
+def test_a_copy_of_an_earlier_site_is_recognized_by_its_wording(empty, has_crd):
     # Up to 0.6.0, the site's model was the built-in one.
     shutil.copytree(bundled_path("model"), empty.root / "model", dirs_exist_ok=True)
     empty.edit("model/definitions/meta-object-meta-v1.yaml", "A map of string keys", "Our map of string keys")
+    if has_crd:
+        empty.run("import", SPECS / "edits/lamp.yaml")
     before = empty.api
 
     empty.take_in(create_document())
@@ -312,7 +316,7 @@ def test_a_copy_of_an_earlier_site_is_recognized_by_its_wording(empty):
     assert set(before.definitions()) < set(empty.api.definitions())
     assert set(before.parameters) < set(empty.api.parameters)
     assert {"pretty"} == empty.list_parameters("pretty").keys()
-    assert ["swagger.json"] == [source.name for source in empty.api.sources]
+    assert "kubernetes" not in [source.name for source in empty.api.sources]
 
 
 def test_the_history_of_documents_has_only_the_sites_kinds_and_none_of_their_wording(site):
@@ -325,3 +329,14 @@ def test_the_history_of_documents_has_only_the_sites_kinds_and_none_of_their_wor
     site.run("history", site.root / "old.json", site.root / "new.json")
 
     assert ["LeaseSpec.renewed"] == [change.label for change in site.api.releases[0].changes]
+
+
+def test_the_history_of_a_partial_import_tells_a_new_version_from_a_new_kind(empty):
+    new = create_document()
+    old = json.dumps(new).replace("v1.37.0", "1.36.0").replace("io/v1", "io/v1beta1").replace('"v1"', '"v1beta1"')
+    empty.write("old.json", old.replace("coordination.v1", "coordination.v1beta1"))
+    empty.take_in(new, "--only", "coordination")
+
+    empty.run("history", empty.root / "old.json", empty.root.parent / "swagger.json")
+
+    assert {"version-added", "version-removed"} == {change.rule for change in empty.api.releases[0].changes}

@@ -178,6 +178,8 @@ def test_a_mistake_in_a_resource_names_its_line(old, new, error):
         ("integer", "'list<string>'"),
         ("default: 40", "default_value: 40"),
         ("default: 40", "length: 40"),
+        ("default: 40", "patternProperties: {}"),
+        ("plural: lamps", "plural: lamps\nsubresource: status"),
         ("plural: lamps", "plural: lamps\nnames: [lp]"),
     ],
 )

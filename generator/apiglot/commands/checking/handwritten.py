@@ -75,6 +75,9 @@ def _check_resource(page: Resource, definitions: Mapping[str, Definition]) -> It
     for key, (pattern, advice) in _NAMES.items():
         if not pattern.fullmatch(value := getattr(page, key)):
             yield (key,), f"an API server refuses the {key} {value!r}; write {advice}"
+    for name in page.short_names:
+        if not re.fullmatch(_LABEL, name):
+            yield ("short_names",), f"an API server refuses the short name {name!r}; write it in lowercase"
 
     kind = page.definitions[0]
     has_implied_fields = not {field.name for field in OBJECT_FIELDS}.isdisjoint(field.name for field in kind.fields)

@@ -15,7 +15,7 @@ from apiglot.commands.importing.planning import ImportRequest, plan_import
 from apiglot.commands.importing.tracking import iter_unchecked_sources, list_missing_sources, list_tracked_sources
 from apiglot.i18n.checks.finding import Finding, create_finding
 from apiglot.kubernetes.stages.release import add_recognized_release
-from apiglot.kubernetes.stages.tables import load_tables
+from apiglot.kubernetes.stages.tables import format_release, load_tables
 from apiglot.model.jsonschema import FOLDER as SCHEMAS
 from apiglot.model.order import used_types
 from apiglot.model.overlays.baseline import FILE
@@ -104,7 +104,7 @@ def _is_kubernetes_type(name: str, defined: set[str]) -> bool:
 
 
 def _correct_kubernetes_type(name: str) -> str:
-    """Return a hint if a name is that of a Kubernetes type with a typo, or else "". Other versions are no typos."""
+    """Return advice if a name looks like a mistake for a Kubernetes type, or else "". Another version is none."""
     if not name.startswith("io.k8s."):
         return ""
     known = load_tables().types
@@ -115,7 +115,12 @@ def _correct_kubernetes_type(name: str) -> str:
     namesakes = [each for each in known if each.endswith(f".{short_name}")]
     matches = [f"{package}.{each}" for each in get_close_matches(short_name, siblings, 1, 0.85)]
     matches += get_close_matches(name, namesakes, 1, 0.95)
-    return suggest_spelling(name, matches)
+    hint = suggest_spelling(name, matches)
+    # The tables have all types of the API groups, but lack some of apimachinery, such as Duration.
+    if hint or not (siblings and name.startswith("io.k8s.api.")):
+        return hint
+    newest = format_release(load_tables().releases[-1])
+    return f", nor does Kubernetes {newest} have it; correct the name, or add it to `links` in apiglot.yml"
 
 
 def _suggest_type(name: str, defined: set[str]) -> str:

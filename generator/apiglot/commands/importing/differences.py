@@ -76,12 +76,16 @@ def _select_counterparts(handwritten: Api, imported: Api, current: Api) -> tuple
     operations = tuple(operation for operation in imported.operations() if operation.request in own_requests)
     shared_requests = {operation.request for operation in operations}
 
+    # An author need not say which version is stored.
+    without_storage = {page.gvk for page in handwritten.resources if page.storage is None}
+
     def select(api: Api, **parts: object) -> Api:
         pages = [page for page in api.pages() if any(each.name in shared_types for each in page.definitions)]
         kinds = [page for page in pages if isinstance(page, Resource) and page.gvk in shared_kinds]
         # The other side has some types of these pages, but not their kinds and operations.
         others = [CommonDefinition(definitions=page.definitions) for page in pages if page not in kinds]
-        return replace(Api(resources=tuple(kinds), common=tuple(others)), **parts)
+        resources = tuple(replace(page, storage=None) if page.gvk in without_storage else page for page in kinds)
+        return replace(Api(resources=resources, common=tuple(others)), **parts)
 
     own_operations = tuple(operation for operation in handwritten.discovery if operation.request in shared_requests)
     own = select(handwritten, discovery=own_operations, parameters=current.parameters)
@@ -100,7 +104,7 @@ def _find_removed_kinds(handwritten: Api, imported: Api, only: tuple[Selector, .
 
 def _rank(change: Change) -> tuple[bool, bool]:
     """Put fields first, then whole operations, and last the details of operations, such as their media types."""
-    return not change.type, not change.rule.startswith("operation-")
+    return not change.type, change.rule not in ("operation-added", "operation-removed")
 
 
 def _find_files(

@@ -83,6 +83,26 @@ def _remove_sources(project: ProjectState, path: str, names: Collection[str]) ->
     return copy_comments(project.model_texts[path], text).encode()
 
 
+def forget_borrowed_parameters(baseline: Baseline, api: Api) -> Baseline:
+    """Return the baseline without the parameters that only hand-written kinds and CRDs use.
+
+    The import of a CRD records the parameters that it borrows, unless they are known to be hand-written.
+    """
+    described = {source.name for source in api.sources if source.format != "crd"}
+    own_keys, imported_keys = set(), set()
+    for page in api.resources:
+        keys = {key for operation in page.operations for key in operation.parameters}
+        if not page.source:
+            own_keys |= keys
+        elif page.source in described:
+            imported_keys |= keys
+    for operation in api.discovery:
+        imported_keys.update(operation.parameters)
+    forgotten = {("parameters", key) for key in own_keys - imported_keys}
+    digests = {location: digest for location, digest in baseline.digests.items() if location not in forgotten}
+    return replace(baseline, digests=digests)
+
+
 def open_with_files(project: ProjectState, files: dict[str, bytes]) -> ProjectState:
     """Return the project as it would be if some files of its model had another content."""
     changed = ProjectState(project.root, project.config)

@@ -16,6 +16,7 @@ from apiglot.commands.importing.succession import Succession
 from apiglot.commands.importing.summary import (
     describe_import,
     describe_kept_parts,
+    describe_twins,
     describe_unlisted_sources,
     find_takeovers,
 )
@@ -105,6 +106,7 @@ def plan_import(project: ProjectState, request: ImportRequest) -> Import:
     state = own_files.open_with_files(project, marked_files) if marked_files else project
     if marked_files:
         sources = _import_sources(state, request, documents)
+        baseline = own_files.forget_borrowed_parameters(baseline, state.imported)
 
     finder = create_edit_finder(state, baseline)
     merged = _merge(state, request, sources, finder)
@@ -187,6 +189,7 @@ def _describe_handwritten_parts(
     project: ProjectState, request: ImportRequest, imported: Api, merged: MergedModel
 ) -> Iterator[str]:
     """Yield a line that counts the parts that the project has written itself, and then their differences."""
+    yield from describe_twins(merged)
     if summary := describe_kept_parts(imported, merged):
         # The diff takes long to load, and most imports do not need it.
         from apiglot.commands.importing.differences import describe_differences  # noqa: PLC0415

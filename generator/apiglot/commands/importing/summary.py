@@ -13,6 +13,7 @@ from apiglot.kubernetes.stages.release import describe_releases
 from apiglot.model.api import Api, Definition, Facts, Page, Resource
 from apiglot.model.handwritten import match_types
 from apiglot.model.merging import MergedModel
+from apiglot.model.parameter_identity import list_schema_differences
 from apiglot.model.paths import operation_stem
 from apiglot.model.views.withholding import Withheld, has_internal_parts, list_incomplete_operations, withhold_internal
 from apiglot.output import StatusLine, create_warning, format_count, format_list
@@ -91,14 +92,29 @@ def describe_kept_parts(imported: Api, merged: MergedModel) -> str:
         own_types -= {definition.name for definition in page.definitions}
     # The operations of a CRD are derived, and use the parameters of the project anyway.
     has_parameters = any(source.format != "crd" for source in imported.sources)
-    parts: dict[str, Collection[object]] = {
-        "kind": own_kinds,
-        "type": own_types,
-        "operation": [operation for operation in own.discovery if operation.request in requests],
+    parts: dict[str, Collection[str]] = {
+        "kind": [page.kind for page in own_kinds],
+        "type": [name.rpartition(".")[2] for name in own_types],
+        "operation": [operation.request for operation in own.discovery if operation.request in requests],
         "parameter": merged.replaced_parameters if has_parameters else (),
     }
-    counts = [format_count(len(names), noun) for noun, names in parts.items() if names]
+    counts = [_count_and_name(names, noun) for noun, names in parts.items() if names]
     return f"kept as written by hand: {', '.join(counts)}" if counts else ""
+
+
+def _count_and_name(names: Collection[str], noun: str) -> str:
+    count = format_count(len(names), noun)
+    return f"{count} ({', '.join(sorted(names))})" if len(names) <= _NAMED_KINDS else count
+
+
+def describe_twins(merged: MergedModel) -> Iterator[str]:
+    """Yield a line for each imported parameter that has a number, because a hand-written one has another schema."""
+    own = {parameter.key: parameter for parameter in merged.handwritten.parameters}
+    for parameter in merged.imported.parameters:
+        key, _, number = parameter.key.rpartition(".")
+        differences = list_schema_differences(own[key], parameter) if key in own and number.isdigit() else ()
+        if differences:
+            yield f"imported as {parameter.key}: the hand-written parameter {key} differs in {', '.join(differences)}"
 
 
 def describe_unlisted_sources(api: Api, config: ConfigFile, imported: frozenset[str]) -> Iterator[str]:

@@ -35,12 +35,14 @@ def find_late_predecessors(
     usual = {*known, *(message.key for message in messages)}
     # An export can keep the entries that an earlier update has archived.
     archived = {(entry.key, entry.forms) for file in catalogs if file.domain == ARCHIVE for entry in file.entries}
+    # A message that another file has is not missing. It is moving, because a second group now uses it.
+    present = {key for file in catalogs if file.domain not in {UI, ARCHIVE} for key in file.by_key}
     found: dict[MessageKey, list[Predecessor]] = {}
     for catalog in catalogs:
         if catalog.domain in {UI, ARCHIVE}:
             continue
         expected = (message.key for message in descriptions if message.domain == catalog.domain)
-        missing = [key for key in expected if key in known and key not in catalog.by_key]
+        missing = [key for key in expected if key in known and key not in present]
         strays = [
             key for key, entry in catalog.by_key.items() if key not in usual and (key, entry.forms) not in archived
         ]

@@ -30,6 +30,8 @@ _JSON_NAMES |= {"array": "a list", "object": "a mapping"}
 
 _QUOTABLE = {"a whole number", "a number", "true or false"}
 _FOREIGN_KEYS = {
+    "additionalProperties": ("go_type", "write a map as its type, as in `type: 'map[string]string'`"),
+    "subresources": ("plural", "write `status_subresource: true`, or `scale_subresource` with its paths"),
     "apiVersion": ("plural", "write its two parts as `group` and `version`"),
     "properties": ("pattern_fields", "list them under `fields`, each with a `name`"),
     "required": ("pattern_fields", "put `required: true` on each of those fields"),

@@ -13,7 +13,7 @@ from msgspec.structs import replace
 
 from apiglot.changes.reports.content import Report
 from apiglot.commands.comparing.api.compare import compare_sides
-from apiglot.commands.comparing.api.history_scope import omit_foreign_wording, select_documented_kinds
+from apiglot.commands.comparing.api.history_scope import omit_foreign_changes, select_documented_groups
 from apiglot.commands.comparing.api.releases import record_report, shorten_base_name
 from apiglot.commands.comparing.sides.git import GitRevision
 from apiglot.commands.comparing.sides.loading import Side, load_git_revision, load_side
@@ -104,7 +104,7 @@ def _collect_from_documents(project: ProjectState, paths: Sequence[str]) -> Hist
     api = project.imported
     sides = [load_side(path, project) for path in paths]
     names = _name_documents(sides)
-    sides = [replace(side, api=select_documented_kinds(side.api, api)) for side in sides]
+    sides = [replace(side, api=select_documented_groups(side.api, api)) for side in sides]
     releases: list[Release] = []
     unchecked = []
     for (base, before), (name, after) in pairwise(zip(names, sides, strict=True)):
@@ -112,7 +112,7 @@ def _collect_from_documents(project: ProjectState, paths: Sequence[str]) -> Hist
             raise ConfigError(
                 f"Release {name} is older than {base}. List the documents oldest first.", where=after.name
             )
-        report = omit_foreign_wording(compare_sides(before, after, project), project.imported)
+        report = omit_foreign_changes(compare_sides(before, after, project), project.imported, sides[-1].api)
         api = record_report(replace(api, releases=()), report, name, base, show_internal=project.config.show_internal)
         releases += api.releases
         if _is_unchecked(report):

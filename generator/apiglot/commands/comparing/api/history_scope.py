@@ -11,30 +11,48 @@ from apiglot.model.api import Api, Source
 from apiglot.sources.selection import NOT_SELECTED, Selector, select_pages
 
 
-def select_documented_kinds(document: Api, model: Api) -> Api:
-    """Return a document's API without the kinds that the model leaves out, if it was written by hand or with `--only`.
+def select_documented_groups(document: Api, model: Api) -> Api:
+    """Return a document's API without the groups that the model leaves out.
 
-    A model that has a whole source keeps everything, since its history includes the kinds that are gone.
+    All versions and kinds of the other groups stay, so that the diff can tell a new version from a new kind.
     """
-    if not model.resources or not all(map(_is_partial, model.sources)):
+    if not (_is_partial(model) and document.resources):
         return document
-    selectors = [Selector(group=page.group, version=page.version, kind=page.kind) for page in model.resources]
-    return select_pages(document, selectors) if document.resources else document
+    groups = {page.group for page in model.resources}
+    selectors = [Selector(group=page.group) for page in document.resources if page.group in groups]
+    return select_pages(document, selectors) if selectors else Api(sources=document.sources)
 
 
-def _is_partial(source: Source) -> bool:
+def _is_partial(model: Api) -> bool:
+    """Return whether a model has kinds, and all of them were written by hand or imported with `--only`."""
+    return bool(model.resources) and all(map(_has_unselected_parts, model.sources))
+
+
+def _has_unselected_parts(source: Source) -> bool:
     return any(omission.reason == NOT_SELECTED for omission in source.left_out)
 
 
-def omit_foreign_wording(report: Report, model: Api) -> Report:
-    """Return a report without the reworded texts of hand-written pages, which never had the document's words."""
+def omit_foreign_changes(report: Report, model: Api, newest: Api) -> Report:
+    """Return a report without the pages that the model leaves out, and without the rewording of hand-written ones.
+
+    Args:
+        report: The changes between two documents.
+        model: The project's model.
+        newest: The API of the last document. A kind that it no longer has may have been on the site, so it is kept.
+    """
+    left_out = set()
+    if _is_partial(model):
+        kinds = {page.gvk for page in model.resources}
+        types = {definition.name for definition in model.definitions()}
+        left_out = {page.definitions[0].name for page in newest.resources if page.gvk not in kinds}
+        left_out |= {page.definitions[0].name for page in newest.common} - types
     own_pages = [page for page in model.pages() if not page.source]
     own_types = {definition.name for page in own_pages for definition in page.definitions}
     own_kinds = {page.gvk for page in model.resources if not page.source}
     is_all_handwritten = bool(own_pages) and not model.sources
 
-    def is_foreign_wording(change: Change) -> bool:
+    def is_foreign(change: Change) -> bool:
         is_handwritten = is_all_handwritten or change.type in own_types or change.gvk in own_kinds
-        return is_handwritten and change.rule in TEXT_RULES
+        return change.page in left_out or (is_handwritten and change.rule in TEXT_RULES)
 
-    return replace(report, changes=tuple(change for change in report.changes if not is_foreign_wording(change)))
+    return replace(report, changes=tuple(change for change in report.changes if not is_foreign(change)))
