@@ -75,6 +75,7 @@ class Clone:
         guest = "project: .., locale: uk" if self.has_project else "sources: [../lamp.yaml]"
         write(self.folder, {"host/mkdocs.yml": HOST.replace("GUEST", guest), "host/docs/index.md": "# Host\n"})
         write(self.folder, {".gitignore": f"/.apiglot/\n/.apiglot.lock\n{ignored}"})
+        self.edit_inputs()  # A language has an archive from its first translation on.
         self.regenerate(with_site=True)
         self.commit()
 
