@@ -10,6 +10,7 @@ from apiglot.changes.diff import find_changes
 from apiglot.model.types import Json
 from msgspec.structs import replace
 
+from tests.kubernetes.cases import NAMED_FORMATS, in_format, rule, string
 from tests.sources.build import api, crd, crd_data, document, text, v3
 
 PAIRS = Path(__file__).parent / "pairs"
@@ -224,12 +225,13 @@ def test_a_constraint_that_gets_stricter_as_it_moves_is_breaking():
 
 
 @pytest.mark.parametrize(
-    ("rule", "expected"),
+    ("expression", "expected"),
     [("self.filter(x, x == 7777).size() <= 1", "breaking"), ("self.size() + 0 <= 400", "may-break")],
 )
-def test_a_lower_limit_on_a_list_that_is_too_long_to_build(rule, expected):
+def test_a_lower_limit_on_a_list_that_is_too_long_to_build(expression, expected):
     old, new = (
-        schema(f"type: array, items: INT, maxItems: {size}, k-validations: [rule: '{rule}']") for size in (900, 500)
+        schema(f"type: array, items: INT, maxItems: {size}, k-validations: [rule: '{expression}']")
+        for size in (900, 500)
     )
 
     assert expected == worst_effect(compare_crds(old, new))
@@ -259,6 +261,23 @@ def string_with_rule(rule):
 @pytest.mark.parametrize(("old", "new"), parse_table(ADDRESS_RULES))
 def test_a_stricter_rule_for_a_url_or_address_has_a_counterexample(old, new):
     assert_verdict("refused", compare_crds(string_with_rule(old), string_with_rule(new)))
+
+
+FORMAT_CHANGES = [
+    *((f"self != '{name}'", in_format(name)) for name in NAMED_FORMATS),
+    (in_format("dns1123Subdomain"), in_format("dns1123Label")),
+    (in_format("dns1123Label"), in_format("dns1035Label")),
+    (in_format("qualifiedName"), in_format("labelValue")),
+    (in_format("datetime"), in_format("date")),
+    (in_format("uuid"), in_format("dns1035Label")),
+    ("self.matches('^[a-z]+$')", in_format("dns1123Label")),
+]
+
+
+@pytest.mark.cel
+@pytest.mark.parametrize(("old", "new"), FORMAT_CHANGES)
+def test_a_stricter_format_has_a_counterexample(old, new):
+    assert_verdict("refused", compare_crds(*(rule(string(maxLength=100), each) for each in (old, new))))
 
 
 def test_a_long_enum_has_a_counterexample_for_its_last_value():

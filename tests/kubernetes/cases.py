@@ -55,7 +55,44 @@ FORMATS = {
     "uuid": (["0" * 32], ["0" * 31]),
     "url": (["the server ignores this format"], []),
 }
+NAMED_FORMATS = {
+    "dns1123Label": (["1-a", "a" * 63], ["", "a.b", "A", "a-", "a" * 64, "a\n"]),
+    "dns1123Subdomain": (["a.1-b", "a" * 253], ["", "a..b", "a.-b", "a_b", "a" * 254]),
+    "dns1035Label": (["a-1"], ["1-a", "", "a.b", "ї", "a" * 64]),
+    "dns1123LabelPrefix": (["1-", "a", "a_-", "a" * 63 + "-"], ["-", "", "_a-", "a" * 64 + "-"]),
+    "dns1123SubdomainPrefix": (["a.b-", "a.-"], ["a.", ".a-", "-"]),
+    "dns1035LabelPrefix": (["a-", "1-"], ["1a-", "a.b-"]),
+    "qualifiedName": (["A_b.c", "example.com/A"], ["", "/a", "a/", "a/b/c", "A/b", "a/" + "b" * 64]),
+    "labelValue": (["", "A_b.c"], ["a/b", "_a", "a" * 64]),
+    **{name.replace("-", ""): FORMATS[name] for name in ("byte", "date", "date-time", "uri", "uuid")},
+}
+"""Those of the CEL library."""
+
+
+def in_format(name, value="self"):
+    return f"!format.{name}().validate({value}).hasValue()"
+
+
 CASES = {
+    **{
+        f"cel-{name.lower()}": Case(rule(string(maxLength=300), in_format(name)), *values)
+        for name, values in NAMED_FORMATS.items()
+    },
+    "format-argument": Case(
+        rule(string(), "!format.dns1123Label().validate(self == ')' ? 'a' : (self)).hasValue()"),
+        ["a"],
+        ["A"],
+    ),
+    "unknown-format": Case(rule(string(), "format.named(self).hasValue()"), ["uuid"], ["ipv4"]),
+    "format-errors": Case(
+        rule(
+            string(),
+            "format.labelValue().validate(self).orValue([]).size() == 0 && self != 'validate(a)'",
+            messageExpression="format.labelValue().validate(self).orValue(['reserved'])[0]",
+        ),
+        ["a"],
+        ["a b"],
+    ),
     **{f"format-{name}": Case(string(format=name), [SAMPLES[name], *ok], bad) for name, (ok, bad) in FORMATS.items()},
     "short-name": Case(string(format="k8s-short-name"), ["a-b"], []),
     "integer": Case(INT, [1, 2.0, None], [1.5, True, "1", 2**64]),

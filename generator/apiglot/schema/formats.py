@@ -11,6 +11,7 @@ from decimal import Decimal
 _NUMBER = r"(?:\d+(?:\.\d*)?|\.\d+)"
 GO_DURATION = rf"[-+]?(?:0|(?:{_NUMBER}(?:ns|us|\u00b5s|ms|s|m|h))+)"
 _LABEL = r"[a-z0-9](?:[-a-z0-9]*[a-z0-9])?"
+_LABEL_VALUE = r"(?:[A-Za-z0-9](?:[-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?)?"
 _HEX = "[0-9a-fA-F]"
 _TIME = r"[Tt](?:[01]\d|2[0-3]):[0-5]\d:[0-5]\d(?:.\d+)?(?:[Zz]|[-+]\d\d:\d\d)"
 _SUFFIXES = {
@@ -40,6 +41,17 @@ def matches_rest_format(name: str, text: str) -> bool | None:
         return bool(re.fullmatch(r"P(?:\d+[YMWD])*(?:T(?:\d+[HMS])+)?(?<!P)", text)) or None
     verdict = matches_format(name, text)
     return verdict if name in ("date", "email", "ipv4", "ipv6", "uuid") else verdict or None
+
+
+def is_label_value(text: str) -> bool:
+    """Return whether a string can be the value of a label. It may be empty."""
+    return re.fullmatch(_LABEL_VALUE, text) is not None
+
+
+def is_qualified_name(text: str) -> bool:
+    """Return whether a string can be the key of a label: a name with an optional prefix, as in `example.com/tier`."""
+    prefix, slash, name = text.rpartition("/")
+    return bool(name and is_label_value(name) and (not slash or matches_format("k8s-long-name", prefix)))
 
 
 def parse_quantity(text: str) -> Decimal | None:

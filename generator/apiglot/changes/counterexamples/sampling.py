@@ -14,6 +14,7 @@ from msgspec import UNSET
 from apiglot.changes.schemas.nodes import Node
 from apiglot.changes.schemas.strings import iter_strings
 from apiglot.changes.verdicts.effects import iter_subsets
+from apiglot.kubernetes.cel.named_formats import LENGTH_LIMITS, list_format_samples
 from apiglot.kubernetes.cel.syntax import parse_literal, tokenize, unescape_field
 from apiglot.kubernetes.validation.validator import Result, Validator
 from apiglot.model.types import AnyType, Array, IntOrString, Json, Map, Object, Ref
@@ -52,13 +53,16 @@ NO_HINTS = Hints()
 def extract_hints(*texts: str) -> Hints:
     """Collect hints from CEL rules, patterns, JSON or bounds."""
     text = "\n".join(texts)
-    numbers = map(parse_literal, re.findall(r"-?\d{1,18}(?:\.\d+)?", text))
+    numbers = list(map(parse_literal, re.findall(r"-?\d{1,18}(?:\.\d+)?", text)))
     tokens = tokenize(text)
     strings = [each for each in map(parse_literal, tokens) if isinstance(each, str)]
     if "isURL" in tokens or "url" in tokens:
         strings += _list_urls(strings)
     if not {"isIP", "ip", "isCIDR", "cidr"}.isdisjoint(tokens):
         strings += _ADDRESSES
+    if samples := list_format_samples(text):
+        strings += samples
+        numbers += LENGTH_LIMITS
     return Hints(
         tuple(dict.fromkeys(each for each in numbers if each is not None)),
         tuple(dict.fromkeys(strings)),
@@ -272,6 +276,16 @@ class Sampler:
             yield from (
                 {name: each} for each in islice(self.iter_valid(node.get_child(name), hints), _MAX_ALTERNATIVES)
             )
+        # A rule such as `self.source == 'Secret' && has(self.secretRef)` needs two edits at once.
+        yield from islice(self._iter_paired_edits(node, names, hints), _MAX_ALTERNATIVES)
+
+    def _iter_paired_edits(self, node: Node, names: list[str], hints: Hints) -> Iterator[dict[str, Any]]:
+        """Yield each enum value that a rule names, together with each other field that the rules name."""
+        for selector in names:
+            choices = [each.value for each in node.get_child(selector).facts.enum if each.value in hints.strings]
+            for choice, member in product(choices, names):
+                if member != selector:
+                    yield {selector: choice, member: self.find_simplest(node.get_child(member))}
 
 
 def _count_extra_steps(node: Node, value: Any) -> int:

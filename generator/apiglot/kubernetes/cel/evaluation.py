@@ -97,8 +97,10 @@ def _literal(value: Any) -> str:
 
 @lru_cache(maxsize=2048)
 def _compile(expression: str) -> Expression | None:
+    from apiglot.kubernetes.cel.library import adapt_expression  # noqa: PLC0415 - as in `_environment`
+
     try:
-        return _environment().compile(expression) if len(expression) <= _MAX_LENGTH else None
+        return _environment().compile(adapt_expression(expression)) if len(expression) <= _MAX_LENGTH else None
     except (RuntimeError, TypeError, ValueError):
         return None
 

@@ -8,6 +8,7 @@ from __future__ import annotations
 
 import json
 import re
+from collections.abc import Container
 from typing import Any, NamedTuple
 
 COMPARISONS = ("<", "<=", ">", ">=", "==", "!=", "in")
@@ -60,6 +61,20 @@ def parse_literal(text: str) -> Any:
         return json.loads(re.sub(r"\A- ", "-", text))
     except ValueError:
         return None
+
+
+def append_to_calls(rule: str, functions: Container[str], suffix: str) -> str:
+    """Return a rule with a suffix after each call of some functions or methods, outside strings and comments."""
+    pieces, copied, previous = [], 0, ""
+    open_calls: list[str] = []
+    for match in _TOKEN.finditer(rule):
+        if match[1] == "(":
+            open_calls.append(previous)
+        elif match[1] == ")" and open_calls and open_calls.pop() in functions:
+            pieces += (rule[copied : match.end()], suffix)
+            copied = match.end()
+        previous = match[1] or previous
+    return "".join(pieces) + rule[copied:]
 
 
 def unescape_field(name: str) -> str:

@@ -2,16 +2,14 @@
 
 from __future__ import annotations
 
-import re
 from collections.abc import Iterator
 from typing import Any
 
 from apiglot.kubernetes.validation.problem import Problem
 from apiglot.model.api import Definition, Field, Resource
 from apiglot.model.types import parse_type
-from apiglot.schema.formats import matches_format
+from apiglot.schema.formats import is_label_value, is_qualified_name, matches_format
 
-_LABEL_VALUE = r"(?:[A-Za-z0-9](?:[-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?)?"
 _FIELDS_BY_TYPE = {
     "string": "name generateName namespace resourceVersion selfLink uid",
     "string(date-time)": "creationTimestamp deletionTimestamp",
@@ -54,20 +52,15 @@ def check_metadata(resource: Resource, manifest: dict[str, Any]) -> Iterator[Pro
 
 def _check_labels_and_annotations(metadata: dict[str, Any]) -> Iterator[Problem]:
     for key, value in _mapping(metadata.get("labels")).items():
-        if not _is_qualified_name(key) or not re.fullmatch(_LABEL_VALUE, str(value or "")):
+        if not is_qualified_name(key) or not is_label_value(str(value or "")):
             yield _problem("invalid label; use up to 63 letters, digits, '-', '_' and '.'", "labels", key)
     for key in _mapping(metadata.get("annotations")):
-        if not _is_qualified_name(key.lower()):
+        if not is_qualified_name(key.lower()):
             yield _problem("invalid key; use up to 63 letters, digits, '-', '_' and '.'", "annotations", key)
 
 
 def _mapping(value: Any) -> dict[str, Any]:
     return value if isinstance(value, dict) else {}
-
-
-def _is_qualified_name(key: str) -> bool:
-    prefix, slash, name = key.rpartition("/")
-    return bool(name and re.fullmatch(_LABEL_VALUE, name) and (not slash or matches_format("k8s-long-name", prefix)))
 
 
 def _problem(message: str, *path: str) -> Problem:

@@ -83,7 +83,8 @@ def _failure_message(validation: Validation, schema: Schema, value: Any, old: An
     if validation.message_expression:
         with suppress(EvaluationError, UnsupportedError):
             variables = _Converter(sort=False).variables(validation, schema, value, old)
-            message = str(evaluate(validation.message_expression, variables))
+            computed = evaluate(validation.message_expression, variables)
+            message = computed if isinstance(computed, str) else ""
     return _one_line(message or validation.message or f"breaks the rule {validation.rule}")
 
 
