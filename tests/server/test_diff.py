@@ -15,7 +15,10 @@ from apiglot.changes.diff import find_changes
 from apiglot.changes.reports.counterexample import format_counterexample
 
 from tests.changes import crd_mutations as mutations
-from tests.changes.test_verdicts import ADDRESS_RULES, PAIRS, compare_pair, schema, string_with_rule
+from tests.changes.test_object_names import RESTRICTIONS, build_derived_name_pair, build_singleton_pairs
+from tests.changes.test_verdicts import ADDRESS_RULES, FORMAT_CHANGES, PAIRS, compare_pair, schema, string_with_rule
+from tests.kubernetes.cases import obj, rule, string
+from tests.kubernetes.examples.test_unusual_kinds import build_crds, generate
 from tests.server.cluster import CRDS, wait_until
 from tests.sources.build import api, crd_data, document
 
@@ -203,7 +206,7 @@ def test_counterexamples_for_versions_and_subresources(install):
 def test_counterexamples_for_urls_and_addresses(install):
     pairs = [line.split(" | ") for line in ADDRESS_RULES.strip().splitlines()]
     old, new = (
-        crd_data({"type": "object", "properties": {f"f{n}": string_with_rule(rule) for n, rule in enumerate(rules)}})
+        crd_data({"type": "object", "properties": {f"f{n}": string_with_rule(each) for n, each in enumerate(rules)}})
         for rules in zip(*pairs, strict=True)
     )
 
@@ -212,3 +215,35 @@ def test_counterexamples_for_urls_and_addresses(install):
     servers, proven = (install(old), install(new)), list(filter(None, examples))
     assert len(pairs) == len(proven)
     assert [] == [each for each in proven if not behaves_as_claimed(each, *servers)]
+
+
+def test_counterexamples_for_the_formats_of_the_cel_library(install):
+    old, new = (
+        crd_data(obj(**{f"f{n}": rule(string(maxLength=100), each) for n, each in enumerate(rules)}))
+        for rules in zip(*FORMAT_CHANGES, strict=True)
+    )
+
+    changes = find_changes(api(document(old)), api(document(new)))
+
+    servers, proven = (install(old), install(new)), [each.counterexample for each in changes if each.counterexample]
+    assert len(FORMAT_CHANGES) == len(proven)
+    assert [] == [each for each in proven if not behaves_as_claimed(each, *servers)]
+
+
+@pytest.mark.parametrize("index", range(len(RESTRICTIONS) + 1))
+@pytest.mark.ci_cases(index=[0, len(RESTRICTIONS) - 1])
+def test_counterexamples_for_kinds_that_restrict_their_name(install, index):
+    pairs = build_singleton_pairs(RESTRICTIONS[index]) if index < len(RESTRICTIONS) else [build_derived_name_pair()]
+    old = install(pairs[0][0])
+    servers = [install(new) for _, new in pairs]
+
+    for crds, new in zip(pairs, servers, strict=True):
+        (change,) = find_changes(*(api(document(crd)) for crd in crds))
+
+        assert behaves_as_claimed(change.counterexample, old, new), change
+
+
+def test_the_examples_of_unusual_kinds_are_accepted(install):
+    cases = [(install(crd), generate(crd)) for crd in build_crds().values()]
+
+    assert [] == [manifest for server, manifest in cases if not server.send(manifest).ok]

@@ -39,6 +39,10 @@ adjustments:
   levels: [warning, warning, info]
   may_break: true
   trigger: no counterexample was found, and the old schema may already require this
+- id: unchecked
+  levels: [warning, warning, info]
+  may_break: true
+  trigger: Apiglot could not check this, because it found no object to try that is valid in the base
 - id: newly-stated
   levels: [warning, warning, info]
   may_break: true

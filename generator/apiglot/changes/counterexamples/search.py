@@ -24,6 +24,7 @@ from apiglot.changes.rules import classify
 from apiglot.changes.schemas.nodes import Node, Route
 from apiglot.changes.verdicts.effects import list_removed_rules
 from apiglot.changes.verdicts.restatement import may_be_restated
+from apiglot.kubernetes.examples.object_names import DEFAULT_NAME, count_objections, derive_names, list_allowed_names
 from apiglot.kubernetes.schema import Path
 from apiglot.kubernetes.validation.metadata import is_custom_resource
 from apiglot.kubernetes.validation.validator import Problem, Result, Validator
@@ -35,6 +36,7 @@ STEPS_PER_RUN = 100_000
 _MIN_STEPS = 50
 """What each change still gets once the steps of the run are spent."""
 _MAX_HINT_RULES = 8
+_MAX_BASE_VALUES = 8
 
 _UNSERVED = ("kind-removed", "version-removed", "version-unserved")
 _DEFAULTS = ("default-added", "default-changed", "default-removed")
@@ -60,7 +62,8 @@ def attach_counterexamples(changes: Iterable[Change], models: ModelPair, example
     """Return the changes, with a counterexample wherever one is found.
 
     A counterexample turns "may break" into "breaking". Without one, a constraint that the old schema may have
-    imposed in another place or form is only "may break".
+    imposed in another place or form is only "may break". If no manifest was even valid in the base, the change gets
+    the adjustment `unchecked`.
     """
     result = list(changes)
     pending = [
@@ -75,7 +78,15 @@ def attach_counterexamples(changes: Iterable[Change], models: ModelPair, example
             by_kind[f"{example.get('apiVersion')} {example.get('kind')}"].append(example)
     sampler, remaining = Sampler(), STEPS_PER_RUN
     validators = Validator(models.base.definitions), Validator(models.revision.definitions)
-    searches = [(position, gvk, _Search(change, gvk, models, sampler, validators)) for position, change, gvk in pending]
+    names = {gvk: _choose_names(gvk, models, by_kind[str(gvk)]) for gvk in {gvk for _, _, gvk in pending}}
+    for gvk, allowed in names.items():
+        # A change to the root, or to the name itself, draws the metadata like any other field.
+        for name in allowed if allowed != [DEFAULT_NAME] else ():
+            sampler.add_example(models.base.get_root(gvk).get_child("metadata"), {"name": name})
+    searches = [
+        (position, gvk, _Search(change, gvk, models, sampler, validators, names=names[gvk]))
+        for position, change, gvk in pending
+    ]
     # Changes whose verdict depends on the search go first.
     for position, gvk, search in sorted(searches, key=lambda each: each[2].is_certain):
         for example in by_kind.pop(str(gvk), ()):
@@ -84,24 +95,47 @@ def attach_counterexamples(changes: Iterable[Change], models: ModelPair, example
         sampler.budget, sampler.work = STEPS_PER_CHANGE, granted
         result[position] = search.judge()
         remaining -= granted - sampler.work
+        if result[position].effect == "may-break" and not search.has_valid_base:
+            sampler.budget, sampler.work = STEPS_PER_CHANGE, max(_MIN_STEPS, min(remaining, STEPS_PER_CHANGE))
+            remaining -= sampler.work
+            if not search.find_valid_base():
+                result[position] = classify(result[position], "unchecked")
+            remaining += sampler.work
     return result
 
 
-class _Search:
-    """The search for one change."""
+def _choose_names(gvk: GroupVersionKind, models: ModelPair, examples: list[dict[str, Any]]) -> list[str]:
+    """Return a few names that the base may accept for a kind. Those that the revision accepts too come first."""
+    old = models.base.resources[gvk]
+    new = models.revision.resources.get(gvk, old)
+    known = (name for example in examples for _, name in _select(example, ("metadata", "name")))
+    allowed = list_allowed_names(old.definitions[0], map(str, known))
+    return sorted(allowed, key=lambda name: count_objections(new.definitions[0], name))
 
-    def __init__(
+
+class _Search:
+    """The search for one change.
+
+    Attributes:
+        has_valid_base: Whether any candidate was valid in the base.
+    """
+
+    def __init__(  # noqa: PLR0913
         self,
         change: Change,
         gvk: GroupVersionKind,
         models: ModelPair,
         sampler: Sampler,
         validators: tuple[Validator, Validator],
+        *,
+        names: list[str],
     ) -> None:
+        self.has_valid_base = False
+        self._names = names
         self._change, self._sampler, self._validators = change, sampler, validators
         self._refuses_a_value = False
         self._root = models.base.get_root(gvk)
-        self._header = {"apiVersion": gvk.api_version, "kind": gvk.kind, "metadata": {"name": "example"}}
+        self._header = {"apiVersion": gvk.api_version, "kind": gvk.kind, "metadata": {"name": names[0]}}
         self._route = _find_route(self._root, change)
         self._old = models.base.resources[gvk]
         self._new = models.revision.resources.get(gvk, self._old)
@@ -133,6 +167,17 @@ class _Search:
                 adjustment = "proven" if change.effect == "may-break" else change.adjustment
                 return classify(replace(change, counterexample=found), adjustment)
         return classify(change, "unproven") if change.effect == "breaking" and not self.is_certain else change
+
+    def find_valid_base(self) -> bool:
+        """Return whether the base accepts some manifest that has the changed value, or its object if it is absent."""
+        route = self._route[:-1] if self._is_about_absence or not self._root.follow(self._route) else self._route
+        node = self._root.follow(route)
+        with suppress(BudgetError, RecursionError):
+            for value in islice(self._sampler.iter_valid(node), _MAX_BASE_VALUES) if node else ():
+                manifest = self._embed(value, route)
+                if manifest is not UNSET and self._validate_in_base(manifest):
+                    return True
+        return False
 
     def _run(self) -> Counterexample | None:
         for manifest, previous in self._iter_manifests():
@@ -187,18 +232,43 @@ class _Search:
                 return UNSET
             if step is None:
                 value = self._sampler.wrap_item(parent, value)
+            elif depth:
+                value = self._sampler.complete_object(parent, {step: value})
             else:
-                value = self._sampler.complete_object(parent, ({} if depth else self._header) | {step: value})
+                value = self._complete_manifest({step: value})
         if not isinstance(value, dict):
             return UNSET
         return value | self._header | ({"metadata": value["metadata"]} if value.get("metadata") else {})
 
-    def _confirm(self, manifest: Any, previous: Any = None) -> Counterexample | None:
+    def _complete_manifest(self, fixed: dict[str, Any]) -> Any:
+        """Return a manifest that has the `fixed` fields and a name that suits them, or UNSET."""
+        for name in dict.fromkeys((*self._derive_names(fixed), *self._names)):
+            manifest = self._sampler.complete_object(self._root, self._header | {"metadata": {"name": name}} | fixed)
+            if manifest is not UNSET:
+                return manifest
+        return UNSET
+
+    def _derive_names(self, fixed: dict[str, Any]) -> list[str]:
+        kind = self._old.definitions[0]
+        if kind.validations and "spec" in self._root.fields.keys() - fixed.keys():
+            spec = self._sampler.find_simplest(self._root.get_child("spec"))
+            return [] if spec is UNSET else derive_names(kind, fixed | {"spec": spec})
+        return derive_names(kind, fixed)
+
+    def _validate_in_base(self, manifest: Any, previous: Any = None) -> Result | None:
+        """Return the result for a manifest that the base fully accepts."""
         self._sampler.charge(self._root, manifest)
-        old, new = self._validators
+        old, _ = self._validators
         before = old.validate(self._old, manifest, previous)
         if not before.is_valid or before.pruned or (previous and not old.validate(self._old, previous).is_valid):
             return None
+        self.has_valid_base = True
+        return before
+
+    def _confirm(self, manifest: Any, previous: Any = None) -> Counterexample | None:
+        if not (before := self._validate_in_base(manifest, previous)):
+            return None
+        _, new = self._validators
         if not (failure := self._find_failure(before, new.validate(self._new, manifest, previous))):
             return None
         outcome, path, message = failure

@@ -1,6 +1,6 @@
 """Generate a small manifest from a schema: the required fields, and those for which the author gave an example.
 
-A spec that would have no value gets a few of its main fields.
+A spec that would have no value gets a few of its main fields, and so does a kind that has no spec.
 """
 
 from __future__ import annotations
@@ -12,13 +12,15 @@ from string import ascii_letters, digits
 from typing import Any
 
 from msgspec import UNSET
+from msgspec.structs import replace
 
 from apiglot.kubernetes.badges.defaults import infer_default
-from apiglot.kubernetes.cel.syntax import parse_literal, tokenize
+from apiglot.kubernetes.cel.named_formats import list_format_samples
 from apiglot.kubernetes.crossplane import choose_sample_parameters, find_parameter_types
 from apiglot.kubernetes.examples.main_fields import FieldRanking, is_discouraged, is_poor_value, is_reference, is_risky
 from apiglot.kubernetes.examples.manifest_yaml import PLACEHOLDER, Commented, format_manifest, strip_comments
-from apiglot.kubernetes.schema import NO_FACTS
+from apiglot.kubernetes.examples.object_names import DEFAULT_NAME, derive_names, list_allowed_names
+from apiglot.kubernetes.schema import NO_FACTS, RESOURCE_FIELDS
 from apiglot.kubernetes.validation.metadata import is_custom_resource
 from apiglot.kubernetes.validation.validator import Validator
 from apiglot.model.api import Definition, Facts, Field, Number, Resource
@@ -33,7 +35,6 @@ _EMBEDDED_RESOURCE = {"apiVersion": "v1", "kind": "ConfigMap", "metadata": {"nam
 _MAX_FIELD_SETS = 60
 """How many combinations of fields to try for one object."""
 _MAX_ITEMS = 10
-_MAX_NAMES = 4
 _MAX_LENGTH = 256
 _MAX_DEPTH = 16
 _MAX_ATTEMPTS = 5_000
@@ -64,7 +65,7 @@ def manifest_header(resource: Resource) -> dict[str, Any]:
     header: dict[str, Any] = {"apiVersion": resource.gvk.api_version, "kind": resource.kind}
     is_stored = not resource.operations or any("{name}" in operation.path for operation in resource.operations)
     if is_custom_resource(resource) or (is_stored and _has_metadata(resource.definitions[0])):
-        header["metadata"] = {"name": _NAME}
+        header["metadata"] = {"name": DEFAULT_NAME}
     return header
 
 
@@ -88,10 +89,13 @@ class _Generator:
         kind = self._resource.definitions[0]
         self._parameter_types = find_parameter_types(filter(None, map(self._definitions.get, used_types(kind))))
         header = manifest_header(self._resource)
-        names = list(islice(_iter_allowed_names(kind), _MAX_NAMES)) if "metadata" in header else []
+        allowed = list_allowed_names(kind)
         for manifest in self._objects(kind, (kind.name,), header):
-            yield manifest
-            yield from (manifest | {"metadata": {"name": name}} for name in names)
+            if "metadata" in header:
+                names = dict.fromkeys((*allowed, *derive_names(kind, strip_comments(manifest))))
+                yield from (manifest | {"metadata": {"name": name}} for name in names)
+            else:
+                yield manifest
 
     def is_valid(self, manifest: dict[str, Any]) -> bool:
         result = self._validator.validate(self._resource, strip_comments(manifest))
@@ -106,6 +110,8 @@ class _Generator:
         """Return a valid manifest with a few main fields in its spec, unless that has a value already."""
         kind, spec = self._resource.definitions[0], manifest.get("spec")
         type_ = next((field.type for field in kind.fields if field.name == "spec"), None)
+        if type_ is None:
+            return self._fill_root(manifest)
         owner = self._definitions.get(type_.name) if isinstance(type_, Ref) else None
         if owner is None or not isinstance(spec, dict) or _list_scalars(spec):
             return manifest
@@ -114,6 +120,14 @@ class _Generator:
             return self.is_valid(manifest | {"spec": candidate})
 
         return manifest | {"spec": self._add_main_fields(owner, spec, (kind.name,), _MAIN_FIELDS, accepts)}
+
+    def _fill_root(self, manifest: dict[str, Any]) -> dict[str, Any]:
+        """Do the same for a kind without a spec, which has its settings beside `metadata`."""
+        kind = self._resource.definitions[0]
+        settings = tuple(field for field in kind.fields if field.name not in (*RESOURCE_FIELDS, "status"))
+        if any(_list_scalars(manifest.get(field.name, {})) for field in settings):
+            return manifest
+        return self._add_main_fields(replace(kind, fields=settings), manifest, (), _MAIN_FIELDS, self.is_valid)
 
     def _add_main_fields(
         self,
@@ -213,7 +227,9 @@ class _Generator:
                 is_on = not (isinstance(facts, Field) and is_risky(facts.name))
                 yield from (Commented(value, "boolean") for value in (is_on, not is_on))
             case Scalar("string", format_):
-                yield from (SAMPLES.get(format_, self._free_text), *COMMON_STRINGS)
+                yield SAMPLES.get(format_, self._free_text)
+                yield from chain.from_iterable(list_format_samples(each.rule) for each in facts.validations)
+                yield from COMMON_STRINGS
                 if self._derives_strings:
                     derived = chain(_derive_strings(facts), _vary_last_character(facts, format_))
                     yield from (Commented(value, "string") for value in derived)
@@ -264,10 +280,18 @@ class _Generator:
         for names in chain(rich, islice(_field_sets(owner, needed), _MAX_FIELD_SETS)):
             for name in names:
                 if name in fields and name not in values:
-                    values[name] = self._value(fields[name].type, fields[name], parents)
+                    values[name] = self._choose_field_value(owner, fields[name], parents)
             candidate = fixed | {name: values.get(name, UNSET) for name in names}
             if UNSET not in candidate.values():
                 yield candidate | dict(_discriminators(owner, candidate)) | self._matching_labels(fields, candidate)
+
+    def _choose_field_value(self, owner: Definition, field: Field, parents: tuple[str, ...]) -> Any:
+        """Return the first valid candidate or UNSET. A string gets the format that a rule of its object asks for."""
+        for validation in () if list(_stated_values(field)) else owner.validations:
+            for sample in list_format_samples(validation.rule, field.name):
+                if self._accepts(field.type, field, sample):
+                    return sample
+        return self._value(field.type, field, parents)
 
     def _is_illustrated(self, field: Field) -> bool:
         is_settable = not (field.read_only or field.deprecated or field.name in {"status", "metadata"})
@@ -295,23 +319,6 @@ class _Generator:
                 if not self._validator.validate_value(fields["template"].type, NO_FACTS, labelled).unknown_fields:
                     return {"selector": selector, "template": labelled}
         return {}
-
-
-def _iter_allowed_names(kind: Definition) -> Iterator[str]:
-    """Yield the names that a kind's rules suggest. A singleton often accepts only `cluster` or `default`."""
-    for validation in kind.validations:
-        if "self.metadata.name" in validation.rule:
-            literals = map(parse_literal, tokenize(validation.rule))
-            yield from (literal for literal in literals if isinstance(literal, str))
-
-    for rule in (rule for field in kind.fields if field.name == "metadata" for rule in field.other_rules):
-        match rule.value:
-            case {"properties": {"name": {"enum": [str(name), *_]}}}:
-                yield name
-            case {"properties": {"name": {"pattern": str(pattern)}}}:
-                yield from filter(None, [sample_string(pattern)])
-            case {"properties": {"name": {"maxLength": int(length)}}}:
-                yield _NAME[:length]
 
 
 def _has_metadata(definition: Definition) -> bool:

@@ -67,7 +67,7 @@ class FieldRanking:
         self._kind_words = set(_split_words(resource.kind))
         self._in_columns: set[str] = set()
         for column in resource.printer_columns:
-            if column.json_path.startswith(".spec.") and not column.priority:
+            if not column.json_path.startswith((".status", ".metadata")) and not column.priority:
                 self._in_columns.update(step.partition("[")[0] for step in column.json_path.split("."))
 
     def rank_fields(self, owner: Definition) -> list[Field]:

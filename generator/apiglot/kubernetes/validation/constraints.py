@@ -13,7 +13,7 @@ from msgspec import UNSET
 
 from apiglot.kubernetes.schema import QUANTITY, Schema
 from apiglot.kubernetes.validation.problem import Problem
-from apiglot.kubernetes.validation.raw_schemas import check_raw_schema
+from apiglot.kubernetes.validation.raw_schemas import check_name_rules, check_raw_schema
 from apiglot.model.api import Facts, RequiredSet
 from apiglot.model.types import Array, IntOrString, Json, Map, Object, Scalar
 from apiglot.schema.cel_support import find_library_fault
@@ -65,6 +65,7 @@ def check_constraints(schema: Schema, value: Any) -> Iterator[Problem]:
         yield from _check_bounds(facts, value)
         for rule in facts.other_rules:
             yield from check_raw_schema(rule, value)
+            yield from check_name_rules(rule, value)
 
 
 def same_value(left: Any, right: Any) -> bool:

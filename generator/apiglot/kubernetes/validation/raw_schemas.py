@@ -9,8 +9,14 @@ from collections.abc import Callable, Iterator
 from functools import cache, lru_cache
 from typing import Any
 
+from msgspec import UNSET
+from msgspec.structs import replace
+
+from apiglot.kubernetes.schema import Schema
+from apiglot.kubernetes.validation import rules
 from apiglot.kubernetes.validation.problem import Problem
-from apiglot.model.types import Json
+from apiglot.model.api import Facts, Validation
+from apiglot.model.types import Json, Scalar
 from apiglot.schema.formats import matches_format
 from apiglot.schema.patterns import matches
 
@@ -39,6 +45,25 @@ def check_raw_schema(fragment: Json, value: Any) -> Iterator[Problem]:
         missing = tuple(name for name in required if name not in error.instance)
         path = tuple(error.absolute_path)
         yield Problem(path=path, keyword=keyword, rule=fragment.text, message=error.message, missing=missing)
+
+
+def check_name_rules(fragment: Json, value: Any) -> Iterator[Problem]:
+    """Evaluate the CEL rules on `name` in a fragment. The model keeps a CRD's schema of `metadata` as one."""
+    match fragment.value, value:
+        case {"properties": {"name": dict(name_schema)}}, {"name": str(name)}:
+            schema = Schema(Scalar("string"), Facts(validations=tuple(iter_nested_rules(name_schema))), {})
+            for problem in rules.check_rules(schema, name, UNSET):
+                yield replace(problem, path=("name",), rule=fragment.text)
+
+
+def iter_nested_rules(schema: dict[str, Any]) -> Iterator[Validation]:
+    """Yield the CEL rules of a schema inside a fragment."""
+    stated = schema.get(rules.KEYWORD)
+    for entry in stated if isinstance(stated, list) else ():
+        match entry:
+            case {"rule": str(rule)}:
+                is_optional = entry.get("optionalOldSelf") is True
+                yield Validation(rule=rule, message=str(entry.get("message", "")), optional_old_self=is_optional)
 
 
 @lru_cache(maxsize=1024)

@@ -1,0 +1,116 @@
+"""Propose a `metadata.name` for a kind that restricts it. A singleton often accepts only `cluster` or `default`."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Iterator
+from contextlib import suppress
+from functools import partial
+from itertools import chain, islice, permutations
+from typing import Any
+
+from apiglot.kubernetes.cel.evaluation import EvaluationError, UnsupportedError, evaluate
+from apiglot.kubernetes.cel.syntax import parse_literal, parse_operation, tokenize
+from apiglot.kubernetes.validation.raw_schemas import iter_nested_rules
+from apiglot.kubernetes.validation.validator import Validator
+from apiglot.model.api import Definition
+from apiglot.schema.formats import matches_format
+from apiglot.schema.patterns import sample_string
+from apiglot.schema.scalars import iter_resized
+
+DEFAULT_NAME = "example"
+_NAME_TOKENS = tokenize("self.metadata.name")
+_MAX_LENGTH = 253
+_MAX_NAMES = 6
+_MAX_CANDIDATES = 128
+_MAX_AFFIXES = 4
+_MAX_OPERATIONS = 64
+
+
+def list_allowed_names(kind: Definition, known: Iterable[str] = ()) -> list[str]:
+    """Return a few names that a kind probably accepts, and at least one. The default comes first if it is among them.
+
+    `known` are the names in the author's examples. A rule that also reads other fields may still refuse a name.
+    """
+    if not (_list_rules_on_name(kind) or _list_name_schemas(kind)):
+        return [DEFAULT_NAME]
+    proposed = chain([DEFAULT_NAME], islice(known, _MAX_NAMES), islice(_iter_suggested_names(kind), _MAX_CANDIDATES))
+    candidates = [name for name in dict.fromkeys(proposed) if matches_format("k8s-long-name", name)]
+    allowed = (name for name in candidates if not count_objections(kind, name))
+    return list(islice(allowed, _MAX_NAMES)) or sorted(candidates, key=partial(count_objections, kind))[:_MAX_NAMES]
+
+
+def count_objections(kind: Definition, name: str) -> int:
+    """Return how many constraints of a kind refuse a name in an object whose spec is empty."""
+    metadata = {"name": name}
+    outcomes = [_try_to_evaluate(rule, {"metadata": metadata, "spec": {}}) for rule in _list_rules_on_name(kind)]
+    count = outcomes.count(False)
+    for field in kind.fields:
+        if field.name == "metadata":
+            count += len(Validator({}).validate_value(field.type, field, metadata).errors)
+    return count
+
+
+def derive_names(kind: Definition, manifest: dict[str, Any]) -> list[str]:
+    """Return the names that rules such as `self.metadata.name == self.spec.host` compute from a manifest."""
+    expressions = (each for rule in _list_rules_on_name(kind) for each in _iter_compared_expressions(rule))
+    values = (_try_to_evaluate(expression, manifest) for expression in expressions)
+    return [value for value in values if isinstance(value, str)]
+
+
+def _list_rules_on_name(kind: Definition) -> list[str]:
+    """Return the conditions at the root of a kind that read its metadata. A rule is split at each `&&`."""
+    conditions = []
+    for rule in (each.rule for each in kind.validations if "metadata" in each.rule):
+        tokens = tokenize(rule)
+        operator, operands = parse_operation(tokens)
+        conditions += operands if operator == "&&" else [tokens]
+    return [" ".join(tokens) for tokens in conditions if "metadata" in tokens]
+
+
+def _list_name_schemas(kind: Definition) -> list[dict[str, Any]]:
+    """Return the JSON Schemas of `metadata.name`, which the model keeps verbatim."""
+    schemas = []
+    for rule in (rule for field in kind.fields if field.name == "metadata" for rule in field.other_rules):
+        match rule.value:
+            case {"properties": {"name": dict(schema)}}:
+                schemas.append(schema)
+    return schemas
+
+
+def _iter_suggested_names(kind: Definition) -> Iterator[str]:
+    """Yield the strings in the constraints on the name, then names that start or end with them or fit a length."""
+    literals: list[Any] = []
+    for schema in _list_name_schemas(kind):
+        literals += schema["enum"] if isinstance(schema.get("enum"), list) else ()
+        literals += (schema.get(keyword) for keyword in ("pattern", "minLength", "maxLength"))
+        for validation in iter_nested_rules(schema):
+            literals += map(parse_literal, tokenize(validation.rule))
+    for rule in _list_rules_on_name(kind):
+        literals += map(parse_literal, tokenize(rule))
+
+    strings = list(dict.fromkeys(each for each in literals if isinstance(each, str)))
+    matches = [sample_string(pattern) for pattern in strings[:_MAX_CANDIDATES]]
+    yield from dict.fromkeys(filter(None, (*strings, *matches)))
+    for prefix, suffix in permutations(["", *strings[:_MAX_AFFIXES]], 2):
+        yield f"{prefix}{DEFAULT_NAME}{suffix}"
+    for limit in (each for each in literals if type(each) is int and 0 < each < _MAX_LENGTH):
+        for seed in filter(None, (DEFAULT_NAME, *matches[:_MAX_AFFIXES])):
+            for length in (limit, limit - 1, limit + 1):
+                yield from iter_resized(seed, length)
+
+
+def _iter_compared_expressions(rule: str) -> Iterator[str]:
+    """Yield each expression that a rule compares with the name, unless it is a literal."""
+    pending = [tokenize(rule)]
+    for tokens in islice(pending, _MAX_OPERATIONS):
+        operator, operands = parse_operation(tokens)
+        if operator == "==" and _NAME_TOKENS in operands:
+            yield from (" ".join(each) for each in operands if each != _NAME_TOKENS and len(each) > 1)
+        else:
+            pending += operands
+
+
+def _try_to_evaluate(expression: str, manifest: dict[str, Any]) -> Any:
+    with suppress(EvaluationError, UnsupportedError):
+        return evaluate(expression, {"self": manifest})
+    return None
