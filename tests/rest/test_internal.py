@@ -49,6 +49,7 @@ PATHS = {
             },
         },
         "put": MARK
+        | {"security": [{"zqOAuth": ["zq"]}, {"password": []}]}
         | {"summary": "zq", "tags": ["Zq"], "requestBody": json_body(ref("ZqOfOperation")), "responses": OK},
     },
     "/rain": {
@@ -66,6 +67,10 @@ DOCUMENT["security"] = [{"zqKey": []}, {"password": []}]
 DOCUMENT["components"]["securitySchemes"] = {
     "zqKey": MARK | {"type": "apiKey", "in": "header", "name": "zq"},
     "password": {"type": "http", "scheme": "basic"},
+    "zqOAuth": {
+        "type": "oauth2",
+        "flows": {"clientCredentials": {"tokenUrl": "https://zq.example/token", "scopes": {"zq": "zq"}}},
+    },
 }
 SECRET = re.compile(r"\bzq|Zq[A-Z-]")
 
@@ -104,6 +109,26 @@ def test_a_setting_shows_internal_parts(tmp_path):
 
     assert all(word in pages for word in ("zqField", "zqFlag", "ZqOfOperation", "/zq-path", "Zq-Trace"))
     assert all(word in pages for word in ("zq.example", "zqKey", "ZqOfBody"))
+
+
+@pytest.mark.parametrize("is_default", [False, True])
+@pytest.mark.slow
+def test_a_scheme_that_only_a_hidden_operation_uses_is_not_published(tmp_path, is_default):
+    schemes = {name: DOCUMENT["components"]["securitySchemes"][name] for name in ("zqOAuth", "password")}
+    schemes["spare"] = {"type": "http", "scheme": "bearer"}
+    secret = {"security": [{"zqOAuth": []}]}
+    paths = {
+        "/plots": {"get": {"security": [{"password": []}], "responses": OK}},
+        "/drain": {"post": {"responses": OK} | ({} if is_default else secret)},
+    }
+    document = describe_api(paths, {}) | {"components": {"securitySchemes": schemes}} | (secret if is_default else {})
+    project = create_project(tmp_path, document, 'hide: ["POST /drain"]\n')
+
+    Project.load(project).build(locales=["en"])
+
+    download = (project / "site/en/openapi.json").read_text()
+    for text in (read_pages(project), download):
+        assert ("password" in text, "spare" in text, SECRET.search(text)) == (True, True, None)
 
 
 def test_the_only_credential_of_a_published_operation_stays(apiglot, tmp_path):

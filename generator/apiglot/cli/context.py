@@ -118,7 +118,7 @@ def _read_settings(file: Path | None, source_locale: str, locales: tuple[str, ..
     from apiglot.config import parse_config
     from apiglot.model.storage.encoding import decode_unicode
     from apiglot.model.storage.yaml_reader import parse_yaml
-    from apiglot.workspace.samples import find_sample_files
+    from apiglot.workspace.samples import is_sample_entry
 
     where = str(file)
     if file and not file.exists():
@@ -129,7 +129,7 @@ def _read_settings(file: Path | None, source_locale: str, locales: tuple[str, ..
     if "paths" in settings:
         raise ConfigError("`paths` needs a project; remove it, or run the command without SOURCE", where=where)
     for entry in settings.get("examples") or ():
-        if not find_sample_files(Path(), entry):
+        if not is_sample_entry(Path(), entry):
             advice = "give a path relative to the working directory"
             raise ConfigError(f"examples: no YAML or JSON file at {entry!r}; {advice}", where=where)
 

@@ -868,11 +868,16 @@ class Project(ProjectState):
     def _find_wrong_examples(self) -> list[str]:
         from apiglot.model.rest import has_rest_content
 
-        if not has_rest_content(self.whole):
-            return []
-        from apiglot.commands.checking.rest_examples import check_rest_examples, list_warnings
+        warnings = []
+        if self.config.hide and self.whole.resources:
+            from apiglot.commands.checking.generation import list_unshown_examples
 
-        return list_warnings(self, list(check_rest_examples(self)))
+            warnings += list_unshown_examples(self)
+        if has_rest_content(self.whole):
+            from apiglot.commands.checking.rest_examples import check_rest_examples, list_warnings
+
+            warnings += list_warnings(self, list(check_rest_examples(self)))
+        return warnings
 
     def _write_site_inputs(self, generated: GeneratedFiles, locales: tuple[str, ...]) -> Plan:
         with self.writing():

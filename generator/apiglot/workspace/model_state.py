@@ -192,11 +192,11 @@ class ModelState:
         """The outline of the whole reference."""
         # Loading these takes a tenth of the time of a large import, which does not need them.
         from apiglot.document.structure.outline import build_outline  # noqa: PLC0415
-        from apiglot.kubernetes.examples.samples import add_samples  # noqa: PLC0415
+        from apiglot.workspace.examples import add_examples  # noqa: PLC0415
 
         self._require_server_sources()
         shown = self.visible
-        api = add_samples(shown.api, self.samples)
+        api = add_examples(self, shown.api)
         return build_outline(api, self.config, whole=self.whole, subsets=shown.subsets, contexts=self.contexts)
 
     def _require_server_sources(self) -> None:

@@ -37,16 +37,15 @@ def read_samples(root: Path, entries: Iterable[str], source_root: str = "") -> S
     """Read the files, directories and globs in `entries`, which are relative to `root`, as is `source_root`.
 
     Raises:
-        ConfigError: An entry matches no file.
+        ConfigError: An entry is no directory, and matches no file.
     """
     result, root = SampleFiles(), root.resolve()
     for entry in entries:
-        paths = find_sample_files(root, entry)
-        if not paths:
+        if not is_sample_entry(root, entry):
             message = f"examples: no YAML or JSON file at {entry!r}; give a path relative to the project"
             raise ConfigError(message, where="apiglot.yml")
         samples = result.by_entry[entry] = []
-        for path in paths:
+        for path in find_sample_files(root, entry):
             name = relative_path(path, root)
             try:
                 gate = open_gate(root / entry, root / source_root if source_root else None, name)
@@ -54,6 +53,11 @@ def read_samples(root: Path, entries: Iterable[str], source_root: str = "") -> S
             except SourceError as error:
                 result.errors[name] = error
     return result
+
+
+def is_sample_entry(root: Path, entry: str) -> bool:
+    """Return whether an entry matches a file, or is a directory. That may be empty, as in a new operator."""
+    return (root / entry).is_dir() or bool(find_sample_files(root, entry))
 
 
 def find_sample_files(root: Path, entry: str) -> list[Path]:

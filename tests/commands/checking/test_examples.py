@@ -10,6 +10,7 @@ from apiglot.workspace.samples import sample_watch_paths
 
 from tests.commands.conftest import Apiglot
 from tests.kubernetes.cases import INT, obj, rule, string
+from tests.small_sources import LAMP, write
 from tests.sources.build import SPECS, crd_data
 
 SOUND = """\
@@ -189,6 +190,25 @@ def test_a_sample_with_an_unchecked_rule_is_shown_with_its_comments(publish):
     assert "# pinned" in page
     assert "example-unchecked" in checked.stdout
     assert 0 == checked.exit_code
+
+
+@pytest.mark.parametrize(
+    "files",
+    [
+        {".gitkeep": ""},
+        {"kustomization.yaml": "resources: []\n"},
+        {"kustomization.yaml": "apiVersion: kustomize.config.k8s.io/v1beta1\nkind: Kustomization\n"},
+    ],
+    ids=str,
+)
+def test_a_folder_without_samples_passes_a_strict_check(tmp_path, monkeypatch, apiglot, files):
+    write(tmp_path / "samples", files)
+    monkeypatch.chdir(write(tmp_path, {"lamp.yaml": LAMP, "api.yml": "strict: true\nexamples: [samples]\n"}))
+    command = ("generate", "lamp.yaml", "--format", "markdown", "--output", "docs", "--settings", "api.yml")
+
+    results = apiglot(*command), apiglot(*command, "--check")
+
+    assert [(0, False)] * 2 == [(each.exit_code, "warning" in each.output) for each in results]
 
 
 def test_a_missing_sample_directory_is_an_error_in_the_settings(garden, apiglot):

@@ -18,17 +18,57 @@ from apiglot.model.api import Api, Page, Resource
 from apiglot.model.overlays.overlay import Overlay, index_types
 from apiglot.model.paths import Stems
 from apiglot.model.storage.yaml_reader import escape_pointer, index_lines
+from apiglot.model.views.idioms import resolve_idioms
 from apiglot.schema.cel_support import explain_library_fault, watch_demand
+from apiglot.workspace.examples import create_manifest_filter
 from apiglot.workspace.samples import read_samples
 from apiglot.workspace.state import ProjectState
 
 _MAX_MESSAGE_LENGTH = 200
+_HIDDEN = "hide"
+"""The keyword of a problem that an example has only without its hidden fields."""
+
+
+class _ExampleValidator:
+    """Validates an example as its author wrote it, and then as a page would show it."""
+
+    def __init__(self, project: ProjectState) -> None:
+        definitions = {definition.name: definition for definition in project.whole.definitions()}
+        self.published = Validator(definitions)
+        self._filter = create_manifest_filter(project)
+        self._written = self.published
+        if project.internal.fields:  # The server knows them, although no page does.
+            self._written = Validator({each.name: each for each in resolve_idioms(project.api).definitions()})
+
+    def find_problems(self, text: str, resource: Resource) -> tuple[Problem, ...]:
+        """Return the errors and unchecked rules of a manifest. The path of each is in the manifest as written."""
+        try:
+            result = self._written.validate(resource, parse_manifest(text))
+        except SourceError as error:
+            return (Problem(keyword="syntax", message=error.message),)
+        errors = result.strict_errors or tuple(self._iter_hiding_problems(text, resource))
+        return (*errors, *result.unchecked)
+
+    def _iter_hiding_problems(self, text: str, resource: Resource) -> Iterator[Problem]:
+        """Yield the errors that a valid manifest has without its hidden fields, each at the field that it needs."""
+        hidden = self._filter.list_hidden_paths(resource, text)
+        if not hidden or hidden == [()]:  # A hidden kind has no page.
+            return
+        shown = parse_manifest(self._filter.filter_text(resource, text))
+        for error in self.published.validate(resource, shown).strict_errors:
+            below = [path for path in hidden if path[: len(error.path)] == error.path]
+            named = [path for path in below if path[-1] in error.missing or str(path[-1]) in error.rule]
+            message = (
+                f"no page shows this example, because it is invalid without this hidden field ({error.message}); "
+                "show the field, or give an example that does not need it"
+            )
+            yield Problem(path=(named or below or hidden)[0], keyword=_HIDDEN, message=message)
 
 
 def check_examples(project: ProjectState) -> list[Finding]:
     """Report the examples of overlays, sample files and sources that are invalid, unchecked or unused."""
     api = project.whole
-    validator = Validator({definition.name: definition for definition in api.definitions()})
+    validator = _ExampleValidator(project)
     pages = dict(Stems(project.api).pages(api))
     findings: list[Finding] = []
     with watch_demand() as own:
@@ -51,10 +91,10 @@ def check_examples(project: ProjectState) -> list[Finding]:
     return findings
 
 
-def _check_overlay(overlay: Overlay, page: Page, validator: Validator) -> Iterator[Finding]:
+def _check_overlay(overlay: Overlay, page: Page, validator: _ExampleValidator) -> Iterator[Finding]:
     lines = index_lines(overlay.text)
     if overlay.file.example and isinstance(page, Resource):
-        for problem in _find_problems(overlay.file.example, page, validator):
+        for problem in validator.find_problems(overlay.file.example, page):
             # A block scalar starts on the line below its key.
             line = lines["/example"] + _line_of(problem, overlay.file.example)
             yield _finding(problem, "example", overlay.where, line)
@@ -64,12 +104,12 @@ def _check_overlay(overlay: Overlay, page: Page, validator: Validator) -> Iterat
         for name, field_name in targets.get(address, ()):
             owner = definitions[name]
             target = next((field for field in owner.fields if field.name == field_name), owner)
-            result = validator.validate_value(target.type, target, example.value)
+            result = validator.published.validate_value(target.type, target, example.value)
             for problem in (*result.strict_errors, *result.unchecked):
                 yield _finding(problem, address, overlay.where, lines[f"/examples/{escape_pointer(address)}"])
 
 
-def _check_sample_files(project: ProjectState, validator: Validator) -> Iterator[Finding]:
+def _check_sample_files(project: ProjectState, validator: _ExampleValidator) -> Iterator[Finding]:
     files = read_samples(project.root, project.config.examples, project.config.source_root)
     for name, error in files.errors.items():
         line = error.where.removeprefix(f"{name}:")
@@ -77,7 +117,10 @@ def _check_sample_files(project: ProjectState, validator: Validator) -> Iterator
         yield create_finding("example-invalid", name, message, line=int(line) if line.isdigit() else 1)
     known = {(each.gvk.api_version, each.kind): each for each in project.whole.resources}
     for entry, samples in files.by_entry.items():
-        if not files.errors and known.keys().isdisjoint((sample.api_version, sample.kind) for sample in samples):
+        # Kubebuilder's folder has only a Kustomization until the first sample is written.
+        kinds = {(sample.api_version, sample.kind) for sample in samples if sample.kind != "Kustomization"}
+        is_empty_folder = not kinds and (project.root / entry).is_dir()
+        if not (files.errors or is_empty_folder) and known.keys().isdisjoint(kinds):
             name = relative_path(entry) if project.reads_sources_directly else entry
             yield create_finding(
                 "example-unused", "apiglot.yml", f"examples: {name} has no manifest of this API", line=1
@@ -85,7 +128,7 @@ def _check_sample_files(project: ProjectState, validator: Validator) -> Iterator
     for sample in files.samples:
         key = (sample.api_version, sample.kind)
         if key in known:
-            for problem in _find_problems(sample.text, known[key], validator):
+            for problem in validator.find_problems(sample.text, known[key]):
                 offset = _line_of(problem, sample.text) - 1 if sample.verbatim else 0
                 yield _finding(problem, sample.kind, sample.file, sample.line + offset)
         elif similar := _find_similar_kind(sample, project.api):
@@ -100,19 +143,11 @@ def _find_similar_kind(sample: Sample, api: Api) -> Resource | None:
     return next((kinds[name] for name in get_close_matches(sample.kind.lower(), kinds, cutoff=0.9)), None)
 
 
-def _check_imported(resource: Resource, file: str, validator: Validator) -> Iterator[Finding]:
+def _check_imported(resource: Resource, file: str, validator: _ExampleValidator) -> Iterator[Finding]:
     """An invalid example in a source is only a warning, since the source may belong to someone else."""
     for _, text in source_examples(resource):
-        for problem in _find_problems(text, resource, validator):
+        for problem in validator.find_problems(text, resource):
             yield _finding(problem, f"{resource.kind}: imported example", file, 1, check="example-unused")
-
-
-def _find_problems(text: str, resource: Resource, validator: Validator) -> tuple[Problem, ...]:
-    try:
-        result = validator.validate(resource, parse_manifest(text))
-    except SourceError as error:
-        return (Problem(keyword="syntax", message=error.message),)
-    return (*result.strict_errors, *result.unchecked)
 
 
 def _line_of(problem: Problem, text: str) -> int:
@@ -127,7 +162,9 @@ def _line_of(problem: Problem, text: str) -> int:
 
 def _finding(problem: Problem, subject: str, file: str, line: int, check: str = "example-invalid") -> Finding:
     message, half = problem.message, _MAX_MESSAGE_LENGTH // 2
-    if len(message) > _MAX_MESSAGE_LENGTH:
+    if problem.keyword == _HIDDEN:
+        check = "example-unused"
+    elif len(message) > _MAX_MESSAGE_LENGTH:
         message = f"{message[:half]} … {message[-half:]}"
     advice = ": ".join(filter(None, (subject, ".".join(map(str, problem.path)), message)))
     return create_finding("example-unchecked" if problem.unchecked else check, file, advice, line=line)

@@ -5,6 +5,7 @@ from __future__ import annotations
 from msgspec.structs import replace
 
 from apiglot.commands.checking.examples import check_examples
+from apiglot.commands.checking.rest_examples import format_warning
 from apiglot.commands.checking.settings import find_unused_settings
 from apiglot.config import FILE_NAME
 from apiglot.files.plan import relative_path
@@ -21,6 +22,12 @@ def check_settings_and_examples(project: ProjectState, settings_file: str) -> li
         findings = [replace(each, file=_name_file(each.file, project, settings_file)) for each in findings]
     remaining = set(apply_ignores(findings, project.config.checks.ignore, {}, ()))
     return [finding for finding in findings if finding in remaining]
+
+
+def list_unshown_examples(project: ProjectState) -> list[str]:
+    """Return a line for each example that no page shows, such as a sample that needs a hidden field."""
+    findings = check_settings_and_examples(project, "" if project.reads_sources_directly else FILE_NAME)
+    return [format_warning(finding) for finding in findings if finding.check == "example-unused"]
 
 
 def _name_file(file: str, project: ProjectState, settings_file: str) -> str:

@@ -3,7 +3,9 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Iterator, Mapping
+from typing import TypeVar
 
+from msgspec import UNSET
 from msgspec.structs import replace
 
 from apiglot.document import phrases
@@ -13,26 +15,45 @@ from apiglot.document.type_words import join_words
 from apiglot.kubernetes.examples.choosing import COMMENT_CONTEXT, Manifest, choose_example
 from apiglot.kubernetes.examples.manifest_yaml import list_comments
 from apiglot.kubernetes.examples.skeleton import build_skeleton
-from apiglot.model.api import Api, Definition, Resource
-from apiglot.model.types import Type, iter_references
+from apiglot.model.api import Api, Definition, Facts, Resource
+from apiglot.model.types import Ref, Type, iter_references
+from apiglot.model.views.hidden_values import ValueFilter
 from apiglot.model.views.hiding import apply_hide_rules, include_inherited
 
+_Facts = TypeVar("_Facts", bound=Facts)
 _Words = tuple[Link | TypeWord, ...]
 _NO_LINK = Link(text="")
 _GENERATED_COMMENTS = {phrase.msgid: phrase for phrase in (*phrases.SCALAR_TYPES.values(), phrases.INTEGER_OR_STRING)}
 
 
 def discourage_hidden_fields(whole: Api, is_hidden: Callable[[str], bool]) -> dict[str, Definition]:
-    """Return all types by name. Hidden fields are marked deprecated, so a manifest gets one only if it needs it."""
+    """Return all types by name. Hidden fields are marked deprecated, so a manifest gets one only if it needs it.
+
+    They are also removed from the examples of the objects that have them.
+    """
     hidden = set(apply_hide_rules(whole, include_inherited(whole, is_hidden)).hidden)
+    original = {each.name: each for each in whole.definitions()}
+    if not hidden:
+        return original
+    values = ValueFilter(original, hidden, obeys_marks=False)
     definitions = {}
     for owner in whole.definitions():
         fields = []
         for field in owner.fields:
-            is_shown = hidden.isdisjoint((owner.name, f"{owner.name}.{field.name}"))
-            fields.append(field if is_shown else replace(field, deprecated=True))
-        definitions[owner.name] = replace(owner, fields=tuple(fields))
+            if hidden.isdisjoint((owner.name, f"{owner.name}.{field.name}")):
+                fields.append(_filter_example(field, field.type, values))
+            else:
+                fields.append(replace(field, deprecated=True, example=UNSET))
+        definitions[owner.name] = _filter_example(replace(owner, fields=tuple(fields)), Ref(owner.name), values)
     return definitions
+
+
+def _filter_example(facts: _Facts, type_: Type, values: ValueFilter) -> _Facts:
+    """Validation needs the real default, so one with a hidden field gets a filtered copy, which is tried first."""
+    filtered = values.filter_facts(type_, facts)
+    has_hidden_default = filtered.default != facts.default
+    example = filtered.default if has_hidden_default and filtered.example is UNSET else filtered.example
+    return replace(filtered, example=example, default=facts.default, enum=facts.enum)
 
 
 def build_example(

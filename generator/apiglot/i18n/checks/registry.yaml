@@ -85,9 +85,9 @@ Model:
     fix: Correct the example or its schema in the source, then import it again.
   example-unused:
     severity: warning
-    trigger: An example is not shown, because an `examples` entry matches no kind or version in the model, or
-      because the schema rejects an example imported from a source.
-    fix: Correct the path, the apiVersion, or the example in its source.
+    trigger: An example is not shown, because an `examples` entry matches no kind or version in the model, because
+      the schema rejects an example imported from a source, or because an example is invalid without a hidden field.
+    fix: Correct the path, the apiVersion, or the example in its source. Show a hidden field that examples need.
 Catalogs:
   catalog-broken:
     severity: error

@@ -56,6 +56,19 @@ class ValueFilter:
             items=items,
         )
 
+    def filter_definition(self, definition: Definition) -> Definition:
+        """Return a definition with its own facts and those of its fields filtered."""
+        fields = tuple(self.filter_facts(field.type, field) for field in definition.fields)
+        return replace(self.filter_facts(definition.type, definition), fields=fields)
+
+    def list_hidden_fields(self, type_: Type) -> set[str]:
+        """Return the names of the hidden fields that a value can have, at any depth."""
+        names: set[str] = set()
+        for owner in self._list_nested_types(type_):
+            fields = self._definitions[owner].fields
+            names.update(field.name for field in fields if f"{owner}.{field.name}" in self._hidden)
+        return names
+
     def filter_examples(self, type_: Type, examples: tuple[Example, ...]) -> tuple[Example, ...]:
         """Return the examples that can be shown."""
         kept = []
@@ -71,7 +84,7 @@ class ValueFilter:
         if stated is UNSET:
             return stated
         value = stated.value
-        kept = self._filter_text(type_, value) if isinstance(value, str) else self._filter(type_, value)
+        kept = self._filter_text(type_, value) if isinstance(value, str) else self.filter_value(type_, value)
         if kept == value:
             return stated
         self.changes[stated] = UNSET if kept is UNSET else Json(kept, keep_order=True)
@@ -81,7 +94,7 @@ class ValueFilter:
         """Filter an object that is written as JSON. In another syntax, it is withheld if it names a hidden field."""
         with suppress(ValueError, RecursionError):
             if isinstance(parsed := json.loads(text), dict | list):
-                kept = self._filter(type_, parsed)
+                kept = self.filter_value(type_, parsed)
                 return text if kept == parsed else kept
         words = set(re.findall(r"[\w-]+", text))
         owners = self._list_nested_types(type_)
@@ -99,14 +112,15 @@ class ValueFilter:
                     waiting.append(layer.items if isinstance(layer, Array) else layer.values)
         return seen
 
-    def _filter(self, type_: Type, value: Any) -> Any:
+    def filter_value(self, type_: Type, value: Any) -> Any:
+        """Return a copy of JSON data without its hidden fields, or UNSET if its whole type is hidden."""
         if not isinstance(value, dict | list):
             return value
         layers = list(self._expand(type_, value if isinstance(value, dict) else {}, set()))
         owners = [each for each in layers if isinstance(each, Definition)]
         if isinstance(value, list):
             item_types = OneOf(tuple(each.items for each in layers if isinstance(each, Array)))
-            return [kept for item in value if (kept := self._filter(item_types, item)) is not UNSET]
+            return [kept for item in value if (kept := self.filter_value(item_types, item)) is not UNSET]
         if owners and all(owner.name in self._hidden for owner in owners):
             return UNSET
 
@@ -117,7 +131,7 @@ class ValueFilter:
                 named = named or [field for owner in owners for field in owner.pattern_fields]
                 types = [each for field in named for each in (field.type, *_list_tuple_types(field))]
                 types = types or [each.values for each in layers if isinstance(each, Map)]
-                fields[name] = self._filter(OneOf(tuple(types)), inner)
+                fields[name] = self.filter_value(OneOf(tuple(types)), inner)
         return {name: inner for name, inner in fields.items() if inner is not UNSET}
 
     def _expand(self, type_: Type, value: dict[str, Any], seen: set[str]) -> Iterator[Definition | Type]:

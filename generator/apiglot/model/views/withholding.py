@@ -1,7 +1,7 @@
 """Decide what is unpublished, because it is marked `x-internal` or `hide` names it, and remove it from a model.
 
-The types, tags and servers that only those parts use go with them. Copies of a source follow the same decision; see
-`sources/prose/withholding.py`.
+The types, tags, servers and security schemes that only those parts use go with them. Copies of a source follow the same
+decision; see `sources/prose/withholding.py`.
 """
 
 from __future__ import annotations
@@ -66,13 +66,15 @@ class Withheld(Record, frozen=True, kw_only=True):
     """Those of the remaining operations, as `GET /plots debugFlags`."""
     types: tuple[str, ...] = ()
     fields: tuple[str, ...] = ()
+    schemes: tuple[str, ...] = ()
+    """The security schemes that only the removed operations used."""
     values: dict[Json, Json | UnsetType] = msgspec.field(default_factory=dict)
     """The examples and defaults that had hidden fields, each with what is left of it."""
 
 
 def has_internal_parts(api: Api) -> bool:
     """Return whether anything in a model is marked as internal."""
-    return any(each.internal for each in _iter_markable(api))
+    return any(each.internal for each in iter_parts(api))
 
 
 def withhold_internal(
@@ -103,6 +105,9 @@ def withhold_hidden(api: Api, is_hidden: Callable[[str], bool]) -> Withheld:
     if any(map(is_hidden, iter_request_names(api))) or (shown.hidden and any(each.is_rest for each in api.discovery)):
         withheld = _Withholder(api, is_hidden, obeys_marks=False, other_names=shown.hidden).withhold()
         shown = apply_hide_rules(withheld.api, is_hidden)
+    elif shown.hidden:
+        values = ValueFilter({each.name: each for each in api.definitions()}, set(shown.hidden), obeys_marks=False)
+        shown = replace(shown, api=rewrite_definitions(shown.api, (), values.filter_definition))
     types = {each.name for each in api.definitions()}.intersection(shown.hidden).union(withheld.types)
     fields = tuple(name for name in shown.hidden if name not in types)
     return replace(withheld, api=shown.api, types=tuple(sorted(types)), fields=fields)
@@ -152,7 +157,8 @@ def _name_parameter(operation: Operation, parameter: Parameter) -> tuple[str, ..
     return f"{operation.request} {parameter.name}", f"{operation.id} {parameter.name}", f"parameters/{parameter.name}"
 
 
-def _iter_markable(api: Api) -> Iterator[Facts | Operation | Body | Response | Example | Server | SecurityScheme | Tag]:
+def iter_parts(api: Api) -> Iterator[Facts | Operation | Body | Response | Example | Server | SecurityScheme | Tag]:
+    """Yield each part of a model that can be marked as internal, which includes the facts of every value."""
     for source in api.sources:
         yield from source.tags
         yield from source.servers
@@ -220,6 +226,7 @@ class _Withholder:
         kept = {each.name for each in api.definitions()}
         types = self._definitions.keys() - kept
         sources = tuple(_filter_source(source, self._api, api, gone) for source in api.sources)
+        schemes = tuple(name for source in api.sources for name in _list_unused_schemes(source, self._api, api))
         api = replace(api, sources=sources)
         return Withheld(
             api=self._filter_releases(withhold_access(api) if self._obeys_marks else api, self._names | types, gone),
@@ -227,6 +234,7 @@ class _Withholder:
             parameters=tuple(sorted(self._hidden_parameters)),
             types=tuple(sorted(types)),
             fields=tuple(sorted(f"{owner}.{name}" for owner in kept for name in self._fields[owner])),
+            schemes=schemes,
             values=self._values.changes,
         )
 
@@ -408,8 +416,20 @@ def _find_orphans(before: Api, after: Api) -> set[str]:
     return released - _reach(new.keys() - released, new)
 
 
+def _list_unused_schemes(source: Source, before: Api, after: Api) -> list[str]:
+    """Return the security schemes of a source that only hidden operations use."""
+    unused = _collect_schemes(before, source) - _collect_schemes(after, source)
+    return [scheme.name for scheme in source.security_schemes if scheme.name in unused]
+
+
+def _collect_schemes(api: Api, source: Source) -> set[str]:
+    groups = (group for operation in api.discovery if operation.source == source.name for group in operation.security)
+    return {requirement.scheme for group in groups for requirement in group}
+
+
 def _filter_source(source: Source, before: Api, after: Api, requests: set[str]) -> Source:
-    """Remove the tags and servers that only hidden operations have."""
+    """Remove the tags, servers and security schemes that only hidden operations have."""
+    schemes = _list_unused_schemes(source, before, after)
     old, new = ([each for each in api.discovery if each.source == source.name] for api in (before, after))
     tags = {tag for each in old for tag in each.tags} - {tag for each in new for tag in each.tags}
     urls = {url for each in old for url in each.servers} - {url for each in new for url in each.servers}
@@ -423,6 +443,7 @@ def _filter_source(source: Source, before: Api, after: Api, requests: set[str]) 
         ),
         tag_groups=tuple(group for group in groups if group.tags),
         servers=tuple(server for server in source.servers if server.url not in urls),
+        security_schemes=tuple(scheme for scheme in source.security_schemes if scheme.name not in schemes),
     )
 
 

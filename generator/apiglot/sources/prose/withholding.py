@@ -32,7 +32,7 @@ class Unpublished(NamedTuple):
     """The model's decision, by position in the sources."""
 
     parts: set[Origin]
-    """The operations, parameters and fields to remove."""
+    """The operations, parameters, fields and security schemes to remove."""
     types: set[Origin]
     """The hidden types. Pages keep a field of such a type, so it loses only its content."""
     exempt: set[Origin]
@@ -51,7 +51,7 @@ def locate_unpublished(positions: Positions, internal: Withheld, hidden: Withhel
     operations = {each.request: each for each in hidden.api.operations()}
     parameters = {*internal.parameters, *hidden.parameters}
     kept: list[str] = []
-    removed: list[str] = []
+    removed = [*internal.schemes, *hidden.schemes]
     for request, operation in positions.operations.items():
         (kept if request in operations else removed).append(operation.id)
         for parameter in positions.parameters.get(request, ()) if request in operations else ():
@@ -218,10 +218,11 @@ class InternalParts:
                     self.changes[node.file][node.pointer] = UNSET
 
     def _remove_schemes(self, public: list[Node]) -> None:
-        """Remove the marked security schemes and their requirements."""
+        """Remove the security schemes that are marked or serve only unpublished operations, and their requirements."""
         names = set()
         for node in (each for each in public if each.kind == "security scheme" and each.trail[-1] != REF):
-            if self._is_marked(self._document.resolve(node)) and node.origin not in self._unpublished.exempt:
+            is_withheld = node.origin in self._unpublished.parts or self._is_marked(self._document.resolve(node))
+            if is_withheld and node.origin not in self._unpublished.exempt:
                 names.add(node.trail[-1])
                 self.remove(node)
         for owner in (each for each in public if each.kind in ("document", "operation")):

@@ -10,8 +10,8 @@ from apiglot.document.website.names import is_built_in_kind
 from apiglot.document.website.outline import build_website_outline
 from apiglot.document.website.owners import Owners
 from apiglot.indexes.navigation import build_navigation
-from apiglot.kubernetes.examples.samples import add_samples
 from apiglot.record import Record
+from apiglot.workspace.examples import add_examples
 from apiglot.workspace.state import ProjectState
 from apiglot.writers.exports.export import FORMATS, INDEX_PAGES, Locations
 from apiglot.writers.exports.website_layout import WebsiteLayout
@@ -42,7 +42,7 @@ def lay_out_export(project: ProjectState, output: Output) -> ExportLayout:
     # The English pages are made from the whole API, so hiding a kind must not move any type.
     owners = Owners(project.api)
     website = build_website_outline(
-        add_samples(api, project.samples),
+        add_examples(project, api),
         owners,
         project.config,
         whole=project.whole,
