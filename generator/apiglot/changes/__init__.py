@@ -3,7 +3,7 @@
 `diff.find_changes` is the entry point. It walks both models, and each difference gets a rule from rules.yaml.
 
     resources.py      groups, versions and kinds; conversion.py compares the versions of one CRD
-    schemas/          types, fields and constraints
+    schemas/          types, fields and constraints; conditions.py joins the changes to `if`, `then` and `else`
     rest/             operations
     rules.py          loads the rules; change.py, pages.py and notices.py have the records of the results
     verdicts/         corrects a rule's verdict for its context, and applies the project's settings

@@ -6,7 +6,10 @@ import json
 import re
 from collections.abc import Collection, Iterable, Iterator, Sequence
 
+from msgspec.structs import replace
+
 from apiglot.changes.change import Change, fingerprint_changes, is_at_or_below, join_fingerprints
+from apiglot.changes.conditions import split_condition
 from apiglot.changes.pages import PAGE_RULES
 from apiglot.changes.replacements import join_replacements
 from apiglot.changes.rules import RULE_IDS, TEXT_RULES
@@ -106,16 +109,26 @@ def apply_acknowledgements(changes: Iterable[Change], acks: tuple[Ack, ...], spe
     if not acks:
         return AckResult(remaining=changes)
     matcher = _Matcher(changes, acks, spent)
+    # Up to 0.7, each keyword of a condition had an entry, and counted in the fingerprint of a subtree.
+    former_changes = tuple(part for change in changes for part in split_condition(change))
+    former = _Matcher(former_changes, acks, spent) if len(former_changes) > len(changes) else None
     remaining: list[Change] = []
     acknowledged: list[Acknowledged] = []
     for change in changes:
-        for outcome in matcher.judge(change):
+        accepted = former.accept_keywords(change) if former else None
+        outcomes = list(matcher.judge(change))
+        for outcome in [accepted] if accepted and not _are_accepted(outcomes) else outcomes:
             if isinstance(outcome, Acknowledged):
                 acknowledged.append(outcome)
             else:
                 remaining.append(outcome)
-    unused = tuple(ack for ack in acks if ack not in matcher.used)
+    used = matcher.used | former.used if former else matcher.used
+    unused = tuple(ack for ack in acks if ack not in used)
     return AckResult(remaining=tuple(remaining), acknowledged=tuple(acknowledged), unused=unused)
+
+
+def _are_accepted(outcomes: Iterable[Acknowledged | Change]) -> bool:
+    return all(isinstance(outcome, Acknowledged) for outcome in outcomes)
 
 
 class _Matcher:
@@ -145,6 +158,12 @@ class _Matcher:
         elif open_requests or not change.owners:
             rest = select_operations(change, open_requests)
             yield self._accept(rest) or self._accept_broadly(rest, change) or rest
+
+    def accept_keywords(self, change: Change) -> Acknowledged | None:
+        """Accept a change if the entries cover each keyword of its condition, or the change itself if it has none."""
+        outcomes = [outcome for part in split_condition(change) for outcome in self.judge(part)]
+        accepted = [outcome for outcome in outcomes if isinstance(outcome, Acknowledged)]
+        return replace(accepted[0], change=change) if len(accepted) == len(outcomes) else None
 
     def _accept(self, change: Change) -> Acknowledged | None:
         covering = self._find_entries(_list_subjects(change)) + self._subtrees.get(change.fingerprint, [])

@@ -126,7 +126,7 @@ def _compare_apis(
     )
     return replace(
         report,
-        notices=tuple(report_untried_changes(report, policy, request.fail_on)) if demand.is_unmet else (),
+        notices=tuple(report_untried_changes(report, policy, request.fail_on, lacks_cel=demand.is_unmet)),
         ack_file=str(request.ack or ""),
         ack_count=len(acks),
         caller=request.caller,

@@ -22,9 +22,9 @@ from apiglot.commands.comparing.sides.loading import Side
 from apiglot.commands.comparing.sides.trees import CommitTree
 from apiglot.config import Diff
 from apiglot.errors import ApiglotError, ConfigError
-from apiglot.model.api import Api, Omission
+from apiglot.model.api import Api, Facts, Omission
 from apiglot.model.storage.yaml_reader import parse_yaml
-from apiglot.model.views.withholding import has_internal_parts
+from apiglot.model.views.withholding import has_internal_parts, iter_parts
 from apiglot.schema.cel_support import watch_demand
 from apiglot.workspace.samples import read_samples
 from apiglot.workspace.state import ProjectState
@@ -64,8 +64,8 @@ def compare_sides(
     with watch_demand() as demand:
         changes = find_side_changes(base, revision, project)
     report = build_report(changes, (base, revision), policy, acks)
-    if demand.is_unmet:
-        report = replace(report, notices=(*report.notices, *report_untried_changes(report, policy, "error")))
+    untried = report_untried_changes(report, policy, "error", lacks_cel=demand.is_unmet)
+    report = replace(report, notices=(*report.notices, *untried))
     return add_translations(report, base, revision, project)
 
 
@@ -132,7 +132,7 @@ def _iter_examples(base: Side, revision: Side, project: ProjectState | None) -> 
 
 
 def _list_not_compared(base: Api, revision: Api, unread: tuple[Omission, ...]) -> tuple[NotCompared, ...]:
-    old, new = ({each for source in api.sources for each in source.left_out} for api in (base, revision))
+    old, new = _collect_omissions(base), _collect_omissions(revision)
     new.update(unread)
     for api, omissions in ((base, old), (revision, new)):
         if api.sources and any(each.is_rest and not each.source for each in api.discovery):
@@ -147,6 +147,17 @@ def _list_not_compared(base: Api, revision: Api, unread: tuple[Omission, ...]) -
         )
         for each in sorted((old | new) - extensions, key=lambda each: (each.reason, each.what, each.explanation))
     )
+
+
+def _collect_omissions(api: Api) -> set[Omission]:
+    """Return what the import left out. Raw JSON Schema is compared, unless it refers to another type."""
+    omissions = {each for source in api.sources for each in source.left_out}
+    raw = {each for each in omissions if each.reason == "raw-schema"}
+    if not raw:
+        return omissions
+    rules = (rule for part in iter_parts(api) if isinstance(part, Facts) for rule in part.other_rules)
+    with_references = {min(rule.value) for rule in rules if '"$ref": "' in rule.text}
+    return omissions - {each for each in raw if each.what not in with_references}
 
 
 def _add_overlay_changes(source_changes: list[Change], base: Side, revision: Side) -> list[Change]:

@@ -1,4 +1,4 @@
-"""Report the changes whose verdict needed the CEL library, on a machine that lacks it."""
+"""Report the changes that nothing was tried against: the CEL library is missing, or no object is valid in the base."""
 
 from __future__ import annotations
 
@@ -13,20 +13,39 @@ from apiglot.config import Diff
 from apiglot.schema.cel_support import explain_library_fault
 
 
-def report_untried_changes(report: Report, policy: Diff, fail_on: FailOn) -> Iterator[Notice]:
-    """Yield notices for the changes that got no search for a counterexample, because the CEL library is missing.
+def report_untried_changes(report: Report, policy: Diff, fail_on: FailOn, *, lacks_cel: bool) -> Iterator[Notice]:
+    """Yield notices for the changes that got no search for a counterexample.
 
-    Each change that passes, but would fail with a counterexample, gets a notice that fails the run. If there is no such
-    change, one notice says that no values were tried, and fails nothing. Acknowledged changes are skipped.
+    Each change that passes, but would fail with a counterexample, gets a notice that fails the run. Acknowledged
+    changes are skipped. `lacks_cel` says that the comparison needed the CEL library, and did not find it.
     """
+    if lacks_cel:
+        yield from _report_missing_library(report, policy, fail_on)
+        return
+    unchecked = [change for change in report.changes if change.adjustment == "unchecked"]
+    for change in _select_undecided(unchecked, policy, fail_on):
+        explanation = (
+            f"{change.rule} may be breaking, but Apiglot found no object to try that is valid in the base; "
+            f"add one with this field to `examples`, or acknowledge the fingerprint `{change.fingerprint}`"
+        )
+        yield report_unchecked_api(change.label or change.path, explanation, str(change.gvk))
+
+
+def _select_undecided(changes: list[Change], policy: Diff, fail_on: FailOn) -> list[Change]:
+    """Return the changes that pass, but would fail with a counterexample."""
     failing = {"error", *list_failing_levels(fail_on)}
-    untried = [change for change in report.changes if _is_judged_by_values(change)]
-    proven = apply_policy((classify(change, "proven") for change in untried), policy)
-    undecided = [
+    proven = apply_policy((classify(change, "proven") for change in changes), policy)
+    return [
         change
-        for change, worst in zip(untried, proven, strict=True)
+        for change, worst in zip(changes, proven, strict=True)
         if worst.level in failing and change.level not in failing
     ]
+
+
+def _report_missing_library(report: Report, policy: Diff, fail_on: FailOn) -> Iterator[Notice]:
+    """If no change is undecided, one notice says that no values were tried, and fails nothing."""
+    untried = [change for change in report.changes if _is_judged_by_values(change)]
+    undecided = _select_undecided(untried, policy, fail_on)
     for change in undecided:
         explanation = f"{change.rule} may be breaking, but {explain_library_fault()}"
         yield report_unchecked_api(change.label or change.path, explanation)

@@ -1,0 +1,108 @@
+"""A report says what it could not check, says so of nothing else, and counts each break once."""
+
+import json
+
+import pytest
+import yaml
+
+from tests.commands.comparing.bakery import diff, read_report
+from tests.commands.comparing.ovens import format_crd
+from tests.small_sources import write
+
+NIGHT = {"required": ["night"], "properties": {"night": {"const": True}}}
+CONDITION = {"if": NIGHT, "then": {"required": ["cabins"]}}
+TAGS = {"type": "object", "additionalProperties": {"type": "string"}}
+
+
+@pytest.fixture(autouse=True)
+def _work_in_a_folder(tmp_path, monkeypatch):
+    monkeypatch.chdir(tmp_path)
+
+
+def format_ferry(tags=TAGS, **keywords):
+    fields = {"night": {"type": "boolean"}, "cabins": {"type": "integer"}, "tags": tags}
+    schemas = {"Ferry": {"type": "object", "properties": fields, **keywords}, "Name": {"enum": ["a", "b"]}}
+    body = {"content": {"application/json": {"schema": {"$ref": "#/components/schemas/Ferry"}}}}
+    paths = {"/ferries": {"post": {"requestBody": body, "responses": {"201": {"description": "Created."}}}}}
+    info = {"title": "Ferries", "version": "1"}
+    return json.dumps({"openapi": "3.1.0", "info": info, "paths": paths, "components": {"schemas": schemas}})
+
+
+def compare(folder, old, new, *acknowledgements):
+    entries = [{"reason": "Intended.", **each} for each in acknowledgements]
+    write(folder, {"old.yaml": old, "new.yaml": new, "acks.yml": yaml.safe_dump({"acknowledgements": entries})})
+    return read_report("old.yaml", "new.yaml", "--api-only", "--ack", "acks.yml")
+
+
+def format_oven(pattern, rule="isSemver(self)", version="v1"):
+    """Apiglot cannot evaluate `isSemver`, so it knows no valid value of `glaze`."""
+    return format_crd(
+        f"glaze: {{type: string, pattern: '{pattern}', x-kubernetes-validations: [rule: {rule}]}}", version=version
+    )
+
+
+@pytest.mark.cel
+def test_a_change_that_no_valid_object_was_tried_against_fails_until_it_is_acknowledged(tmp_path):
+    old, new = format_oven("^[0-9.]+$"), format_oven("^[0-8.]+$")
+
+    report = compare(tmp_path, old, new)
+
+    (change,), (notice,) = report["changes"], report["notices"]
+    assert "Failed: 1 input not checked" == report["verdict"]["text"]
+    assert ("Oven.spec.glaze", True) == (notice["what"], change["fingerprint"] in notice["explanation"])
+    assert "could not check" in diff("old.yaml", "new.yaml", "--api-only").stdout
+    assert compare(tmp_path, old, new, {"fingerprint": change["fingerprint"]})["verdict"]["passed"]
+
+
+@pytest.mark.cel
+@pytest.mark.parametrize("options", [{"rule": "self != ''"}, {"version": "v1alpha1"}], ids=["tried", "alpha"])
+def test_a_change_passes_if_it_was_tried_or_could_not_fail(tmp_path, options):
+    report = compare(tmp_path, format_oven("^[0-8.]+$", **options), format_oven("^[0-9.]+$", **options))
+
+    assert (True, []) == (report["verdict"]["passed"], report["notices"])
+
+
+def test_a_keyword_that_is_judged_is_not_listed_as_not_compared(tmp_path):
+    old, new = (
+        format_ferry(TAGS | {"propertyNames": {"maxLength": limit, "description": "A tag."}}) for limit in (40, 5)
+    )
+
+    report = compare(tmp_path, old, new)
+
+    assert ("Failed: 1 API error", []) == (report["verdict"]["text"], report["not_compared"])
+
+
+def test_a_keyword_with_a_reference_is_listed_as_not_compared(tmp_path):
+    ferry = format_ferry(TAGS | {"propertyNames": {"$ref": "#/components/schemas/Name"}})
+
+    assert ["propertyNames"] == [each["what"] for each in compare(tmp_path, ferry, ferry)["not_compared"]]
+
+
+@pytest.mark.parametrize("condition", [CONDITION, CONDITION | {"else": {"required": ["tags"]}}], ids=["then", "else"])
+@pytest.mark.parametrize("in_all_of", [False, True])
+def test_a_new_condition_is_one_error_that_shows_all_of_it(tmp_path, condition, in_all_of):
+    new = format_ferry(allOf=[condition]) if in_all_of else format_ferry(**condition)
+
+    (change,) = compare(tmp_path, format_ferry(), new)["changes"]
+
+    assert ("error", list(condition.items())) == (change["level"], list(json.loads(change["revision"]).items()))
+    assert compare(tmp_path, format_ferry(), new, {"fingerprint": change["fingerprint"]})["verdict"]["passed"]
+
+
+HALVES = [{"fingerprint": "4d6257b184fe"}, {"fingerprint": "4dd13d205569"}]
+"""As Apiglot 0.7.0 reported `CONDITION`."""
+
+
+@pytest.mark.parametrize(
+    "entries",
+    [HALVES, [{"rule": "schema-rule-added", "path": "Ferry"}], [{"subtree": "Ferry", "fingerprint": "b90d9ced2d21"}]],
+    ids=["halves", "path", "subtree"],
+)
+def test_the_acknowledgements_of_an_earlier_release_accept_a_condition(tmp_path, entries):
+    report = compare(tmp_path, format_ferry(), format_ferry(**CONDITION), *entries)
+
+    assert (True, []) == (report["verdict"]["passed"], report["unused_acknowledgements"])
+
+
+def test_the_acknowledgement_of_one_keyword_does_not_accept_a_condition(tmp_path):
+    assert not compare(tmp_path, format_ferry(), format_ferry(**CONDITION), HALVES[0])["verdict"]["passed"]
