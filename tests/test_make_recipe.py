@@ -87,11 +87,13 @@ def test_the_reference_of_an_operator_is_generated_and_verified(reader):
     types = shutil.copy(ROOT / "tests/specs/ferry.yaml", reader.folder / "types.yaml")
     sample = reader.folder / "config/samples/ferry.yaml"
     sample.parent.mkdir(parents=True)
-    sample.write_text(SAMPLE)
     reader.follow(RECIPE["api-docs.yml"])
 
     reader.run(START)
+    reader.run("make api-schemas")
+    sample.write_text(SAMPLE)
 
+    assert (reader.folder / "schemas/en/harbour.example.org/ferry_v1.json").is_file()
     assert (reader.folder / "bin/apiglot").resolve().is_relative_to(reader.folder / "bin")
     check_that_a_change_fails_until_it_is_exported(reader, types, "The car deck", "The lorry deck")
     assert SAMPLE in (reader.folder / "docs/api/harbour/ferry-v1.md").read_text("utf-8")

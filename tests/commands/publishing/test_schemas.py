@@ -12,6 +12,7 @@ from apiglot.workspace.state import ProjectState
 from click.testing import CliRunner
 
 from tests.conftest import ROOT
+from tests.small_sources import LAMP, snapshot, write
 
 _ADDRESS = re.compile(r"-schema-location '[^']+/schemas/([^']+)'")
 
@@ -68,3 +69,26 @@ def test_metadata_of_custom_resources_is_explained(tmp_path: Path):
 
     assert "문자열" in shown
     assert "https://kubernetes.io/docs/reference/" in shown
+
+
+def test_sources_give_the_schemas_of_a_project_without_one(tmp_path: Path, monkeypatch, apiglot):
+    monkeypatch.chdir(write(tmp_path, {"crds/lamp.yaml": LAMP, "api.yml": "layout: compact\nlocales: [en, uk]\n"}))
+
+    result = apiglot("schemas", "out", "crds", "--settings", "api.yml")
+
+    assert (0, ["api.yml", "crds", "out"]) == (result.exit_code, sorted(path.name for path in tmp_path.iterdir()))
+    assert "0 added, 0 changed" in apiglot("schemas", "out", "crds/lamp.yaml", "--settings", "api.yml").stderr
+    apiglot("init", "project", "crds", "--locales", "en,uk")
+    apiglot("--project", "project", "schemas", "same")
+    assert snapshot(tmp_path / "same") == snapshot(tmp_path / "out") != {}
+
+
+def test_without_a_project_the_error_asks_for_a_source(tmp_path: Path, monkeypatch, apiglot):
+    monkeypatch.chdir(tmp_path)
+
+    assert "name a SOURCE" in apiglot("schemas", "out").stderr
+    assert [] == list(tmp_path.iterdir())
+
+
+def test_a_source_without_kinds_gets_a_warning(tmp_path: Path, apiglot):
+    assert "has no Kubernetes kinds" in apiglot("schemas", tmp_path, ROOT / "tests/specs/rest/internal.yaml").stderr
