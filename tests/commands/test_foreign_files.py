@@ -17,6 +17,7 @@ WEB_ROOT = {
     "CNAME": "a.example.com",
     "blog/404.html": "404",
     "blog/post.html": "post",
+    "llms.txt": "# Mine\n\n- [English](en/llms.txt)",
     "robots.txt": "User-agent: *",
     "v1.0/index.html": "an earlier release",
 }
@@ -52,6 +53,16 @@ def test_a_site_does_not_replace_the_users_home_page(run, tmp_path):
 
     assert "index.html: already exists" in run("build crds --site pub", exit_code=3).stderr
     assert snapshot(tmp_path / "pub") == before
+
+
+@pytest.mark.slow
+def test_the_llms_txt_at_the_root_is_updated_even_without_a_record(run, tmp_path):
+    run("build crds --site pub --title Old")
+    remove_records(tmp_path / "pub")
+
+    run("build crds --site pub --title New")
+
+    assert "- [New](en/llms.txt)" in (tmp_path / "pub/llms.txt").read_text()
 
 
 @pytest.mark.slow

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import re
 import xml.etree.ElementTree as ET
 from pathlib import Path
 
@@ -9,6 +10,8 @@ from apiglot.site.assembly.redirects import render_redirect
 from apiglot.site.assembly.root import write_root
 from apiglot.site.assembly.sitemaps import root_url
 from apiglot.site.records import BuiltLocale, BuiltPage, Site
+
+from tests.small_sources import write
 
 NS = {"s": "http://www.sitemaps.org/schemas/sitemap/0.9", "x": "http://www.w3.org/1999/xhtml"}
 ROOT = "https://example.org/docs/api/"
@@ -147,3 +150,21 @@ def test_redirect_does_not_replace_a_page(tmp_path: Path):
 
     assert "page" == (tmp_path / "en/a/index.html").read_text(encoding="utf-8")
     assert (tmp_path / "en/c/index.html").is_file()
+
+
+def test_llms_txt_links_to_that_of_each_locale_that_has_one(tmp_path: Path):
+    write(tmp_path, {"en/llms.txt": "# Reference", "uk/llms.txt": "# Довідник"})
+
+    written(tmp_path, locale("en", ""), locale("uk", ""), locale("ko", ""))
+
+    text = (tmp_path / "llms.txt").read_text(encoding="utf-8")
+    assert text.startswith("# Reference en\n")
+    assert [f"{ROOT}en/llms.txt", f"{ROOT}uk/llms.txt"] == re.findall(r"^- \[.+\]\((.+)\)$", text, re.MULTILINE)
+
+
+def test_llms_txt_in_the_docs_folder_takes_the_place_of_the_generated_one(tmp_path: Path):
+    write(tmp_path, {"en/llms.txt": "# Reference", "docs/llms.txt": "mine"})
+
+    written(tmp_path, locale("en", ""))
+
+    assert "mine" == (tmp_path / "llms.txt").read_text(encoding="utf-8")

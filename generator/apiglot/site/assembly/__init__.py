@@ -1,7 +1,7 @@
 """The site in all locales. build.py is the entry point for a build, and serve.py for the live preview.
 
     staging.py   builds in another folder and swaps it in; site_files.py tells the site's files from others
-    root.py      the files above the locales, with redirects.py and sitemaps.py
+    root.py      the files above the locales, with llms.py, redirects.py and sitemaps.py
     console.py   the API console; site/locale/console_links.py links operations to it
     preview.py   the web server of the live preview
 

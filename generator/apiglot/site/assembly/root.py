@@ -1,4 +1,4 @@
-"""The files above the locales: the language chooser, the 404 page, the CSP, sitemaps and redirects."""
+"""The files above the locales: the language chooser, the 404 page, the CSP, llms.txt, sitemaps and redirects."""
 
 from __future__ import annotations
 
@@ -10,6 +10,7 @@ import jinja2
 from apiglot.bundled import bundled_path
 from apiglot.fragments.theme_strings import language_name, load_ui_translations
 from apiglot.i18n.languages.locale_matching import language_tag
+from apiglot.site.assembly.llms import write_llms_index
 from apiglot.site.assembly.redirects import REDIRECT_SCRIPT, write_redirect
 from apiglot.site.assembly.site_files import HOST_FILES
 from apiglot.site.assembly.sitemaps import root_url, write_sitemaps
@@ -33,6 +34,7 @@ def write_root(staged: Path, locales: tuple[BuiltLocale, ...], site: Site) -> tu
         hashes += hash_scripts(text)
         write_file(staged / name, text)
     write_file(staged / ".nojekyll", "")
+    write_llms_index(staged, [each for each in locales if each.locale not in hidden])
     for name in HOST_FILES:
         if (path := site.project / site.docs / name).is_file():
             write_file(staged / name, path.read_bytes())

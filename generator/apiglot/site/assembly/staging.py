@@ -18,7 +18,7 @@ from apiglot.files.plan import convert_os_error, is_leftover, read_files, refuse
 from apiglot.files.state_folder import locate_state
 from apiglot.files.writing import remove_empty_folders
 from apiglot.site.assembly.precompressed import report_outdated_copies
-from apiglot.site.assembly.site_files import SiteFiles, check_site_folder, list_entries
+from apiglot.site.assembly.site_files import LLMS, SiteFiles, check_site_folder, list_entries
 
 _PREVIOUS = "former"
 _RECORD = record_name("site")
@@ -101,8 +101,8 @@ def publish(staged: Path, site_dir: Path) -> tuple[str, ...]:
                 raise
         else:
             return ()
-    # The content of this file does not matter, so the user's own will do.
-    new -= {".nojekyll"} & (old.present - old.own)
+    # The user's own will do for these.
+    new -= {".nojekyll", LLMS} & (old.present - old.own)
     refuse_to_overwrite([str(site_dir / path) for path in _find_conflicts(staged, site_dir, new, old)])
     notices = report_outdated_copies(staged, site_dir, old)
     site_dir.mkdir(exist_ok=True)
