@@ -2,6 +2,7 @@
 
 import re
 import shutil
+from urllib.parse import urlsplit
 
 import pytest
 
@@ -22,11 +23,13 @@ LAMP = "reference/lights/lamp-v1"
 OWN_PAGE = "# Notes\n\n!!! note\n    Hot.\n\n??? tip\n    Wait.\n\nLumen\n:   A unit.\n"
 
 
-@pytest.mark.slow
-def test_the_recipe_builds_each_language_and_follows_the_catalogs(root, tmp_path):
+def follow_recipe(root, tmp_path, site_url="https://example.org/"):
+    """Create a project and move it to Zensical. Return the commands that build it."""
     guide = (root / "docs/en/guides/building.md").read_text(encoding="utf-8").partition("{#zensical}")[2]
     ukrainian, commands = re.findall(r"^```\w[^\n]*\n(.*?)^```", guide, re.DOTALL | re.MULTILINE)[:2]
-    english = re.sub(r'^((?:docs_dir|site_dir|theme\.language) = .*)uk"', r'\1en"', ukrainian, flags=re.MULTILINE)
+    ukrainian = ukrainian.replace("https://example.org/", site_url)
+    ukrainian = ukrainian.replace('link="/', f'link="{urlsplit(site_url).path}')
+    english = re.sub(r'^((?:\w+_dir|site_url|theme\.language) = .*)uk(/?")', r"\1en\2", ukrainian, flags=re.MULTILINE)
     run_apiglot(tmp_path, "init", ".", CRDS, "--locales", "en,uk")
     use_full_layout(tmp_path)
     run_apiglot(tmp_path, "generate")
@@ -39,6 +42,12 @@ def test_the_recipe_builds_each_language_and_follows_the_catalogs(root, tmp_path
     for pattern in re.findall(r"`(docs/\*/\w+)/`", guide):
         for folder in tmp_path.glob(pattern):
             shutil.rmtree(folder)
+    return commands
+
+
+@pytest.mark.slow
+def test_the_recipe_builds_each_language_and_follows_the_catalogs(root, tmp_path):
+    commands = follow_recipe(root, tmp_path)
     run(tmp_path, "sh", "-ec", commands)
 
     site = tmp_path / "site"
@@ -49,6 +58,8 @@ def test_the_recipe_builds_each_language_and_follows_the_catalogs(root, tmp_path
         assert other not in page.text_content()
         assert page.xpath("//*[@role='treeitem'][@data-path='spec.tls']")
         assert ["/en/", "/uk/"] == page.xpath("//header//a[@hreflang]/@href")
+        assert "fonts.g" not in (site / language / LAMP / "index.html").read_text(encoding="utf-8")
+        assert f"/{language}/{LAMP}/</loc>" in (site / language / "sitemap.xml").read_text(encoding="utf-8")
         assert (site / language / "assets/apiglot/apiglot.css").is_file()
     assert ["0; url=en/"] == read_page(site, "").xpath("//meta/@content")
     assert [] == find_broken_links(site)
