@@ -84,10 +84,10 @@ CASES = {
 }
 
 
-def filter_text(text):
+def filter_text(text, fields=("debug",)):
     model = api(crd(FIELDS))
     definitions = definitions_of(model)
-    hidden = {f"{name}.debug" for name in definitions}
+    hidden = {f"{name}.{field}" for name in definitions for field in fields}
     return ManifestFilter(definitions, hidden).filter_text(model.resources[0], text)
 
 
@@ -119,3 +119,9 @@ def test_the_copy_that_kubectl_stores_is_removed():
     shown = filter_text(f"apiVersion: example.org/v1\nkind: Widget\nmetadata:\n  annotations:\n    {annotation}\n")
 
     assert {"annotations": {}} == parse_manifest(shown)["metadata"]
+
+
+def test_a_manifest_keeps_its_identity_if_the_standard_fields_are_hidden():
+    written = HEAD.replace("name: a", "name: a, labels: {tier: secret}")
+
+    assert HEAD == filter_text(written, ("apiVersion", "kind", "metadata"))

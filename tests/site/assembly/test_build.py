@@ -47,7 +47,16 @@ def test_fresh_project_is_strict_clean(built: tuple[Site, BuildReport]):
 def test_every_locale_stands_beside_the_root_page(built: tuple[Site, BuildReport]):
     site, _ = built
 
-    expected = {".nojekyll", "404.html", "content-security-policy.txt", "en", "index.html", "sitemap.xml", "uk"}
+    expected = {
+        ".nojekyll",
+        "404.html",
+        "content-security-policy.txt",
+        "en",
+        "index.html",
+        "llms.txt",
+        "sitemap.xml",
+        "uk",
+    }
     assert expected | {".apiglot-site"} == {path.name for path in site.site_dir.iterdir()}
 
 

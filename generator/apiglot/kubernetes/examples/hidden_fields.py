@@ -68,14 +68,21 @@ class ManifestFilter:
         kept = self._values.filter_value(type_, manifest)
         if kept is UNSET:
             return kept
-        # Whatever `hide` says, a manifest needs these.
-        kept = {key: manifest[key] for key in ("apiVersion", "kind") if key in manifest} | kept
+        kept = _extract_identity(manifest) | kept
         match kept:
             case {"metadata": {"annotations": dict(annotations)}}:
                 words = _WORD.findall(str(annotations.get(_LAST_APPLIED, "")))
                 if not self._values.list_hidden_fields(type_).isdisjoint(words):
                     del annotations[_LAST_APPLIED]
         return kept
+
+
+def _extract_identity(manifest: dict[str, Any]) -> dict[str, Any]:
+    """Return what identifies an object. Projects hide these fields to shorten a page, but a manifest needs them."""
+    identity = {key: manifest[key] for key in ("apiVersion", "kind") if key in manifest}
+    if isinstance(metadata := manifest.get("metadata"), dict):
+        identity["metadata"] = {key: metadata[key] for key in ("name", "generateName", "namespace") if key in metadata}
+    return identity
 
 
 def _parse(text: str) -> Any:
