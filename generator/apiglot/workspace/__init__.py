@@ -7,6 +7,6 @@ documents.py      the Document of one locale
 source_files.py   the files of the sources; source_prose.py finds their prose
 text_origins.py   the texts of the model that each place of a source became
 public_prose.py   the prose of the sources without hidden parts, for downloads
-samples.py        the sample manifests of the `examples` setting; examples.py adds them without hidden fields
+samples.py        the sample manifests of the `examples` setting
 model_writing.py  plans the files of the model folder
 """

@@ -16,12 +16,12 @@ from apiglot.files.plan import read_tree
 from apiglot.i18n.extraction.contexts import Contexts, parse_harvested_contexts
 from apiglot.i18n.extraction.messages import Message, NamedText, extract_ui_messages
 from apiglot.kubernetes.stages.release import add_recognized_release
-from apiglot.model.api import Api
+from apiglot.model.api import Api, Definition
 from apiglot.model.overlays.adoption import IN_MODEL, Adoption, apply_adoption, parse_adoption
 from apiglot.model.overlays.overlay import HARVESTED_CONTEXTS, Overlay, apply_overlays, follow_renames, load_overlays
 from apiglot.model.storage.files import load_model
 from apiglot.model.views.boilerplate import strip_internal_texts
-from apiglot.model.views.hiding import Visible
+from apiglot.model.views.hiding import Visible, apply_hide_rules, include_inherited
 from apiglot.model.views.idioms import resolve_idioms
 from apiglot.model.views.servers import list_callable_sources, resolve_servers
 from apiglot.model.views.syntax import list_rest_sources, mark_commonmark
@@ -32,6 +32,7 @@ from apiglot.workspace.decoding import decode_yaml_files
 if TYPE_CHECKING:
     from apiglot.document.nodes import Outline
     from apiglot.document.structure.forwarding import ForwardingPage
+    from apiglot.kubernetes.examples.hidden_fields import ManifestFilter
     from apiglot.kubernetes.examples.samples import Sample
     from apiglot.sources import Document
 
@@ -190,9 +191,8 @@ class ModelState:
     @cached_property
     def outline(self) -> Outline:
         """The outline of the whole reference."""
-        # Loading these takes a tenth of the time of a large import, which does not need them.
+        # Loading this takes a tenth of the time of a large import, which does not need it.
         from apiglot.document.structure.outline import build_outline  # noqa: PLC0415
-        from apiglot.workspace.examples import add_examples  # noqa: PLC0415
 
         self._require_server_sources()
         shown = self.visible
@@ -225,3 +225,29 @@ class ModelState:
     def template_folders(self) -> tuple[Path, ...]:
         """The template search path: the project's folder, then the built-in one."""
         return (self.root / self.config.paths.templates, bundled_path("templates"))
+
+
+def add_examples(project: ModelState, api: Api) -> Api:
+    """Return a model with the samples of the `examples` setting, and with no hidden field in any manifest."""
+    from apiglot.kubernetes.examples.samples import add_samples  # noqa: PLC0415 - as in `outline`
+
+    api = add_samples(api, project.samples)
+    has_manifests = any(kind.example or kind.samples for kind in api.resources)
+    return create_manifest_filter(project).filter_api(api) if has_manifests else api
+
+
+def create_manifest_filter(project: ModelState) -> ManifestFilter:
+    """Return the filter for the fields that `hide` names or that are marked as internal."""
+    from apiglot.kubernetes.examples.hidden_fields import ManifestFilter  # noqa: PLC0415 - as in `outline`
+
+    definitions: dict[str, Definition] = {}
+    hidden: set[str] = set()
+    if project.config.hide:
+        # Unlike `visible`, this model still has the types that are linked or merged.
+        whole = project.whole
+        definitions |= {each.name: each for each in whole.definitions()}
+        hidden.update(apply_hide_rules(whole, include_inherited(whole, compile_globs(project.config.hide))).hidden)
+    if internal := (*project.internal.types, *project.internal.fields):
+        definitions |= {each.name: each for each in project.api.definitions()}
+        hidden.update(internal)
+    return ManifestFilter(definitions, hidden)

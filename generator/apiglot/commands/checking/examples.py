@@ -20,7 +20,7 @@ from apiglot.model.paths import Stems
 from apiglot.model.storage.yaml_reader import escape_pointer, index_lines
 from apiglot.model.views.idioms import resolve_idioms
 from apiglot.schema.cel_support import explain_library_fault, watch_demand
-from apiglot.workspace.examples import create_manifest_filter
+from apiglot.workspace.model_state import create_manifest_filter
 from apiglot.workspace.samples import read_samples
 from apiglot.workspace.state import ProjectState
 

@@ -11,7 +11,7 @@ from apiglot.document.website.outline import build_website_outline
 from apiglot.document.website.owners import Owners
 from apiglot.indexes.navigation import build_navigation
 from apiglot.record import Record
-from apiglot.workspace.examples import add_examples
+from apiglot.workspace.model_state import add_examples
 from apiglot.workspace.state import ProjectState
 from apiglot.writers.exports.export import FORMATS, INDEX_PAGES, Locations
 from apiglot.writers.exports.website_layout import WebsiteLayout
