@@ -65,7 +65,8 @@ def parse_literal(text: str) -> Any:
 
 def append_to_calls(rule: str, functions: Container[str], suffix: str) -> str:
     """Return a rule with a suffix after each call of some functions or methods, outside strings and comments."""
-    pieces, copied, previous = [], 0, ""
+    copied, previous = 0, ""
+    pieces: list[str] = []
     open_calls: list[str] = []
     for match in _TOKEN.finditer(rule):
         if match[1] == "(":

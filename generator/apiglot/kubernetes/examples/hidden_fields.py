@@ -79,7 +79,7 @@ class ManifestFilter:
 
 def _extract_identity(manifest: dict[str, Any]) -> dict[str, Any]:
     """Return what identifies an object. Projects hide these fields to shorten a page, but a manifest needs them."""
-    identity = {key: manifest[key] for key in ("apiVersion", "kind") if key in manifest}
+    identity: dict[str, Any] = {key: manifest[key] for key in ("apiVersion", "kind") if key in manifest}
     if isinstance(metadata := manifest.get("metadata"), dict):
         identity["metadata"] = {key: metadata[key] for key in ("name", "generateName", "namespace") if key in metadata}
     return identity
@@ -116,7 +116,7 @@ def _remove_comments(text: str, names: Collection[str]) -> str:
     def names_field(comment: str) -> bool:
         return any(word in names for word in _WORD.findall(comment))
 
-    kept = []
+    kept: list[str] = []
     parts = [(line[: content_ends[number]], line[content_ends[number] :]) for number, line in enumerate(lines)]
     for is_comment, group in groupby(parts, lambda part: not part[0] and "#" in part[1]):
         run = list(group)

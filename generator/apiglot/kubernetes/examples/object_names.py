@@ -59,7 +59,7 @@ def derive_names(kind: Definition, manifest: dict[str, Any]) -> list[str]:
 
 def _list_rules_on_name(kind: Definition) -> list[str]:
     """Return the conditions at the root of a kind that read its metadata. A rule is split at each `&&`."""
-    conditions = []
+    conditions: list[list[str]] = []
     for rule in (each.rule for each in kind.validations if "metadata" in each.rule):
         tokens = tokenize(rule)
         operator, operands = parse_operation(tokens)
