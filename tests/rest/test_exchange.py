@@ -166,7 +166,7 @@ def test_an_export_has_the_commands_of_an_operation_without_responses(project):
     for name in ("markdown", "hugo"):
         loaded.generate(locales=["en"], output=Output(format=name, folder=name))
         text = next((project / name).rglob("kilns.md")).read_text()
-        assert all(each in text for each in ("Lists the peaks.", 'curl "$APISERVER/report"', "kilns.report()"))
+        assert all(each in text for each in ("Lists the peaks", 'curl "$APISERVER/report"', "kilns.report()"))
         assert "Response" not in text
 
 

@@ -1,4 +1,4 @@
-"""A page says what a reader must supply to its commands. tests/browser/test_rest_needs.py follows the reader's choices."""
+"""A page says what a reader must supply to its commands. tests/browser/test_rest_needs.py covers the choices."""
 
 import pytest
 

@@ -44,7 +44,7 @@ def test_an_ordinary_api_under_a_group_path_keeps_its_server_and_credentials(tmp
     assert CliRunner().invoke(main, words).exit_code == 0
 
     page = (tmp_path / "md/operations/entries.md").read_text(encoding="utf-8")
-    assert 'curl -X PUT "https://admin.example.com/apis/catalog/v2/entries/$NAME"' in page
+    assert 'curl -X PUT "https://admin.example.com/apis/catalog/v2/entries/${NAME:?}"' in page
     assert "X-Admin-Key" in page
     assert '{"name": "weather"}' in page
     assert "kubectl" not in page

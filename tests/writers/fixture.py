@@ -206,7 +206,15 @@ API = api(
             description="Serves all day.",
             license=("MIT",),
             servers=(Server(url="https://tea.example.org", description="The counter."),),
-            security_schemes=(SecurityScheme(name="caddy", type="apiKey", location="header", parameter="X-Caddy"),),
+            security_schemes=(
+                SecurityScheme(
+                    name="caddy",
+                    type="apiKey",
+                    location="header",
+                    parameter="X-Caddy",
+                    description="Ask at the counter.",
+                ),
+            ),
             tags=(Tag(name="Brewing", description="Leaves and water."),),
         ),
     ),

@@ -83,6 +83,7 @@ LAYOUT = [
     "ReferencePage.tags",
     "ReferencePage.featured",
     "GroupRow.order",
+    "SchemeNote.source",
 ]
 """Attributes that control links and presentation."""
 RESTATED = [
@@ -123,6 +124,9 @@ RESTATED = [
     "OperationSection.security",
     "OperationSection.connection",
     "OperationSection.base_url",
+    "OperationSection.title_source",
+    "ServerChoice.key",
+    "Connection.responses",
     "Connection.accepted",
     "Connection.bodies",
     "Topic.connection",
