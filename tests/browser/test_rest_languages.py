@@ -153,7 +153,7 @@ def test_the_template_of_the_previous_release_gets_languages_and_the_field(tabs,
         choose(page, "Python")
         type_server(page, "seeds.example")
 
-        assert 'requests.get("https://seeds.example/packets")' in read_sample(page)
+        assert 'requests.get("https://seeds.example/v1/packets")' in read_sample(page)
 
 
 def test_the_choice_between_samples_in_one_language_is_remembered(tabs, tmp_path):

@@ -394,7 +394,9 @@ class Document:
         """Return the attributes of an operation whose title is the first sentence of a translated text."""
         blocks = self._translate_blocks(parse_description(node.title_source).blocks)
         sentence = find_opening_sentence(blocks)
-        changes = self._show_as_title(node, sentence, format_title(sentence)) if sentence else {"summary": ()}
+        changes: dict[str, Any] = {"summary": ()}
+        if sentence:
+            changes = self._show_as_title(node, sentence, format_title(sentence))
         if not node.blocks and not is_only_title(blocks):
             # The English fits into the title, but its translation does not.
             changes["blocks"] = blocks
