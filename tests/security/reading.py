@@ -31,6 +31,7 @@ ATTRIBUTES = frozenset(
     data-path-notes data-schema data-value data-minimal data-conditional data-described
     data-alternatives data-body data-draft data-headers data-media data-none
     data-anonymous data-connection data-credential data-generated data-invalid data-other data-request data-server
+    data-scheme data-variables
     data-comma data-original data-originals data-search-exclude
     """.split(),  # noqa: SIM905 - a hundred quotes would hide the words
 )
