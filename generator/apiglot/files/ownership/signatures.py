@@ -16,7 +16,10 @@ _CATALOG = re.compile(
     """,
     re.MULTILINE | re.VERBOSE,
 )
-_MODEL_SCHEMA = rb'"title": *"(?:(?:Api|Changes|Config|Discovery|Overlay|Parameters)File|CommonDefinition|Resource)"'
+_MODEL_SCHEMA = (
+    rb'"title": *"(?:(?:Api|Changes|Config|Discovery|Operations|Overlay|Parameters|Rest)File'
+    rb'|CommonDefinition|Resource)"'
+)
 _SIGNATURES = {
     "*.po": _CATALOG,
     "*.pot": _CATALOG,
