@@ -258,6 +258,11 @@ class Parameter(Facts, frozen=True, kw_only=True):
     """Whether characters such as `/` and `%` are sent without percent-encoding."""
 
     @property
+    def slot(self) -> tuple[str, str]:
+        """The location and the name. An operation has one parameter for each."""
+        return self.location, self.name.lower() if self.location == "header" else self.name
+
+    @property
     def serialization(self) -> tuple[str, bool]:
         """The style and the explode flag, with the defaults of OpenAPI filled in."""
         style = self.style or ("form" if self.location in ("query", "cookie") else "simple")
@@ -736,6 +741,18 @@ class Api(Record, frozen=True, kw_only=True):
     """Sorted by key; every key that an operation names is here."""
     releases: tuple[Release, ...] = ()
     """What each recorded release changed, the newest first."""
+    own_source: Source | None = None
+    """The hand-written REST API of discovery.yaml. Imports never see it as a source; `apply_overlays` moves it to
+    `sources`, with the empty name that its operations have as their `source`."""
+    sorts_operations: bool = False
+    """Whether hand-written REST operations are sorted by path and method, as they were before format 8."""
+
+    @property
+    def may_have_first_import(self) -> bool:
+        """Whether some REST operations may be from an import of format 1, which did not record their source."""
+        is_described = any(not source.name and source.tags for source in self.sources)
+        has_unattributed = any(operation.is_rest and not operation.source for operation in self.discovery)
+        return bool(self.sources) and has_unattributed and not is_described
 
     def pages(self) -> tuple[Page, ...]:
         """The kinds, then the common definitions."""

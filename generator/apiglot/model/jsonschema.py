@@ -21,7 +21,8 @@ from msgspec import inspect as info
 from apiglot.model.api import Resource, Response
 from apiglot.model.overlays.overlay import OverlayFile
 from apiglot.model.short_forms.operation_sets import OperationSet
-from apiglot.model.storage.files import SCHEMAS
+from apiglot.model.short_forms.rest_api import RestDefaults, RestFile, RestOperation
+from apiglot.model.storage.files import SCHEMAS, DiscoveryFile
 from apiglot.model.types import Type
 from apiglot.record import Record
 
@@ -46,6 +47,7 @@ _TYPE = {
 def build_model_schemas() -> tuple[tuple[str, str], ...]:
     """Return the path and text of the schema for each kind of model file, sorted by path."""
     names: dict[type[Record], str] = {OverlayFile: "overlay", **SCHEMAS}
+    names[RestFile] = names.pop(DiscoveryFile)
     return tuple(sorted((f"{FOLDER}/{name}.json", build_schema(type_)) for type_, name in names.items()))
 
 
@@ -118,6 +120,12 @@ def _convert_field(owner: type, field: info.Field, records: dict[str, Any]) -> d
     if (owner, field.name) == (Resource, "operations"):
         name = {"type": "string", "examples": ["standard", "none"]}
         return {"anyOf": [name, _convert(info.type_info(OperationSet), records), long_form]}
+    if (owner, field.name) == (RestFile, "servers"):
+        return {"type": "array", "items": {"anyOf": [{"type": "string"}, long_form["items"]]}}
+    if owner in (RestDefaults, RestOperation) and field.name == "security":
+        credential = {"anyOf": [{"type": "string"}, long_form["items"]["items"]]}
+        scopes = {"type": "object", "additionalProperties": {"type": "array", "items": {"type": "string"}}}
+        return {"type": "array", "items": {"anyOf": [credential, {"type": "array", "items": credential}, scopes]}}
     return long_form
 
 

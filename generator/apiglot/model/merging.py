@@ -72,6 +72,8 @@ def merge_import(
         discovery=operations,
         parameters=tuple(parameter for key, parameter in parameters.items() if key in needed_keys),
         releases=current.releases,
+        own_source=current.own_source,
+        sorts_operations=current.sorts_operations,
     )
     api = record_urls(sort_model(merged), current)
     return MergedModel(api, imported, replaced_sources, handwritten, frozenset(own_keys.values()))

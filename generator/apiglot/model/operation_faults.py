@@ -3,8 +3,9 @@
 from __future__ import annotations
 
 import re
-from collections.abc import Iterator, Mapping
+from collections.abc import Collection, Iterator, Mapping
 from http import HTTPMethod
+from itertools import chain
 
 from apiglot.model.api import Operation, Parameter
 from apiglot.model.suggestions import suggest_choice, suggest_name
@@ -31,8 +32,20 @@ def find_operation_faults(operation: Operation, parameters: Mapping[str, Paramet
         yield "method", f"unknown method {method!r}{suggest_choice(expected or method.upper(), _METHODS)}"
     elif expected and method != expected:
         yield "method", f"the method {method} contradicts the action {action!r}; use {expected}, or change the action"
+    keys: dict[tuple[str, str], str] = {}
+    for key in operation.parameters:
+        if (other := keys.setdefault(parameters[key].slot, key)) != key:
+            yield "parameters", f"{other} and {key} are both the parameter {parameters[key].name}; remove one"
     if not operation.webhook:
         yield from _compare_path_parameters(operation, parameters)
+
+
+def find_undefined_schemes(operation: Operation, defined: Collection[str]) -> Iterator[str]:
+    """Yield a message for each security scheme of an operation that its API does not define."""
+    for credential in chain.from_iterable(operation.security):
+        if credential.scheme not in defined:
+            advice = suggest_name(credential.scheme, defined) or "; add it to `security_schemes`"
+            yield f"the security scheme {credential.scheme!r} is not defined, so the samples do not send it{advice}"
 
 
 def _compare_path_parameters(operation: Operation, parameters: Mapping[str, Parameter]) -> Iterator[tuple[str, str]]:

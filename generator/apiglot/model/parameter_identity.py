@@ -35,7 +35,7 @@ def match_parameters(imported: Api, current: Api, candidates: Collection[str]) -
         same_keys = []
         for other in namesakes[parameter.name]:
             is_used_alike = not old_uses[other.key] or not old_uses[other.key].isdisjoint(new_uses[parameter.key])
-            if is_used_alike and _strip_wording(other) == _strip_wording(parameter):
+            if is_used_alike and strip_wording(other) == strip_wording(parameter):
                 same_keys.append(other.key)
         if key := _choose_key(parameter, same_keys, candidates):
             matches[parameter.key] = key
@@ -57,7 +57,7 @@ def _choose_key(parameter: Parameter, same_keys: Iterable[str], candidates: Coll
     return general_keys[0] if is_general and len(general_keys) == 1 else ""
 
 
-def _strip_wording(parameter: Parameter) -> Parameter:
+def strip_wording(parameter: Parameter) -> Parameter:
     """Return the name, location and schema of a parameter, without all that only documents it."""
     return replace(
         parameter, key="", title="", description="", example=UNSET, examples=(), values=(), go_type="", badges=None

@@ -14,7 +14,7 @@ _Payload = TypeVar("_Payload", Body, Response)
 
 def may_lack_sunset_dates(api: Api) -> bool:
     """Return whether an import may have skipped sunset dates. Those before model format 6 skipped them all."""
-    if api.sources and any(operation.is_rest and not operation.source for operation in api.discovery):
+    if api.may_have_first_import:
         return True  # Format 1 has no list of omissions.
     return any(omission.what == "x-sunset" for source in api.sources for omission in source.left_out)
 

@@ -29,8 +29,9 @@ _SMALL_API = 12
 
 def name_release(api: Api, configured: str) -> str:
     """Return the API's title with its release, such as `Kubernetes 1.36`, or "" if nothing states the release."""
-    # The version of one source says nothing about the others.
-    versions = {source.version if states_version(source) else "" for source in api.sources}
+    # The version of one source says nothing about the others. A hand-written REST API has neither name nor version.
+    stating = [source for source in api.sources if source.name or source.version]
+    versions = {source.version if states_version(source) else "" for source in stating}
     stated = versions.pop() if len(versions) == 1 else ""
     recorded = _find_recorded_release(api)
     # An import can replace Kubernetes with a later release without recording its changes.

@@ -39,8 +39,8 @@ Model:
     fix: Correct the name, define or import the type, or give it a URL under `links` in apiglot.yml.
   operation-invalid:
     severity: warning
-    trigger: A hand-written operation has an unknown method or action, a method that contradicts its action, or a path
-      that does not match its path parameters.
+    trigger: A hand-written operation has an unknown method or action, a method that contradicts its action, a path
+      that does not match its path parameters, two wordings of one parameter, or a security scheme that is not defined.
     fix: Correct the line that the message names.
   model-invalid:
     severity: warning

@@ -124,11 +124,12 @@ def iter_api_texts(api: Api) -> Iterator[Described]:
     for operation in api.discovery:
         yield from _iter_operation_texts(operation, places.discovery)
     for source in api.sources:
+        place = places.sources if source.name else places.discovery
         urls = {f"server.{number}": (server.url,) for number, server in enumerate(source.servers, 1)}
         for part, text in (*_iter_source_texts(source), *_iter_tag_titles(source, api.discovery)):
-            label = f"{source.title or source.name}, {part or 'overview'}"
+            label = f"{source.title or source.name or 'API'}, {part or 'overview'}"
             path, url = Path(owner=f"sources/{source.name}", part=part), urls.get(".".join(part.split(".")[:2]), ())
-            yield Described(text, path, places.sources, label, identity=url)
+            yield Described(text, path, place, label, identity=url)
 
 
 def _iter_tag_titles(source: Source, operations: tuple[Operation, ...]) -> Iterator[tuple[str, str]]:

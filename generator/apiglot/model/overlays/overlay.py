@@ -176,7 +176,7 @@ def apply_overlays(api: Api, overlays: Iterable[Overlay]) -> Api:
     """
     overlays = follow_renames(api, overlays)
     if not overlays:
-        return api
+        return _add_own_source(api)
 
     contents = split_model(api)
     for overlay in overlays:
@@ -189,7 +189,14 @@ def apply_overlays(api: Api, overlays: Iterable[Overlay]) -> Api:
     for overlay in overlays:
         if overlay.file.patch:
             _check_parameter_keys(overlay, contents[overlay.page], result)
-    return sort_fields(result)
+    return _add_own_source(sort_fields(result))
+
+
+def _add_own_source(api: Api) -> Api:
+    """List a hand-written REST API among the sources, where pages, catalogs and the diff look for its servers."""
+    if api.own_source is None:
+        return api
+    return replace(api, sources=(api.own_source, *api.sources), own_source=None)
 
 
 def _join_model(api: Api, contents: Iterable[Content]) -> Api:

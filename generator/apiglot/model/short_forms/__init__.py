@@ -2,6 +2,8 @@
 
     operation_sets.py   `operations: standard` and model/operations.yaml; standard.yaml has the built-in sets
     placeholders.py     `<<kind>>` and the other placeholders of a set
+    rest_api.py         the servers, security and `all` of a hand-written REST API, in discovery.yaml
+    wordings.py         one operation's own wording of a shared parameter
     implied.py          the fields, list type and parameters that every kind has
     type_names.py       `LampSpec` for a full name
     expansion.py        applies these to the data of one file

@@ -39,7 +39,7 @@ def edit_short_file(text: str, path: str, old: Record, new: Record) -> str | Non
     for record, entry in zip(getattr(new, section), parse_yaml(canonical, where=path)[section], strict=True):
         entries.append(written.get(_identify(entry), entry) if record in unchanged else entry)
     schema_line = canonical.partition("\n")[0]
-    return copy_comments(text, f"{schema_line}\n{dump_data({section: entries})}")
+    return copy_comments(text, f"{schema_line}\n{dump_data(data | {section: entries})}")
 
 
 def _identify(entry: dict[str, Any]) -> tuple[Any, ...]:

@@ -8,10 +8,11 @@ from typing import TypeVar
 
 from msgspec.structs import replace
 
-from apiglot.model.api import Definition, Parameter, Resource
+from apiglot.model.api import Definition, Operation, Parameter, Resource, Source
 from apiglot.model.order import is_list
 from apiglot.model.short_forms.implied import OBJECT_FIELDS, build_list_definition
 from apiglot.model.short_forms.operation_sets import OperationSets, quote_status_codes
+from apiglot.model.short_forms.rest_api import expand_rest_file
 from apiglot.model.short_forms.type_names import TypeNames
 from apiglot.model.storage.entries import Entry
 from apiglot.model.types import GroupVersionKind, custom_resource_name
@@ -55,6 +56,13 @@ class Expander:
             operations.append(operation)
             self.used_parameters.update((parameter.key, parameter) for parameter in used)
         return replace(resource, operations=tuple(operations))
+
+    def expand_discovery(
+        self, file: Entry, parameters: Mapping[str, Parameter]
+    ) -> tuple[tuple[Operation, ...], Source | None]:
+        """Return the operations of discovery.yaml, and the REST API that its other keys describe."""
+        resolve = partial(self._names.resolve, own=[], in_kubernetes=self._has_kinds)
+        return expand_rest_file(file, self._sets, parameters, resolve)
 
 
 def _convert(file: Entry, type_: type[_File], resolve: Callable[[str], str]) -> _File:

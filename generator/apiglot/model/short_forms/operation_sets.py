@@ -14,9 +14,10 @@ from apiglot.model.api import Operation, Parameter, Resource
 from apiglot.model.operation_faults import ACTION_METHODS, find_operation_faults
 from apiglot.model.short_forms.implied import build_name_parameter, read_built_in_parameters
 from apiglot.model.short_forms.placeholders import Placeholders
+from apiglot.model.short_forms.wordings import has_own_wording, merge_wordings, require_parameters
 from apiglot.model.storage.entries import Entry
 from apiglot.model.storage.yaml_records import ConversionError, convert_data
-from apiglot.model.suggestions import suggest_choice, suggest_name
+from apiglot.model.suggestions import suggest_choice
 from apiglot.record import Record
 
 MAX_CHAIN = 100
@@ -37,7 +38,7 @@ class OperationTemplate(Operation, frozen=True, kw_only=True):
     when: _Condition = "always"
     """The scope or the subresource that a resource needs to get this operation."""
     parameter_groups: tuple[str, ...] = ()
-    """Their members follow `parameters`, sorted by key."""
+    """Their members follow `parameters`, sorted by key. `parameters` can have another wording of one."""
 
 
 class OperationSet(Record, frozen=True, kw_only=True):
@@ -72,6 +73,12 @@ class _Template(NamedTuple):
     entry: Entry
     """The last place that added or changed it."""
     keys: dict[str, Entry]
+    replaced_parameters: tuple[Entry, ...] = ()
+    """The earlier lists under `parameters`, which later ones changed, the oldest first."""
+
+    def change(self, place: Entry, keys: dict[str, Entry]) -> _Template:
+        replaced = (self.get("parameters"),) if "parameters" in keys else ()
+        return _Template(place, self.keys | keys, self.replaced_parameters + replaced)
 
     def get(self, key: str) -> Entry:
         return self.keys.get(key) or self.entry.get(key)
@@ -100,7 +107,8 @@ class OperationSets:
         for name, group in file.get("parameter_groups").as_mapping().items():
             members = [member for member in group.as_names() if member.value != _BUILT_IN_MEMBERS]
             if len(members) < len(group.as_names()):
-                members += self._find_group(group._replace(value=name))
+                # The author's wording of a built-in member comes later, and so wins.
+                members = self.find_group(group._replace(value=name)) + members
             self._groups[name] = members
         self._unread = file.get("sets").as_mapping()
         self._names = {*self._sets, *self._unread}
@@ -154,7 +162,8 @@ class OperationSets:
             raise name.error(f"the set {name.value!r} extends itself; start from another, such as standard")
         raise name.error(f"unknown set of operations {name.value!r}{suggest_choice(name.value, self._names)}")
 
-    def _find_group(self, name: Entry) -> list[Entry]:
+    def find_group(self, name: Entry) -> list[Entry]:
+        """Return the keys in a group of parameters, or raise a `ModelError` at its unknown name."""
         if name.value not in self._groups:
             raise name.error(f"unknown parameter group {name.value!r}{suggest_choice(name.value, self._groups)}")
         return self._groups[name.value]
@@ -178,11 +187,11 @@ class OperationSets:
             if name not in dropped:
                 changed_keys = entry.get("change").get(name).as_mapping()
                 place = changes.get(name, entry.get("all") if shared else inherited.entry)
-                templates[name] = _Template(place, inherited.keys | shared | changed_keys)
+                templates[name] = inherited.change(place, shared).change(place, changed_keys)
         for name, added in entry.get("add").as_mapping().items():
             if name in templates:
                 raise added.error(f"{stated.extends} already has the operation {name!r}; move it to `change`")
-            templates[name] = _Template(added, shared | added.as_mapping())
+            templates[name] = _Template(added, shared).change(added, added.as_mapping())
         return _FlatSet(templates, base.values | entry.get("values").as_mapping(), base.length + 1)
 
     def _collect_parameters(
@@ -191,20 +200,39 @@ class OperationSets:
         """Return the implied path parameters, the listed parameters, and then those of the groups."""
         name_parameter = build_name_parameter(kind)
         known = {**read_built_in_parameters(), name_parameter.key: name_parameter, **own}
-        places = dict(zip(operation.parameters, template.get("parameters").as_names(), strict=True))
+        places = zip(operation.parameters, template.get("parameters").as_names(), strict=True)
         members: list[Entry] = []
         for group in template.get("parameter_groups").as_names():
-            members += self._find_group(group)
-        places |= {member.value: member for member in sorted(members)}
-        for key, place in places.items():
-            if key not in known:
-                raise place.error(f"parameters.yaml has no parameter {key!r}{suggest_name(key, known)}")
-        listed = {known[key].name for key in places if known[key].location == "path"}
+            members += self.find_group(group)
+        require_parameters((*(place._replace(value=key) for key, place in places), *members), known)
+        grouped = sorted(merge_wordings((member.value for member in members), known))
+        chosen = _keep_reworded_lists(template, operation, grouped, known)
+        # Another wording stands where the group has its parameter. A key that is listed again stays in the list.
+        group_slots = {known[key].slot for key in grouped}
+        leading = [key for key in chosen if key in grouped or known[key].slot not in group_slots]
+        keys = merge_wordings((*leading, *grouped, *chosen), known)
+        listed = {known[key].name for key in keys if known[key].location == "path"}
         implied = []
         for name, key in (("name", name_parameter.key), ("namespace", "namespace")):
             if f"{{{name}}}" in operation.path and name not in listed:
                 implied.append(key)
-        return {key: known[key] for key in (*implied, *places)}
+        return {key: known[key] for key in (*implied, *keys)}
+
+
+def _keep_reworded_lists(
+    template: _Template, operation: Operation, grouped: list[str], known: Mapping[str, Parameter]
+) -> list[str]:
+    """Return the keys that an operation lists.
+
+    A changed `parameters` replaces the inherited list, like any key. If it rewords a parameter, as
+    `[fieldSelector.lamp]` does, it is about that parameter, and `pretty` stays.
+    """
+    lists = [[key.value for key in entry.as_names()] for entry in template.replaced_parameters]
+    keys: list[str] = []
+    for listed in (*lists, operation.parameters):
+        kept = keys if has_own_wording(listed, keys + grouped, known) else []
+        keys = merge_wordings((key for key in (*kept, *listed) if key in known), known)
+    return keys
 
 
 @cache

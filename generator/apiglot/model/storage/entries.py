@@ -41,6 +41,10 @@ class Entry(NamedTuple):
         """Return the items of a list of strings, which may be left out."""
         if not isinstance(self.value, list | None) or not all(isinstance(item, str) for item in self.value or ()):
             raise self.error("expected a list of names, such as [first, second]")
+        return self.as_items()
+
+    def as_items(self) -> list[Entry]:
+        """Return the items of a value that is known to be a list, or to be left out."""
         return [self._step(index, item) for index, item in enumerate(self.value or ())]
 
     def without(self, *keys: str) -> Entry:

@@ -9,7 +9,7 @@ from __future__ import annotations
 
 from collections.abc import Iterable, Mapping
 from itertools import pairwise
-from typing import Any, TypeVar
+from typing import Any, Literal, TypeVar
 
 import msgspec
 
@@ -32,6 +32,7 @@ from apiglot.model.paths import Stems
 from apiglot.model.rest import find_rest_pages
 from apiglot.model.short_forms.expansion import Expander, names_operation_set, read_definitions
 from apiglot.model.short_forms.operation_sets import OperationSets, OperationsFile, load_built_in_sets
+from apiglot.model.short_forms.rest_api import add_tags, is_handwritten_rest
 from apiglot.model.short_forms.type_names import TypeNames
 from apiglot.model.storage.entries import Entry
 from apiglot.model.storage.type_chains import MAX_CHAIN, find_long_chain
@@ -42,16 +43,17 @@ from apiglot.model.suggestions import suggest_name
 from apiglot.model.types import version_priority
 from apiglot.record import Record
 
-FORMAT = 7
-"""The version of the file format. Formats 2 to 7 add keys and files and rename nothing, so earlier models load
+FORMAT = 8
+"""The version of the file format. Formats 2 to 8 add keys and files and rename nothing, so earlier models load
 unchanged, and the next command that writes the model raises the number. `idioms` gives all formats the same meaning."""
+_FIRST_FORMAT_WITH_ORDER = 8
 
 
 class ApiFile(Record, frozen=True, kw_only=True):
     """api.yaml: information about the model as a whole."""
 
     format: int
-    """The version of the file format: 7."""
+    """The version of the file format: 8."""
     title: str = ""
     sources: tuple[Source, ...] = ()
     """The documents that the model was imported from."""
@@ -59,6 +61,9 @@ class ApiFile(Record, frozen=True, kw_only=True):
     """The folder of each group, in model/ and in URLs. It is recorded so that published URLs stay the same."""
     former: tuple[FormerPage, ...] = ()
     """Removed pages, whose URLs redirect to their successors."""
+    operation_order: Literal["written", "path"] = "written"
+    """The order of hand-written REST operations. A model from before format 8 gets `path`, so that its pages stay
+    the same; remove the line to use the order of discovery.yaml."""
 
 
 class ParametersFile(Record, frozen=True, kw_only=True):
@@ -101,14 +106,25 @@ _Page = TypeVar("_Page", Resource, CommonDefinition)
 def split_into_files(api: Api) -> dict[str, Record]:
     """Return the record of each file of a model, by stem."""
     header = ApiFile(format=FORMAT, title=api.title, sources=api.sources, groups=api.groups, former=api.former)
+    if api.sorts_operations and any(map(is_handwritten_rest, api.discovery)):
+        header = msgspec.structs.replace(header, operation_order="path")
     found: dict[str, Record] = {"api": header}
     if api.parameters:
         found["parameters"] = ParametersFile(parameters=api.parameters)
     if api.discovery:
-        found["discovery"] = DiscoveryFile(operations=api.discovery)
+        found["discovery"] = DiscoveryFile(operations=_order_for_storage(api))
     if api.releases:
         found["changes"] = ChangesFile(releases=api.releases)
     return found | dict(Stems(api).pages(api))
+
+
+def _order_for_storage(api: Api) -> tuple[Operation, ...]:
+    """Return the operations without a kind: the hand-written ones in the order of their pages, then the others."""
+    if api.own_source is None:
+        return api.discovery
+    places = [(tag.name, request) for tag in api.own_source.tags for request in tag.operations]
+    ranks = {place: rank for rank, place in enumerate(places)}
+    return tuple(sorted(api.discovery, key=lambda each: ranks.get((each.tag, each.request), len(ranks))))
 
 
 def format_file(file: Record, path: str) -> str:
@@ -172,6 +188,7 @@ class _ModelLoader:
         self._parameters: dict[str, Parameter] = {}
         self._set_parameters: dict[str, Parameter] = {}
         self._set_users: set[str] = set()
+        self._own_source: Source | None = None
 
     def load(self) -> Api:
         """Return the sorted model."""
@@ -191,6 +208,7 @@ class _ModelLoader:
             pages[stem] = (
                 self._register_resource(stem, page) if isinstance(page, Resource) else self._register_common(stem, page)
             )
+        own_source, sorts_operations = self._describe_own_api(header, discovery)
         api = sort_model(
             Api(
                 title=header.title,
@@ -202,10 +220,31 @@ class _ModelLoader:
                 discovery=discovery,
                 parameters=tuple((self._set_parameters | self._parameters).values()),
                 releases=releases,
+                own_source=own_source,
+                sorts_operations=sorts_operations,
             )
         )
         self._check_names(api, pages)
         return api
+
+    def _describe_own_api(self, header: ApiFile, operations: Iterable[Operation]) -> tuple[Source | None, bool]:
+        """Return the hand-written REST API, and whether its operations are sorted as they were before format 8."""
+        own = list(filter(is_handwritten_rest, operations))
+        source = self._own_source
+        if any(not each.name for each in header.sources):
+            if source:
+                message = "api.yaml describes these operations too, as a source without a name; remove that source"
+                raise ModelError(message, where=self._where("discovery"))
+            return None, False
+        if not own:
+            return None, False
+        if source and not source.title:
+            source = msgspec.structs.replace(source, title="API")
+        is_earlier = header.format < _FIRST_FORMAT_WITH_ORDER and source is None
+        is_sorted = is_earlier or header.operation_order == "path"
+        if is_sorted and source is None:
+            return None, True
+        return add_tags(source, own, keeps_order=not is_sorted), is_sorted
 
     def _where(self, stem: str) -> str:
         path = self._paths.get(stem, f"{stem}.yaml")
@@ -236,7 +275,7 @@ class _ModelLoader:
                 definitions = getattr(file, "definitions", ())
             else:
                 short[stem] = entry
-                definitions = read_definitions(entry, type_)
+                definitions = () if type_ is DiscoveryFile else read_definitions(entry, type_)
             names += (definition.name for definition in definitions)
             if not entry.get("source").value:
                 handwritten_names += (definition.name for definition in definitions)
@@ -246,6 +285,9 @@ class _ModelLoader:
             files["parameters"] = expander.expand(short.pop("parameters"), ParametersFile, {})
         if "parameters" in files:
             self._parameters = {parameter.key: parameter for parameter in files["parameters"].parameters}
+        if "discovery" in short:
+            operations, self._own_source = expander.expand_discovery(short.pop("discovery"), self._parameters)
+            files["discovery"] = DiscoveryFile(operations=operations)
         for stem, entry in short.items():
             files[stem] = expander.expand(entry, types[stem], self._parameters)
         self._set_parameters = expander.used_parameters

@@ -135,7 +135,7 @@ def _list_not_compared(base: Api, revision: Api, unread: tuple[Omission, ...]) -
     old, new = ({each for source in api.sources for each in source.left_out} for api in (base, revision))
     new.update(unread)
     for api, omissions in ((base, old), (revision, new)):
-        if api.sources and any(each.is_rest and not each.source for each in api.discovery):
+        if api.may_have_first_import:
             omissions.add(_OLD_IMPORT)
     extensions = {each for each in old & new if each.what.startswith("x-") and each.reason in _UNKNOWN_KEYS}
     return tuple(

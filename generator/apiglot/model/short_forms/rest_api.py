@@ -1,0 +1,230 @@
+"""The short forms of discovery.yaml, in which a hand-written REST API states once what its operations share."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Iterable, Mapping
+from typing import Any
+
+from msgspec.structs import replace
+
+from apiglot.model.api import Credential, Operation, Parameter, Response, SecurityScheme, Server, Source, Tag
+from apiglot.model.short_forms.operation_sets import OperationSets, quote_status_codes
+from apiglot.model.short_forms.wordings import merge_wordings, require_parameters
+from apiglot.model.storage.entries import Entry
+from apiglot.model.suggestions import suggest_choice
+from apiglot.record import Record
+
+_SCHEME_KEYS = {
+    "apiKey": ("in", "parameter"),
+    "http": ("scheme",),
+    "oauth2": (),
+    "openIdConnect": (),
+    "mutualTLS": (),
+}
+"""The keys that a request needs from each type of security scheme."""
+_KEY_LOCATIONS = ("header", "query", "cookie")
+
+
+class RestDefaults(Record, frozen=True, kw_only=True):
+    """Keys for every hand-written operation but webhooks. An operation's own keys win."""
+
+    tag: str = ""
+    """The page of an operation that names none."""
+    security: tuple[tuple[Credential, ...], ...] = ()
+    """The alternative ways to authenticate, such as `[token]`. An operation with `security: []` needs none."""
+    parameters: tuple[str, ...] = ()
+    """Keys into parameters.yaml. They follow the operation's own parameters."""
+    parameter_groups: tuple[str, ...] = ()
+    """Groups of operations.yaml. They follow the operation's own groups."""
+    responses: tuple[Response, ...] = ()
+    """They are added to each operation that has no response with the same code."""
+    consumes: tuple[str, ...] = ()
+    """The media types of requests, for the operations that have a body."""
+    produces: tuple[str, ...] = ()
+    """The media types of responses, for the operations that return a body."""
+
+
+class RestOperation(Operation, frozen=True, kw_only=True):
+    """One method on one path."""
+
+    id: str = ""
+    """The operationId; unique in a document. Without one, the page shows none."""
+    parameter_groups: tuple[str, ...] = ()
+    """Groups of operations.yaml. Their members follow `parameters`, which can have another wording of one."""
+    drop: tuple[str | int, ...] = ()
+    """The shared responses and parameters to leave out, by code and by key: `[401, limit]`."""
+
+
+class RestFile(Record, frozen=True, kw_only=True):
+    """discovery.yaml: the operations that belong to no kind. The other keys are for a hand-written REST API."""
+
+    title: str = ""
+    """The title of the API's overview page."""
+    description: str = ""
+    """The introduction on that page."""
+    servers: tuple[Server, ...] = ()
+    """The base URLs of the operations that name none."""
+    security_schemes: tuple[SecurityScheme, ...] = ()
+    """The ways to authenticate, which `security` refers to by name."""
+    all: RestDefaults = RestDefaults()
+    operations: tuple[RestOperation, ...]
+    """Hand-written ones are in the order of their pages."""
+
+
+def expand_rest_file(
+    file: Entry, sets: OperationSets, parameters: Mapping[str, Parameter], resolve: Callable[[str], str]
+) -> tuple[tuple[Operation, ...], Source | None]:
+    """Return the operations of discovery.yaml, and the API that the other keys describe, if there are any.
+
+    Raises:
+        ModelError: The file has a mistake.
+    """
+    _spell_out(file.value)
+    written = file.convert(RestFile, resolve)
+    _check_schemes(file, written.security_schemes)
+    expander = _OperationExpander(written, file.get("all"), sets, parameters)
+    operations = tuple(map(expander.expand, written.operations, file.get("operations").as_items()))
+    shared_keys = file.without("operations").as_mapping()
+    if not shared_keys:
+        return operations, None
+    if not any(map(is_handwritten_rest, operations)):
+        message = "applies only to hand-written operations with a `tag`, and there are none; add one, or remove the key"
+        raise next(iter(shared_keys.values())).error(message)
+    schemes = (replace(scheme, scheme=scheme.scheme.lower()) for scheme in written.security_schemes)
+    source = Source(
+        name="",
+        format="openapi-v3",
+        title=written.title,
+        description=written.description,
+        servers=written.servers,
+        security_schemes=tuple(schemes),
+    )
+    return operations, source
+
+
+def is_handwritten_rest(operation: Operation) -> bool:
+    """Return whether an operation is a REST operation without a source. Format 1 also stored imported ones so."""
+    return operation.is_rest and not operation.source
+
+
+def add_tags(source: Source | None, operations: Iterable[Operation], *, keeps_order: bool) -> Source:
+    """Return a hand-written API with its tags. Like those of an import, they can record the order of the operations."""
+    requests: dict[str, list[str]] = {}
+    for operation in operations:
+        for tag in operation.tags:
+            requests.setdefault(tag, []).append(operation.request)
+    tags = tuple(Tag(name=name, operations=tuple(listed) if keeps_order else ()) for name, listed in requests.items())
+    return replace(source or Source(name="", format="openapi-v3"), tags=tags)
+
+
+class _OperationExpander:
+    """Gives the operations of one file what they share."""
+
+    def __init__(
+        self, file: RestFile, defaults: Entry, sets: OperationSets, parameters: Mapping[str, Parameter]
+    ) -> None:
+        self._file = file
+        self._sets = sets
+        self._parameters = parameters
+        self._common_keys = self._list_keys(defaults)
+
+    def expand(self, written: RestOperation, entry: Entry) -> Operation:
+        """Return an operation in the long form, given its record and its place in the file."""
+        operation = Operation(**{name: getattr(written, name) for name in Operation.__struct_fields__})
+        # An import gives the same id to an operation without one.
+        operation = replace(operation, id=written.id or f"{written.method.lower()}{written.path}")
+        is_sharing = bool(not written.source and not written.webhook and (written.tag or self._file.all.tag))
+        if not (is_sharing or written.parameter_groups or written.drop):
+            return operation
+
+        shared_keys = self._list_members(entry) + (self._common_keys if is_sharing else [])
+        shared_responses = {each.code: each for each in self._file.all.responses} if is_sharing else {}
+        dropped = _read_dropped(entry.get("drop"), [*shared_responses, *shared_keys])
+        require_parameters(entry.get("parameters").as_names(), self._parameters)
+        keys = list(written.parameters)
+        for key in shared_keys:
+            slots = {self._parameters[each].slot for each in keys}
+            if key not in dropped and self._parameters[key].slot not in slots:
+                keys.append(key)
+
+        omitted_codes = dropped | {response.code for response in written.responses}
+        added = [response for code, response in shared_responses.items() if code not in omitted_codes]
+        responses = sorted((*written.responses, *added), key=lambda each: each.code) if added else written.responses
+        operation = replace(operation, parameters=tuple(keys), responses=tuple(responses))
+        return self._fill_in_defaults(operation, entry) if is_sharing else operation
+
+    def _fill_in_defaults(self, operation: Operation, entry: Entry) -> Operation:
+        defaults = self._file.all
+        returns_body = any(response.type for response in operation.responses)
+        shared = {
+            "tag": defaults.tag,
+            "servers": tuple(server.url for server in self._file.servers),
+            "security": defaults.security,
+            "consumes": defaults.consumes if operation.body else (),
+            "produces": defaults.produces if returns_body else (),
+        }
+        return replace(operation, **{key: value for key, value in shared.items() if key not in entry.value})
+
+    def _list_keys(self, owner: Entry) -> list[str]:
+        listed = owner.get("parameters").as_names()
+        require_parameters(listed, self._parameters)
+        return [key.value for key in listed] + self._list_members(owner)
+
+    def _list_members(self, owner: Entry) -> list[str]:
+        keys: list[str] = []
+        for group in owner.get("parameter_groups").as_names():
+            members = self._sets.find_group(group)
+            # The members of a built-in group are in a file that the author cannot edit.
+            require_parameters((group._replace(value=member.value) for member in members), self._parameters)
+            keys += (member.value for member in members)
+        return merge_wordings(keys, self._parameters)
+
+
+def _read_dropped(drop: Entry, shared: list[str]) -> set[str]:
+    dropped = {str(item.value): item for item in drop.as_items()}
+    for name, item in dropped.items():
+        if name not in shared:
+            advice = suggest_choice(name, shared) if shared else "; remove it"
+            raise item.error(f"the operation gets no shared response or parameter {name!r}{advice}")
+    return set(dropped)
+
+
+def _check_schemes(file: Entry, schemes: Iterable[SecurityScheme]) -> None:
+    """Refuse a scheme for which the samples would send nothing, or the wrong credential."""
+    names = set()
+    for scheme, entry in zip(schemes, file.get("security_schemes").as_items(), strict=True):
+        if scheme.name in names:
+            raise entry.get("name").error(f"{scheme.name!r} appears twice; remove one")
+        names.add(scheme.name)
+        if scheme.type not in _SCHEME_KEYS:
+            advice = suggest_choice(scheme.type, _SCHEME_KEYS)
+            if scheme.type.lower() in ("basic", "bearer"):
+                advice = f"; write `type: http` and `scheme: {scheme.type.lower()}`"
+            raise entry.get("type").error(f"unknown type of security scheme {scheme.type!r}{advice}")
+        for key in _SCHEME_KEYS[scheme.type]:
+            if not entry.get(key).value:
+                raise entry.error(f"a scheme of the type {scheme.type} needs the key {key!r}; add it")
+        if scheme.location and scheme.location not in _KEY_LOCATIONS:
+            advice = suggest_choice(scheme.location, _KEY_LOCATIONS)
+            raise entry.get("in").error(f"unknown location {scheme.location!r}{advice}")
+
+
+def _spell_out(data: Any) -> None:
+    """Write out the short servers, status codes and security requirements in a file's data, which may be malformed."""
+    if not isinstance(data, dict):
+        return
+    if isinstance(servers := data.get("servers"), list):
+        data["servers"] = [{"url": server} if isinstance(server, str) else server for server in servers]
+    operations = data.get("operations")
+    for owner in (data.get("all"), *(operations if isinstance(operations, list) else ())):
+        quote_status_codes(owner)
+        if isinstance(owner, dict) and isinstance(owner.get("security"), list):
+            owner["security"] = [_spell_out_alternative(each) for each in owner["security"]]
+
+
+def _spell_out_alternative(alternative: Any) -> Any:
+    """Return `[{scheme: token}]` for `token`, for `[token]`, and for OpenAPI's `{token: []}`."""
+    if isinstance(alternative, dict) and not isinstance(alternative.get("scheme"), str):
+        return [{"scheme": name, "scopes": scopes or []} for name, scopes in alternative.items()]
+    credentials = alternative if isinstance(alternative, list) else [alternative]
+    return [{"scheme": each} if isinstance(each, str) else each for each in credentials]
