@@ -15,6 +15,7 @@ from itertools import count
 import msgspec
 
 from apiglot.model.api import Facts, Operation, Parameter
+from apiglot.model.parameter_identity import strip_wording
 from apiglot.model.types import Json
 from apiglot.sources.openapi.reader import ParsedOperation
 from apiglot.sources.paths import parse_path
@@ -63,7 +64,7 @@ def _assign_distinct_keys(users: Mapping[Parameter, list[Operation]]) -> dict[Pa
 
 
 def reuse_hashed_keys(keys: dict[Parameter, str], existing: tuple[Parameter, ...]) -> dict[Parameter, str]:
-    """Keep the hashed key that the model has for a parameter, because overlays name it, when its constraints change."""
+    """Keep the hashed key of a parameter whose constraints or words change, because overlays and pages name it."""
     taken = set(keys.values())
     free = {
         (each.name, each.location, each.description): each.key
@@ -71,12 +72,27 @@ def reuse_hashed_keys(keys: dict[Parameter, str], existing: tuple[Parameter, ...
         if _HASHED.search(each.key) and each.key not in taken
     }
     known = {each.key for each in existing}
-    return {
-        each: free.pop((each.name, each.location, each.description), key)
-        if _HASHED.search(key) and key not in known
-        else key
-        for each, key in keys.items()
-    }
+    unknown = [each for each, key in keys.items() if _HASHED.search(key) and key not in known]
+    reused = {}
+    for each in unknown:
+        if key := free.pop((each.name, each.location, each.description), ""):
+            reused[each] = key
+    gone = [each for each in existing if each.key in free.values()]
+    return keys | reused | _match_reworded([each for each in unknown if each not in reused], gone)
+
+
+def _match_reworded(new: list[Parameter], gone: list[Parameter]) -> dict[Parameter, str]:
+    """Return the former key of each new query parameter that is the only successor of the only one like it."""
+    counts = Counter(map(strip_wording, new))
+    former: defaultdict[Parameter, list[str]] = defaultdict(list)
+    for parameter in gone:
+        former[strip_wording(parameter)].append(parameter.key)
+    matches = {}
+    for parameter in new:
+        schema = strip_wording(parameter)
+        if parameter.location == "query" and counts[schema] == len(former[schema]) == 1:
+            matches[parameter] = former[schema][0]
+    return matches
 
 
 def _distinguish_namesakes(
