@@ -96,13 +96,13 @@ def test_a_recorded_release_adds_only_since_to_a_short_file(start):
 @pytest.mark.parametrize(
     ("old", "new", "warning"),
     [
-        ("PUT", "PTU", "15: unknown method 'PTU'; did you mean PUT?"),
-        ("PUT", "put", "15: unknown method 'put'; did you mean PUT?"),
-        ("PUT", "PUT\n  action: update", "16: unknown action 'update'; did you mean put?"),
-        ("PUT", "GET\n  action: put", "15: the method GET contradicts the action 'put'"),
-        ("{isbn}", "{isnb}", "16: {isnb} in the path is not a parameter of this operation; did you mean {isbn}?"),
-        ("[isbn]", "[]", "16: {isbn} in the path is not a parameter of this operation; add one"),
-        ("/{isbn}", "", "18: the path has no {isbn}"),
+        ("PUT", "PTU", "17: unknown method 'PTU'; did you mean PUT?"),
+        ("PUT", "put", "17: unknown method 'put'; did you mean PUT?"),
+        ("PUT", "PUT\n  action: update", "18: unknown action 'update'; did you mean put?"),
+        ("PUT", "POST\n  action: put", "17: the method POST contradicts the action 'put'"),
+        ("{isbn}", "{isnb}", "18: {isnb} in the path is not a parameter of this operation; did you mean {isbn}?"),
+        ("[isbn]", "[]", "18: {isbn} in the path is not a parameter of this operation; add one"),
+        ("/{isbn}", "", "19: the path has no {isbn}"),
     ],
 )
 def test_a_mistake_in_a_listed_operation_is_a_warning(start, old, new, warning):
@@ -125,10 +125,11 @@ def test_the_shared_query_parameters_have_a_page_while_the_site_shows_them(start
 
     found = {entry.anchor: entry.text for entry in index_project(lamps.root, "uk")[page].search.entries}
 
+    whole = found.keys() - {"fieldManager.patch"}  # The page shows only what this one adds.
     assert {"dryRun", "fieldManager", "fieldManager.patch"} <= found.keys()
     assert "namespace" not in found
     assert found["dryRun"] in lamps.read("docs/uk/_partials/dryRun.md")
-    assert all(f'--8<-- "uk/_partials/{name}.md"' in lamps.read(f"docs/uk/{page}") for name in found)
+    assert all(f'--8<-- "uk/_partials/open/{name}.md"' in lamps.read(f"docs/uk/{page}") for name in whole)
     assert "(query-parameters.md)" in lamps.read("docs/uk/reference/index.md")
 
     lamps.edit(PAGE, "standard", "none")

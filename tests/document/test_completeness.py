@@ -225,7 +225,9 @@ def test_every_include_has_its_partial(release: Release):
     include = re.compile(r'^ *--8<-- "en/(.+?)(?::1:1)?"$', re.MULTILINE)
     included = {name for text in release.english.values() for name in include.findall(text)}
 
-    assert partials == included
+    assert included <= partials
+    # The common page shows only what a second wording, such as `fieldManager.patch`, adds to the first.
+    assert all(re.fullmatch(r"_partials/open/\w+\..+\.md", path) for path in partials - included)
 
 
 def test_every_example_is_yaml_with_every_required_field_and_no_invented_one(release: Release):

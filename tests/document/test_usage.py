@@ -20,8 +20,9 @@ def test_text_of_a_partial_belongs_to_the_pages_that_include_it(outline):
     usage = map_usage(outline)
 
     text = next(key for key in usage.texts if key[1].startswith("The name of the actor"))
-    pages = {LAMP, OLD_LAMP, TIMER, "reference/query-parameters.md"}
-    assert pages == usage.partials["fieldManager"] == usage.texts[text]
+    assert {LAMP, OLD_LAMP, TIMER} == usage.partials["fieldManager"]
+    assert {"reference/query-parameters.md"} == usage.partials["open/fieldManager"]
+    assert {LAMP, OLD_LAMP, TIMER, "reference/query-parameters.md"} == usage.texts[text]
 
 
 @pytest.mark.parametrize(

@@ -12,6 +12,7 @@ translates that tree into the Document of one locale. Writers and indexes read t
     website/       the page layout of kubernetes.io
     localize.py    translates, with commonmark.py for REST descriptions; alerts.py and mentions.py run afterwards
     wholes.py      finds the descriptions that a locale translates as one message
+    continuations.py  finds what one wording of a parameter adds to another
     contexts.py    attaches message contexts to the texts of the model
     briefs.py      types and fields for terminals and editors; query.py looks one up
     usage.py       the pages that use a text, for the page diff

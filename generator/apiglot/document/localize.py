@@ -251,7 +251,7 @@ class Document:
 
     def details(self, entry: Entry) -> Details:
         """Return the details of a field or parameter, even if they are stored in a partial."""
-        return self._shared_details[entry.partial] if entry.partial else entry.details
+        return self._shared_details[entry.partial] if entry.partial and not entry.is_open else entry.details
 
     def resolve_link(self, target: str) -> str:
         """Return the place in the reference that a relative link of a description leads to, or ""."""
@@ -315,7 +315,7 @@ class Document:
             if isinstance(node[0], BLOCK_TYPES):
                 return self._translate_blocks(node)
             return tuple(map(self._localize, node))
-        if isinstance(node, Entry) and node.partial:
+        if isinstance(node, Entry) and node.partial and not node.is_open:
             return node
         if isinstance(node, BLOCK_TYPES):
             return next(iter(self._translate_blocks((node,))), node)

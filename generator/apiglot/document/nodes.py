@@ -234,6 +234,8 @@ class Entry(Record, frozen=True, kw_only=True):
     """The purpose of a request body that has no description."""
     partial: str = ""
     """The name of the partial that contains the description, if it is shared. See `Document.details`."""
+    is_open: bool = False
+    """Whether its partial shows the whole description without folding it. `details` is then complete, too."""
     whole: WholeText | None = None
     """Where the full description is, if only its first sentence is shown here."""
     only_in: Literal["", "request", "response"] = ""
@@ -392,6 +394,8 @@ class ParameterGroup(Record, frozen=True, kw_only=True, cache_hash=True):
     """The positions of the responses that it belongs to, counted from 1."""
     number: int = 0
     """The position of a body among those that the media types of one request or response have, counted from 1."""
+    has_common: bool = False
+    """Whether the page of common query parameters has one of its entries."""
 
 
 class Topic(Record, frozen=True, kw_only=True):
@@ -840,18 +844,42 @@ class ChangesPage(Page, frozen=True, kw_only=True):
     releases: tuple[ReleaseSection, ...] = ()
 
 
+class KindOperation(Record, frozen=True, kw_only=True):
+    """An operation that several kinds can have, such as List."""
+
+    title: Phrase
+    kinds: tuple[Link, ...] = ()
+    """The kinds that are meant, each linked to its operation. Empty for all kinds that have the operation."""
+
+
 class SharedParameter(Record, frozen=True, kw_only=True):
-    """A query parameter on the page that lists them all."""
+    """One wording of a query parameter, on the page that lists them all."""
 
     entry: Entry
     usage: Phrase
     """The methods of the operations that have it."""
+    kind_operations: tuple[KindOperation, ...] = ()
+    operations: tuple[LinkedOperation, ...] = ()
+    """The operations without a kind that have it."""
+
+
+class CommonParameter(Record, frozen=True, kw_only=True):
+    """The query parameters with one name."""
+
+    wordings: tuple[SharedParameter, ...]
+    """The main one first. Its anchor is that of the section."""
 
 
 class ParametersPage(Page, frozen=True, kw_only=True):
-    """The query parameters that kinds share, sorted by name."""
+    """The query parameters that operations share."""
 
-    parameters: tuple[SharedParameter, ...] = ()
+    entries: tuple[CommonParameter, ...] = ()
+    """Sorted by name."""
+
+    @property
+    def parameters(self) -> tuple[SharedParameter, ...]:
+        """Each wording that has a partial."""
+        return tuple(each for common in self.entries for each in common.wordings if each.entry.partial)
 
 
 class GroupRow(Record, frozen=True, kw_only=True):

@@ -201,8 +201,9 @@ def _iter_parameters(operation: OperationSection) -> Iterator[Entry]:
 
 
 def _index_shared_parameters(page: ParametersPage, document: Document) -> Iterator[SearchEntry]:
-    for parameter in page.parameters:
-        yield replace(_index_entry(parameter.entry, document, is_field=False), kind="heading")
+    for parameter in page.entries:
+        for wording in parameter.wordings:
+            yield replace(_index_entry(wording.entry, document, is_field=False), kind="heading")
 
 
 def _index_releases(page: ChangesPage, document: Document) -> Iterator[SearchEntry]:

@@ -1,12 +1,14 @@
 """Build the sections of operations.
 
 A parameter that several operations share is described in full under Create or List. The others show its first sentence
-and a link. Both forms are partials, so a changed description changes at most two files per locale.
+and a link. Both forms are partials, and so is the unfolded one on the page of common parameters. A changed description
+therefore changes at most three files per locale. REST operations fold nothing, so their parameters have one partial.
 """
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Iterator, Mapping
+import re
+from collections.abc import Container, Iterable, Iterator, Mapping
 from functools import lru_cache
 from itertools import chain
 
@@ -23,6 +25,7 @@ from apiglot.document.nodes import (
     Entry,
     OperationSection,
     ParameterGroup,
+    Partial,
     Phrase,
     ResponseRow,
     Setup,
@@ -37,9 +40,11 @@ from apiglot.document.structure.operation_titles import (
     title_operations,
     title_operations_by_path,
 )
+from apiglot.document.structure.shared_parameters import find_common_names
 from apiglot.document.structure.sitemap import SiteMap
 from apiglot.document.type_words import abbreviate
 from apiglot.i18n.extraction.contexts import Contexts
+from apiglot.i18n.extraction.texts import iter_parameter_texts
 from apiglot.kubernetes.badges.deciding import BadgeResolver
 from apiglot.kubernetes.commands import CONNECTION_SETUP, kubectl_names, raw_commands, replaces_lists, resource_commands
 from apiglot.kubernetes.rbac import RbacRule, rbac_rule
@@ -49,6 +54,7 @@ from apiglot.model.views.boilerplate import trim_operation_description
 from apiglot.model.views.withholding import is_withheld_body
 from apiglot.schema.conversion import Side
 from apiglot.text.blocks import iter_texts, split_first_sentence
+from apiglot.text.contexts import read_contexts
 from apiglot.text.description import parse_description
 
 _GROUPS = {
@@ -69,6 +75,9 @@ _EXTRA_PERMISSIONS = {
     "signer": phrases.RBAC_FOR_SIGNER,
     "escalation": phrases.RBAC_FOR_ESCALATION,
 }
+OPEN = "open"
+"""The subfolder of the partials that has the unfolded descriptions of the parameters of kinds."""
+_RELATIVE_LINK = re.compile(r"""(?:\]\(|\]:|\b(?:href|src)=)[\s<"']*+(?!https?:|mailto:)""")
 _SETUP = Setup(title=phrases.SETUP_TITLE, text=phrases.SETUP_TEXT, script=CONNECTION_SETUP)
 
 
@@ -91,6 +100,39 @@ class OperationSections:
             self._partials[key]: build_details(parameter, self._badges.for_parameter(parameter))
             for key, parameter in shared.items()
         }
+        self._common_names = find_common_names(api)
+        self._rest_keys = {key for each in api.discovery if each.is_rest for key in each.parameters}
+        self._folded_keys = {key for each in api.operations() if not each.is_rest for key in each.parameters}
+        self._open_entries: dict[str, Entry] = {}
+
+    def build_partials(self, repeated: Container[str]) -> Iterator[Partial]:
+        """Yield the partials of all parameters. `repeated` names those whose first sentence some page shows alone."""
+        for key, name in self._partials.items():
+            parameter = self._parameters[key]
+            is_folded = key in self._folded_keys or key not in self._rest_keys
+            if is_folded:
+                yield Partial(name=name, entry=self.entry(parameter), repeated=name in repeated)
+            if not is_folded or (key in self._folded_keys and self._is_common(parameter)):
+                entry = replace(self.build_open_entry(parameter), partial="")
+                yield Partial(name=self._name_open_partial(key), entry=entry)
+
+    def build_open_entry(self, parameter: Parameter) -> Entry:
+        """Return a parameter with its whole description, and with the partial that pages include for it, if any."""
+        key = parameter.key
+        if key not in self._open_entries:
+            is_rest = key in self._rest_keys
+            entry = self._build_rest_parameter(parameter, "") if is_rest else self.entry(parameter)
+            # A partial is included from several folders, so it would lose a link to another page.
+            is_included = self._is_common(parameter) and not (is_rest and _has_relative_link(parameter))
+            partial = self._name_open_partial(key) if is_included else ""
+            self._open_entries[key] = replace(entry, anchor=self._partials[key], partial=partial, is_open=True)
+        return self._open_entries[key]
+
+    def _name_open_partial(self, key: str) -> str:
+        return f"{OPEN}/{self._partials[key]}" if key in self._folded_keys else self._partials[key]
+
+    def _is_common(self, parameter: Parameter) -> bool:
+        return parameter.location == "query" and parameter.name in self._common_names
 
     def build(self, resource: Resource) -> tuple[OperationSection, ...]:
         """Return a kind's operations in page order."""
@@ -150,15 +192,19 @@ class OperationSections:
             if location == "path" and operation.is_rest:
                 # The model has Kubernetes' order, in which `name` leads.
                 rows.sort(key=lambda row: operation.path.find(f"{{{row.name}}}"))
+            has_common = not operation.webhook and any(map(self._is_common, rows))
             if rows and operation.is_rest:
-                entries = tuple(self._build_rest_parameter(row, parameter_anchor(anchor, row)) for row in rows)
+                entries = tuple(self._use_rest_parameter(row, parameter_anchor(anchor, row)) for row in rows)
                 nested = (self._rest.fields.find_in_parameter(row, side, parameter_anchor(anchor, row)) for row in rows)
-                yield ParameterGroup(label=label, role="parameters", entries=entries, fields=tuple(chain(*nested)))
+                fields = tuple(chain(*nested))
+                yield ParameterGroup(
+                    label=label, role="parameters", entries=entries, fields=fields, has_common=has_common
+                )
             elif rows:
                 entries = tuple(
                     self.entry(row, anchor=parameter_anchor(anchor, row), shared=not is_inline(row)) for row in rows
                 )
-                yield ParameterGroup(label=label, entries=entries)
+                yield ParameterGroup(label=label, entries=entries, has_common=has_common)
         if operation.body and not operation.is_rest:
             body = self._build_body(operation.body, operation, f"{anchor}-body")
             yield ParameterGroup(label=phrases.BODY_PARAMETERS, entries=(body,))
@@ -203,6 +249,12 @@ class OperationSections:
             partial=partial,
         )
 
+    def _use_rest_parameter(self, parameter: Parameter, anchor: str) -> Entry:
+        """Return a parameter in one operation. If `harvest` found a translation for this use, it has no partial."""
+        if self._is_common(parameter) and not _has_own_contexts(parameter, self._parameters[parameter.key]):
+            return replace(self.build_open_entry(parameter), anchor=anchor)
+        return self._build_rest_parameter(parameter, anchor)
+
     def _build_rest_parameter(self, parameter: Parameter, anchor: str) -> Entry:
         entry = self.entry(parameter, anchor=anchor, is_rest=True)
         details = self._rest.examples.label(entry.details, parameter, is_text=True)
@@ -239,6 +291,17 @@ class OperationSections:
             blocks=() if reason else parse_description(response.description).blocks,
             type=NOT_DOCUMENTED if is_withheld_body(response.type, response.facts) else type_text,
         )
+
+
+def _has_relative_link(parameter: Parameter) -> bool:
+    return any(_RELATIVE_LINK.search(each.text) for each in iter_parameter_texts(parameter))
+
+
+def _has_own_contexts(used: Parameter, shared: Parameter) -> bool:
+    if used is shared:
+        return False
+    texts = zip(iter_parameter_texts(used), iter_parameter_texts(shared), strict=True)
+    return any(read_contexts(own.text) != read_contexts(other.text) for own, other in texts)
 
 
 def _list_notes(operation: Operation, rule: RbacRule | None) -> Iterator[Phrase]:

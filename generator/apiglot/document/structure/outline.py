@@ -47,11 +47,11 @@ from apiglot.document.rest.tags import Tags, link_operations, list_tagged_operat
 from apiglot.document.structure.header import add_header
 from apiglot.document.structure.home import choose_featured, name_release
 from apiglot.document.structure.manifests import build_example, discourage_hidden_fields
-from apiglot.document.structure.operations import OperationSections, is_inline, partial_name
+from apiglot.document.structure.operations import OperationSections
 from apiglot.document.structure.redirects import build_redirects, find_former_title_anchor
 from apiglot.document.structure.releases import CHANGES, Releases
 from apiglot.document.structure.section_order import sort_sections
-from apiglot.document.structure.shared_parameters import PARAMETERS, build_parameters_page
+from apiglot.document.structure.shared_parameters import PARAMETERS, build_parameters_page, find_common_names
 from apiglot.document.structure.sitemap import (
     DEFINITIONS,
     DISCOVERY,
@@ -153,11 +153,12 @@ class _OutlineBuilder:
         )
         partials = tuple(sorted(self._build_partials(pages), key=lambda partial: partial.name))
         legend = build_legend((*pages, *partials), is_kubernetes=any(map(is_built_in_kind, self._api.resources)))
-        if parameters := build_parameters_page(pages):
-            pages += (parameters,)
-        pages += tuple(self._index_pages(legend, has_parameters=bool(parameters)))
+        has_parameters = bool(find_common_names(self._api))
+        pages += tuple(self._index_pages(legend, has_parameters=has_parameters))
         tags = TagSplitter({partial.name: partial.entry.details for partial in partials}, self._max_page_size)
         pages = tags.split(pages)
+        if has_parameters:
+            pages += (build_parameters_page(self._api, pages, self._operations.build_open_entry),)
         redirects = (*build_redirects(self._api, self._sitemap, (page.src_uri for page in pages)), *tags.redirects)
         commonmark = find_commonmark_texts(self._api)
         return Outline(
@@ -177,11 +178,7 @@ class _OutlineBuilder:
         """The shared parameters, and whether some page shows the first sentence alone."""
         operations = chain.from_iterable(getattr(page, "operations", ()) for page in pages)
         entries = (entry for operation in operations for group in operation.groups for entry in group.entries)
-        repeated = {entry.partial for entry in entries if entry.whole}
-        for parameter in self._api.parameters:
-            if not is_inline(parameter):
-                name, entry = partial_name(parameter), self._operations.entry(parameter)
-                yield Partial(name=name, entry=entry, repeated=name in repeated)
+        return self._operations.build_partials({entry.partial for entry in entries if entry.whole})
 
     def _resource_pages(self) -> Iterator[Page]:
         for family in self._sitemap.families:

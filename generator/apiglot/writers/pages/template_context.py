@@ -15,6 +15,7 @@ from jinja2 import Environment
 from msgspec.structs import replace
 
 from apiglot.document import phrases
+from apiglot.document.continuations import find_continuation
 from apiglot.document.localize import Document, message_id
 from apiglot.document.nodes import (
     Badge,
@@ -48,6 +49,7 @@ from apiglot.document.nodes import (
 )
 from apiglot.document.phrases import SEPARATOR
 from apiglot.document.relative_paths import relate_path
+from apiglot.document.structure.shared_parameters import PARAMETERS
 from apiglot.document.structure.sitemap import folder_uri
 from apiglot.document.texts import (
     describe_page,
@@ -87,6 +89,8 @@ _FIRST_MARKER = 0xE000
 _STYLED_BADGES = frozenset({"since", "deprecated", "draft"})
 """Badges with a CSS class of their own."""
 _RELATIVE_LINK = re.compile(r"\]\((?!#|https?:)")
+_COMMON_LINK = "](#\0)"
+"""Stands for the relative link to the common query parameters in markup that pages in several folders share."""
 _relative_path = lru_cache(maxsize=65_536)(relate_path)
 
 RenderCache = dict[ParameterGroup | Phrase | Badge, str]
@@ -466,12 +470,27 @@ class PageMarkdown(ReleasedLayouts):
 
     def parameters(self, group: ParameterGroup, write: Callable[[PageMarkdown, ParameterGroup], str]) -> str:
         """Call the macro `write` for a group of parameters, reusing its result across pages where possible."""
+        if group.role:
+            return write(self, group)
+        common_link = f"]({self.uri(PARAMETERS)})"
         if (text := self._cache.get(group)) is None:
-            text = write(self, group)
+            text = write(self, group).replace(common_link, _COMMON_LINK)
             # Links to other pages are relative, and an inline description may mention a kind.
             if all(entry.partial for entry in group.entries) and not _RELATIVE_LINK.search(text):
                 self._cache[group] = text
-        return text
+        return text.replace(_COMMON_LINK, common_link)
+
+    def group_label(self, group: ParameterGroup) -> str:
+        """Format the label of a group of parameters, linked to the common query parameters if it has one of them."""
+        label = self.phrase(group.label)
+        is_linked = group.has_common and self._document.has_page(PARAMETERS)
+        return f"[{label}]({self.uri(PARAMETERS)})" if is_linked else label
+
+    @staticmethod
+    def added_blocks(main: Entry, other: Entry) -> tuple[Block, ...]:
+        """Return what one wording of a parameter adds to the main one; nothing if it differs in any other way."""
+        has_same_facts = main.details == replace(other.details, blocks=main.details.blocks, badges=main.details.badges)
+        return find_continuation(main.details.blocks, other.details.blocks) if has_same_facts else ()
 
     def reuse(self, write: Callable[[PageMarkdown, Entry], str], entry: Entry) -> str:
         """Call a macro once per page for all entries with the same name and details. It must not print anchors."""

@@ -1,0 +1,22 @@
+"""Find what one description adds to another, so that a page need not repeat the text that they have in common."""
+
+from __future__ import annotations
+
+from msgspec.structs import replace
+
+from apiglot.text.blocks import Block, Paragraph
+
+
+def find_continuation(start: tuple[Block, ...], whole: tuple[Block, ...]) -> tuple[Block, ...]:
+    """Return the sentences and blocks that follow `start` in `whole`; nothing if `whole` begins differently."""
+    last = len(start) - 1
+    if not start or len(whole) < len(start) or whole[:last] != start[:last]:
+        return ()
+    short, long, following = start[last], whole[last], whole[last + 1 :]
+    if short == long:
+        return following
+    if not (isinstance(short, Paragraph) and isinstance(long, Paragraph)):
+        return ()
+    if short.text.endswith(".") and long.text.startswith(f"{short.text} "):
+        return (replace(long, text=long.text.removeprefix(short.text).lstrip()), *following)
+    return ()
