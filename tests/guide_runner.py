@@ -30,7 +30,7 @@ _BLOCK = re.compile(
     r"(?P<text>.*?)^(?P=indent)(?P=fence)$",
     re.MULTILINE | re.DOTALL,
 )
-_SNIPPET = re.compile(r'--8<-- "(.*)"\n')
+_SNIPPET = re.compile(r'(?<!;)--8<-- "(.*)"\n')
 _PROMPT = re.compile(r"^\$ (?!echo \$\?)", re.MULTILINE)
 _PLAIN_COMMAND = re.compile(r"apiglot [^|&;<>$`*?~#(){}\\]*")
 """Nothing in it needs a shell."""

@@ -8,7 +8,7 @@ from functools import cache, partial
 from msgspec.structs import replace
 
 from apiglot.changes.notices import Notice, report_base_fault
-from apiglot.changes.pages import PAGE_RULES, EditedPage, PageChange, PageDiff, PageState, Skipped
+from apiglot.changes.pages import PAGE_RULES, EditedPage, PageChange, PageDiff, PageState, Skipped, sort_causes
 from apiglot.commands.comparing.pages.committed_edits import review_edits
 from apiglot.commands.comparing.pages.editions import Edition, Step, plan_steps
 from apiglot.commands.comparing.pages.hand_edits import find_edited_pages
@@ -17,7 +17,7 @@ from apiglot.commands.comparing.pages.locales import LocaleComparison, describe_
 from apiglot.commands.comparing.pages.mixed_pages import compare_mixed_pages
 from apiglot.commands.comparing.pages.problems import find_lost_urls, list_other_problems
 from apiglot.commands.comparing.pages.reading import PageReader
-from apiglot.commands.comparing.pages.sites import Location, OwnSite, Site
+from apiglot.commands.comparing.pages.sites import IncludingPage, Location, OwnSite, Site
 from apiglot.commands.comparing.pages.skipped import list_skipped
 from apiglot.commands.comparing.pages.snapshots import Snapshot
 from apiglot.commands.comparing.pages.translations import compare_translations, count_unpublished_drafts
@@ -139,7 +139,7 @@ class _Comparison:
         part = PageDiff()
         if self._new_site.has_reference:
             comparison = LocaleComparison(self._steps, readers)
-            pages, passages = comparison.compare()
+            pages, passages = comparison.compare(self._list_including_pages(locale))
             part = PageDiff(pages=tuple(pages), passages=tuple(passages), added=tuple(comparison.read_added_pages()))
         if readers[-1].document.locale.translations.has_messages:
             part = _add_translations(part, self._steps, readers)
@@ -149,7 +149,13 @@ class _Comparison:
         existing = {page.location.src_uri for page in self._old_site.list_mixed_pages(locale)}
         mixed = [page for page in self._new_site.list_mixed_pages(locale) if page.location.src_uri in existing]
         pages, passages = compare_mixed_pages(mixed, locale, self._steps, finders)
-        return replace(part, pages=(*part.pages, *pages), passages=(*part.passages, *passages))
+        return replace(part, pages=_merge_pages((*part.pages, *pages)), passages=(*part.passages, *passages))
+
+    def _list_including_pages(self, locale: str) -> Iterator[IncludingPage]:
+        """Yield the hand-written pages with the files that they include on both sides."""
+        old = {page.location: page.includes for page in self._old_site.list_including_pages(locale)}
+        for page in self._new_site.list_including_pages(locale):
+            yield page._replace(includes=page.includes.intersection(old.get(page.location, ())))
 
     def _list_all_pages(self, step: Step, locale: str, state: PageState) -> Iterator[PageChange]:
         reader = self._open_reader(step.edition, locale, use_overrides=False)
@@ -178,6 +184,17 @@ class _Comparison:
         return replace(
             part, pages=tuple(pages), passages=tuple(passages), added=added, translations=tuple(translations)
         )
+
+
+def _merge_pages(pages: Sequence[PageChange]) -> tuple[PageChange, ...]:
+    """List a page once, although a home page can have both a generated part and a partial."""
+    merged: dict[str, PageChange] = {}
+    for page in pages:
+        if earlier := merged.get(page.src_uri):
+            merged[page.src_uri] = replace(page, causes=sort_causes((*earlier.causes, *page.causes)))
+        else:
+            merged[page.src_uri] = page
+    return tuple(merged.values())
 
 
 def _open_reader(edition: Edition, locale: str, *, use_overrides: bool) -> PageReader:

@@ -72,6 +72,10 @@ class HostSite:
             for language in self._prefixes
         }
 
+    def list_including_pages(self, locale: str) -> tuple[()]:  # noqa: ARG002 - part of the Site protocol
+        """Return no pages: the plugin writes no partials that a host could include."""
+        return ()
+
     def list_mixed_pages(self, locale: str) -> Iterator[MixedPage]:
         """Yield the pages that have a directive."""
         language = self._languages[locale]

@@ -22,10 +22,12 @@ from apiglot.changes.pages import (
 from apiglot.commands.comparing.pages.editions import Step, blame_steps
 from apiglot.commands.comparing.pages.passages import Hunk, Passage, find_hunks, split_passages, split_versions
 from apiglot.commands.comparing.pages.reading import PageReader, list_includes, read_partial
+from apiglot.commands.comparing.pages.sites import IncludingPage
 from apiglot.document.nodes import Outline
+from apiglot.document.structure.operations import OPEN
 from apiglot.document.structure.sitemap import folder_uri
 from apiglot.document.usage import find_affected_pages
-from apiglot.writers.pages.snippets import FIRST
+from apiglot.writers.pages.snippets import FIRST, PARTIALS
 
 
 class _Edit(NamedTuple):
@@ -50,8 +52,8 @@ class LocaleComparison:
         self._places: defaultdict[_Edit, list[Place]] = defaultdict(list)
         self._partial_edits: dict[str, _Edit | None] = {}
 
-    def compare(self) -> tuple[list[PageChange], list[PassageChange]]:
-        """Return the pages that differ, and their changed passages.
+    def compare(self, handwritten: Iterable[IncludingPage] = ()) -> tuple[list[PageChange], list[PassageChange]]:
+        """Return the pages that differ, and their changed passages. A `handwritten` one differs by its partials.
 
         Raises:
             RenderError: A template fails.
@@ -61,6 +63,7 @@ class LocaleComparison:
         for src_uri in sorted(old ^ new):
             causes = self._blame([src_uri in each for each in self._src_uris])
             pages.append(self._describe_page(src_uri, "added" if src_uri in new else "removed", causes))
+        pages += filter(None, map(self._compare_handwritten, handwritten))
         places = self._places.items()
         return pages, [PassageChange(locale=self._locale, places=tuple(at), **edit._asdict()) for edit, at in places]
 
@@ -105,6 +108,15 @@ class LocaleComparison:
             return self._describe_page(src_uri, "changed", text_causes)
         return self._describe_page(src_uri, "restyled", markup_causes) if markup_causes else None
 
+    def _compare_handwritten(self, page: IncludingPage) -> PageChange | None:
+        src_uri, url = page.location
+        included = page.includes.intersection(self.readers[0].partials, self.readers[-1].partials)
+        if not (causes := sort_causes(self._record_partials(src_uri, sorted(included)))):
+            return None
+        return PageChange(
+            locale=self._locale, src_uri=src_uri, url=url, title=page.title, state="changed", causes=causes
+        )
+
     def _convert_between(self, index: int, src_uri: str, partials: dict[str, str], following: str) -> str:
         """Return the HTML of a page at an intermediate step, given that at the next one."""
         if src_uri not in self._src_uris[index]:
@@ -142,7 +154,12 @@ class LocaleComparison:
     def _compare_partial(self, path: str) -> _Edit | None:
         if path not in self._partial_edits:
             self._partial_edits[path] = None
-            if self.readers[0].partials[path] != self.readers[-1].partials[path]:
+            # The unfolded copy has the same words, so its pages count as pages of the same passage.
+            folded = path.replace(f"/{PARTIALS}/{OPEN}/", f"/{PARTIALS}/")
+            edit = self._compare_partial(folded) if folded != path else None
+            if edit and "template" not in edit.causes:
+                self._partial_edits[path] = edit
+            elif self.readers[0].partials[path] != self.readers[-1].partials[path]:
                 passages = [read_partial(reader.partials.get(path, "")) for reader in self.readers]
                 if hunks := list(find_hunks(passages[0], passages[-1])):
                     whole = Hunk(*([each for part in side for each in part] for side in zip(*hunks, strict=True)))

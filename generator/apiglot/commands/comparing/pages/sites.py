@@ -10,7 +10,7 @@ from typing import Any, NamedTuple, Protocol
 from mkdocs.exceptions import PluginError
 
 from apiglot.commands.comparing.pages.editions import Edition
-from apiglot.commands.comparing.pages.reading import PageReader
+from apiglot.commands.comparing.pages.reading import PageReader, list_includes
 from apiglot.commands.comparing.pages.snapshots import Snapshot
 from apiglot.commands.comparing.sides.site_config import list_redirected_pages, read_site_url
 from apiglot.config import PSEUDO_LOCALE
@@ -37,6 +37,15 @@ class MixedPage(NamedTuple):
     title: str
     render: Callable[[Callable[[str], PageReader]], str]
     """Returns the generated part as HTML, given a function that returns one edition's reader for a locale."""
+
+
+class IncludingPage(NamedTuple):
+    """A hand-written page that includes other files, which may be partials."""
+
+    location: Location
+    title: str
+    includes: frozenset[str]
+    """Their paths in the docs folder."""
 
 
 class Site(Protocol):
@@ -70,6 +79,9 @@ class Site(Protocol):
 
     def list_mixed_pages(self, locale: str) -> Iterable[MixedPage]:
         """Return the hand-written pages that have a generated part."""
+
+    def list_including_pages(self, locale: str) -> Iterable[IncludingPage]:
+        """Return the hand-written pages that can include a partial."""
 
 
 def select_published(paths: Iterable[str], settings: Mapping[str, Any]) -> list[str]:
@@ -117,6 +129,16 @@ class OwnSite:
             if _parse_page(content)[1].get("groups"):
                 location, title = self.locate(locale, src_uri), read_title(content, src_uri)
                 yield MixedPage(location, title, lambda find_reader: find_reader(locale).render_home())
+
+    def list_including_pages(self, locale: str) -> Iterator[IncludingPage]:
+        """Yield the hand-written pages that include a file, with the files that those include in turn."""
+        for src_uri, content in self._list_pages(locale).items():
+            paths = sorted(list_includes(_parse_page(content)[0])) if b"8<" in content else []
+            for path in paths:
+                included = self._side.handwritten.get(path) or self._side.generated.get(path, b"")
+                paths += sorted(list_includes(_parse_page(included)[0]).difference(paths))
+            if paths:
+                yield IncludingPage(self.locate(locale, src_uri), read_title(content, src_uri), frozenset(paths))
 
     def _list_pages(self, locale: str) -> Mapping[str, bytes]:
         if not self._side.inputs.is_project:

@@ -1,0 +1,205 @@
+"""A shared parameter is written once, and reaches operations, the common page and hand-written pages."""
+
+import json
+import re
+
+import lxml.html
+import pytest
+from apiglot.project import Project
+
+from tests.commands.comparing.pages.lamps import read_diff
+from tests.commands.conftest import git
+from tests.commands.importing.test_model_edits import Workspace
+from tests.commands.test_sync import REST
+from tests.conftest import ROOT
+from tests.guide_runner import read_blocks
+from tests.model.short_forms.lamp import LAMP
+
+COMMON = "docs/en/reference/query-parameters.md"
+BOOKS = "docs/en/reference/operations/books.md"
+DISCOVERY = "model/discovery.yaml"
+PARAMETERS = "model/parameters.yaml"
+KINDS = {"model/light/lamp-v1.yaml": LAMP}
+(GUIDE,) = (each for each in read_blocks(ROOT / "docs/en/guides/navigation.md") if "8<" in each.text)
+
+pytestmark = pytest.mark.slow
+
+
+@pytest.fixture
+def start(tmp_path, apiglot):
+    def create(files, locales=("en",)):
+        workspace = Workspace(Project.create(tmp_path / "api", locales=locales).root, apiglot)
+        for path, text in files.items():
+            workspace.write(path, text)
+        workspace.run("sync")
+        return workspace
+
+    return create
+
+
+def commit(project):
+    git(project.root, "init", "-q", "-b", "main")
+    git(project.root, "add", "-A")
+    git(project.root, "commit", "-qm", "Start")
+
+
+def read_article(project, url):
+    return lxml.html.fromstring(project.read(f"site/{url}/index.html")).find(".//article")
+
+
+def describe_shop(*parameter_lists):
+    paths = {}
+    for number, parameters in enumerate(parameter_lists):
+        operation = {"tags": [f"T{number}"], "parameters": parameters, "responses": {"204": {"description": "Done."}}}
+        paths[f"/p{number}"] = {"get": operation}
+    components = {"parameters": {"page": query("page", "The page to return.")}}
+    info = {"title": "Shop", "version": "1"}
+    return json.dumps({"openapi": "3.0.3", "info": info, "paths": paths, "components": components})
+
+
+def query(name, description):
+    return {"name": name, "in": "query", "description": description, "schema": {"type": "string"}}
+
+
+def test_the_common_page_is_open_and_names_operations(start):
+    lamps = start(KINDS | {GUIDE.title: GUIDE.text.replace(";--8<--", "--8<--")}, ("en", "uk"))
+    lamps.run("build", "--strict")
+
+    page = read_article(lamps, "en/reference/query-parameters")
+    assert not page.xpath(".//dd//details")
+    assert 1 == [heading.text for heading in page.xpath(".//h2")].count("fieldManager")
+    assert 1 == page.text_content().count("The name of the actor")
+    assert "Apply requests" in page.xpath("string(.//dt[@id='fieldManager.patch']/following-sibling::dd)")
+    takers = page.xpath("string(.//h2[@id='labelSelector']/following-sibling::p)")
+    assert "Operations: Delete Collection, List, List All Namespaces" == takers
+    assert read_article(lamps, "uk/reference/query-parameters").xpath("p[@class='notice']/following-sibling::h2")
+    assert read_article(lamps, "en/reference/light/lamp-v1").xpath(".//a[@href='../../query-parameters/']")
+    guide = read_article(lamps, "en/howto/trying")
+    assert ["dryRun"] == [term.text_content() for term in guide.xpath(".//dt")]
+    assert "not persisted" in guide.xpath("string(.//dd)")
+
+
+def test_one_kinds_wording_is_shown_with_that_kind(start):
+    own = "operations: {extends: standard, change: {list: {parameters: [fieldSelector.lamp]}}}"
+    parameter = "{key: fieldSelector.lamp, name: fieldSelector, in: query, type: string, description: Only names.}"
+    files = {
+        "model/light/lamp-v1.yaml": LAMP.replace("operations: standard", own),
+        "model/light/bulb-v1.yaml": LAMP.replace("Lamp", "Bulb").replace("lamp", "bulb"),
+        PARAMETERS: f"parameters: [{parameter}]",
+    }
+
+    lamps = start(files)
+
+    page = lamps.read("docs/en/reference/light/lamp-v1.md")
+    assert 1 == page.count("{#list-query-fieldSelector ") == page.count("{#list-query-pretty ")
+    assert 1 == lamps.read(COMMON).count("## fieldSelector")
+    assert "Operations: List ([`Lamp`](light/lamp-v1.md#list))\n" in lamps.read(COMMON)
+
+
+def test_the_diff_names_a_page_that_includes_a_changed_partial(start):
+    nested = {"docs/en/nested.md": '# Nested\n\n--8<-- "en/howto/trying.md"\n', "docs/en/other.md": "# Other\n"}
+    lamps = start(KINDS | nested | {GUIDE.title: GUIDE.text.replace(";--8<--", "--8<--")})
+    commit(lamps)
+
+    lamps.write(PARAMETERS, "parameters: [{key: dryRun, name: dryRun, in: query, type: string, description: No.}]")
+    diff = read_diff(lamps.root)
+
+    pages = {"howto/trying.md", "nested.md", "reference/light/lamp-v1.md", "reference/query-parameters.md"}
+    assert pages == {page["src_uri"] for page in diff["pages"]}
+    (passage,) = (each for each in diff["passages"] if each["partial"])
+    assert pages == {place["src_uri"] for place in passage["places"]}
+
+
+def test_the_rest_api_of_the_guide_is_short_ordered_and_authenticated(start):
+    library = start(REST)
+
+    assert sum(text.count("\n") for text in REST.values()) <= 50
+    page = library.read(BOOKS)
+    assert ["GET", "PUT", "GET", "DELETE"] == re.findall(r"^`(\w+)` `/", page, re.MULTILINE)
+    assert 4 == page.count('-H "Authorization: Bearer $TOKEN"') == page.count("[401 Unauthorized]")
+    assert '--8<-- "en/_partials/limit.md"' in page
+    assert "[List books](operations/books.md#get-books)" in library.read(COMMON)
+
+
+@pytest.mark.parametrize(
+    ("old", "new", "line"),
+    [("security: [token]", "security: [tokn]", 7), ("id: storeBook", "id: storeBook\n  security: [tokn]", 16)],
+)
+def test_an_undefined_scheme_is_reported_once_at_its_line(start, old, new, line):
+    library = start(REST | {DISCOVERY: REST[DISCOVERY].replace(old, new)})
+
+    (warning,) = (each for each in library.run("sync").splitlines() if "tokn" in each)
+
+    assert f"{DISCOVERY}:{line}" in warning
+    assert "did you mean token?" in warning
+
+
+def test_an_import_keeps_what_hand_written_operations_share(start):
+    library = start(REST)
+    before = library.read(BOOKS)
+    library.write("shop.json", describe_shop([]))
+
+    library.run("import", library.root / "shop.json")
+    library.run("sync")
+
+    assert before == library.read(BOOKS)
+    assert 1 == library.read(DISCOVERY).count("code: 401")
+    assert "TOKEN" not in library.read("docs/en/reference/operations/t0.md")
+    library.run("check")
+
+
+def test_a_reworded_rest_parameter_is_one_partial_and_one_passage(start):
+    shop = start(
+        {"shop.json": describe_shop([{"$ref": "#/components/parameters/page"}], [query("page", "The page to return.")])}
+    )
+    shop.run("import", shop.root / "shop.json", "--update")
+    commit(shop)
+
+    shop.write("shop.json", shop.read("shop.json").replace("to return", "to show"))
+    shop.run("sync")
+
+    assert ["docs/en/_partials/page.md"] == git(shop.root, "diff", "--name-only", "--", "*.md").split()
+    (passage,) = read_diff(shop.root)["passages"]
+    assert ("page", 3) == (passage["partial"], len(passage["places"]))
+
+
+def test_an_override_reaches_rest_operations_and_a_link_keeps_its_target(start):
+    linking = query("after", "See [the first one](#tag/T0).")
+    parameters = [query("page", "The page. It starts at 1."), linking]
+    override = "{% from 'parts/parameter.md.j2' import folded %}{{ folded(md, entry) }}\n    Ours.\n"
+    source = describe_shop(parameters, [*parameters, query("own", "Only here.")])
+    shop = start({"shop.json": source, "templates/partial.md.j2": override})
+
+    shop.run("import", shop.root / "shop.json", "--update")
+    shop.run("build", "--strict")
+
+    for url in ("operations/t1", "query-parameters"):
+        page = read_article(shop, f"en/reference/{url}")
+        assert page.xpath(".//dd[p = 'The page. It starts at 1.'][contains(., 'Ours.')]")
+        assert page.xpath(".//dd//a[. = 'the first one'][contains(@href, 't0/')]")
+    assert "## own" not in shop.read(COMMON)
+
+
+def test_a_second_wording_keeps_its_partial_when_it_is_reworded(start):
+    usual, other = [query("page", "The page.")], [query("page", "The page to return.")]
+    shop = start({"shop.json": describe_shop(usual, usual, usual, other, other)})
+    shop.run("import", shop.root / "shop.json", "--update")
+    commit(shop)
+
+    shop.write("shop.json", shop.read("shop.json").replace("to return", "to show"))
+    shop.run("sync")
+
+    (changed,) = git(shop.root, "status", "--short", "--", "*.md").splitlines()
+    assert changed.startswith(" M docs/en/_partials/page.")
+    shop.run("check")
+
+
+def test_every_schema_of_the_model_is_updated(start):
+    library = start(REST)
+    schemas = {path: path.read_text() for path in library.root.glob("model/.schema/*.json")}
+    for path, text in schemas.items():
+        path.write_text(text.replace('"type": "object"', '"type": "array"', 1))
+
+    library.run("sync")
+
+    assert schemas == {path: path.read_text() for path in schemas}
