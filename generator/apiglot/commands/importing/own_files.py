@@ -69,10 +69,10 @@ def _were_never_imported(project: ProjectState, pages: dict[str, Page]) -> bool:
 def _index_descriptions(pages: Iterable[Page]) -> dict[tuple[str, str], str]:
     descriptions = {}
     for definition in (definition for page in pages for definition in page.definitions):
-        for part in (definition, *definition.fields):
-            if part.description:
-                descriptions[definition.name, part.name] = part.description
-    return descriptions
+        descriptions[definition.name, ""] = definition.description
+        for field in definition.fields:
+            descriptions[definition.name, field.name] = field.description
+    return {place: text for place, text in descriptions.items() if text}
 
 
 def _remove_sources(project: ProjectState, path: str, names: Collection[str]) -> bytes:

@@ -126,7 +126,7 @@ def plan_import(project: ProjectState, request: ImportRequest) -> Import:
     plan = replace(plan, changed=tuple(changed), last=_plan_origins(state, request, sources, merged.api))
 
     lines = (*sources.lines, *describe_import(state, sources.result, merged.api, sources.names))
-    notices = []
+    notices: list[str] = []
     if not request.sources and not request.cluster:
         notices += describe_unlisted_sources(merged.api, project.config, sources.names)
     if marked_files:

@@ -17,7 +17,7 @@ def find_long_chain(definitions: Mapping[str, Definition]) -> str:
         return ""
     references = {name: [each for each in used_types(definitions[name]) if each in definitions] for name in definitions}
     lengths: dict[str, int] = {}
-    pending = [(name, False) for name in reversed(definitions)]
+    pending = [(name, False) for name in reversed(references)]
     while pending:
         name, is_explored = pending.pop()
         if is_explored:
