@@ -20,7 +20,6 @@ from apiglot.i18n.glossary.kind_names import KindNames
 from apiglot.i18n.glossary.terms import Glossary
 from apiglot.i18n.languages.grammar import PLACEHOLDER, fill_placeholders
 from apiglot.i18n.languages.source_language import SourceLanguage
-from apiglot.i18n.merging.provenance import is_model_written
 from apiglot.i18n.merging.supplied import is_unedited_copy, is_unedited_sentence_draft
 from apiglot.i18n.po.entries import is_whole
 from apiglot.i18n.po.files import Catalog, Entry, MessageKey
@@ -119,7 +118,7 @@ class Translations:
         """Add the reviewed translations of texts that no current message covers, for older releases of the API."""
         for (context, text), entry in archive.by_key.items():
             pattern, _ = match_pattern(text) or (text, {})
-            if entry.translated and (context, pattern) not in self._entries:
+            if entry.is_published and (context, pattern) not in self._entries:
                 self._entries.setdefault((context, text), (archive, entry))
 
     def _index(self, catalog: Catalog) -> None:
@@ -128,7 +127,7 @@ class Translations:
             if is_shipped and key in self._api_labels:
                 continue
             known = self._entries.get(key)
-            if known is None or (entry.translated and not known[1].translated):
+            if known is None or (entry.is_published and not known[1].is_published):
                 self._entries[key] = (catalog, entry)
 
     def same_as(self, other: Translations) -> bool:
@@ -180,13 +179,13 @@ class Translations:
     def _is_inherited_label(self, key: MessageKey, origin: TextOrigin) -> bool:
         """Return whether a text of the API has only the built-in translation of an equal label."""
         _, entry = self._entries.get(key, (None, None))
-        return key in self._api_labels and origin == "built-in" and not (entry and entry.translated)
+        return key in self._api_labels and origin == "built-in" and not (entry and entry.is_published)
 
     def _published(self, key: MessageKey) -> tuple[str, TextState, TextOrigin] | None:
         catalog, entry = self._entries.get(key, (None, None))
+        if entry is not None and entry.is_published_draft:
+            return entry.msgstr, "translated", "built-in"
         if entry is not None and entry.translated:
-            if is_model_written(entry):
-                return entry.msgstr, "translated", "built-in"
             is_shared = any(catalog is labels for labels in self.shared.labels)
             return entry.msgstr, "translated", "shared" if is_shared else "project"
         if entry is not None and key in self._drafts and entry.state == "draft" and not self._gives_way(entry):
@@ -237,7 +236,7 @@ class Translations:
     def find_label(self, key: MessageKey) -> tuple[Catalog, Entry] | None:
         """Return a UI string's reviewed or built-in translation, or else its published draft, with its catalog."""
         found = self._entries.get(key)
-        if found and found[1].translated:
+        if found and found[1].is_published:
             return found
         for catalog in (*self._shipped, self._built_in_labels):
             inherited = catalog.by_key.get(key)
@@ -249,7 +248,7 @@ class Translations:
     def has_draft_labels(self) -> bool:
         """Whether a UI string is shown as a draft. It has no room for a label, so a notice has to say it."""
         labels = filter(None, map(self.find_label, self._drafts))
-        return any(catalog.domain == UI and entry.fuzzy for catalog, entry in labels)
+        return any(catalog.domain == UI and not entry.is_published for catalog, entry in labels)
 
     def inherits_own_text(self, key: MessageKey) -> bool:
         """Return whether a message is Apiglot's own text, which coverage leaves out until the project has a copy.

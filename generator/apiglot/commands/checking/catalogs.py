@@ -80,7 +80,7 @@ def _check_locale(project: ProjectState, context: Context, recall: Recall) -> It
 def _check_shared(project: ProjectState, context: Context) -> Iterator[Finding]:
     """Report the errors of the shared translations in use. They are warnings, since another project has to fix them."""
     languages, locale = project.languages, context.locale
-    own = {entry.key for catalog in languages.catalogs.of(locale) for entry in catalog.entries if entry.translated}
+    own = {entry.key for catalog in languages.catalogs.of(locale) for entry in catalog.entries if entry.is_published}
     in_use = {key: text for key, text in languages.shared(locale).texts.items() if key not in own}
     if not in_use:
         return

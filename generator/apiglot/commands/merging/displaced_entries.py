@@ -14,7 +14,6 @@ from apiglot.commands.merging.catalog_sides import Sides
 from apiglot.i18n.extraction.texts import ARCHIVE
 from apiglot.i18n.merging.cosmetic import carry_translation
 from apiglot.i18n.merging.late_files import identify_field
-from apiglot.i18n.merging.provenance import awaits_approval
 from apiglot.i18n.merging.supplied import has_own_text
 from apiglot.i18n.po.entries import Catalog, Entry, MessageKey
 from apiglot.i18n.po.three_way import describe_work, is_disagreement, merge_entry
@@ -83,7 +82,7 @@ def _iter_untouched_successors(base: Entry, sides: Sides, merged: Catalog) -> It
         if not set(entry.remarks) <= set(base.remarks):
             continue
         is_outdated_copy = entry.state == "outdated" and entry.forms == base.forms
-        is_carried = awaits_approval(entry) == awaits_approval(base) and entry.msgstr == carry_translation(
+        is_carried = entry.fuzzy == base.fuzzy and entry.msgstr == carry_translation(
             base.msgstr, base.msgid, entry.msgid
         )
         if not has_own_text(entry) or is_outdated_copy or is_carried:

@@ -30,7 +30,7 @@ class Backlog(Record, frozen=True, kw_only=True):
     words: int = 0
     """The English words of all three."""
     files: Mapping[str, int]
-    """The number of these messages in each PO file, the largest first."""
+    """The number of these messages in each PO file: first the files with outdated ones, then the largest."""
 
 
 def collect_backlogs(project: ProjectState) -> tuple[Backlog, ...]:
@@ -47,13 +47,17 @@ def collect_backlogs(project: ProjectState) -> tuple[Backlog, ...]:
         messages = [message for message in shown if message.concerns(locale)]
         counts: Counter[str] = Counter()
         files: Counter[str] = Counter()
+        outdated: Counter[str] = Counter()
         for message in messages:
             if job := _classify(message, translations):
                 counts[job] += 1
                 counts["words"] += count_words(message.msgid)
-                files[languages.layout.po_path(locale, message.domain)] += 1
+                path = languages.layout.po_path(locale, message.domain)
+                files[path] += 1
+                outdated[path] += job == "outdated"
+        ranked = sorted(files.most_common(), key=lambda item: not outdated[item[0]])
         percent = measure_messages(shown, translations).percent
-        backlogs.append(Backlog(locale=locale, percent=percent, files=dict(files.most_common()), **counts))
+        backlogs.append(Backlog(locale=locale, percent=percent, files=dict(ranked), **counts))
     return tuple(backlogs)
 
 

@@ -50,7 +50,7 @@ def format_draft_summary(project: ProjectState, reports: Sequence[TranslationRep
 def _iter_drafts(project: ProjectState, locale: str) -> Iterator[tuple[Catalog, Entry]]:
     for catalog in project.languages.catalogs.of(locale):
         for entry in catalog.by_key.values():
-            if catalog.domain != ARCHIVE and entry.state in {"draft", "doubtful"}:
+            if catalog.domain != ARCHIVE and entry.state in {"draft", "doubtful"} and not entry.is_published:
                 yield catalog, entry
 
 

@@ -59,7 +59,7 @@ def select_tasks(
         for entry in catalog.entries:
             is_selected = (catalog.locale, entry.key) in to_redo
             is_missing = (needs_draft(entry) or (is_selected and entry.is_deleted_draft)) and entry.key not in inherited
-            is_redone = is_selected and is_unedited_machine_draft(entry)
+            is_redone = is_selected and is_unedited_machine_draft(entry) and not entry.is_published
             if (is_missing or is_redone) and (keys is None or entry.key in keys):
                 tasks[catalog.locale].append(Task(catalog, entry))
     return tasks

@@ -79,7 +79,7 @@ def plan_harvest(  # noqa: PLR0913 - the last three are options of the command
     messages = (*languages.messages, *languages.optional_messages)
     pages, source_pages = tuple(pages), tuple(source_pages)
     twins = Twins(project, locale, pages, source_pages)
-    reviewed = {entry.key for file in languages.catalogs.of(locale) for entry in file.entries if entry.translated}
+    reviewed = {entry.key for file in languages.catalogs.of(locale) for entry in file.entries if entry.is_published}
     harvester = DocumentHarvester(api, messages, languages.check_context(locale), twins.index_kinds(), reviewed)
     found = list(load_pages(pages, source_pages, ApiIndex(api), documents=twins.paths))
     loaded = [page for page in found if not _is_skipped(page, project, locale, accept=accept)]

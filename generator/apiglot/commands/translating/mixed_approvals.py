@@ -14,6 +14,7 @@ from msgspec.structs import replace
 from apiglot.errors import CatalogError
 from apiglot.files.conflicts import merge_lines
 from apiglot.git_process import find_incoming_commit, list_changed_files, read_blobs, read_git_output
+from apiglot.i18n.migrations.model_written import migrate_model_written
 from apiglot.i18n.po.entries import Catalog, Entry, MessageKey
 from apiglot.i18n.po.files import read_po
 from apiglot.i18n.po.stored_entries import interpret_entry
@@ -68,9 +69,10 @@ def _find_rebased_commits(root: Path) -> list[str]:
 
 def _find_drafts(merged: Catalog, content: bytes, versions: Sequence[bytes]) -> dict[MessageKey, Entry]:
     try:
-        sides = [read_po(version, merged.where, merged.domain).by_key for version in versions[1:]]
+        files = [read_po(version, merged.where, merged.domain) for version in versions[1:]]
     except CatalogError:
         return {}
+    sides = [file.mapped(migrate_model_written).by_key for file in files]
     drafts = {}
     for key, entry in merged.by_key.items():
         if not entry.translated or not all(key in side for side in sides):

@@ -14,7 +14,7 @@ from apiglot.commands.publishing.labels import (
 )
 from apiglot.i18n.extraction.messages import Message
 from apiglot.i18n.review.coverage import LocaleStats, measure_locales, needs_review
-from apiglot.i18n.review.priorities import Step, group_into_steps
+from apiglot.i18n.review.priorities import Step, group_into_steps, is_outdated
 from apiglot.i18n.translations import Translations
 from apiglot.workspace.state import ProjectState
 
@@ -53,7 +53,7 @@ def collect_stats(project: ProjectState, locales: Sequence[str]) -> Stats:
 
 
 def _is_untranslated(message: Message, translations: Translations) -> bool:
-    return not translations.origin(message.key)
+    return not translations.origin(message.key) or is_outdated(message, translations)
 
 
 def _is_translated_but_unreviewed(message: Message, translations: Translations) -> bool:

@@ -10,8 +10,8 @@ from apiglot.commands.translating.selectors import Selection
 from apiglot.commands.translating.sentence_search import Passage
 from apiglot.i18n.built_in.labels import load_built_in_labels
 from apiglot.i18n.extraction.texts import ARCHIVE, UI
-from apiglot.i18n.merging.provenance import awaits_approval, is_model_written, read_provenance
-from apiglot.i18n.po.entries import Catalog, Entry, MessageKey
+from apiglot.i18n.merging.provenance import read_provenance
+from apiglot.i18n.po.entries import MODEL_WRITTEN, Catalog, Entry, MessageKey
 from apiglot.i18n.review.built_in_review import copy_built_in
 from apiglot.i18n.review.drafts import HeldDrafts
 from apiglot.record import Record
@@ -30,7 +30,7 @@ class TermUse(Record, frozen=True, kw_only=True):
     """Whether the translation is in a shared catalog, and the entry at this line only stands for it."""
 
 
-PlaceStatus = Literal["draft", "model-written", "reviewed", "shared", "untranslated", "page", "accepted"]
+PlaceStatus = Literal["outdated", "draft", "reviewed", "shared", "untranslated", "page", "accepted"]
 
 
 class Place(Record, frozen=True, kw_only=True):
@@ -74,16 +74,16 @@ def list_review_places(
 
     for catalog, entry in _iter_entries(catalogs):
         message = (catalog.locale, entry.key)
-        if message in sought or (message in selection and awaits_approval(entry)):
+        if message in sought or (message in selection and entry.fuzzy):
             status = _classify(project, catalog.locale, entry)
             yield Place(locale=catalog.locale, status=status, file=catalog.where, key=entry.key)
 
 
 def _classify(project: ProjectState, locale: str, entry: Entry) -> PlaceStatus:
     if entry.fuzzy:
-        return "draft"
+        return "outdated" if entry.state == "outdated" else "draft"
     if entry.translated:
-        return "model-written" if is_model_written(entry) else "reviewed"
+        return "reviewed"
     return "shared" if entry.key in project.languages.shared(locale).texts else "untranslated"
 
 
@@ -114,14 +114,14 @@ def find_held_drafts(project: ProjectState, catalogs: Iterable[Catalog], request
 
 
 def find_held_model_written(catalogs: Iterable[Catalog], by_sentence: Selection) -> HeldDrafts:
-    """Return the model-written entries that only a sentence selects, each with the reason to leave it.
+    """Return the published drafts that only a sentence selects, each with the reason to leave it.
 
     Without a locale, a sentence is also the command of an author who corrected a typo and has read no translation.
     """
     return {
         (catalog.locale, entry.key): "model-written and already published; add --locale to mark it as reviewed"
         for catalog, entry in _iter_entries(catalogs)
-        if (catalog.locale, entry.key) in by_sentence and is_model_written(entry)
+        if (catalog.locale, entry.key) in by_sentence and entry.is_published_draft
     }
 
 
@@ -136,7 +136,7 @@ def find_corrected(catalogs: Iterable[Catalog], selection: Selection) -> tuple[S
         if message in selection and entry.state == "outdated":
             outdated.add(message)
             provenance = read_provenance(entry)
-            if provenance and provenance.author in {"reviewer", "published-model"}:
+            if provenance and (provenance.author == "reviewer" or entry.has_note(MODEL_WRITTEN)):
                 published.add(message)
     return (outdated, published) if len({key for _, key in outdated}) == 1 else (set(), set())
 
@@ -144,7 +144,7 @@ def find_corrected(catalogs: Iterable[Catalog], selection: Selection) -> tuple[S
 def find_term_uses(project: ProjectState, catalogs: Iterable[Catalog], selection: Selection) -> Iterator[TermUse]:
     """Yield the selected messages that get no draft, because they have a reviewed translation."""
     for catalog, entry in _iter_entries(catalogs):
-        if (catalog.locale, entry.key) not in selection or is_model_written(entry):
+        if (catalog.locale, entry.key) not in selection:
             continue
         is_shared = not entry.has_text and entry.key in project.languages.shared(catalog.locale).texts
         if entry.translated or is_shared:
@@ -152,8 +152,8 @@ def find_term_uses(project: ProjectState, catalogs: Iterable[Catalog], selection
 
 
 def collect_drafts(catalogs: Iterable[Catalog]) -> Selection:
-    """Return the fuzzy and model-written entries that a translator finds in the catalogs."""
-    return {(catalog.locale, entry.key) for catalog, entry in _iter_entries(catalogs) if awaits_approval(entry)}
+    """Return the fuzzy entries that a translator finds in the catalogs."""
+    return {(catalog.locale, entry.key) for catalog, entry in _iter_entries(catalogs) if entry.fuzzy}
 
 
 def warn_of_several_languages(selections: Mapping[str, Selection], accepted: Selection) -> Iterator[str]:

@@ -137,7 +137,7 @@ class Selectors:
             for _, entry in self._iter_entries(locale):
                 label = labels.pop(entry.key, None)
                 shown = label.forms if label else (inherited.get(entry.key, ""),)
-                texts = (entry.msgid, entry.msgid_plural, *entry.forms, *(() if entry.translated else shown))
+                texts = (entry.msgid, entry.msgid_plural, *entry.forms, *(() if entry.is_published else shown))
                 passages.append(Passage(locale, tuple(filter(None, texts)), entry.key))
             for key, label in labels.items():
                 if key not in self._unused_labels:

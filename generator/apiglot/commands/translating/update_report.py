@@ -17,8 +17,8 @@ _MSGID_SHOWN = 60
 _PLACES_SHOWN = 100
 """A longer list has a line for each file instead."""
 _HEADINGS: dict[PlaceStatus, tuple[str, str]] = {
+    "outdated": ("outdated translation", "to update; correct the msgstr and remove the fuzzy flag"),
     "draft": ("draft", "to review; correct the msgstr and remove the fuzzy flag"),
-    "model-written": ("model-written translation", "to review; correct the msgstr, or approve it with --accept"),
     "reviewed": ("reviewed translation", "with this text; correct the msgstr"),
     "shared": ("shared translation", "with this text; edit the shared catalog, or override it here"),
     "untranslated": ("untranslated message", "with this text; fill in the msgstr"),
@@ -46,7 +46,7 @@ def update_lines(update: Update) -> Iterator[str]:
 def _describe_places(places: tuple[Place, ...]) -> Iterator[str]:
     """Yield a heading for each locale and status, followed by the files and lines."""
     groups: dict[tuple[str, PlaceStatus], list[Place]] = {}
-    for place in places:
+    for place in sorted(places, key=lambda place: place.status != "outdated"):
         groups.setdefault((place.locale, place.status), []).append(place)
 
     for (locale, status), members in groups.items():

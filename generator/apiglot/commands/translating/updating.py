@@ -42,7 +42,7 @@ from apiglot.i18n.extraction.texts import ARCHIVE
 from apiglot.i18n.glossary.tbx import export_tbx
 from apiglot.i18n.merging.merge import Merged, MergeReport, merge_catalogs
 from apiglot.i18n.merging.proposals import with_proposals
-from apiglot.i18n.merging.provenance import carry_record, is_model_written
+from apiglot.i18n.merging.provenance import carry_record
 from apiglot.i18n.merging.sentence_drafts import add_sentence_drafts, annotate_known_sentences
 from apiglot.i18n.merging.supplied import has_own_text, is_supplied
 from apiglot.i18n.merging.unused_labels import read_unused_labels, set_aside_labels
@@ -487,8 +487,7 @@ def _replace_catalogs(
     for before, after in zip(result.catalogs, catalogs, strict=True):
         for old, new in zip(before.entries, after.entries, strict=True):
             is_changed = old.state != new.state or is_supplied(old) != is_supplied(new)
-            is_approved = is_model_written(old) and not is_model_written(new)
-            if (is_changed or is_approved) and new.has_text:
+            if is_changed and new.has_text:
                 changed.setdefault(after.locale, []).append(new.msgid)
     locales = tuple(
         replace(each, **{step: (*getattr(each, step), *changed.get(each.locale, ()))}) for each in result.report.locales

@@ -111,7 +111,7 @@ def restore_authors(catalog: Catalog, project: FilePath, layout: Layout) -> Cata
     if not catalog.locale or catalog.domain == ARCHIVE:
         return catalog
     listing = read_model_written(project, layout.model_written_path(catalog.locale))
-    return restore_model_written(catalog, listing) if listing and is_rebuilt_by_tool(catalog) else catalog
+    return restore_model_written(catalog, listing, is_rebuilt=is_rebuilt_by_tool(catalog)) if listing else catalog
 
 
 def _list_files(folder: FilePath, pattern: str) -> list[FilePath]:

@@ -1,4 +1,8 @@
-"""A locale's list of model-written entries. Their comments say the same, but some tools drop those."""
+"""A locale's list of the model-written drafts that pages show.
+
+Their comments say the same. After an export without comments, only the list tells them from other fuzzy entries, which
+may be outdated and are not published. It is no review state: the fuzzy flag alone is.
+"""
 
 from __future__ import annotations
 
@@ -6,35 +10,43 @@ from collections.abc import Iterable
 from pathlib import Path
 
 from apiglot.files.plan import read_files
-from apiglot.i18n.merging.provenance import is_model_written, record_model_written
+from apiglot.i18n.merging.provenance import record_model_written
 from apiglot.i18n.merging.supplied import checksum_text
-from apiglot.i18n.po.entries import WRITTEN_FOR, Catalog, Entry
+from apiglot.i18n.po.entries import MODEL_WRITTEN, WRITTEN_FOR, Catalog, Entry
 
 MODEL_WRITTEN_FILE = "model-written.txt"
-_HEADER = "# Checksums of the model-written entries, in case a tool drops their comments. Written by `apiglot update`."
+_HEADER = "# Checksums of the published drafts, in case a tool drops their comments. Written by `apiglot update`."
+_FORMAT_7_HEADER = "# Checksums of the model-written entries, in case a tool drops their comments."
 
 
 def read_model_written(root: Path, path: str) -> bytes:
     """Return a locale's list, or nothing if the file is missing or not Apiglot's."""
     content = read_files(root, [path]).get(path, b"")
-    return content if _HEADER.encode() in content else b""
+    return content if _HEADER.encode() in content or _FORMAT_7_HEADER.encode() in content else b""
 
 
 def format_model_written(catalogs: Iterable[Catalog]) -> bytes:
     """Return the list for the PO files of one locale, or nothing if they have no such entry."""
-    checksums = {_checksum(entry) for catalog in catalogs for entry in catalog.entries if is_model_written(entry)}
+    checksums = {_checksum(entry) for catalog in catalogs for entry in catalog.entries if entry.is_published_draft}
     # The blank lines let git merge the removal of neighbouring checksums.
     return ("\n\n".join([_HEADER, *sorted(checksums)]) + "\n").encode() if checksums else b""
 
 
-def restore_model_written(catalog: Catalog, listing: bytes) -> Catalog:
-    """Mark the listed entries as model-written. If the file still has some records, a person deleted the others."""
-    if any(entry.has_note(WRITTEN_FOR) for entry in catalog.entries):
-        return catalog
+def restore_model_written(catalog: Catalog, listing: bytes, *, is_rebuilt: bool) -> Catalog:
+    """Give the listed drafts their comment again. `is_rebuilt` says whether another tool has written the file."""
     checksums = set(listing.decode(errors="replace").split())
+    is_current = _HEADER.encode() in listing
+    # In format 7 they had no fuzzy flag. If the file still has some records, a person deleted the others.
+    has_records = any(entry.has_note(WRITTEN_FOR) for entry in catalog.entries)
+    lacks_flags = not is_current and is_rebuilt and not has_records
 
     def restore(entry: Entry) -> Entry:
-        return record_model_written(entry) if entry.translated and _checksum(entry) in checksums else entry
+        if entry.has_status or _checksum(entry) not in checksums:
+            return entry
+        if entry.state == "draft" and is_current:
+            # The author is unknown: someone may have corrected the text.
+            return entry.with_notes(MODEL_WRITTEN)
+        return record_model_written(entry) if entry.translated and lacks_flags else entry
 
     return catalog.mapped(restore)
 

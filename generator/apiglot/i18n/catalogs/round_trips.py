@@ -11,9 +11,9 @@ from msgspec.structs import replace
 
 from apiglot.i18n.extraction.texts import ARCHIVE
 from apiglot.i18n.merging.cosmetic import carry_translation, normalize_wording
-from apiglot.i18n.merging.provenance import awaits_approval
+from apiglot.i18n.migrations.model_written import migrate_model_written
 from apiglot.i18n.po.entries import AWAITS_REVIEW, COMMENTS_LOST, OUTDATED, Catalog, Entry, is_whole
-from apiglot.i18n.po.formats import FORMAT, FORMAT_HEADER, read_format
+from apiglot.i18n.po.formats import FORMAT_HEADER, read_format, supports_round_trips
 from apiglot.i18n.po.headers import header_problems
 from apiglot.i18n.po.stored_entries import has_checksum, interpret_entries, interpret_entry
 
@@ -22,7 +22,7 @@ _NO_ARCHIVE = Catalog(domain=ARCHIVE)
 
 def interpret_catalogs(files: Sequence[Catalog]) -> Iterator[Catalog]:
     """Apply `interpret_entries` to the PO files among a project's catalogs, and restore their lost review states."""
-    pots = {file.domain: file for file in files if not file.locale and read_format(file) == FORMAT}
+    pots = {file.domain: file for file in files if not file.locale and supports_round_trips(file)}
     archives = {file.locale: _Archived(file) for file in files if file.domain == ARCHIVE}
     for file in files:
         if file.locale:
@@ -32,7 +32,7 @@ def interpret_catalogs(files: Sequence[Catalog]) -> Iterator[Catalog]:
 
 def restore_review_states(file: Catalog, pot: Catalog | None, archive: Catalog | None) -> Catalog:
     """Return one PO file, as `read_po` returns it, with the review states that a tool has dropped."""
-    is_current = pot is not None and read_format(pot) == FORMAT
+    is_current = pot is not None and supports_round_trips(pot)
     return _restore(file, pot if is_current else None, _Archived(archive or _NO_ARCHIVE))
 
 
@@ -41,7 +41,8 @@ class _Archived:
 
     def __init__(self, archive: Catalog) -> None:
         self.awaiting = {entry.forms: entry for entry in archive.entries if AWAITS_REVIEW in entry.flags}
-        reviewed = (entry for entry in archive.entries if not awaits_approval(entry) and not entry.msgid_plural)
+        entries = map(migrate_model_written, archive.entries)
+        reviewed = (entry for entry in entries if not entry.fuzzy and not entry.msgid_plural)
         self._by_wording = {(entry.msgctxt, normalize_wording(entry.msgid)): entry for entry in reviewed}
 
     def carry_to(self, entry: Entry) -> str | None:
@@ -67,13 +68,25 @@ def _restore(file: Catalog, pot: Catalog | None, archived: _Archived) -> Catalog
 
     if pot and read_format(file) is None and file.by_key.keys() <= pot.by_key.keys():
         file = replace(file, header=(*file.header, FORMAT_HEADER))
+    return _restore_flags(file.mapped(restore), pot)
+
+
+def _restore_flags(file: Catalog, pot: Catalog | None) -> Catalog:
+    """Give each entry the flags of its message. gettext and Poedit drop those that mark placeholders."""
+    flags = {key: message.flags for key, message in pot.by_key.items() if message.flags} if pot else {}
+
+    def restore(entry: Entry) -> Entry:
+        if entry.key not in flags:
+            return entry
+        return replace(entry, flags=tuple(dict.fromkeys((*entry.flags, *flags[entry.key]))))
+
     return file.mapped(restore)
 
 
 def is_rebuilt_by_tool(stored: Catalog) -> bool:
     """Return whether a usable PO file, as `read_po` returns it, lacks Apiglot's header, references or comments."""
     entries = stored.by_key.values()
-    is_whole = read_format(stored) == FORMAT and all(map(has_checksum, entries))
+    is_whole = supports_round_trips(stored) and all(map(has_checksum, entries))
     return not (is_whole and any(entry.comment for entry in entries)) and not any(header_problems(stored))
 
 

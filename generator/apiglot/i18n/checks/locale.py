@@ -37,7 +37,7 @@ from apiglot.i18n.extraction.texts import ARCHIVE, UI
 from apiglot.i18n.languages.grammar import MODIFIERS
 from apiglot.i18n.languages.source_language import reword_for_source
 from apiglot.i18n.merging.supplied import is_supplied
-from apiglot.i18n.po.entries import MAYBE_OUTDATED, Catalog, Entry, Header, is_whole
+from apiglot.i18n.po.entries import MAYBE_OUTDATED, Catalog, Entry, Header, is_example, is_whole
 from apiglot.i18n.po.headers import header_problems
 from apiglot.i18n.po.plurals import plural_rule
 from apiglot.record import Record
@@ -121,7 +121,7 @@ def check_locale_catalogs(
     pairs: list[tuple[str, Pair]] = []
     for catalog, entry in entries:
         state = entry.state
-        if state in _ADVICE_BY_STATE:
+        if state in _ADVICE_BY_STATE and not entry.is_published:
             pending = hit("message-untranslated", what=_ADVICE_BY_STATE[state])
             yield from _locate([pending], catalog.where, entry, context)
         if state not in _UNCHECKED_STATES:
@@ -162,7 +162,7 @@ def _check_pairs(pairs: list[tuple[str, Pair]], context: Context, recall: Recall
         if state == "doubtful":
             # The entry is already marked for correction, so smaller findings would only be noise.
             hits = filter(_is_serious, hits)
-        is_published = state == "translated" or (state == "draft" and context.publish_drafts)
+        is_published = pair.entry.is_published or (state == "draft" and context.publish_drafts)
         if not is_published:
             hits = map(Hit.as_warning, hits)
         yield from _locate(hits, file, pair.entry, context)
@@ -178,6 +178,9 @@ def _is_serious(problem: Hit) -> bool:
 
 
 def _check_pair(pair: Pair, context: Context, limits: LengthLimits, recall: Recall) -> Iterator[Hit]:
+    if is_example(pair.entry.key):
+        # It is data: another name, number or address is as good as the original.
+        return
     if is_whole(pair.entry.key):
         # It may add or omit paragraphs, so a number or a code span of its own is no error.
         msgid, msgstr = (" ".join(text.split()) for text in (pair.entry.msgid, pair.entry.msgstr))
@@ -271,7 +274,7 @@ def _check_msgids(entries: list[_CatalogEntry], context: Context) -> Iterator[Fi
     absent_msgids = [msgid for msgctxt, msgid in context.paths if (msgctxt, msgid) not in present]
     for catalog, entry in entries:
         # An edited msgid no longer has its checksum, which makes the entry fuzzy.
-        if (entry.translated or entry.has_note(MAYBE_OUTDATED)) and entry.key not in context.paths:
+        if (entry.is_published or entry.has_note(MAYBE_OUTDATED)) and entry.key not in context.paths:
             similar = get_close_matches(entry.msgid, absent_msgids, n=1)
             better = f", but “{similar[0]}” is" if similar else ""
             yield from _locate([hit("msgid-unknown", better=better)], catalog.where, entry, context)
@@ -292,9 +295,10 @@ def check_published_fuzzy(
     if not fuzzy:
         return
 
-    published_states = {"translated", "draft"} if context.publish_drafts else {"translated"}
     published = list(built_in)
-    published += [entry.msgstr for _, entry in entries if entry.state in published_states]
+    for _, entry in entries:
+        if entry.is_published or (context.publish_drafts and entry.state == "draft"):
+            published.append(entry.msgstr)
     msgids = [entry.msgid for _, entry in entries]
     allowed = {"", *map(_letters, published), *map(_letters, msgids)}
     shown = set(map(_letters, _iter_lines_and_cells(pages)))
@@ -317,7 +321,7 @@ def _index_fuzzy(entries: list[_CatalogEntry]) -> dict[str, _CatalogEntry]:
     fuzzy: dict[str, _CatalogEntry] = {}
     for catalog, entry in entries:
         # What Apiglot supplied is made of published text, which a page may well show in another place.
-        if entry.fuzzy and not is_supplied(entry):
+        if entry.fuzzy and not entry.is_published and not is_supplied(entry):
             fuzzy.setdefault(_letters(entry.msgstr), _CatalogEntry(catalog, entry))
     return fuzzy
 

@@ -12,7 +12,7 @@ from msgspec.structs import replace
 
 from apiglot.i18n.catalogs.folder import PLACEHOLDER_FLAG
 from apiglot.i18n.extraction.messages import FLAG
-from apiglot.i18n.merging.provenance import is_model_written, restore_original
+from apiglot.i18n.merging.provenance import restore_original
 from apiglot.i18n.merging.supplied import clear_supplied, has_own_text
 from apiglot.i18n.po.entries import AWAITS_REVIEW, Catalog, Entry, MessageKey
 
@@ -84,7 +84,7 @@ def is_redundant(entry: Entry, stored: Container[tuple[str, ...]]) -> bool:
 
 def rank_entry(entry: Entry) -> tuple[bool, ...]:
     """Return a key that orders two entries for one message by how complete they are."""
-    return entry.has_text, has_own_text(entry), entry.translated, entry.state != "outdated", not is_model_written(entry)
+    return entry.has_text, has_own_text(entry), entry.translated, entry.is_published, entry.state != "outdated"
 
 
 def choose_entry(entry: Entry, other: Entry | None) -> Entry:

@@ -37,7 +37,6 @@ from apiglot.i18n.merging.predecessors import Predecessor, find_predecessors
 from apiglot.i18n.merging.provenance import (
     carry_record,
     forget_english,
-    is_model_written,
     is_unedited_machine_draft,
     mark_outdated,
     record_text,
@@ -229,7 +228,7 @@ class _LocaleMerge:
 
     def _index(self, catalog: Catalog) -> None:
         for stored in catalog.entries:
-            entry = stored.as_reviewed() if stored.translated and not is_model_written(stored) else stored
+            entry = stored.as_reviewed() if stored.translated else stored
             if catalog.domain == ARCHIVE or entry.obsolete:
                 self._archive.add(entry)
                 continue
@@ -246,7 +245,7 @@ class _LocaleMerge:
         between the two, and whoever resolves it puts the one's msgid above the other's text.
         """
         is_removed = entry.key not in self._succession.known and entry.key not in self._current
-        return is_removed and entry.translated and self._archive.has_only_elsewhere(entry)
+        return is_removed and entry.is_published and self._archive.has_only_elsewhere(entry)
 
     def _index_originals(self) -> dict[MessageKey, tuple[MessageKey, Entry]]:
         """Return each outdated entry's key and its original, by the English that its record names."""
@@ -384,7 +383,8 @@ class _LocaleMerge:
         is_inherited = entry.key in self._inherited
         if has_own_text(entry) and not is_inherited:
             self._outcomes["archived"].append(entry.msgid)
-        if not (is_redundant(entry, stored) or (is_inherited and is_unedited_machine_draft(entry))):
+        is_disposable = is_inherited and is_unedited_machine_draft(entry) and not entry.is_published
+        if not (is_redundant(entry, stored) or is_disposable):
             self._archive.add(entry)
 
 

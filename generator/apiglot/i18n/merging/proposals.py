@@ -124,7 +124,7 @@ def _index_translations(catalogs: Iterable[Catalog]) -> dict[str, dict[MessageKe
     translations: dict[str, dict[MessageKey, Entry]] = {}
     for catalog in catalogs:
         if catalog.domain not in _SKIPPED_DOMAINS:
-            translated = {entry.key: entry for entry in catalog.entries if entry.translated}
+            translated = {entry.key: entry for entry in catalog.entries if entry.is_published}
             translations.setdefault(catalog.locale, {}).update(translated)
     return translations
 

@@ -3,9 +3,6 @@
 An entry without the fuzzy flag needs no record: a person approved its text for its msgid. A fuzzy one has a line in its
 translator's comment, with checksums of the English and of the text. If the text no longer has that checksum, a person
 has edited it. An entry without a valid record is therefore a person's unreviewed work, and nothing more is assumed.
-
-The exception is a model-written text that is published without review. It has a record although it is not fuzzy, and
-counts like a built-in translation until a person edits the text or removes the record.
 """
 
 from __future__ import annotations
@@ -16,9 +13,9 @@ from typing import Literal, NamedTuple
 from msgspec.structs import replace
 
 from apiglot.i18n.merging.supplied import checksum_text, is_supplied
-from apiglot.i18n.po.entries import DOUBTFUL, OUTDATED, PROPOSED_FROM, WRITTEN_FOR, Entry
+from apiglot.i18n.po.entries import DOUBTFUL, MODEL_WRITTEN, OUTDATED, PROPOSED_FROM, WRITTEN_FOR, Entry
 
-Author = Literal["reviewer", "person", "model", "published-model"]
+Author = Literal["reviewer", "person", "model"]
 
 # The line is short, because the second half of a wrapped one would pass for a translator's comment.
 _RECORD = re.compile(rf"^{WRITTEN_FOR}(\w{{8}}); text (\w{{8}}), (.+)\.[ \t]*$", re.MULTILINE)
@@ -26,7 +23,6 @@ _WORDING: dict[Author, str] = {
     "reviewer": "then reviewed",
     "person": "by a person",
     "model": "by a model",
-    "published-model": "model-written",
 }
 _AUTHORS = {wording: author for author, wording in _WORDING.items()}
 
@@ -63,22 +59,12 @@ def record_machine_draft(entry: Entry) -> Entry:
 def is_unedited_machine_draft(entry: Entry) -> bool:
     """Return whether a model wrote an entry's text, and nobody has edited or approved it since."""
     provenance = read_provenance(entry) if entry.fuzzy else None
-    return provenance is not None and provenance.author in {"model", "published-model"}
+    return provenance is not None and provenance.author == "model"
 
 
-def record_model_written(entry: Entry) -> Entry:
-    """Return a translated entry that stays published, but labelled as model-written."""
-    return record_text(entry.as_reviewed(), entry.msgid, "published-model")
-
-
-def is_model_written(entry: Entry) -> bool:
-    """Return whether an entry publishes a model's text that nobody has edited or approved."""
-    return entry.translated and read_provenance(entry) == (entry.msgid, "published-model")
-
-
-def awaits_approval(entry: Entry) -> bool:
-    """Return whether `--review` lists an entry and `--accept` considers it."""
-    return entry.fuzzy or is_model_written(entry)
+def record_model_written(entry: Entry, author: Author = "model") -> Entry:
+    """Return an entry as a draft that pages show. The `author` is a person if one has corrected the model's text."""
+    return record_text(entry.as_reviewed().as_fuzzy().with_notes(MODEL_WRITTEN), entry.msgid, author)
 
 
 def end_doubts_if_edited(entry: Entry) -> Entry:
@@ -102,8 +88,6 @@ def mark_outdated(entry: Entry) -> Entry:
     has_unknown_english = entry.fuzzy and entry.has_note(PROPOSED_FROM) and not entry.previous
     if is_supplied(entry) or has_unknown_english:
         return outdated
-    if is_model_written(entry):
-        return record_text(outdated, entry.msgid, "published-model")
     if is_unedited_machine_draft(entry):
         return record_text(outdated, entry.msgid, "model")
     return record_text(outdated, entry.msgid, "reviewer" if entry.translated else "person")
@@ -135,6 +119,6 @@ def restore_original(entry: Entry) -> Entry:
     if provenance is None or not provenance.english:
         return entry
     original = replace(entry, msgid=provenance.english)
-    if provenance.author == "published-model":
-        return record_model_written(original)
+    if original.has_note(MODEL_WRITTEN):
+        original = replace(original, previous="")
     return original.as_reviewed() if provenance.author == "reviewer" else original.without_notes(OUTDATED)

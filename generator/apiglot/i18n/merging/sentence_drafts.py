@@ -63,7 +63,7 @@ class SentenceMemory:
         matches: dict[str, list[Match]] = {}
         for catalog in self._catalogs:
             for entry in catalog.by_key.values():
-                if entry.translated and _is_plain_description(entry, catalog):
+                if entry.is_published and _is_plain_description(entry, catalog):
                     for english, translation in pair_sentences(entry.msgid, entry.msgstr):
                         match = Match(text=translation, is_whole=True, case=describe_case(english))
                         matches.setdefault(digest_text(english), []).append(match)

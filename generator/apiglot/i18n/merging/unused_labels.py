@@ -28,7 +28,7 @@ def set_aside_labels(
     translators: dict[MessageKey, list[str]] = {}
     for catalog in catalogs:
         for key, entry in catalog.by_key.items():
-            if key in unused and entry.translated and catalog.domain != ARCHIVE:
+            if key in unused and entry.is_published and catalog.domain != ARCHIVE:
                 translators.setdefault(key, []).append(catalog.locale)
 
     in_use, set_aside = [], []

@@ -40,7 +40,7 @@ _STOCK: Mapping[MessageKey, Mapping[str, str]] = {
 
 def stock_wording(locale: str, entries: Mapping[MessageKey, Entry]) -> dict[str, str]:
     """Return a locale's wording for cut sentences: built in, or the project's own translation of the badge."""
-    own = {key[1]: entries[key].msgstr for key in _STOCK if key in entries and entries[key].translated}
+    own = {key[1]: entries[key].msgstr for key in _STOCK if key in entries and entries[key].is_published}
     return own | {msgid: texts[locale] for (_, msgid), texts in _STOCK.items() if locale in texts}
 
 

@@ -109,7 +109,7 @@ def _has_unmigrated_translations(
 
 
 def _rank(entry: Entry | None) -> int:
-    return bool(entry.msgstr) + entry.translated if entry else 0
+    return bool(entry.msgstr) + entry.is_published if entry else 0
 
 
 class _LocaleMigration:
@@ -183,12 +183,12 @@ class _LocaleMigration:
     def _iter_candidates(self, change: MsgidChange) -> Iterator[Entry]:
         """Yield entries for the new msgids, in order of preference."""
         old = self._find_old_entry(change)
-        if old and old.translated:
+        if old and old.is_published:
             yield from self._rewrite(old, change)
         for key in change.new:
             if key in self._retired:
                 yield replace(self._retired[key], msgid=key[1])
-        if old and not old.translated:
+        if old and not old.is_published:
             yield from self._rewrite(old, change)
         elif not change.old[1] and (not change.siblings or any(map(self._is_translated, change.siblings))):
             # The whole paragraph was cut. Without stock wording it stays untranslated, so the page marks it as English.
@@ -199,7 +199,7 @@ class _LocaleMigration:
     def _is_translated(self, key: MessageKey) -> bool:
         pattern = match_pattern(key[1])
         entry = self._live.get((key[0], pattern[0]) if pattern else key)
-        return entry is not None and entry.translated
+        return entry is not None and entry.is_published
 
     def _find_old_entry(self, change: MsgidChange) -> Entry | None:
         context, text = change.old

@@ -5,10 +5,15 @@ place. The two changes can be in different commits, and in either order. The fil
 
 A branch that wraps its translation keeps the line `msgstr ""` and adds lines below it, which Git merges without a
 conflict. A change of an existing translation conflicts, so its successor needs no guard.
+
+The guard is one to three lines of `""` below the empty msgstr, so that both branches change the same place. Their number
+differs from that of the removed entry. Editors drop the lines, so a reference records the number for the next update.
 """
 
 from __future__ import annotations
 
+import re
+from collections import Counter
 from collections.abc import Iterable
 from difflib import SequenceMatcher
 from itertools import groupby
@@ -21,7 +26,12 @@ ADDED = "added-later"
 """The reference of an entry that was added to an existing file."""
 BESIDE_REMOVED = "beside-removed"
 """The reference of the neighbors of a removed entry that was untranslated."""
-MARKS = (ADDED, BESIDE_REMOVED)
+PADDING = "lines-"
+"""The start of the reference that has the number of an entry's continuation lines."""
+_REMOVED_PADDING = "gap-"
+"""The start of the reference that has that number for a removed neighbor."""
+_MARK = re.compile(rf"{ADDED}|{BESIDE_REMOVED}|(?:{PADDING}|{_REMOVED_PADDING})[1-3]")
+_PADDINGS = (1, 2, 3)
 _FEW_ENTRIES = 3
 """Two files with so few entries are alike by their headers."""
 
@@ -33,6 +43,18 @@ class Displacement(NamedTuple):
     """The references that each message has to record."""
     displacing: set[MessageKey]
     """The messages that stand where an untranslated one stood."""
+    padding: int = 1
+    """The number of continuation lines for those of them that have none yet."""
+
+
+def is_mark(reference: str) -> bool:
+    """Return whether a reference is one of this module's records, and not a file."""
+    return _MARK.fullmatch(reference) is not None
+
+
+def read_padding(stored: Entry, prefix: str = PADDING) -> int:
+    """Return the number of continuation lines that an entry's references record."""
+    return next((number for number in _PADDINGS if f"{prefix}{number}" in stored.references), 0)
 
 
 def find_former_file(new: Catalog, removed: Iterable[Catalog]) -> Catalog | None:
@@ -50,7 +72,8 @@ def trace_displacement(old: Catalog, new: Catalog) -> Displacement:
     before, after = list(old.by_key), list(new.by_key)
     marks: dict[MessageKey, set[str]] = {key: set() for key in after}
     for key in marks.keys() & old.by_key.keys():
-        marks[key].update(mark for mark in MARKS if mark in old.by_key[key].references)
+        recorded = filter(is_mark, old.by_key[key].references)
+        marks[key].update(mark for mark in recorded if not mark.startswith(PADDING))
     if before == after:
         return Displacement(marks, set())
 
@@ -61,10 +84,31 @@ def trace_displacement(old: Catalog, new: Catalog) -> Displacement:
             continue
         for key in after[start:end]:
             marks[key].add(ADDED)
-        if any(_leaves_gap(old.by_key[key]) for key in before[old_start:old_end]):
-            for key in after[start:end] or after[max(start - 1, 0) : end + 1]:
+        removed = [old.by_key[key] for key in before[old_start:old_end]]
+        if not any(map(_leaves_gap, removed)):
+            continue
+        for key in after[start:end]:
+            marks[key].add(BESIDE_REMOVED)
+        if start == end:
+            for key in _choose_neighbors(new, after[max(start - 1, 0) : end + 1]):
                 marks[key].add(BESIDE_REMOVED)
-    return Displacement(marks, displacing | _find_added_at_gaps(after, marks))
+                marks[key].update(f"{_REMOVED_PADDING}{number}" for number in map(read_padding, removed) if number)
+    return Displacement(marks, displacing | _find_added_at_gaps(after, marks), _choose_padding(old, new))
+
+
+def _choose_neighbors(new: Catalog, neighbors: list[MessageKey]) -> list[MessageKey]:
+    """Return the neighbors that record a gap. A new reference above a fuzzy flag would conflict with its removal."""
+    return [key for key in neighbors if not new.by_key[key].fuzzy] or neighbors[:1]
+
+
+def _choose_padding(old: Catalog, new: Catalog) -> int:
+    """Return the number that the fewest removed entries have, then the fewest others, then the next one in turn."""
+    removed = Counter(read_padding(entry) for key, entry in old.by_key.items() if key not in new.by_key)
+    recorded = Counter(map(read_padding, old.entries))
+    recorded.update(read_padding(entry, _REMOVED_PADDING) for entry in old.entries)
+    last = max(removed, default=0)
+    in_turn = _PADDINGS[last:] + _PADDINGS[:last]
+    return min(in_turn, key=lambda number: (removed[number], recorded[number]))
 
 
 def _leaves_gap(removed: Entry) -> bool:

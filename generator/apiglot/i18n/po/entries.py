@@ -25,6 +25,8 @@ EntryState = Literal["untranslated", "draft", "incomplete", "outdated", "doubtfu
 PROPOSED_FROM = "Proposed from "
 DOUBTFUL = "Doubtful: "
 DRAFT = "Unreviewed draft"
+MODEL_WRITTEN = f"{DRAFT}, model-written. Remove the fuzzy flag to approve it."
+"""Pages show such a draft like a built-in translation, with the same notice, until it is outdated."""
 REVISED = f"{DRAFT}; revised after the source text changed."
 """The previous msgid of such a draft is for its reviewer to compare, and does not make it outdated."""
 EARLIER_SOURCE = f"{DRAFT}; earlier English: "
@@ -38,6 +40,7 @@ INCOMPLETE = f"{DOUBTFUL}some sentences are still in English."
 """It starts like a doubt, so that earlier releases do not publish the entry either."""
 WRITTEN_FOR = "Written for English "
 STAND_IN = "Not translated yet: replace the English, and remove the fuzzy flag."
+"""Only up to format 7, where some untranslated entries had a fuzzy copy of the English."""
 MERGE_GUARD = "To fill this in, replace the dots and remove the fuzzy flag."
 """Only in format 6, where some stand-ins were three dots."""
 COMMENTS_LOST = f"{DOUBTFUL}another tool did not record which text this translates."
@@ -75,11 +78,18 @@ UNUSED_LABEL = "Unused: this site does not show this label."
 """The first line of the extracted comment of a UI string that needs no translation for now."""
 WHOLE = "whole description"
 """The start of the msgctxt of a description that is one message. See extraction/wholes.py."""
+EXAMPLE = "example at "
+"""The start of the msgctxt of a string in an example. Only a translated document shows it."""
 
 
 def is_whole(key: MessageKey) -> bool:
     """Return whether a message is a whole description, and not one of its blocks."""
     return key[0].startswith(WHOLE)
+
+
+def is_example(key: MessageKey) -> bool:
+    """Return whether a message is a string in an example, and not prose."""
+    return key[0].startswith(EXAMPLE)
 
 
 class Entry(Record, frozen=True, kw_only=True, gc=False):
@@ -108,6 +118,8 @@ class Entry(Record, frozen=True, kw_only=True, gc=False):
     """The line of the msgid, from 1; 0 if the entry is obsolete or was not read from a file."""
     repeats_english: bool = False
     """Whether the file has the English as the translation. That counts as none, so `msgstr` is empty here."""
+    padding: int = 0
+    """The number of `""` lines below an empty msgstr. Only Git sees them; see displacement.py."""
 
     @property
     def key(self) -> MessageKey:
@@ -133,6 +145,16 @@ class Entry(Record, frozen=True, kw_only=True, gc=False):
     def translated(self) -> bool:
         """Whether the translation is complete and needs no review."""
         return bool(self.msgstr) and all(self.plurals) and not self.fuzzy
+
+    @property
+    def is_published_draft(self) -> bool:
+        """Whether this is a model-written draft that pages show, whether or not someone has corrected it."""
+        return self.fuzzy and self.has_note(MODEL_WRITTEN) and self.state == "draft"
+
+    @property
+    def is_published(self) -> bool:
+        """Whether pages show the text without the setting `publish_drafts`."""
+        return self.translated or self.is_published_draft
 
     @property
     def state(self) -> EntryState:

@@ -26,6 +26,8 @@ _ESCAPED = {character: f"\\{letter}" for letter, character in ESCAPES.items()}
 _LINE_BREAK = re.compile(r"\r\n?|\n")
 _MARK = re.compile(r"[a-z]+-[a-z0-9]+")
 """A reference that is no place, such as the checksum of the msgid. It shares the line of the one before it."""
+WIDTH = 79
+"""The default of the gettext tools and of Poedit. They wrap references at it even if they do not wrap strings."""
 _NEEDS_ESCAPE = re.compile(f"[{re.escape(''.join(_ESCAPED))}]")
 
 
@@ -138,7 +140,7 @@ def format_entry(entry: Entry, format_string: Callable[[str, str], list[str]] = 
     if entry.comment:
         lines += [f"#. {line}".rstrip() for line in _LINE_BREAK.split(entry.comment)]
     for position, reference in enumerate(entry.references):
-        if position and _MARK.fullmatch(reference):
+        if position and _MARK.fullmatch(reference) and len(f"{lines[-1]} {reference}".encode()) <= WIDTH:
             lines[-1] += f" {reference}"
         else:
             lines.append(f"#: {_LINE_BREAK.sub(' ', reference)}")
@@ -154,5 +156,7 @@ def format_entry(entry: Entry, format_string: Callable[[str, str], list[str]] = 
             body += format_string(f"msgstr[{index}]", form)
     else:
         body += format_string("msgstr", entry.msgstr)
+    if not entry.has_text:
+        body += ['""'] * entry.padding
     lines += [f"#~ {line}" for line in body] if entry.obsolete else body
     return "\n".join(lines) + "\n"

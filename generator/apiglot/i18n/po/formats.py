@@ -17,6 +17,10 @@
    No stand-in is `...`.
    A fuzzy entry can have the note `COMMENTS_LOST`.
    A msgctxt that starts with `whole description` marks a description that is one message, in Markdown.
+8. Every entry without the fuzzy flag is approved. A model-written one is a draft with the note `MODEL_WRITTEN`, and
+   `model-written.txt` lists only such drafts.
+   There are no stand-ins: an untranslated entry is empty, and can have continuation lines and a reference to them.
+   A msgctxt that starts with `example at` marks a string in an example.
 """
 
 from __future__ import annotations
@@ -26,8 +30,8 @@ from collections.abc import Iterable, Sequence
 from apiglot.errors import CatalogError
 from apiglot.i18n.po.entries import Catalog, Header
 
-FORMAT = 7
-_MODEL_TEXT_SINCE = _ONLY_USED_LABELS_SINCE = 7
+FORMAT = 8
+_MODEL_TEXT_SINCE = _ONLY_USED_LABELS_SINCE = _ROUND_TRIPS_SINCE = 7
 FORMAT_HEADER = ("X-Apiglot-Catalog-Format", str(FORMAT))
 _FIRST_FORMAT_HEADER = ("X-Apiglot-Upgraded-From-Format", "1")
 """In the POT files of a project that went from format 1 straight to one in which PO files record their format."""
@@ -42,6 +46,11 @@ def read_format(catalog: Catalog) -> int | None:
 def records_model_text(catalog: Catalog) -> bool:
     """Return whether a catalog's format tells a published model-written text from one that a person approved."""
     return (read_format(catalog) or 0) >= _MODEL_TEXT_SINCE
+
+
+def supports_round_trips(catalog: Catalog) -> bool:
+    """Return whether a catalog's format has the checksums and flags that show what another tool has dropped."""
+    return (read_format(catalog) or 0) >= _ROUND_TRIPS_SINCE
 
 
 def omits_unused_labels(pot: Catalog) -> bool:

@@ -1,13 +1,13 @@
 """Convert between the entries of a PO file and those that Apiglot works with, so that a Git merge cannot mislead it.
 
 Git merges lines, and can put a branch's translation below a msgid that another branch has changed. Two kinds of
-content prevent that, and both survive any editor:
+content prevent that:
 
 - Every entry has a checksum of its msgid as its last reference, next to the flags. Removing the fuzzy flag on one
   branch then conflicts with changing the English on another. If a resolution takes the flags from one side and the
   msgid from the other, the checksum shows it, and the entry is outdated.
-- An untranslated entry that displacement.py finds has a fuzzy copy of its English as a stand-in. A translation of the
-  earlier entry then conflicts with it. An empty msgstr would not, and gettext drops the fuzzy flag of one.
+- An untranslated entry that displacement.py finds has continuation lines below its empty msgstr. A translation of the
+  earlier entry then conflicts with it. Up to format 7, it had a fuzzy copy of its English as a stand-in instead.
 """
 
 from __future__ import annotations
@@ -19,7 +19,8 @@ from apiglot.i18n.catalogs.english_copies import clear_english_copies
 from apiglot.i18n.extraction.texts import ARCHIVE
 from apiglot.i18n.merging.provenance import end_doubts_if_edited
 from apiglot.i18n.merging.supplied import checksum_text
-from apiglot.i18n.po.displacement import MARKS, trace_displacement
+from apiglot.i18n.migrations.model_written import migrate_model_written
+from apiglot.i18n.po.displacement import PADDING, Displacement, is_mark, read_padding, trace_displacement
 from apiglot.i18n.po.entries import (
     INCOMPLETE,
     MAYBE_OUTDATED,
@@ -30,7 +31,7 @@ from apiglot.i18n.po.entries import (
     Catalog,
     Entry,
 )
-from apiglot.i18n.po.formats import read_format
+from apiglot.i18n.po.formats import supports_round_trips
 from apiglot.i18n.po.headers import primary_language, read_source_locale
 
 _CHECKSUM = "msgid-"
@@ -48,15 +49,15 @@ _ENGLISH_NOTES = {neutral: english for english, neutral in _NEUTRAL_NOTES.items(
 
 
 def interpret_entries(stored: Catalog) -> Catalog:
-    """Return a PO file's catalog without stand-ins, checksums and copies of the English."""
+    """Return a PO file's catalog without merge guards and copies of the English."""
     return clear_english_copies(stored.mapped(interpret_entry))
 
 
 def interpret_entry(stored: Entry) -> Entry:
-    """Return an entry without its stand-in and its checksum. If its text may be misplaced, it is outdated."""
+    """Return an entry without its merge guards. If its text may be misplaced, it is outdated."""
     checksums = [reference for reference in stored.references if reference.startswith(_CHECKSUM)]
-    files = tuple(reference for reference in stored.references if reference not in (*checksums, *MARKS))
-    entry = _reword_notes(replace(stored, references=files), _ENGLISH_NOTES)
+    files = tuple(reference for reference in stored.references if reference not in checksums and not is_mark(reference))
+    entry = migrate_model_written(_reword_notes(replace(stored, references=files, padding=0), _ENGLISH_NOTES))
     if _is_stand_in(entry):
         return entry.without_text()
     if _has_dots(entry):
@@ -98,22 +99,23 @@ def _reword_notes(entry: Entry, wordings: dict[str, str]) -> Entry:
 
 def _add_merge_guards(catalog: Catalog, stored: Catalog | None) -> Catalog:
     before = stored.by_key if stored else {}
-    # Earlier formats had stand-ins in many more places.
-    keeps_stand_ins = stored is not None and read_format(stored) == read_format(catalog)
-    if stored and not keeps_stand_ins:
+    # Formats before 7 had stand-ins in many more places.
+    if stored and not supports_round_trips(stored):
         stored = stored.mapped(interpret_entry)
-    marks, displacing = trace_displacement(stored, catalog) if stored else ({}, set())
-
-    def fill(entry: Entry) -> Entry:
-        old = before.get(entry.key, entry)
-        if not entry.has_status and (entry.key in displacing or (keeps_stand_ins and _is_stand_in(old))):
-            return entry.with_english().as_fuzzy().with_notes(STAND_IN)
-        # The platform that wrote a copy of the English would only write it again.
-        return replace(entry, msgstr=old.msgstr, plurals=old.plurals) if old.translated and old.has_english else entry
+    guarded = {key for key, old in stored.by_key.items() if _is_stand_in(old)} if stored else set()
+    displacement = trace_displacement(stored, catalog) if stored else Displacement({}, set())
+    guarded |= displacement.displacing
 
     def prepare(entry: Entry) -> Entry:
-        references = (*entry.references, *sorted(marks.get(entry.key, ())), _format_checksum(entry))
-        return replace(entry if entry.has_text else fill(entry), references=references)
+        old, marks = before.get(entry.key, entry), sorted(displacement.marks.get(entry.key, ()))
+        if not entry.has_text and old.translated and old.has_english:
+            # The platform that wrote a copy of the English would only write it again.
+            entry = replace(entry, msgstr=old.msgstr, plurals=old.plurals)
+        padding = read_padding(old) or (displacement.padding if entry.key in guarded else 0)
+        if padding and not entry.has_text:
+            entry = replace(entry, padding=padding)
+            marks.append(f"{PADDING}{padding}")
+        return replace(entry, references=(*entry.references, *marks, _format_checksum(entry)))
 
     return catalog.mapped(prepare)
 

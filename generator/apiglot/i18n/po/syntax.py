@@ -45,6 +45,7 @@ class _PendingEntry:
     last_keyword: str = ""
     obsolete: bool = False
     lineno: int = 0
+    padding: int = 0
 
     def accepts(self, keyword: str) -> bool:
         if keyword in _FOLLOWS:
@@ -83,6 +84,7 @@ class _PendingEntry:
             references=tuple(references),
             obsolete=self.obsolete,
             lineno=0 if self.obsolete else self.lineno,
+            padding=self.padding,
         )
 
 
@@ -111,6 +113,7 @@ def parse_entries(text: str, where: str, encoding: str = "utf-8") -> list[Entry]
             if not values or not pending.accepts(keyword):
                 raise CatalogError(_SYNTAX_ERROR, where=where, lineno=lineno)
             pending.add(keyword, _join_strings(values, encoding, where, lineno), lineno, obsolete=bool(prefix))
+            pending.padding = 0 if any(values) else len(values) - 1
     if pending.last_keyword.startswith("msgstr"):
         entries.append(pending)
     elif pending.last_keyword:

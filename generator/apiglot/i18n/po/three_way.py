@@ -8,7 +8,6 @@ from msgspec.structs import replace
 
 from apiglot.i18n.catalogs.english_copies import clear_english_copies
 from apiglot.i18n.machine.drafting import may_be_persons_text, needs_draft
-from apiglot.i18n.merging.provenance import awaits_approval, is_model_written
 from apiglot.i18n.merging.supplied import has_own_text
 from apiglot.i18n.po.entries import Catalog, Entry, MessageKey
 
@@ -136,9 +135,10 @@ def _rank(base: Entry | None, entry: Entry) -> tuple[bool, ...]:
     is_persons_work = entry.is_deleted_draft or (_is_persons_change(base, entry) and not needs_draft(entry))
     return (
         _describe_text(entry) != _describe_text(base),
-        not awaits_approval(entry) and entry.translated,
+        entry.translated,
         _has_new_wording(base, entry),
-        is_persons_work and not is_model_written(entry) and not entry.has_english,
+        is_persons_work and not entry.has_english,
+        entry.is_published,
         has_own_text(entry) and not entry.has_english,
         entry.has_text,
     )
@@ -146,20 +146,20 @@ def _rank(base: Entry | None, entry: Entry) -> tuple[bool, ...]:
 
 def _has_new_wording(base: Entry | None, entry: Entry) -> bool:
     """Return whether a person wrote an entry's text for this message, and after the base."""
-    if not may_be_persons_text(entry) or is_model_written(entry) or needs_draft(entry) or entry.has_english:
+    if not may_be_persons_text(entry) or needs_draft(entry) or entry.has_english:
         return False
     return base is None or entry.forms != base.forms
 
 
 def _is_new_approval(base: Entry | None, entry: Entry) -> bool:
-    return base is not None and awaits_approval(base) and entry.translated and not awaits_approval(entry)
+    return base is not None and base.fuzzy and entry.translated
 
 
 def _describe_text(entry: Entry | None) -> tuple[object, ...]:
     """Return an entry's text and review state. A side that changed neither has only commented on it."""
     if entry is None or not (entry.has_text or entry.is_deleted_draft):
         return ()
-    return entry.forms, entry.state, awaits_approval(entry)
+    return entry.forms, entry.state
 
 
 def _is_persons_change(base: Entry | None, entry: Entry) -> bool:

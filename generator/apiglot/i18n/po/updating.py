@@ -12,19 +12,16 @@ from collections.abc import Callable
 from msgspec.structs import replace
 
 from apiglot.errors import CatalogError
-from apiglot.i18n.catalogs.folder import PLACEHOLDER_FLAG
 from apiglot.i18n.extraction.texts import ARCHIVE
-from apiglot.i18n.merging.provenance import awaits_approval
+from apiglot.i18n.merging.archive import MANAGED_FLAGS
 from apiglot.i18n.po.archive_slots import join_in_slots
-from apiglot.i18n.po.entries import AWAITS_REVIEW, Catalog, Entry
-from apiglot.i18n.po.files import format_entry, format_po, format_string, header_entry, quote, read_po
+from apiglot.i18n.po.entries import Catalog, Entry
+from apiglot.i18n.po.files import WIDTH, format_entry, format_po, format_string, header_entry, quote, read_po
 from apiglot.i18n.po.formats import read_format
 from apiglot.i18n.po.headers import header_problems
 from apiglot.i18n.po.stored_entries import interpret_entry, prepare_entries
 from apiglot.i18n.po.syntax import parse_entries
 
-_WIDTH = 79
-"""The default of the gettext tools and of Poedit."""
 _STRING = re.compile(r'^(msgctxt|msgid|msgid_plural|msgstr(?:\[\d+\])?) (".*"(?:\n".*")*)$', re.MULTILINE)
 _PIECE = re.compile(r"[^ \n]*(?:\n| +\n?)|[^ \n]+")
 
@@ -98,13 +95,13 @@ def _learn_layout(
 
 
 def differ_only_in_hints(before: bytes, after: bytes) -> bool:
-    """Return whether two versions of a PO file differ only in the header, hints for editors and stale status lines."""
+    """Return whether two versions of a PO file differ only in the header, hints for editors and status lines."""
 
     def strip_hints(stored: Entry) -> tuple[object, ...]:
         entry = interpret_entry(stored)
-        entry = entry if entry.has_text and awaits_approval(entry) else entry.as_reviewed()
-        flags = tuple(flag for flag in entry.flags if flag not in {PLACEHOLDER_FLAG, AWAITS_REVIEW})
-        return _content(replace(entry, flags=flags, comment="", references=()))
+        bare = entry.as_reviewed()
+        flags = tuple(flag for flag in bare.flags if flag not in MANAGED_FLAGS)
+        return entry.state, _content(replace(bare, flags=flags, comment="", references=()))
 
     old, new = (set(map(strip_hints, read_po(data, "", "").entries)) for data in (before, after))
     return old == new
@@ -121,7 +118,7 @@ def _content(entry: Entry) -> tuple[object, ...]:
     if not entry.msgid:
         entry = entry.as_reviewed()
     comments = ("".join(text.split()) for text in (entry.comment, "".join(entry.references)))
-    state = (frozenset(entry.flags), entry.previous, entry.notes, entry.obsolete)
+    state = (frozenset(entry.flags), entry.previous, entry.notes, entry.obsolete, entry.padding)
     return (entry.key, entry.msgid_plural, entry.forms, *state, *comments)
 
 
@@ -175,11 +172,11 @@ def _parse_string(quoted: str) -> str:
 def _wrap(keyword: str, text: str) -> list[str]:
     """Break a string after spaces. gettext also breaks in some other places, such as after a hyphen."""
     line = f"{keyword} {quote(text)}"
-    if _width(line) <= _WIDTH and "\n" not in text[:-1]:
+    if _width(line) <= WIDTH and "\n" not in text[:-1]:
         return [line]
     lines = [""]
     for piece in _PIECE.findall(text):
-        if lines[-1].endswith("\n") or (lines[-1] and _width(quote(lines[-1] + piece)) > _WIDTH):
+        if lines[-1].endswith("\n") or (lines[-1] and _width(quote(lines[-1] + piece)) > WIDTH):
             lines.append("")
         lines[-1] += piece
     return [f'{keyword} ""', *map(quote, lines)]

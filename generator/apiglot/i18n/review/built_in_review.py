@@ -54,7 +54,7 @@ def annotate_inherited(catalog: Catalog, built_in: Mapping[MessageKey, str], sha
     """Tell translators which entries they can skip, and show the built-in text beside a fuzzy one of their own."""
 
     def annotate(entry: Entry) -> Entry:
-        if entry.translated:
+        if entry.is_published:
             return entry
         if entry.key in shared:
             comment = HAS_SHARED

@@ -182,7 +182,9 @@ def _find_status(translations: Translations, key: MessageKey) -> _Status:
         return _Status("project", is_fuzzy=False, is_draft=False)
     if entry is None or not (entry.has_text and entry.fuzzy):
         return _Status(translations.origin(key), is_fuzzy=False, is_draft=False)
-    return _Status(translations.origin(key), is_fuzzy=True, is_draft=entry.state == "draft")
+    # A published draft counts as built in.
+    is_draft = entry.state == "draft" and not entry.is_published
+    return _Status(translations.origin(key), is_fuzzy=True, is_draft=is_draft)
 
 
 def measure_messages(messages: Iterable[Message], translations: Translations) -> Coverage:

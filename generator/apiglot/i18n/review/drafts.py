@@ -12,13 +12,8 @@ from apiglot.i18n.checks.locale import check_translation, learn_length_limits
 from apiglot.i18n.checks.registry import CONTENT_CHECKS
 from apiglot.i18n.extraction.texts import ARCHIVE
 from apiglot.i18n.merging.proposals import proposal_origin
-from apiglot.i18n.merging.provenance import (
-    awaits_approval,
-    is_model_written,
-    is_unedited_machine_draft,
-    record_model_written,
-)
-from apiglot.i18n.po.entries import DOUBTFUL, Catalog, Entry, MessageKey
+from apiglot.i18n.merging.provenance import is_unedited_machine_draft, record_model_written
+from apiglot.i18n.po.entries import DOUBTFUL, MODEL_WRITTEN, Catalog, Entry, MessageKey
 from apiglot.record import Record
 
 _REASONS = {
@@ -53,7 +48,8 @@ def publishable_drafts(catalogs: Iterable[Catalog], context: Context) -> Iterato
     """Yield the keys of the drafts that have no errors."""
     for catalog in catalogs:
         for key, entry in catalog.by_key.items():
-            if catalog.domain != ARCHIVE and entry.state == "draft" and not find_errors(entry, context):
+            is_hidden = catalog.domain != ARCHIVE and entry.state == "draft" and not entry.is_published
+            if is_hidden and not find_errors(entry, context):
                 yield key
 
 
@@ -92,23 +88,30 @@ def accept_drafts(  # noqa: PLR0913 - each keyword widens or narrows the selecti
     limits = {code: learn_length_limits(each for each in catalogs if each.locale == code) for code in contexts}
 
     def accept(catalog: Catalog, entry: Entry) -> Entry:
-        if not awaits_approval(entry) or catalog.domain == ARCHIVE or not is_selected(catalog, entry):
+        if not entry.fuzzy or catalog.domain == ARCHIVE or not is_selected(catalog, entry):
             return entry
         locale = catalog.locale
         state = entry.without_notes(DOUBTFUL).state if entry.state == "doubtful" else entry.state
         is_kept = (locale, entry.key) in still_valid
-        if state in acceptable or is_kept or is_model_written(entry):
+        if state in acceptable or is_kept:
             reason, detail = _find_objection(entry, contexts[locale], limits[locale], allow_doubts=doubtful)
         else:
             reason, detail = _REASONS[state], ""
         reason = reason or held.get((locale, entry.key), "")
         if not reason:
-            return record_model_written(entry) if is_kept and is_unedited_machine_draft(entry) else entry.as_reviewed()
+            return _publish_again(entry) if is_kept else entry.as_reviewed()
         skipped.append(Skipped(locale=locale, file=catalog.where, msgid=entry.msgid, reason=reason, detail=detail))
         return entry
 
     accepted = tuple(catalog.mapped(partial(accept, catalog)) for catalog in catalogs)
     return accepted, tuple(skipped)
+
+
+def _publish_again(outdated: Entry) -> Entry:
+    """Return an outdated entry in the review state that it had before its source text was corrected."""
+    if not outdated.has_note(MODEL_WRITTEN):
+        return outdated.as_reviewed()
+    return record_model_written(outdated, "model" if is_unedited_machine_draft(outdated) else "person")
 
 
 def _find_objection(entry: Entry, context: Context, limits: LengthLimits, *, allow_doubts: bool) -> tuple[str, str]:

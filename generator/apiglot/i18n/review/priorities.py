@@ -16,6 +16,7 @@ from apiglot.model.order import used_types
 from apiglot.record import Record
 
 STEP_TITLES = {
+    "outdated": "Outdated translations",
     "labels": "Headings and labels on your pages",
     "summaries": "Kinds and their top-level fields",
     "fields": "Nested fields and shared types",
@@ -94,8 +95,17 @@ def group_into_steps(  # noqa: PLR0913 - `link_titles` is the one exception to t
         pending = Pending(
             msgid=message.msgid, msgctxt=message.msgctxt, file=file, line=location.lineno if location else 0
         )
-        groups["labels" if message.key in positions else _choose_step(message, top, link_titles)].append(pending)
+        if is_outdated(message, translations):
+            groups["outdated"].append(pending)
+        else:
+            groups["labels" if message.key in positions else _choose_step(message, top, link_titles)].append(pending)
     return tuple(Step(name=name, messages=tuple(members)) for name, members in groups.items() if members)
+
+
+def is_outdated(message: Message, translations: Translations) -> bool:
+    """Return whether a message's translation was written for another source text."""
+    entry = translations.entry(message.msgid, message.msgctxt)
+    return entry is not None and entry.state == "outdated"
 
 
 def is_theme_string(message: Message) -> bool:

@@ -38,7 +38,7 @@ def find_side_impacts(base: Side, revision: Side, languages: Languages) -> Itera
     for locale in languages.targets:
         covered[locale] = {label.key for label in labels if find_built_in_label(locale, label.key)}
         for catalog in (revision.catalogs or current).of(locale):
-            covered[locale].update(key for key, entry in catalog.by_key.items() if entry.translated)
+            covered[locale].update(key for key, entry in catalog.by_key.items() if entry.is_published)
         # The page diff reports shared catalogs that are not checked out.
         with suppress(ConfigError):
             covered[locale] |= languages.find_inherited(locale, added, revision.api)

@@ -27,7 +27,8 @@ def count_unpublished_drafts(base: PageReader, revision: PageReader) -> int:
     """Return the number of drafts that the revision adds or rewords, and that readers do not see."""
     old, new = base.document.locale.translations, revision.document.locale.translations
     catalogs = [each for each in revision.edition.languages.catalogs.of(new.locale) if each.domain != ARCHIVE]
-    drafts = (entry for catalog in catalogs for entry in catalog.by_key.values() if entry.state == "draft")
+    entries = (entry for catalog in catalogs for entry in catalog.by_key.values())
+    drafts = (entry for entry in entries if entry.state == "draft" and not entry.is_published)
     return sum(
         new.lookup(draft.msgid, draft.msgctxt).state != "draft"
         and getattr(old.entry(draft.msgid, draft.msgctxt), "forms", ()) != draft.forms
@@ -148,4 +149,4 @@ def _read_ui_wording(reader: PageReader, key: MessageKey) -> Wording | None:
     catalogs = (*reader.ui_catalogs, *reader.edition.languages.catalogs.of(translations.locale))
     is_supplied = all(catalog.by_key.get(key) is not entry for catalog in catalogs)
     origin = "built-in" if is_supplied else translations.origin(key)
-    return Wording(text="\n".join(entry.forms), origin=origin, is_draft=entry.fuzzy)
+    return Wording(text="\n".join(entry.forms), origin=origin, is_draft=not entry.is_published)
