@@ -155,7 +155,7 @@ def test_the_record_of_an_entry_survives_weblate(weblate, project):
     run(project, "import", write_crd(project, {**TEXTS, "delay": "The node never waits.", "plug": plug}))
     run_workflow(project)
     synchronize(weblate, project)
-    assert find_unit(weblate, "uk", plug)["fuzzy"], "a stand-in"
+    assert not find_unit(weblate, "uk", plug)["fuzzy"], "it is untranslated"
 
     revised = find_unit(weblate, "uk", "The node never waits.")["id"]
     weblate("PATCH", f"units/{revised}/", target=["Вузол ніколи не чекає."], state=10)

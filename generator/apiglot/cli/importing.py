@@ -152,6 +152,7 @@ def _print_import(run: Run, result: Import | None, label: str = "") -> None:
 def print_intake(run: Run, project: Project, intake: Intake) -> None:
     """Print the changes in each folder, and what is left to translate."""
     from apiglot.commands.translating.backlog import describe_backlog
+    from apiglot.commands.translating.update_report import describe_places
 
     paths = project.config.paths
     if intake.imported:
@@ -163,6 +164,8 @@ def print_intake(run: Run, project: Project, intake: Intake) -> None:
     plans = {paths.locales: intake.update.plan} if intake.update else {}
     for folder, plan in (*plans.items(), *intake.generated.items()):
         run.info(f"{folder}: {summarize_plan(plan)}")
+    for line in describe_places(intake.update.places if intake.update else ()):
+        run.info(line)
     for backlog in intake.backlogs:
         run.info(describe_backlog(backlog))
     for warning in intake.update.warnings if intake.update else ():

@@ -32,7 +32,7 @@ from apiglot.output import sanitize_line
     "--review",
     multiple=True,
     metavar="PATTERN",
-    help="Copy built-in translations in as drafts, and list their lines. Can be repeated.",
+    help="List the drafts to review, and copy built-in translations in as drafts. Can be repeated.",
 )
 @click.option(
     "--accept",
@@ -50,8 +50,8 @@ from apiglot.output import sanitize_line
 def update(run: Run, /, *, export_glossary: bool, if_translated: bool, **options: Any) -> None:
     """Update the POT and PO files from the model.
 
-    A PATTERN is a sentence from a page, a kind, term:WORD, or a locale, domain, PO file or harvested page, in which
-    wildcards work.
+    A PATTERN is a sentence from a page, a kind, a shared type, `parameters`, a page's URL, term:WORD, or a locale,
+    domain, PO file or harvested page, in which wildcards work.
 
     \b
     Example:

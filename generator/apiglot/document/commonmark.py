@@ -24,6 +24,7 @@ from apiglot.text.description import parse_description
 from apiglot.text.html_tags import is_only_block_tags
 from apiglot.text.inline import rewrite_urls
 from apiglot.text.translated.emphasis import settle_unspaced_bold
+from apiglot.text.translated.images import SourceImages
 
 if TYPE_CHECKING:
     from apiglot.document.localize import Locale
@@ -107,9 +108,9 @@ def _translate_row(row: EnumValue, locale: Locale, outline: Outline, resolve: Li
 def _read_whole(
     blocks: tuple[Block, ...], whole: Localized, locale: Locale, resolve: LinkResolver
 ) -> tuple[Block, ...]:
-    """Read the markup in the blocks of a whole translation. Only the images of its source are shown."""
+    """Read the markup in the blocks of a whole translation. Only images from the hosts of its source are shown."""
     originals = iter_texts(parse_description(CommonMark(whole.source)).blocks) if locale.shows_images else ()
-    images = {url for original in originals for url in list_images(original)}
+    images = SourceImages(url for original in originals for url in list_images(original))
 
     def read(node: Text) -> Text:
         text = node.text.strip("# ") if isinstance(node, Paragraph) and node.level else node.text

@@ -24,6 +24,8 @@ _MESSAGE_ATTRIBUTE = re.compile(rf' {MESSAGE}="[0-9a-f]+"(?=[^<>]*>)')
 _NESTED_BLOCKS = ("p", "ul", "ol", "dl", "div", "pre", "table", "details", "blockquote")
 _HEADINGS = ("h1", "h2", "h3", "h4")
 _COMPLETE = 100
+TRANSLATORS_GUIDE = "guides/translating.md"
+"""The page of a site that a notice about unreviewed text links to."""
 _WITHOUT_ENGLISH = {
     theme_strings.PAGE_UNTRANSLATED: theme_strings.PAGE_IN_ORIGINAL,
     theme_strings.PAGE_MOSTLY_ENGLISH: theme_strings.PAGE_MOSTLY_ORIGINAL,
@@ -39,12 +41,13 @@ class Notices:
         self._language = language_tag(locale)
         self._translate = translate
 
-    def annotate(self, html: str, coverage: PageCoverage | None) -> str:
+    def annotate(self, html: str, coverage: PageCoverage | None, guide_url: str = "") -> str:
         """Return a page's content with its notices, marks and links, and without message ids.
 
         Args:
             html: The content of a page, or of an excerpt.
             coverage: None for an excerpt, and for a page with nothing to translate.
+            guide_url: The address of the translator's guide, if the site has one.
         """
         links = coverage.links if coverage else {}
         needs_marks = coverage is None or (coverage.has_fallback and not coverage.is_mostly_english)
@@ -55,21 +58,27 @@ class Notices:
             self._add_links(root, links)
             html = str(lxml.html.tostring(root, encoding="unicode")).removeprefix("<body>").removesuffix("</body>")
         if coverage is not None:
-            html = self._add_notices(html, coverage)
+            html = self._add_notices(html, coverage, guide_url)
         return _MESSAGE_ATTRIBUTE.sub("", html)
 
     def format_built_in_notice(self) -> str:
         """Return the notice for an excerpt that shows built-in translations."""
         return _format_notice([escape(self._translate(theme_strings.MODEL_WRITTEN))])
 
-    def _add_notices(self, html: str, coverage: PageCoverage) -> str:
+    def _add_notices(self, html: str, coverage: PageCoverage, guide_url: str) -> str:
         """Add what concerns the page's own descriptions below its summary, and the rest at its end."""
         top, bottom = list(self._describe_coverage(coverage)), list[str]()
         if coverage.built_in:
             (top if coverage.built_in == "own" else bottom).append(escape(self._translate(theme_strings.MODEL_WRITTEN)))
         if coverage.has_draft_labels:
             (top or bottom).append(escape(self._translate(theme_strings.DRAFT_LABELS)))
-        (top or bottom).append(self._format_link(coverage.url, _choose_link_label(coverage)))
+        if coverage.built_in or coverage.draft_percent or coverage.has_draft_labels:
+            is_below = coverage.built_in == "shared" and not coverage.draft_percent
+            notice = bottom if is_below else top or bottom
+            notice.append(self._format_link(guide_url, theme_strings.HOW_TO_REVIEW))
+        notice, link = top or bottom, self._format_link(coverage.url, _choose_link_label(coverage))
+        # Two links in a row would read as one.
+        notice.append(f"· {link}" if link and notice and notice[-1].endswith("</a>") else link)
         summary = html.find('<p class="summary')
         start, end_tag = (summary, "</p>") if summary >= 0 else (0, "</h1>")
         position = found + len(end_tag) if (found := html.find(end_tag, start)) >= 0 else 0

@@ -62,6 +62,8 @@ TRANSLATE_REST = N_("Translate the rest")
 TRANSLATE_PAGE = N_("Translate this page")
 # Translators: a link at the end of one text, which is shown in English
 TRANSLATE_THIS = N_("Translate")
+# Translators: a link to the translator's guide, after the notice about unreviewed translations
+HOW_TO_REVIEW = N_("How to review a translation")
 IMPROVE = N_("Improve the translation of this page")
 
 ENGLISH_ORIGINAL = N_("English original")

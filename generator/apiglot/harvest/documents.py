@@ -27,7 +27,7 @@ from apiglot.i18n.extraction.contexts import Spot, format_place, list_spots
 from apiglot.i18n.extraction.messages import FLAG, Message, list_msgids, match_pattern
 from apiglot.i18n.extraction.texts import Path as MessagePath
 from apiglot.i18n.extraction.wholes import create_whole_key, trim_description
-from apiglot.i18n.po.entries import MessageKey, is_whole
+from apiglot.i18n.po.entries import EXAMPLE, MessageKey, is_whole
 from apiglot.i18n.po.headers import primary_language
 from apiglot.i18n.review.drafts import find_errors
 from apiglot.model.api import Api
@@ -40,11 +40,12 @@ from apiglot.sources.reading.gate import Gate
 from apiglot.text.commonmark import CommonMark, copy_syntax
 from apiglot.text.translated.escaping import unescape_markup
 from apiglot.text.translated.heading_links import HeadingLinks, list_headings
-from apiglot.text.translated.inserting import Syntax
+from apiglot.text.translated.inserting import Syntax, insert_translations, insert_whole
 
 _SUFFIXES = (".json", ".yaml", ".yml")
 _VERSION_KEY = re.compile(rb"""^["']?(?:openapi|swagger)["']?\s*:|"(?:openapi|swagger)"\s*:\s*["\d]""", re.MULTILINE)
 _NOT_EXPORTED = "it has no message, because pages do not show it and the project has no `source` output"
+_WITHHELD = "its markup cannot be escaped, so the translated document keeps the source text"
 
 _Position = tuple[SourceFile, Pointer]
 
@@ -144,7 +145,7 @@ class DocumentHarvester(Harvester):
         self._kinds, self._reviewed = kinds, reviewed
         self._registered: dict[MessagePath | None, English] = {}
         self._messages_by_key = {message.key: message for message in messages}
-        self._is_reading_document = self._is_replaceable = False
+        self._is_reading_document = self._is_reading_crd = self._is_taken_as_written = False
         self._edits: Edits | None = None
         self._headings = HeadingLinks()
         self._syntaxes: dict[MessagePath, Syntax] = {}
@@ -170,7 +171,10 @@ class DocumentHarvester(Harvester):
         """
         source_locale = self._context.source.locale
         pairing = Pairing(original or current, twin)
-        drift = [Drift(label=each.label, why=each.describe()) for each in pairing.differences]
+        examples = {} if edits else self._take_examples(pairing, twin.root.file.document.name)
+        drift = [
+            Drift(label=each.label, why=each.describe()) for each in pairing.differences if each.label not in examples
+        ]
         successors = _find_successors(original, current, english, source_locale)
 
         texts: list[PageText] = []
@@ -215,13 +219,27 @@ class DocumentHarvester(Harvester):
         self._is_reading_document, self._edits, self._headings = True, edits, _pair_headings(pairing)
         self.add_page(twin.root.file.document.name, texts)
         self._is_reading_document, self._written = False, {}
-        self._pages[-1] = replace(self._pages[-1], missing=tuple(missing), drift=tuple(drift), is_document=True)
+        page = self._pages[-1]
+        outcomes = (*page.texts, *examples.values())
+        self._pages[-1] = replace(page, texts=outcomes, missing=tuple(missing), drift=tuple(drift), is_document=True)
+
+    def _take_examples(self, pairing: Pairing, page: str) -> dict[str, Outcome]:
+        """Return an outcome for each translated example string that has a message, by its label."""
+        outcomes = {}
+        for place, difference in pairing.examples:
+            key = (EXAMPLE + place.label, place.text)
+            if key in self._messages_by_key:
+                candidate = Candidate(key=key, msgstr=difference.second, page=page, verified=True, is_published=True)
+                outcomes[place.label] = Outcome(
+                    label=place.label, path=place.label, state="taken", found=(candidate,), needed=False
+                )
+        return outcomes
 
     def add_file(self, page: Page) -> None:
-        """Match the texts of a page or a CRD. Those of a CRD that an export can replace are taken as written."""
-        self._is_replaceable = bool(page.digest)
+        """Match the texts of a page or a CRD. Those of a team's own CRD, or of a part of one, are taken as written."""
+        self._is_reading_crd = page.generated_file is None and any(text.trail for text in page.texts)
         self.add_page(page.name, page.texts, page.problem)
-        self._is_replaceable = False
+        self._is_reading_crd = False
 
     def _register(self, place: Place, english: English, syntax: Syntax) -> MessagePath:
         return self._register_at(MessagePath(owner=place.file.document.name, part=place.label), english, syntax)
@@ -259,8 +277,10 @@ class DocumentHarvester(Harvester):
         return [in_source if in_source in known else in_model for in_source, in_model in pairs]
 
     def _match(self, description: PageText, paths_with_same_text: set[MessagePath]) -> Outcome:
-        if self._is_replaceable and description.trail in self._kinds:
+        if self._is_reading_crd and description.trail in self._kinds:
             return self._match_in_kind(description)
+        if self._is_reading_crd and not self._is_reading_document and self._has_same_blocks(description):
+            return self._match_as_written(description)
         outcome = super()._match(description, paths_with_same_text)
         if not self._is_reading_document or description.path is None:
             return outcome
@@ -274,7 +294,37 @@ class DocumentHarvester(Harvester):
             candidates = [self._read_markup(candidate, english) for candidate in candidates]
         if self._edits:
             candidates = list(filter(self._edits.is_new, candidates))
-        return replace(outcome, found=tuple(candidates))
+        outcome = replace(outcome, found=tuple(candidates))
+        if self._is_adopting and not outcome.why and self._is_withheld(description.path, candidates):
+            return replace(outcome, why=_WITHHELD)
+        return outcome
+
+    def _is_withheld(self, path: MessagePath, candidates: Sequence[Candidate]) -> bool:
+        """Return whether an export would leave out one of the translations of a place."""
+        english, syntax = self._registered[path], self._syntaxes[path]
+        languages = primary_language(self._context.source.locale), primary_language(self._context.locale)
+        if any(is_whole(candidate.key) for candidate in candidates):
+            return bool(insert_whole(english.text, candidates[0].msgstr, syntax, languages).withheld)
+        texts = {candidate.key: candidate.msgstr for candidate in candidates}
+        return bool(
+            insert_translations(english.text, tuple(map(texts.get, english.blocks)), syntax, languages).withheld
+        )
+
+    def _has_same_blocks(self, description: PageText) -> bool:
+        """Return whether a description of a CRD has the blocks of the model's, and pages show all of those."""
+        english = self._full_english.get(description.path, "") if description.path else ""
+        if not english or description.path is None or english != self._shown_english.get(description.path):
+            return False
+        source, text = copy_syntax(english, description.english or english), copy_syntax(english, description.text)
+        languages = primary_language(self._context.source.locale), primary_language(self._context.locale)
+        return has_same_blocks(source, text, "plain", languages)
+
+    def _match_as_written(self, description: PageText) -> Outcome:
+        """Match a description of a CRD that is not exported, through the model."""
+        self._is_taken_as_written = True
+        outcome = super()._match(description, set())
+        self._is_taken_as_written = False
+        return outcome
 
     def _match_in_kind(self, description: PageText) -> Outcome:
         """Match a description of a CRD like one of an OpenAPI document."""
@@ -293,7 +343,7 @@ class DocumentHarvester(Harvester):
     @property
     def _is_adopting(self) -> bool:
         """Whether the current texts are those of a team's own document, which are taken as written."""
-        return self._is_reading_document and not self._edits
+        return self._is_taken_as_written or (self._is_reading_document and not self._edits)
 
     def _match_whole(self, description: PageText, path: MessagePath, /) -> Candidate | None:
         if not self._is_reading_document:
@@ -371,7 +421,7 @@ class DocumentHarvester(Harvester):
     def _create_candidate(self, message: Message, match: Match) -> Candidate:
         """Keep the markup and links of a document. Unlike a rendered page, it has them as its translator wrote them."""
         candidate = super()._create_candidate(message, match)
-        is_verbatim = self._is_reading_document and FLAG not in message.flags
+        is_verbatim = (self._is_reading_document or self._is_adopting) and FLAG not in message.flags
         if self._is_adopting:
             candidate = replace(candidate, is_published=True, doubt="" if is_verbatim else candidate.doubt)
         return replace(candidate, msgstr=match.translation) if is_verbatim else candidate

@@ -21,7 +21,7 @@ from apiglot.i18n.glossary.terms import Glossary
 from apiglot.i18n.languages.grammar import PLACEHOLDER, fill_placeholders
 from apiglot.i18n.languages.source_language import SourceLanguage
 from apiglot.i18n.merging.supplied import is_unedited_copy, is_unedited_sentence_draft
-from apiglot.i18n.po.entries import is_whole
+from apiglot.i18n.po.entries import is_example, is_whole
 from apiglot.i18n.po.files import Catalog, Entry, MessageKey
 from apiglot.i18n.po.plurals import plural_rule
 from apiglot.record import Record
@@ -157,6 +157,11 @@ class Translations:
         if localized is None:
             localized = self._cache[context, text] = self._localize(text, context)
         return localized
+
+    @cached_property
+    def has_examples(self) -> bool:
+        """Whether the catalogs have any string of an example."""
+        return any(map(is_example, self._entries))
 
     def list_wholes(self) -> list[Localized]:
         """Return the published translations of the whole descriptions that the API has now."""

@@ -38,7 +38,7 @@ from apiglot.i18n.merging.supplied import has_own_text
 from apiglot.i18n.migrations.msgids import migrate_catalogs
 from apiglot.i18n.migrations.repository_copies import migrate_repository_copy
 from apiglot.i18n.migrations.template_strings import add_released_wordings
-from apiglot.i18n.po.entries import Catalog, MessageKey, is_whole
+from apiglot.i18n.po.entries import Catalog, MessageKey, is_example, is_whole
 from apiglot.i18n.po.formats import records_model_text
 from apiglot.i18n.translations import PseudoTranslations, Translations
 from apiglot.kubernetes.schema import is_built_in
@@ -207,6 +207,7 @@ class Languages:
         if unshown and self._uses_built_in(locale):
             built_in = match_built_in(locale, extract_api_messages(unshown), is_kubernetes=True) | built_in
         has_messages = self.source.needs_catalogs(locale)
+        optional = self.optional_messages if has_messages else ()
         return Translations(
             locale,
             (*own, *shared.labels, *ui_strings),
@@ -220,7 +221,7 @@ class Languages:
             shipped=ui_strings,
             source=self.source,
             api_labels=self._api_labels if has_messages else frozenset(),
-            names=frozenset(message.msgid for message in self.optional_messages) if has_messages else frozenset(),
+            names=frozenset(message.msgid for message in optional if not is_example(message.key)),
         )
 
     def _refuse_foreign_catalogs(self, locale: str) -> None:
@@ -414,7 +415,7 @@ class Languages:
 
     @cached_property
     def optional_messages(self) -> tuple[Message, ...]:
-        """The titles that only repeat a name, also those that no locale lists."""
+        """The titles that only repeat a name and the strings in examples, also those that no locale lists."""
         titles = {title.key for title in self.titles}
         return tuple(text for text in self._api_texts if text.is_optional and text.key not in titles)
 

@@ -25,11 +25,12 @@ from apiglot.i18n.extraction.texts import (
     iter_parameter_uses,
     parse_reference,
 )
-from apiglot.i18n.po.entries import Catalog
+from apiglot.i18n.po.entries import EXAMPLE, Catalog, MessageKey, is_example
 from apiglot.model.views.syntax import list_rest_sources, mark_commonmark
 from apiglot.model.views.withholding import Withheld, withhold_hidden
 from apiglot.sources.importing import trace_documents
 from apiglot.sources.positions import Positions
+from apiglot.sources.prose.examples import list_example_strings
 from apiglot.sources.prose.files import FileSet
 from apiglot.sources.prose.places import DISPLAY_NAME, REF, Place, ProseDocument, Trail, is_localized_path
 from apiglot.sources.prose.withholding import InternalParts, locate_unpublished
@@ -46,6 +47,7 @@ from apiglot.workspace.text_origins import index_paths, index_texts
 
 _PART = "document."
 """The start of the part in the path of a message that only a source has."""
+_EXAMPLE_HINT = "Optional: a value in an example of the translated document."
 
 
 class Prose(NamedTuple):
@@ -112,6 +114,16 @@ class SourceProse:
             texts = [prose for prose in found if prose.english.strip() or prose.place.text.strip()]
             self._prose[document] = [self._add_harvested_contexts(prose, document) for prose in texts]
         return self._prose[document]
+
+    def list_examples(self, document: ProseDocument) -> dict[MessageKey, Place]:
+        """Return the strings in a document's examples by their messages, except in examples with internal parts."""
+        internal = self.internal_parts.get(document)
+        examples = {}
+        for node in document.iter_nodes() if document.root.kind == "document" else ():
+            for place in list_example_strings(node):
+                if internal is None or internal.is_unchanged(place.file, place.pointer):
+                    examples[create_example_key(place)] = place
+        return examples
 
     def locate(self, prose: Prose, document: ProseDocument) -> Path:
         """Return the path of a text that does not depend on the model."""
@@ -188,7 +200,22 @@ class SourceProse:
 
     def extract_other_messages(self, known: Iterable[Message]) -> tuple[Message, ...]:
         """Return the messages of the sources that are not among those of the model, or are optional only there."""
-        return drop_known_messages(extract_messages(self.list_descriptions()), known)
+        return (*drop_known_messages(extract_messages(self.list_descriptions()), known), *self._extract_examples())
+
+    def _extract_examples(self) -> Iterable[Message]:
+        messages = {}
+        for document in self.documents:
+            for (context, text), place in self.list_examples(document).items():
+                messages[context, text] = Message(
+                    msgid=text,
+                    msgctxt=context,
+                    domain=COMMON,
+                    comment=f"{place.label}\n{_EXAMPLE_HINT}",
+                    paths=(self.locate(Prose(place, text), document).at(1),),
+                    file="model/api.yaml",
+                    is_optional=True,
+                )
+        return messages.values()
 
     def list_descriptions(self) -> list[Described]:
         """Return every text of the sources, with its contexts."""
@@ -356,8 +383,13 @@ def iter_recorded_messages(pots: Iterable[Catalog]) -> Iterator[Message]:
                     paths=paths,
                     file="model/api.yaml",
                     flags=flags,
-                    is_optional=OPTIONAL in entry.comment,
+                    is_optional=OPTIONAL in entry.comment or is_example(entry.key),
                 )
+
+
+def create_example_key(place: Place) -> MessageKey:
+    """Return the message of a string in an example. Each place has its own: a word may be a constant elsewhere."""
+    return EXAMPLE + place.label, place.text
 
 
 def name_document(document: ProseDocument) -> str:

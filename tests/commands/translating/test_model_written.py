@@ -1,17 +1,21 @@
-"""A model-written entry is published with a notice, until a person corrects or accepts it."""
+"""A model-written entry is fuzzy, and published with a notice until a person removes the flag."""
 
 import json
+import re
 import shutil
 
+import polib
 import pytest
 from apiglot import Project
 from apiglot.bundled import bundled_path
 from apiglot.i18n.merging.provenance import record_model_written
+from apiglot.i18n.po.entries import MODEL_WRITTEN, Entry
 from apiglot.i18n.po.files import format_po, read_po
 from apiglot.i18n.po.formats import FORMAT
 from msgspec.structs import replace
 
 from tests.commands.conftest import git
+from tests.i18n.projects import edit_entry
 from tests.small_sources import snapshot
 
 MODEL = "model/kitchen/kettle-v1.yaml"
@@ -79,18 +83,79 @@ def test_an_update_keeps_the_text_published_and_unreviewed(kitchen):
     assert 0 == count_reviewed(kitchen)
 
 
-def test_a_correction_is_the_persons_without_any_command(kitchen, apiglot):
+def test_gettext_counts_the_entry_as_work(kitchen):
+    assert [ENGLISH] == [entry.msgid for entry in polib.pofile(str(kitchen / CATALOG)).fuzzy_entries()]
+
+
+def test_a_correction_stays_on_its_page_and_counts_once_the_flag_is_removed(kitchen, apiglot):
     edit(kitchen / CATALOG, "кипʼятить", "гріє")
+    for _ in range(2):
+        assert (("Чайник гріє воду.", "built-in"), 0) == (look_up(kitchen), count_reviewed(kitchen))
+        Project.load(kitchen).update_catalogs()
 
-    assert ("Чайник гріє воду.", "project") == look_up(kitchen)
-    assert 1 == count_reviewed(kitchen)
+    edit(kitchen / CATALOG, "#, fuzzy\n", "")
+
+    assert (("Чайник гріє воду.", "project"), 1) == (look_up(kitchen), count_reviewed(kitchen))
     assert {"changed": "1"} == read_table(apiglot, kitchen)
+    assert 0 == apiglot("--project", kitchen, "check", "--only", "catalogs").exit_code
 
 
-@pytest.mark.parametrize("selector", ["Kettle", UKRAINIAN, "term:water"])
+def test_deleting_the_comments_approves_nothing_and_withdraws_nothing(kitchen, apiglot):
+    file = kitchen / CATALOG
+    file.write_text(re.sub(r"(?m)^# .*\n", "", file.read_text(encoding="utf-8")), encoding="utf-8")
+
+    assert (UKRAINIAN, "built-in") == look_up(kitchen)
+    assert 0 == apiglot("--project", kitchen, "check", "--only", "catalogs").exit_code
+
+
+def test_an_outdated_entry_is_left_out_and_listed_before_the_unreviewed_ones(kitchen, apiglot):
+    edit(
+        kitchen / MODEL, ENGLISH, f"{ENGLISH}\n  fields:\n  - {{name: lid, type: string, description: The lid is on.}}"
+    )
+    Project.load(kitchen).update_catalogs()
+    draft = record_model_written(Entry(msgid="The lid is on.", msgstr="Кришка на місці."))
+    edit_entry(kitchen, "uk", draft.msgid, "kitchen", msgstr=draft.msgstr, flags=draft.flags, notes=draft.notes)
+    edit(kitchen / MODEL, "is on", "is off")
+
+    synced = apiglot("--project", kitchen, "sync").stderr
+    listed = apiglot("--project", kitchen, "update", "--review", "Kettle").stderr
+    first, *_ = apiglot("--project", kitchen, "stats", "--next", "5").stdout.splitlines()
+
+    assert ("The lid is off.", "") == look_up(kitchen, "The lid is off.")
+    assert re.search(rf"1 outdated translation.*\n  {CATALOG}:\d+: The lid is off.\n.*1 outdated, 1 draft", synced)
+    assert listed.index("The lid is off.") < listed.index(ENGLISH)
+    assert first.endswith("The lid is off.")
+
+
+@pytest.mark.parametrize(
+    ("flags", "text", "expected"),
+    [
+        ("", UKRAINIAN, (UKRAINIAN, "built-in")),
+        ("", "Чайник гріє воду.", ("Чайник гріє воду.", "project")),
+        ("#, fuzzy\n", UKRAINIAN, (ENGLISH, "")),
+    ],
+    ids=["as written", "corrected", "flagged"],
+)
+def test_an_entry_of_format_7_keeps_its_state(kitchen, flags, text, expected):
+    changes = {f"# {MODEL_WRITTEN}\n": "", "by a model": "model-written", "#, fuzzy\n": flags, UKRAINIAN: text}
+    for old, new in (*changes.items(), (f"Format: {FORMAT}", "Format: 7")):
+        edit(kitchen / CATALOG, old, new)
+    (kitchen / "locales/uk/model-written.txt").unlink()
+
+    for _ in range(2):
+        assert expected == look_up(kitchen)
+        Project.load(kitchen).update_catalogs()
+
+    (stored,) = polib.pofile(str(kitchen / CATALOG))
+    assert (text, expected[1] != "project") == (stored.msgstr, stored.fuzzy)
+
+
+@pytest.mark.parametrize(
+    "selector", ["Kettle", UKRAINIAN, "term:water", "https://example.com/uk/reference/kitchen/kettle-v1/#Kettle"]
+)
 def test_review_lists_the_entry_and_accept_approves_it(kitchen, apiglot, selector):
     listed = apiglot("--project", kitchen, "update", "--locale", "uk", "--review", selector).stderr
-    assert "1 model-written translation" in listed
+    assert "1 draft to review" in listed
     assert f"{CATALOG}:" in listed
     assert (UKRAINIAN, "built-in") == look_up(kitchen)
 

@@ -8,7 +8,7 @@ import polib
 import pytest
 from apiglot import Project
 from apiglot.i18n.catalogs.round_trips import interpret_catalogs
-from apiglot.i18n.merging.provenance import is_model_written, record_model_written
+from apiglot.i18n.merging.provenance import record_model_written
 from apiglot.i18n.po.entries import Catalog, Entry
 from apiglot.i18n.po.formats import FORMAT_HEADER
 from apiglot.i18n.po.plurals import plural_forms
@@ -130,21 +130,23 @@ def test_any_other_fuzzy_text_without_its_comments_waits_for_a_decision(ferry):
 def test_only_a_person_approves_a_model_written_entry(ferry):
     def list_model_written():
         catalogs = Project.load(ferry).languages.catalogs.of("de")
-        return {entry.msgid for catalog in catalogs for entry in catalog.entries if is_model_written(entry)}
+        return {entry.msgid for catalog in catalogs for entry in catalog.entries if entry.is_published_draft}
 
     entries = read_entries(ferry, "de", "common")
     for english in (BERTH, DECK, FARE, PETS):
-        edit_entry(ferry, "de", english, "common", notes=record_model_written(entries[english]).notes)
+        draft = record_model_written(entries[english])
+        edit_entry(ferry, "de", english, "common", notes=draft.notes, flags=draft.flags)
     run(ferry, "update")
-    edit_entry(ferry, "de", PETS, "common", notes="")
+    edit_entry(ferry, "de", PETS, "common", flags=())
     run(ferry, "check", "--only", "catalogs")
     run(ferry, "update")
 
     sync(ferry, export)
     assert_settled(ferry)
     assert list_model_written() == {BERTH, DECK, FARE}
+    assert show(ferry, BERTH, PETS) == [GERMAN[BERTH], GERMAN[PETS]]
 
-    edit_entry(ferry, "de", BERTH, "common", msgstr=f"Hier: {GERMAN[BERTH]}")
+    edit_entry(ferry, "de", BERTH, "common", msgstr=f"Hier: {GERMAN[BERTH]}", flags=())
     run(ferry, "check", "--only", "catalogs")
     run(ferry, "update", "--locale", "de", "--accept", DECK)
     sync(ferry, export)

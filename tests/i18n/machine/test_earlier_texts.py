@@ -1,7 +1,6 @@
-"""Drafts replace stand-ins and copies of the English, but not what a person has begun or approved."""
+"""Drafts replace guards and copies of the English, but not what a person has begun or approved."""
 
 import pytest
-from apiglot.i18n.po.entries import STAND_IN
 
 from tests.i18n.ferry import CHILD_FARE, DECK, FARE, FIELDS, GERMAN, import_ferry, read_german, teach_german, translate
 from tests.i18n.projects import edit_entry, po_file, run
@@ -15,17 +14,17 @@ def read_file(project):
     return po_file(project, "de", "common").read_text(encoding="utf-8")
 
 
-def test_a_stand_in_and_a_platforms_copy_get_drafts(ferry, server):
+def test_a_guarded_entry_and_a_platforms_copy_get_drafts(ferry, server):
     import_ferry(ferry, FIELDS | {"fare": CHILD_FARE})
     edit_entry(ferry, "de", DECK, "common", msgstr=DECK)
-    assert STAND_IN in read_file(ferry)
+    assert 'msgstr  ""\n""\n' in read_file(ferry)
     teach_german(server)
 
     translate(ferry, server)
 
     for msgid in (CHILD_FARE, DECK):
         assert (read_german(ferry)[msgid].msgstr, read_german(ferry)[msgid].state) == (GERMAN[msgid], "draft")
-    assert STAND_IN not in read_file(ferry)
+    assert 'msgstr  ""\n""\n' not in read_file(ferry)
     assert "earlier" not in read_file(ferry)
     assert not po_file(ferry, "de", "archive").exists()
 

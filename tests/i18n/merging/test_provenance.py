@@ -6,7 +6,6 @@ import polib
 import pytest
 from apiglot.i18n.merging.proposals import add_proposal, proposal_note
 from apiglot.i18n.merging.provenance import (
-    is_model_written,
     is_unedited_machine_draft,
     mark_outdated,
     read_provenance,
@@ -267,4 +266,4 @@ def test_a_model_written_text_is_still_model_written_when_its_english_returns():
 
     reverted = updated(drop_archive(updated(state, door(LOCKED))), door(OPEN))
 
-    assert is_model_written(entry(reverted, OPEN))
+    assert entry(reverted, OPEN).is_published_draft

@@ -5,7 +5,6 @@ import subprocess
 
 import polib
 import pytest
-from apiglot.i18n.po.entries import STAND_IN
 
 from tests.i18n.projects import edit_entry, make_project, po_file, read_entries, run, write_crd
 
@@ -14,6 +13,7 @@ pytestmark = [pytest.mark.gettext, pytest.mark.skipif(not shutil.which("msgcat")
 MAY = "The door of the kiln that the maker built may be opened while it is firing, by anyone who wears the gloves."
 NEVER = MAY.replace("wears the gloves", "is never to be named")
 GERMAN = "Die Tür dieses Ofens darf während des Brennens von allen geöffnet werden, die Handschuhe tragen."
+GUARD = 'msgstr  ""\n""\n'
 FIRST, LAST = {"age": "The age of the kiln."}, {"zone": "The zone of the kiln."}
 OTHER = {"dust": "How much dust has settled."}
 
@@ -43,6 +43,8 @@ def release(project, fields):
     run(project, "import", write_crd(project, FIRST | fields | LAST))
     run(project, "update")
     save_with_gettext(project)
+    # It restores the guards that gettext drops.
+    run(project, "update")
     commit(project)
 
 
@@ -200,6 +202,8 @@ def restore_the_group(project, door):
     run(project, "import", crd)
     run(project, "update")
     save_with_gettext(project)
+    # It restores the guards that gettext drops.
+    run(project, "update")
     commit(project)
 
 
@@ -221,7 +225,7 @@ def test_a_translation_stays_with_its_english_when_a_removed_file_returns(tmp_pa
     assert (entry.state, entry.msgstr) == ("outdated", GERMAN)
 
 
-def test_a_removed_file_that_returns_unchanged_has_no_stand_ins(tmp_path):
+def test_a_removed_file_that_returns_unchanged_has_no_guards(tmp_path):
     project = make_project(tmp_path, "en,de", FIRST | {"door": MAY} | LAST)
     translate_on_a_branch(project, project)
     remove_the_group(project)
@@ -231,7 +235,7 @@ def test_a_removed_file_that_returns_unchanged_has_no_stand_ins(tmp_path):
 
     assert git(project, "merge", "--no-edit", "translator") == 0
     assert read_entries(project, "de")[MAY].translated
-    assert STAND_IN not in po_file(project, "de").read_text(encoding="utf-8")
+    assert GUARD not in po_file(project, "de").read_text(encoding="utf-8")
 
 
 def move_to_another_group(project):
@@ -251,12 +255,12 @@ def test_a_translation_stays_with_its_english_when_git_follows_a_renamed_file(tm
     git(project, "init", "-qb", "main")
     if is_return:
         write_crd(project, others | {"door": NEVER})
-        # The file's last version has the final English. A translator clears each stand-in.
+        # The file's last version has the final English. An editor drops each guard.
         move_to_another_group(project)
-        edit_entry(project, "de", NEVER, "heat", msgstr="", flags=(), notes="", references=())
+        edit_entry(project, "de", NEVER, "heat", msgstr="", padding=0, references=())
         commit(project)
         run(project, "import", write_crd(project, others | {"door": MAY}), "--update")
-        edit_entry(project, "de", MAY, msgstr="", flags=(), notes="")
+        edit_entry(project, "de", MAY, padding=0, references=())
     commit(project)
     git(project, "checkout", "-qb", "translator")
     file, untranslated = po_file(project, "de"), f'msgid "{MAY}"\nmsgstr ""\n'
@@ -268,7 +272,7 @@ def test_a_translation_stays_with_its_english_when_git_follows_a_renamed_file(tm
         run(project, "import", crd, "--update")
     move_to_another_group(project)
 
-    # After a merge commit, `update` would notice a mixed entry even without a stand-in.
+    # After a merge commit, `update` would notice a mixed entry even without a guard.
     assert git(project, "merge", "--squash", "--strategy-option=theirs", "translator") == 0
 
     run(project, "update")
@@ -278,7 +282,7 @@ def test_a_translation_stays_with_its_english_when_git_follows_a_renamed_file(tm
 
 @pytest.mark.parametrize("successor", [NEVER, OTHER["dust"]], ids=["new", "moved"])
 @pytest.mark.parametrize("was_translated", [False, True])
-def test_a_stand_in_is_only_where_git_needs_it_to_see_a_conflict(tmp_path, successor, was_translated):
+def test_a_guard_is_only_where_git_needs_it_to_see_a_conflict(tmp_path, successor, was_translated):
     kept = FIRST | {"vent": "The vent.", "wall": "The wall."} | LAST
     project = make_project(tmp_path, "en,de", kept | {"door": MAY, "zzz": OTHER["dust"]})
     file, base, branch = po_file(project, "de"), tmp_path / "base.po", tmp_path / "branch.po"
@@ -289,25 +293,25 @@ def test_a_stand_in_is_only_where_git_needs_it_to_see_a_conflict(tmp_path, succe
 
     run(project, "import", write_crd(project, kept | {"flue": successor}), "--update")
 
-    assert file.read_text("utf-8").count(STAND_IN) == (not was_translated)
+    assert file.read_text("utf-8").count(GUARD) == (not was_translated)
     assert git(project, "merge-file", "--stdout", file, base, branch) == 1
     if not was_translated:
-        edit_entry(project, "de", successor, msgstr="", flags=(), notes="")
         save_with_gettext(project)
         assert git(project, "merge-file", file, base, branch) == 0
         assert read_entries(project, "de")[successor].msgstr == GERMAN
 
 
-def test_a_stand_in_is_still_one_after_a_tool_drops_its_comment(tmp_path):
-    project = make_project(tmp_path, "en,de", {"door": "The door."})
-    run(project, "import", write_crd(project, {"door": NEVER}), "--update")
-    file = po_file(project, "de")
-    written = file.read_text(encoding="utf-8")
-    file.write_text(written.replace(f"# {STAND_IN}\n", ""), encoding="utf-8")
+def test_removing_a_neighbor_does_not_conflict_with_an_approval(tmp_path):
+    project = make_project(tmp_path, "en,de", FIRST | {"door": MAY} | LAST)
+    file, base, branch = po_file(project, "de"), tmp_path / "base.po", tmp_path / "branch.po"
+    for version, flags in ((branch, ()), (base, ("fuzzy",))):
+        edit_entry(project, "de", FIRST["age"], msgstr="Das Alter des Ofens.", flags=flags)
+        shutil.copy(file, version)
 
-    assert not read_entries(project, "de")[NEVER].has_text
-    run(project, "update")
-    assert file.read_text(encoding="utf-8") == written
+    run(project, "import", write_crd(project, FIRST | LAST), "--update")
+
+    assert git(project, "merge-file", file, base, branch) == 0
+    assert read_entries(project, "de")[FIRST["age"]].translated
 
 
 def test_a_resolved_conflict_does_not_make_a_text_the_reviewed_translation_of_a_removed_message(tmp_path):

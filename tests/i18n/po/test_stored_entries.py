@@ -10,6 +10,8 @@ from apiglot.i18n.po.entries import (
     Catalog,
     Entry,
 )
+from apiglot.i18n.po.files import format_entry
+from apiglot.i18n.po.formats import FORMAT_HEADER
 from apiglot.i18n.po.stored_entries import interpret_entries, interpret_entry, prepare_entries
 from msgspec.structs import replace
 
@@ -21,7 +23,7 @@ OUTDATED_ENTRY = replace(mark_outdated(REVIEWED), msgid=LOCKED.msgid)
 
 
 def catalog(*entries, domain="oven", source="en"):
-    return Catalog(domain=domain, locale="de", header=(("X-Source-Language", source),), entries=entries)
+    return Catalog(domain=domain, locale="de", header=(("X-Source-Language", source), FORMAT_HEADER), entries=entries)
 
 
 def store(entry, before=None, **options):
@@ -59,24 +61,45 @@ def test_an_empty_entry_below_another_msgid_is_just_untranslated():
     assert interpret_entry(replace(store(OPEN), msgid=LOCKED.msgid)) == LOCKED
 
 
-@pytest.mark.parametrize("source", ["en", "ja"])
-def test_an_entry_that_takes_the_place_of_another_keeps_a_stand_in_until_it_is_translated(source):
-    stand_in = store(LOCKED, before=store(OPEN, source=source), source=source)
+def test_an_entry_that_takes_the_place_of_another_is_empty_and_guarded_until_it_is_translated():
+    guarded = store(LOCKED, before=store(OPEN))
 
-    assert (stand_in.msgstr, stand_in.fuzzy) == (LOCKED.msgid, True)
+    assert format_entry(guarded).endswith('locked."\nmsgstr  ""\n""\n')
+    assert (guarded.flags, guarded.notes, interpret_entry(guarded)) == ((), "", LOCKED)
+    assert store(LOCKED, before=guarded) == guarded
+    assert not store(replace(LOCKED, msgstr=GERMAN), before=guarded).padding
+
+
+def test_each_successor_has_another_number_of_lines():
+    stored, numbers = store(OPEN), []
+    for number in range(4):
+        stored = store(replace(OPEN, msgid=f"Door {number}."), before=stored)
+        numbers.append(stored.padding)
+
+    assert numbers == [1, 2, 3, 1]
+
+
+def test_the_lines_return_after_an_editor_dropped_them():
+    guarded = store(OPEN, before=store(LOCKED, before=store(OPEN)))
+
+    assert store(OPEN, before=replace(guarded, padding=0)) == guarded
+
+
+STAND_IN_ENTRY = store(LOCKED).with_english().as_fuzzy().with_notes(STAND_IN)
+
+
+@pytest.mark.parametrize("notes", [STAND_IN, ""])
+def test_a_stand_in_of_format_7_becomes_an_empty_entry_with_a_guard(notes):
+    stand_in = replace(STAND_IN_ENTRY, notes=notes)
+
+    migrated = store(LOCKED, before=stand_in)
+
     assert interpret_entry(stand_in) == LOCKED
-    assert store(LOCKED, before=stand_in, source=source) == stand_in
+    assert (migrated.msgstr, migrated.fuzzy, migrated.padding) == ("", False, 1)
 
 
-def test_a_stand_in_is_recognized_after_a_tool_dropped_its_comment():
-    stand_in = store(LOCKED, before=store(OPEN))
-
-    assert interpret_entry(replace(stand_in, notes="")) == LOCKED
-    assert store(LOCKED, before=replace(stand_in, notes="")) == stand_in
-
-
-def test_an_entry_that_stays_in_its_place_gets_no_stand_in():
-    assert not store(OPEN, before=store(OPEN)).has_text
+def test_an_entry_that_stays_in_its_place_gets_no_guard():
+    assert not store(OPEN, before=store(OPEN)).padding
 
 
 def test_a_deleted_translation_does_not_come_back():
@@ -85,7 +108,7 @@ def test_a_deleted_translation_does_not_come_back():
 
 @pytest.mark.parametrize(("flags", "state"), [(("fuzzy",), "outdated"), ((), "translated")])
 def test_a_text_that_replaces_a_stand_in_counts_once_the_flag_is_removed(flags, state):
-    found = interpret_entry(replace(store(LOCKED, before=store(OPEN)), msgstr=GERMAN, flags=flags))
+    found = interpret_entry(replace(STAND_IN_ENTRY, msgstr=GERMAN, flags=flags))
 
     assert (found.msgstr, found.state) == (GERMAN, state)
     assert not found.has_note(STAND_IN)

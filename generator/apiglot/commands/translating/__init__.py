@@ -1,6 +1,6 @@
 """The commands that work on catalogs: `update`, `harvest`, `translate` and `stats`.
 
-updating.py      `update`; reviewing.py does `--review` and `--accept`, with selectors.py and sentence_search.py
+updating.py      `update`; reviewing.py does `--review` and `--accept`, with the *selectors.py and sentence_search.py
 harvesting.py    `harvest`; twins.py and edited_documents.py take translated OpenAPI documents and CRDs
 separating.py    plans the message contexts that a harvest adds
 drafting.py      `translate`, with the draft_*.py modules

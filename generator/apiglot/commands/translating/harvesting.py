@@ -18,7 +18,7 @@ from apiglot.harvest.documents import DocumentHarvester
 from apiglot.harvest.pages.files import Page, load_pages
 from apiglot.harvest.readings import Readings
 from apiglot.harvest.record import plan_record, read_harvested
-from apiglot.harvest.results import Candidate, Harvest, PageReport
+from apiglot.harvest.results import Candidate, Harvest, Outcome, PageReport
 from apiglot.harvest.storing import is_stored, mark_kept, rank_candidates, store_candidates
 from apiglot.i18n.catalogs.attribution import (
     Attribution,
@@ -30,7 +30,7 @@ from apiglot.i18n.catalogs.attribution import (
 from apiglot.i18n.checks.finding import Context
 from apiglot.i18n.extraction.texts import ARCHIVE
 from apiglot.i18n.po.entries import Catalog, Entry, MessageKey
-from apiglot.i18n.review.drafts import accept_drafts, selector_names
+from apiglot.i18n.review.drafts import Skipped, accept_drafts, selector_names
 from apiglot.workspace.state import ProjectState
 
 
@@ -192,7 +192,20 @@ def _accept_pages(
     accepted, _ = accept_drafts(catalogs.values(), is_published, {result.locale: context}, doubtful=True)
     accepted, skipped = accept_drafts(accepted, is_harvested, {result.locale: context})
     count = _count_fuzzy(catalogs.values()) - _count_fuzzy(accepted)
-    return dict(zip(catalogs, accepted, strict=True)), replace(result, accepted=count, unaccepted=len(skipped))
+    reasons = {each.key: each for each in skipped}
+    reports = tuple(
+        replace(page, texts=tuple(_mark_skipped(text, reasons) for text in page.texts)) for page in result.pages
+    )
+    result = replace(result, pages=reports, accepted=count, unaccepted=len(skipped))
+    return dict(zip(catalogs, accepted, strict=True)), result
+
+
+def _mark_skipped(outcome: Outcome, skipped: Mapping[MessageKey, Skipped]) -> Outcome:
+    """Report a description as doubtful if a part of it was not accepted, and so stays off the pages."""
+    held = next((skipped[each.key] for each in outcome.found if each.key in skipped), None)
+    if held is None or outcome.state != "taken":
+        return outcome
+    return replace(outcome, state="doubtful", why=held.detail or held.reason)
 
 
 def _count_fuzzy(catalogs: Iterable[Catalog]) -> int:

@@ -10,6 +10,7 @@ from apiglot.commands.translating.selectors import Selection
 from apiglot.commands.translating.sentence_search import Passage
 from apiglot.i18n.built_in.labels import load_built_in_labels
 from apiglot.i18n.extraction.texts import ARCHIVE, UI
+from apiglot.i18n.merging.merge import Merged
 from apiglot.i18n.merging.provenance import read_provenance
 from apiglot.i18n.po.entries import MODEL_WRITTEN, Catalog, Entry, MessageKey
 from apiglot.i18n.review.built_in_review import copy_built_in
@@ -30,11 +31,13 @@ class TermUse(Record, frozen=True, kw_only=True):
     """Whether the translation is in a shared catalog, and the entry at this line only stands for it."""
 
 
-PlaceStatus = Literal["outdated", "draft", "reviewed", "shared", "untranslated", "page", "accepted"]
+PlaceStatus = Literal[
+    "outdated", "relinked", "own-address", "draft", "reviewed", "shared", "untranslated", "page", "accepted"
+]
 
 
 class Place(Record, frozen=True, kw_only=True):
-    """An entry or a paragraph that `--review` points to, or an entry that `--accept` approved."""
+    """An entry or a paragraph that the merge or `--review` points to, or an entry that `--accept` approved."""
 
     locale: str
     status: PlaceStatus
@@ -85,6 +88,22 @@ def _classify(project: ProjectState, locale: str, entry: Entry) -> PlaceStatus:
     if entry.translated:
         return "reviewed"
     return "shared" if entry.key in project.languages.shared(locale).texts else "untranslated"
+
+
+def list_affected_places(merged: Merged) -> Iterator[Place]:
+    """Yield the entries whose address has changed, and the newly outdated ones that other fuzzy entries would hide."""
+    for report in merged.report.locales:
+        entries = list(_iter_entries(catalog for catalog in merged.catalogs if catalog.locale == report.locale))
+        statuses: dict[str, PlaceStatus] = {}
+        statuses.update(dict.fromkeys(report.relinked, "relinked"))
+        statuses.update(dict.fromkeys(report.own_address, "own-address"))
+        has_drafts = any(entry.is_published_draft for _, entry in entries)
+        outdated = {change.new for change in report.fuzzy} if has_drafts else set()
+        for catalog, entry in entries:
+            is_outdated = entry.msgid in outdated and entry.state == "outdated"
+            status = "outdated" if is_outdated else statuses.get(entry.msgid)
+            if status and entry.has_text:
+                yield Place(locale=report.locale, status=status, file=catalog.where, key=entry.key)
 
 
 def list_accepted_places(catalogs: Iterable[Catalog], accepted: Selection) -> Iterator[Place]:

@@ -10,6 +10,7 @@ from fnmatch import fnmatchcase
 from functools import cached_property
 from pathlib import Path
 
+from apiglot.commands.translating.page_selectors import NamedPages, PageFinder
 from apiglot.commands.translating.sentence_search import Passage, find_passages, iter_page_passages
 from apiglot.errors import ConfigError
 from apiglot.i18n.extraction.texts import ARCHIVE
@@ -29,7 +30,7 @@ Selection = set[tuple[str, MessageKey]]
 
 
 class Selectors:
-    """Finds entries by locale, domain, kind, PO file, harvested page, term or sentence."""
+    """Finds entries by locale, domain, kind, page, PO file, harvested page, term or sentence."""
 
     def __init__(
         self,
@@ -43,6 +44,7 @@ class Selectors:
         self._project = project
         self._catalogs = catalogs
         self._locales = locales
+        self._pages = PageFinder(project)
         self.found_passages: dict[Passage, None] = {}
         """The places of the values so far that were copied text, in order."""
         self.copied_texts: set[str] = set()
@@ -78,10 +80,21 @@ class Selectors:
         if matched_locales and matched_locales.isdisjoint(self._locales):
             others = ", ".join(sorted(matched_locales))
             raise ConfigError(f"{value!r} matches only catalogs of {others}, which --locale leaves out", where=option)
+        if not matched_locales and value not in self._keys_by_kind and (pages := self._pages.find(value)):
+            return self._select_pages(pages, value, option)
         # A harvested page is forgotten once its proposals are accepted, and naming it again is no mistake.
         if matched_locales or value == "*" or value in self._keys_by_kind or os.path.isfile(value):  # noqa: PTH113
             return selection
         return self._select_text(value, option)
+
+    def _select_pages(self, pages: NamedPages, value: str, option: str) -> Selection:
+        if pages.locale and pages.locale not in self._locales:
+            raise ConfigError(f"{value!r} is a page in {pages.locale}, which --locale leaves out", where=option)
+        keys = self._pages.list_keys(pages)
+        selection: Selection = set()
+        for locale in (pages.locale,) if pages.locale else self._locales:
+            selection.update((locale, entry.key) for _, entry in self._iter_entries(locale) if entry.key in keys)
+        return selection
 
     def _list_patterns(self, value: str) -> list[str]:
         """Return the patterns for a value, which may be a path relative to the working directory."""
@@ -104,7 +117,7 @@ class Selectors:
     def _select_text(self, value: str, option: str) -> Selection:
         """Return the entries that have a text which was copied from a page."""
         quoted = repr(truncate_middle(" ".join(value.split()), _MAX_QUOTED))
-        names = "locale, domain, kind, PO file or harvested page"
+        names = "locale, domain, kind, page or PO file"
         is_one_word = len(value.split()) <= 1
         if is_one_word and (close := get_close_matches(value, self._list_names(), n=1)):
             raise ConfigError(f"{quoted} matches no {names}. Did you mean {close[0]!r}?", where=option)
@@ -119,7 +132,7 @@ class Selectors:
         return {(passage.locale, passage.key) for passage in found if not passage.page}
 
     def _list_names(self) -> list[str]:
-        names = set(self._keys_by_kind)
+        names = {*self._keys_by_kind, *self._pages.names}
         for locale in self._locales:
             for catalog, entry in self._iter_entries(locale):
                 names.update(selector_names(catalog, entry))

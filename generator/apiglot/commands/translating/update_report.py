@@ -18,6 +18,8 @@ _PLACES_SHOWN = 100
 """A longer list has a line for each file instead."""
 _HEADINGS: dict[PlaceStatus, tuple[str, str]] = {
     "outdated": ("outdated translation", "to update; correct the msgstr and remove the fuzzy flag"),
+    "relinked": ("translation", "got the new address of the source text"),
+    "own-address": ("translation", "kept a different address while that of the source text changed; check the link"),
     "draft": ("draft", "to review; correct the msgstr and remove the fuzzy flag"),
     "reviewed": ("reviewed translation", "with this text; correct the msgstr"),
     "shared": ("shared translation", "with this text; edit the shared catalog, or override it here"),
@@ -34,7 +36,7 @@ def update_lines(update: Update) -> Iterator[str]:
     yield from map(_summarize_locale, report.locales)
     if report.added and (counts := ", ".join(f"{locale}: {count}" for locale, count in update.built_in if count)):
         yield f"messages with a built-in translation: {counts}; `apiglot stats` shows what is left"
-    yield from _describe_places(update.places)
+    yield from describe_places(update.places)
     yield from _describe_term_uses(update.term_uses)
     yield from _describe_skipped(update.skipped)
     if update.offered:
@@ -43,7 +45,7 @@ def update_lines(update: Update) -> Iterator[str]:
         yield f"Apiglot can propose translations for more messages ({counts}); {advice}"
 
 
-def _describe_places(places: tuple[Place, ...]) -> Iterator[str]:
+def describe_places(places: tuple[Place, ...]) -> Iterator[str]:
     """Yield a heading for each locale and status, followed by the files and lines."""
     groups: dict[tuple[str, PlaceStatus], list[Place]] = {}
     for place in sorted(places, key=lambda place: place.status != "outdated"):

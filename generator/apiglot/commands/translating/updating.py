@@ -23,6 +23,7 @@ from apiglot.commands.translating.reviewing import (
     find_held_model_written,
     find_term_uses,
     list_accepted_places,
+    list_affected_places,
     list_review_places,
     warn_of_several_languages,
 )
@@ -103,7 +104,7 @@ class Update(Record, frozen=True, kw_only=True):
     term_uses: tuple[TermUse, ...] = ()
     """The reviewed and shared translations that have a term in `review`."""
     places: tuple[Place, ...] = ()
-    """The drafts and sentences that `review` selects, and the entries that `accept` approved."""
+    """The entries that the merge points to, those that `review` selects, and those that `accept` approved."""
     warnings: tuple[str, ...] = ()
     """About unread copies, lost fuzzy flags, and values of `accept` that approved several languages unasked."""
 
@@ -135,7 +136,8 @@ def plan_update(project: ProjectState, options: UpdateOptions | None = None) -> 
     drafts = collect_drafts(result.catalogs)
     result, skipped, warnings = _accept(result, project, options, locales, requested)
     accepted = drafts - collect_drafts(result.catalogs)
-    places = [place for place in review.places if (place.locale, place.key) not in accepted]
+    listed = dict.fromkeys((*list_affected_places(result), *review.places))
+    places = [place for place in listed if (place.locale, place.key) not in accepted]
     places += list_accepted_places(result.catalogs, accepted)
     if options.draft:
         result = _add_sentence_drafts(result, project, locales)

@@ -10,6 +10,7 @@ from collections.abc import Iterator, Sequence
 from msgspec.structs import replace
 
 from apiglot.i18n.extraction.texts import ARCHIVE
+from apiglot.i18n.merging.addresses import has_own_address, mask_addresses
 from apiglot.i18n.merging.cosmetic import carry_translation, normalize_wording
 from apiglot.i18n.migrations.model_written import migrate_model_written
 from apiglot.i18n.po.entries import AWAITS_REVIEW, COMMENTS_LOST, OUTDATED, Catalog, Entry, is_whole
@@ -42,13 +43,18 @@ class _Archived:
     def __init__(self, archive: Catalog) -> None:
         self.awaiting = {entry.forms: entry for entry in archive.entries if AWAITS_REVIEW in entry.flags}
         entries = map(migrate_model_written, archive.entries)
-        reviewed = (entry for entry in entries if not entry.fuzzy and not entry.msgid_plural)
+        reviewed = [entry for entry in entries if not entry.fuzzy and not entry.msgid_plural]
+        self._by_words = {(entry.msgctxt, mask_addresses(entry.msgid)): entry for entry in reviewed}
         self._by_wording = {(entry.msgctxt, normalize_wording(entry.msgid)): entry for entry in reviewed}
 
     def carry_to(self, entry: Entry) -> str | None:
         """Return the translation that a message had before a cosmetic change, which is a new key to a platform."""
         old = self._by_wording.get((entry.msgctxt, normalize_wording(entry.msgid)))
-        return carry_translation(old.msgstr, old.msgid, entry.msgid) if old and old.key != entry.key else None
+        old = old or self._by_words.get((entry.msgctxt, mask_addresses(entry.msgid)))
+        # Nothing shows that the two are at the same place, and the translation's own address may be for another.
+        if old is None or old.key == entry.key or has_own_address(old.msgstr, old.msgid, entry.msgid):
+            return None
+        return carry_translation(old.msgstr, old.msgid, entry.msgid)
 
 
 def _restore(file: Catalog, pot: Catalog | None, archived: _Archived) -> Catalog:

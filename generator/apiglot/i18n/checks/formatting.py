@@ -14,7 +14,7 @@ from apiglot.i18n.checks.pair import MaskedText, Pair, apply_edits, split_englis
 from apiglot.i18n.checks.uk import fix_spelling
 from apiglot.i18n.languages.locale_matching import uses_latin_script
 from apiglot.i18n.languages.prose import FUNCTION_WORDS, HTTP_REASONS, PRODUCTS
-from apiglot.i18n.po.entries import is_whole
+from apiglot.i18n.po.entries import is_example, is_whole
 from apiglot.i18n.po.files import Entry
 from apiglot.text.inline import MASK, NEVER_FINAL, SELDOM_FINAL
 
@@ -135,7 +135,7 @@ def apply_safe_fixes(entry: Entry, locale: str) -> Entry:
     if entry.plurals:
         forms = (apply_safe_fixes(Entry(msgid=entry.msgid_plural, msgstr=form), locale) for form in entry.plurals)
         entry = msgspec.structs.replace(entry, plurals=tuple(form.msgstr for form in forms))
-    while entry.msgstr and not is_whole(entry.key):
+    while entry.msgstr and not is_whole(entry.key) and not is_example(entry.key):
         msgstr = _fix_whitespace(entry.msgstr, entry.msgid)
         if language_of(locale) == "uk":
             msgstr = fix_spelling(msgstr, entry.msgid)

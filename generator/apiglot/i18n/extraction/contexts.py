@@ -17,6 +17,7 @@ import msgspec
 
 from apiglot.errors import ModelError
 from apiglot.i18n.extraction.texts import Path, parse_reference
+from apiglot.i18n.merging.addresses import mask_addresses
 from apiglot.i18n.merging.cosmetic import normalize_wording
 from apiglot.model.storage.comments import copy_comments
 from apiglot.model.storage.files import read_format
@@ -70,6 +71,10 @@ def list_spots(path: Path, msgids: Sequence[str]) -> list[Spot]:
     return spots
 
 
+def _mask_spot(spot: Spot) -> Spot:
+    return Spot(spot.place, mask_addresses(spot.wording))
+
+
 class HarvestedContext(Record, frozen=True, kw_only=True):
     """The places that share one translation of a text."""
 
@@ -93,22 +98,28 @@ class Contexts:
         for entry in self.harvested:
             wording = normalize_wording(entry.text)
             self._by_spot.update((Spot(path, wording), entry) for path in entry.paths)
-        self._wordings = {spot.wording for spot in self._by_spot}
+        # A text keeps its context when an address in it changes.
+        self._by_words = {_mask_spot(spot): entry for spot, entry in self._by_spot.items()}
+        self._wordings = {spot.wording for spot in self._by_words}
 
     def __bool__(self) -> bool:
         return bool(self.splits or self._by_spot)
 
     def has_harvested(self, msgids: Iterable[str]) -> bool:
         """Return whether any of some texts has a harvested context at some place."""
-        return bool(self._wordings) and not self._wordings.isdisjoint(map(normalize_wording, msgids))
+        wordings = (mask_addresses(normalize_wording(msgid)) for msgid in msgids)
+        return bool(self._wordings) and not self._wordings.isdisjoint(wordings)
 
     def list_harvested(self, paths: Iterable[Path], msgids: Sequence[str]) -> tuple[str, ...]:
         """Return the harvested msgctxt of each block of a description, from the first of its paths that has one."""
         contexts = [""] * len(msgids)
         for path in paths if self.has_harvested(msgids) else ():
-            for index, spot in enumerate(list_spots(path, msgids)):
-                if not contexts[index] and spot in self._by_spot:
-                    contexts[index] = self._by_spot[spot].context
+            spots = list_spots(path, msgids)
+            masked = list(map(_mask_spot, spots))
+            for index, spot in enumerate(spots):
+                relinked = self._by_words.get(masked[index]) if masked.count(masked[index]) == 1 else None
+                if not contexts[index] and (entry := self._by_spot.get(spot, relinked)):
+                    contexts[index] = entry.context
         return tuple(contexts)
 
     def list_for(self, path: Path, msgids: Sequence[str], use: Path | None = None) -> tuple[str, ...]:

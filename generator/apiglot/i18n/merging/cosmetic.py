@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import re
 
+from apiglot.i18n.merging.addresses import mask_addresses, pair_addresses, replace_addresses
 from apiglot.text.literals import find_literals
 
 _FINAL = re.compile(r"(?<![\s.,;:!?])[.,;:!?]+\s*\Z")
@@ -14,8 +15,8 @@ _NOT_LATIN = re.compile(r"[^\W\x00-\u024f\u1e00-\u1eff\u02bc]")
 
 
 def is_cosmetic_change(old: str, new: str, field: str = "") -> bool:
-    """Return whether two texts differ only in case, spacing, final punctuation or the quoting of the field's name."""
-    return _normalize(old, field) == _normalize(new, field)
+    """Return whether two texts differ only in case, spacing, final punctuation, addresses or a quoted field name."""
+    return _normalize(mask_addresses(old), field) == _normalize(mask_addresses(new), field)
 
 
 def normalize_wording(text: str) -> str:
@@ -56,8 +57,10 @@ def _leading_field(text: str, field: str) -> str:
 
 def carry_translation(msgstr: str, old: str, new: str, field: str = "") -> str | None:
     """Adapt a translation to a cosmetic change of its English. Return None for other changes, or if in doubt."""
-    if not is_cosmetic_change(old, new, field):
+    addresses = pair_addresses(old, new) if is_cosmetic_change(old, new, field) else None
+    if addresses is None:
         return None
+    msgstr, old = replace_addresses(msgstr, addresses), replace_addresses(old, addresses)
     result = _respell(msgstr, old, new, field)
     if result is None:
         return None

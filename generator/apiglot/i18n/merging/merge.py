@@ -22,6 +22,7 @@ from apiglot.i18n.catalogs.folder import Layout, message_flags
 from apiglot.i18n.extraction.contexts import HARVESTED
 from apiglot.i18n.extraction.messages import Message
 from apiglot.i18n.extraction.texts import ARCHIVE
+from apiglot.i18n.merging.addresses import has_own_address, pair_addresses, replace_addresses
 from apiglot.i18n.merging.archive import (
     MANAGED_FLAGS,
     Archive,
@@ -86,6 +87,10 @@ class LocaleReport(Record, frozen=True, kw_only=True):
     """Now in another domain."""
     carried: tuple[TextChange, ...] = ()
     """The change was cosmetic, so the translation stays in use."""
+    relinked: tuple[str, ...] = ()
+    """Those of the carried messages whose translation got their new address."""
+    own_address: tuple[str, ...] = ()
+    """Those whose address changed, but whose translation has an address of its own and kept that."""
     fuzzy: tuple[TextChange, ...] = ()
     """The translation is now outdated."""
     returned: tuple[str, ...] = ()
@@ -312,6 +317,7 @@ class _LocaleMerge:
                     self._inherit(message, entry.key, doubted, "fuzzy")
                 else:
                     self._inherit(message, entry.key, carried, "carried")
+                    self._report_address(entry, message)
                 return True
         if not candidates:
             return self._inherit_built_in(message)
@@ -324,6 +330,11 @@ class _LocaleMerge:
         else:
             self._inherit(message, entry.key, mark_outdated(entry), "fuzzy")
         return True
+
+    def _report_address(self, old: Entry, message: Message) -> None:
+        if old.state != "outdated" and pair_addresses(old.msgid, message.msgid):
+            is_own = has_own_address(old.msgstr, old.msgid, message.msgid)
+            self._outcomes["own_address" if is_own else "relinked"].append(message.msgid)
 
     def _inherit_built_in(self, message: Message) -> bool:
         """Give a message the built-in translation that its field had, so that the translator can revise it."""
@@ -391,7 +402,10 @@ class _LocaleMerge:
 def _carry(entry: Entry, message: Message, field: str) -> str | None:
     """Return an entry's text if it also translates its successor."""
     if is_whole(entry.key) or is_whole(message.key):
-        # Only a harvest that divides the places of a description keeps its translation.
+        addresses = pair_addresses(entry.msgid, message.msgid) if entry.msgctxt == message.msgctxt else None
+        if addresses and replace_addresses(entry.msgid, addresses) == message.msgid:
+            return replace_addresses(entry.msgstr, addresses)
+        # Otherwise only a harvest that divides the places of a description keeps its translation.
         return entry.msgstr if entry.msgid == message.msgid and message.msgctxt.startswith(f"{WHOLE} ") else None
     return carry_translation(entry.msgstr, entry.msgid, message.msgid, field)
 

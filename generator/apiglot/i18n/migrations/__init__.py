@@ -1,5 +1,7 @@
 """Carry the catalogs of earlier releases over to today's msgids and UI strings. msgids.py is the entry point.
 
+model_written.py is apart: it converts single entries as they are read, so that git merges see them converted too.
+
 Record a reworded UI string in a file in reworded/, as CONTRIBUTING.md describes.
 
 The POT files record that a project started with 0.1.0, so that a PO file of that format is migrated even if it arrives

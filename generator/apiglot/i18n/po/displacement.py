@@ -6,8 +6,11 @@ place. The two changes can be in different commits, and in either order. The fil
 A branch that wraps its translation keeps the line `msgstr ""` and adds lines below it, which Git merges without a
 conflict. A change of an existing translation conflicts, so its successor needs no guard.
 
-The guard is one to three lines of `""` below the empty msgstr, so that both branches change the same place. Their number
-differs from that of the removed entry. Editors drop the lines, so a reference records the number for the next update.
+The guard is one to three lines of `""` below the empty msgstr, so that both branches change the same place. Their
+number differs from that of the removed entry. Editors drop the lines, so a reference has the number for `update`.
+
+A conflict of those lines alone would be resolved by keeping the translation, below the new msgid. So the entry also has
+as many extra spaces after `msgstr`, and its msgid is not wrapped: the conflict then includes both msgids.
 """
 
 from __future__ import annotations

@@ -148,15 +148,25 @@ def format_entry(entry: Entry, format_string: Callable[[str, str], list[str]] = 
         lines.append(f"#, {', '.join(entry.flags)}")
     if entry.previous:
         lines += [f"{'#~|' if entry.obsolete else '#|'} {line}" for line in format_string("msgid", entry.previous)]
-    body = format_string("msgctxt", entry.msgctxt) if entry.msgctxt else []
-    body += format_string("msgid", entry.msgid)
-    if entry.msgid_plural:
-        body += format_string("msgid_plural", entry.msgid_plural)
-        for index, form in enumerate(entry.forms):
-            body += format_string(f"msgstr[{index}]", form)
-    else:
-        body += format_string("msgstr", entry.msgstr)
-    if not entry.has_text:
-        body += ['""'] * entry.padding
+    body = _format_guarded(entry) if entry.padding and not entry.has_text else _format_body(entry, format_string)
     lines += [f"#~ {line}" for line in body] if entry.obsolete else body
     return "\n".join(lines) + "\n"
+
+
+def _format_body(entry: Entry, format_string: Callable[[str, str], list[str]]) -> list[str]:
+    body = format_string("msgctxt", entry.msgctxt) if entry.msgctxt else []
+    body += format_string("msgid", entry.msgid)
+    if not entry.msgid_plural:
+        return body + format_string("msgstr", entry.msgstr)
+    body += format_string("msgid_plural", entry.msgid_plural)
+    for index, form in enumerate(entry.forms):
+        body += format_string(f"msgstr[{index}]", form)
+    return body
+
+
+def _format_guarded(entry: Entry) -> list[str]:
+    """Return the strings of an empty entry so that it shares no line with the one it displaced."""
+    indented = " " * entry.padding + ' ""'
+    body = _format_body(entry, format_string)
+    body = [line.replace(' ""', indented) if line.startswith("msgstr") else line for line in body]
+    return body + ['""'] * entry.padding

@@ -145,7 +145,8 @@ class Wrapping:
         wrapped = unwrapped = 0
         for match in _STRING.finditer(text):
             value, lines = _parse_string(match[2]), match[0].split("\n")
-            if not value:
+            # The msgid of a guarded entry is never wrapped.
+            if not value or text.startswith("\nmsgstr  ", match.end()):
                 continue
             if lines != format_string(match[1], value):
                 self._lines[match[1], value] = lines

@@ -34,9 +34,15 @@ class Skipped(Record, frozen=True, kw_only=True):
     locale: str
     file: str
     msgid: str
+    msgctxt: str = ""
     reason: str
     detail: str = ""
     """The finding or the doubt about this entry, if that is the reason."""
+
+    @property
+    def key(self) -> MessageKey:
+        """The identity of the message."""
+        return (self.msgctxt, self.msgid)
 
 
 def find_errors(entry: Entry, context: Context) -> list[Finding]:
@@ -100,7 +106,10 @@ def accept_drafts(  # noqa: PLR0913 - each keyword widens or narrows the selecti
         reason = reason or held.get((locale, entry.key), "")
         if not reason:
             return _publish_again(entry) if is_kept else entry.as_reviewed()
-        skipped.append(Skipped(locale=locale, file=catalog.where, msgid=entry.msgid, reason=reason, detail=detail))
+        context, msgid = entry.key
+        skipped.append(
+            Skipped(locale=locale, file=catalog.where, msgid=msgid, msgctxt=context, reason=reason, detail=detail)
+        )
         return entry
 
     accepted = tuple(catalog.mapped(partial(accept, catalog)) for catalog in catalogs)

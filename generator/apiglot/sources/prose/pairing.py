@@ -12,6 +12,7 @@ from collections import Counter, deque
 from collections.abc import Callable, Hashable, Iterator, Sequence
 from typing import Any, NamedTuple
 
+from apiglot.sources.prose.examples import has_words, list_example_strings
 from apiglot.sources.prose.files import Pointer, SourceFile
 from apiglot.sources.prose.places import (
     LIST,
@@ -55,12 +56,14 @@ class Pairing:
     Attributes:
         places: The corresponding places. One that is referenced several times can have several counterparts.
         differences: Everything else that differs. A translated tag name is not among them.
+        examples: Those of the differences that are translated strings in examples, each with its first place.
         tag_names: The name in the first document of each tag in the second.
     """
 
     def __init__(self, first: ProseDocument, second: ProseDocument) -> None:
         self.places: list[tuple[Place, Place]] = []
         self.differences: list[Difference] = []
+        self.examples: list[tuple[Place, Difference]] = []
         self._first, self._second = first, second
         self._operations: list[tuple[Node, Node]] = []
         self.tag_names: dict[str, str] = {}
@@ -150,7 +153,18 @@ class Pairing:
                 other["parent"] = self.tag_names.get(parent, parent)
         elif node.kind == "tag group" and isinstance(other.get("tags"), list):
             other["tags"] = [self.tag_names.get(str(name), name) for name in other["tags"]]
+        known = len(self.differences)
         self._note_differences(node.trail, own, other)
+        self._find_translated_examples(node, self.differences[known:])
+
+    def _find_translated_examples(self, node: Node, differences: Sequence[Difference]) -> None:
+        places = {place.label: place for place in list_example_strings(node)} if differences else {}
+        for difference in differences:
+            place, translation = places.get(difference.label), difference.second
+            if place is None or place.text != difference.first or not isinstance(translation, str):
+                continue
+            if translation.strip() and (has_words(place.text) or has_words(translation)):
+                self.examples.append((place, difference))
 
     def _note_differences(self, trail: Trail, own: Any, other: Any) -> None:
         if own == other:

@@ -130,6 +130,12 @@ class InternalParts:
             changes.get(pointer[: end + 1]) is UNSET for end in range(len(pointer))
         )
 
+    def is_unchanged(self, file: SourceFile, pointer: Pointer) -> bool:
+        """Return whether a value is neither left out nor inside one that is replaced."""
+        changes = self.changes.get(file, {})
+        prefixes = (pointer[: end + 1] for end in range(len(pointer)))
+        return not any(prefix in changes or (file, prefix) in self.unused for prefix in prefixes)
+
     def remove(self, node: Node) -> None:
         """Leave out one more value, but not what refers to it."""
         self.changes[node.file][node.pointer] = UNSET

@@ -2,6 +2,7 @@
 
     reading.py      `read_translation`, which pages and checks share; emphasis.py serves it
     link_titles.py  the links of a translation; summary.py finds its summary
+    images.py       the images that a translation may show
     punctuation.py  joins labels and values in a language
     direction.py    finds the values in right-to-left text; isolation.py marks them in HTML
     replacing.py    replaces the texts of a description as it is written, at the places that positions.py finds

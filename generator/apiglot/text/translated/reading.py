@@ -9,6 +9,7 @@ from apiglot.text.commonmark.inline import LinkResolver, keep_target, list_image
 from apiglot.text.inline import ESCAPED, list_urls, mask_code_and_urls, resolves_escapes, show_prose
 from apiglot.text.stand_ins import make_literal
 from apiglot.text.translated.emphasis import settle_marks, settle_unspaced_bold
+from apiglot.text.translated.images import SourceImages
 from apiglot.text.urls import end_known_urls
 
 _HINT = re.compile(r"[*_\\]|://|^[#>]")
@@ -32,11 +33,11 @@ def read_translation(
         english: The msgid.
         is_markdown: Whether the English is known to be CommonMark.
         resolve: Finds the pages that the relative links of a CommonMark text lead to.
-        shows_images: Whether the images that the English has too are shown. Any other is a link.
+        shows_images: Whether the images from the hosts of the English ones are shown. Any other is a link.
     """
     if not is_markdown and not _HINT.search(translation):
         return translation
-    images = list_images(english) if is_markdown and shows_images else ()
+    images = SourceImages(list_images(english) if is_markdown and shows_images else ())
     english = read_english(english, is_markdown=is_markdown)
     text = end_known_urls(translation, list_urls(english)) if "://" in translation else translation
     text = settle_marks(text, english, is_markdown=is_markdown)

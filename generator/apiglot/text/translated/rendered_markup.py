@@ -12,6 +12,8 @@ from urllib.parse import unquote
 
 import pyromark
 
+from apiglot.text.translated.images import SourceImages
+
 OPTIONS = pyromark.Options.ENABLE_TABLES | pyromark.Options.ENABLE_STRIKETHROUGH
 _HARMLESS = frozenset({"a", "p", "code", "strong", "br"})
 """The elements that a translation may add. They show their text, and nobody types them by accident."""
@@ -70,7 +72,7 @@ def renders_alike(one: str, other: str) -> bool:
 class SourceMarkup:
     """The markup of a source text, which is all that its translation may have.
 
-    A link may have any safe target, and an image may be that of the other language.
+    A link may have any safe target, and an image may be another one on the same host.
 
     Attributes:
         text: The source text.
@@ -93,6 +95,7 @@ class SourceMarkup:
             rendered = _render_elements(version)
             self._counts |= Counter(element.name for element in rendered)
             elements += rendered
+        self._images = SourceImages(dict(each.attributes).get("src", "") for each in elements if each.name == "img")
         self._identities = set(map(self._identify, elements))
 
     def has_any(self, name: str) -> bool:
@@ -116,7 +119,7 @@ class SourceMarkup:
         return self.allows_link(url) or link in self._identities or self.has_image(url)
 
     def has_image(self, url: str) -> bool:
-        """Return whether the source shows an image."""
+        """Return whether the source shows an image, or another one from its host."""
         return self._identify(Element("img", (("src", url),))) in self._identities
 
     def covers_whole(self, translation: str) -> bool:
@@ -139,7 +142,9 @@ class SourceMarkup:
         attributes = []
         for name, value in element.attributes:
             is_free = (element.name, name) == ("a", "href") and self.allows_link(value)
-            if name not in _WORDED_ATTRIBUTES and not is_free:
+            if (element.name, name) == ("img", "src") and value in self._images:
+                attributes.append((name, ""))
+            elif name not in _WORDED_ATTRIBUTES and not is_free:
                 attributes.append((name, self._remove_language(value) if name in ("href", "src") else value))
         return Element(element.name, tuple(sorted(attributes)))
 

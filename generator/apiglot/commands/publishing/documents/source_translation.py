@@ -1,4 +1,4 @@
-"""Translate a project's OpenAPI documents and CRDs into one language. Only their prose changes."""
+"""Translate a project's OpenAPI documents and CRDs into one language. Only prose and examples change."""
 
 from __future__ import annotations
 
@@ -67,11 +67,21 @@ class SourceTranslation:
                 undeclared_tags.append({"name": place.text} | ({DISPLAY_NAME: text} if text != place.text else {}))
             elif text != place.text:
                 self.edits[place.file][place.pointer] = text
+        self._translate_examples(document, used)
         # All are declared, because renderers put the declared tags before the others.
         if any(DISPLAY_NAME in tag for tag in undeclared_tags):
             self._declare_tags(document, undeclared_tags)
         if notice := self._compose_notice(used):
             self._add_notice(document, notice)
+
+    def _translate_examples(self, document: ProseDocument, used: list[Localized]) -> None:
+        """Replace the example strings that have a translation. Renderers show them as data, so nothing is escaped."""
+        examples = self._sources.list_examples(document) if self._translations.has_examples else {}
+        for (context, text), place in examples.items():
+            found = self._translations.lookup(text, context)
+            if found.origin:
+                self.edits[place.file][place.pointer] = found.text
+                used.append(found)
 
     def _translate(self, prose: Prose, syntax: Syntax, used: list[Localized]) -> str:
         """Return a text in this language, and add the translations that it has to `used`."""

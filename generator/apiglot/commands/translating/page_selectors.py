@@ -1,0 +1,74 @@
+"""Find the page that a value of `update --review` or `--accept` names, and the messages that it shows."""
+
+from __future__ import annotations
+
+import re
+from functools import cached_property
+from typing import NamedTuple
+from urllib.parse import unquote
+
+from apiglot.document.nodes import DefinitionPage, ParametersPage
+from apiglot.document.usage import map_usage
+from apiglot.i18n.extraction.messages import match_pattern
+from apiglot.i18n.extraction.wholes import create_whole_key
+from apiglot.i18n.po.entries import MessageKey
+from apiglot.workspace.state import ProjectState
+
+_ENDING = re.compile(r"(?:/index)?(?:\.md|\.html)?/*\Z")
+_PARAMETERS = ("parameters", "query-parameters")
+
+
+class NamedPages(NamedTuple):
+    """The pages that one value names."""
+
+    src_uris: frozenset[str]
+    locale: str = ""
+    """The language folder of a URL; empty if the value has none."""
+
+
+class PageFinder:
+    """Finds a page by the name of its shared type, by its URL or by its file."""
+
+    def __init__(self, project: ProjectState) -> None:
+        self._project = project
+
+    @cached_property
+    def names(self) -> dict[str, set[str]]:
+        """The pages of each shared type, in all its versions, and that of the parameters."""
+        names: dict[str, set[str]] = {}
+        for page in self._project.outline.pages:
+            if isinstance(page, DefinitionPage):
+                names.setdefault(page.title, set()).add(page.src_uri)
+            elif isinstance(page, ParametersPage):
+                names.update({name: {page.src_uri} for name in _PARAMETERS})
+        return names
+
+    def find(self, value: str) -> NamedPages | None:
+        """Return the pages that a value names, or None. A URL can be absolute, or any end of one with a slash."""
+        if len(value.split()) != 1:
+            return None
+        if value in self.names:
+            return NamedPages(frozenset(self.names[value]))
+        address = unquote(re.split(r"[?#]", value)[0]).replace("\\", "/")
+        path = "/" + _ENDING.sub("", address, count=1)
+        for page in self._project.outline.pages if "/" in address else ():
+            ending = "/" + _ENDING.sub("", page.src_uri, count=1)
+            if path.endswith(ending):
+                folder = path.removesuffix(ending).rpartition("/")[2]
+                return NamedPages(
+                    frozenset({page.src_uri}), folder if folder in self._project.languages.targets else ""
+                )
+        return None
+
+    def list_keys(self, pages: NamedPages) -> set[MessageKey]:
+        """Return the messages of the descriptions on some pages, including those that other pages share."""
+        keys = set()
+        for (context, text), src_uris in self._usage.items():
+            if not src_uris.isdisjoint(pages.src_uris):
+                pattern, _ = match_pattern(text) or (text, {})
+                keys |= {(context, text), (context, pattern), create_whole_key(text, context)}
+        return keys
+
+    @cached_property
+    def _usage(self) -> dict[MessageKey, frozenset[str]]:
+        return dict(map_usage(self._project.outline).texts)

@@ -1,0 +1,48 @@
+"""Keep a translation when only an address in its source text changes."""
+
+from __future__ import annotations
+
+import re
+
+from apiglot.text.literals import LiteralText, find_literals, replace_literals
+
+_TARGET = re.compile(
+    r"(?<=\]\()(?:[^\s()<>\"`]|\([^\s()<>\"`]*\))+(?=[\s)])"  # of a link or an image
+    r"|(?:(?<=href=[\"'])|(?<=src=[\"']))[^\s<>\"'`]+"  # in HTML
+)
+_MASK = "\0"
+
+
+def _find_addresses(text: str) -> list[LiteralText]:
+    """Return the URLs and the link targets of a text. One in a code span is a value, and no address."""
+    if "://" not in text and "](" not in text and "<" not in text:
+        return []
+    return [literal for literal in find_literals(text, also=_TARGET) if literal.kind != "code"]
+
+
+def mask_addresses(text: str) -> str:
+    """Return a text in which all addresses are the same."""
+    return replace_literals(text, _find_addresses(text), _MASK)
+
+
+def pair_addresses(old: str, new: str) -> dict[str, str] | None:
+    """Map each address that changed to its successor. Return None if they cannot be paired by their order."""
+    before, after = ([address.text for address in _find_addresses(text)] for text in (old, new))
+    if len(before) != len(after):
+        return None
+    pairs = set(zip(before, after, strict=True))
+    if len(pairs) != len(set(before)):
+        # One address became two, and the translation may have them in another order.
+        return None
+    return {first: second for first, second in pairs if first != second}
+
+
+def replace_addresses(text: str, changes: dict[str, str]) -> str:
+    """Return a text with the successor of each address that has one."""
+    return replace_literals(text, _find_addresses(text), lambda address: changes.get(address.text, address.text))
+
+
+def has_own_address(translation: str, old: str, new: str) -> bool:
+    """Return whether the translation of `old` lacks one of the addresses that changed in `new`."""
+    used = {address.text for address in _find_addresses(translation)}
+    return not used.issuperset(pair_addresses(old, new) or ())
