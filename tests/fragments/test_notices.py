@@ -99,3 +99,12 @@ def test_suggestion_and_url_are_escaped():
 
     assert '<p>One. <span class="proposal" lang="uk"><b>NEEDS REVIEW</b> Одне <code>a</code> &lt;b&gt;.</span>' in html
     assert 'href="https://e.org/?a=1&amp;b=&quot;"' in html
+
+
+def test_only_a_notice_about_unreviewed_text_links_to_the_translators_guide():
+    def count_links(**coverage):
+        return NOTICES.annotate(TITLE, PageCoverage(**coverage), "../guide/").count('<a href="../guide/">')
+
+    assert count_links(percent=100, built_in="own") == count_links(percent=100, built_in="shared") == 1
+    assert count_links(percent=50, draft_percent=50, built_in="shared") == 1
+    assert count_links(percent=100) == count_links(percent=50) == 0

@@ -20,7 +20,7 @@ KEPT_IN_ENGLISH = COPY.with_notes("apiglot-ignore: text-untranslated")
 CASES = {
     "a draft of a stand-in": (PLACEHOLDER, DRAFT, PLACEHOLDER, DRAFT),
     "a new stand-in": (None, DRAFT, PLACEHOLDER, DRAFT),
-    "an untouched stand-in": (PLACEHOLDER, PLACEHOLDER, PLACEHOLDER, PLACEHOLDER),
+    "an untouched stand-in": (PLACEHOLDER, PLACEHOLDER, PLACEHOLDER, PLACEHOLDER.without_text()),
     "a text in place of a stand-in": (PLACEHOLDER, DRAFT, TYPED_OVER, TYPED_OVER),
     "a copy and a draft": (EMPTY, DRAFT, COPY, DRAFT),
     "a copy and a translation": (EMPTY, REVIEWED, COPY, REVIEWED),

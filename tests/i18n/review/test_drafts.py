@@ -3,7 +3,7 @@
 import pytest
 from apiglot.i18n.checks.finding import Context
 from apiglot.i18n.merging.proposals import PROPOSED
-from apiglot.i18n.merging.provenance import is_model_written, mark_outdated, record_model_written
+from apiglot.i18n.merging.provenance import mark_outdated, record_model_written
 from apiglot.i18n.po.entries import Catalog, Entry
 from apiglot.i18n.review.drafts import accept_drafts
 from msgspec.structs import replace
@@ -156,4 +156,4 @@ def test_keeping_a_translation_after_a_corrected_typo_is_not_a_review(by_model):
         [catalog], lambda *_: True, {"de": Context(locale="de")}, still_valid=[("de", outdated.key)]
     )
 
-    assert [(entry.translated, is_model_written(entry)) for entry in accepted.entries] == [(True, by_model)]
+    assert [(entry.translated, entry.is_published) for entry in accepted.entries] == [(not by_model, True)]

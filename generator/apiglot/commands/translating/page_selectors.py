@@ -38,7 +38,8 @@ class PageFinder:
         names: dict[str, set[str]] = {}
         for page in self._project.outline.pages:
             if isinstance(page, DefinitionPage):
-                names.setdefault(page.title, set()).add(page.src_uri)
+                # The package follows a name that several types have.
+                names.setdefault(page.title.partition(" ")[0], set()).add(page.src_uri)
             elif isinstance(page, ParametersPage):
                 names.update({name: {page.src_uri} for name in _PARAMETERS})
         return names

@@ -25,7 +25,7 @@ EntryState = Literal["untranslated", "draft", "incomplete", "outdated", "doubtfu
 PROPOSED_FROM = "Proposed from "
 DOUBTFUL = "Doubtful: "
 DRAFT = "Unreviewed draft"
-MODEL_WRITTEN = f"{DRAFT}, model-written. Remove the fuzzy flag to approve it."
+MODEL_WRITTEN = f"{DRAFT}, model-written. To approve it, clear Needs Work (fuzzy)."
 """Pages show such a draft like a built-in translation, with the same notice, until it is outdated."""
 REVISED = f"{DRAFT}; revised after the source text changed."
 """The previous msgid of such a draft is for its reviewer to compare, and does not make it outdated."""

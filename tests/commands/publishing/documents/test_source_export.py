@@ -258,12 +258,12 @@ def test_text_that_no_catalog_has_is_archived_before_the_replacement(team: Run) 
     assert "archive.po" in team("generate", "--replace-harvested").output
     team("update")
 
+    assert 'description: "лампи"' in Path("uk.yaml").read_text(encoding="utf-8")
     example = "GET /lamps/{id} responses.200.content.application/json.examples.small.value"
     assert read_archive() == {
         "uk.yaml": [
             "GET /lamps/{id} operationId: get_lamp_uk",
             "GET /lamps/{id} x-page.note: Не для друку",
-            f"{example}.description: лампи",
             f"{example}.ціна: 5",
             "GET /old summary: Стара дія",
             "# питали в підтримці",
