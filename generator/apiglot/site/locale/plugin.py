@@ -25,7 +25,7 @@ from apiglot.files.ownership.signatures import is_generated_page
 from apiglot.fragments.conversion.page import PageConverter, install_fast_pages
 from apiglot.fragments.direction import install_direction_script
 from apiglot.fragments.forwarded_links import accept_forwarded_links
-from apiglot.fragments.notices import Notices, mark_untranslated
+from apiglot.fragments.notices import TRANSLATORS_GUIDE, Notices, mark_untranslated
 from apiglot.fragments.originals import encode_originals, number_marks
 from apiglot.fragments.theme import configure_environment, escaping
 from apiglot.fragments.theme_strings import describe_origin, load_attributions, load_glossary, load_ui_translations
@@ -125,6 +125,7 @@ class LocalePlugin(BasePlugin[NoSettings]):
         """Add the coverage page unless the project has its own, settle the assets, and enable the fast conversion."""
         if read_progress(self.project, self.locale).stats and files.get_file_from_path(COVERAGE_PAGE) is None:
             files.append(File.generated(config, COVERAGE_PAGE, content=""))
+        self.translators_guide = files.get_file_from_path(TRANSLATORS_GUIDE)
         join_tree_modules(files, config)
         install_direction_script(files, config, self.locale)
         self.search.drop_theme_files(files, config)
@@ -255,7 +256,8 @@ class LocalePlugin(BasePlugin[NoSettings]):
     def _add_notices(self, page: Page, index: PageIndex) -> None:
         own_text, generated = split_at_introduction(page.content or "")
         # As part of the content, the credits also reach print views and sites that override main.html.
-        page.content = own_text + self.notices.annotate(generated, index.coverage) + self.credits
+        guide_url = self.translators_guide.url_relative_to(page.file) if self.translators_guide else ""
+        page.content = own_text + self.notices.annotate(generated, index.coverage, guide_url) + self.credits
 
     def on_post_page(self, output: str, /, *, page: Page, config: MkDocsConfig) -> str:
         """Add the tree, originals and search, and set `lang`, which is wrong for a language that the theme lacks."""
