@@ -101,7 +101,7 @@ def list_affected_places(merged: Merged) -> Iterator[Place]:
         outdated = {change.new for change in report.fuzzy} if has_drafts else set()
         for catalog, entry in entries:
             is_outdated = entry.msgid in outdated and entry.state == "outdated"
-            status = "outdated" if is_outdated else statuses.get(entry.msgid)
+            status: PlaceStatus | None = "outdated" if is_outdated else statuses.get(entry.msgid)
             if status and entry.has_text:
                 yield Place(locale=report.locale, status=status, file=catalog.where, key=entry.key)
 
