@@ -23,6 +23,7 @@ from apiglot.commands.translating.reviewing import (
     find_held_model_written,
     find_term_uses,
     list_accepted_places,
+    list_affected_places,
     list_review_places,
     warn_of_several_languages,
 )
@@ -42,7 +43,7 @@ from apiglot.i18n.extraction.texts import ARCHIVE
 from apiglot.i18n.glossary.tbx import export_tbx
 from apiglot.i18n.merging.merge import Merged, MergeReport, merge_catalogs
 from apiglot.i18n.merging.proposals import with_proposals
-from apiglot.i18n.merging.provenance import carry_record, is_model_written
+from apiglot.i18n.merging.provenance import carry_record
 from apiglot.i18n.merging.sentence_drafts import add_sentence_drafts, annotate_known_sentences
 from apiglot.i18n.merging.supplied import has_own_text, is_supplied
 from apiglot.i18n.merging.unused_labels import read_unused_labels, set_aside_labels
@@ -103,7 +104,7 @@ class Update(Record, frozen=True, kw_only=True):
     term_uses: tuple[TermUse, ...] = ()
     """The reviewed and shared translations that have a term in `review`."""
     places: tuple[Place, ...] = ()
-    """The drafts and sentences that `review` selects, and the entries that `accept` approved."""
+    """The entries that the merge points to, those that `review` selects, and those that `accept` approved."""
     warnings: tuple[str, ...] = ()
     """About unread copies, lost fuzzy flags, and values of `accept` that approved several languages unasked."""
 
@@ -135,7 +136,8 @@ def plan_update(project: ProjectState, options: UpdateOptions | None = None) -> 
     drafts = collect_drafts(result.catalogs)
     result, skipped, warnings = _accept(result, project, options, locales, requested)
     accepted = drafts - collect_drafts(result.catalogs)
-    places = [place for place in review.places if (place.locale, place.key) not in accepted]
+    listed = dict.fromkeys((*list_affected_places(result), *review.places))
+    places = [place for place in listed if (place.locale, place.key) not in accepted]
     places += list_accepted_places(result.catalogs, accepted)
     if options.draft:
         result = _add_sentence_drafts(result, project, locales)
@@ -487,8 +489,7 @@ def _replace_catalogs(
     for before, after in zip(result.catalogs, catalogs, strict=True):
         for old, new in zip(before.entries, after.entries, strict=True):
             is_changed = old.state != new.state or is_supplied(old) != is_supplied(new)
-            is_approved = is_model_written(old) and not is_model_written(new)
-            if (is_changed or is_approved) and new.has_text:
+            if is_changed and new.has_text:
                 changed.setdefault(after.locale, []).append(new.msgid)
     locales = tuple(
         replace(each, **{step: (*getattr(each, step), *changed.get(each.locale, ()))}) for each in result.report.locales

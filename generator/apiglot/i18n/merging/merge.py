@@ -22,6 +22,7 @@ from apiglot.i18n.catalogs.folder import Layout, message_flags
 from apiglot.i18n.extraction.contexts import HARVESTED
 from apiglot.i18n.extraction.messages import Message
 from apiglot.i18n.extraction.texts import ARCHIVE
+from apiglot.i18n.merging.addresses import has_own_address, pair_addresses, replace_addresses
 from apiglot.i18n.merging.archive import (
     MANAGED_FLAGS,
     Archive,
@@ -37,7 +38,6 @@ from apiglot.i18n.merging.predecessors import Predecessor, find_predecessors
 from apiglot.i18n.merging.provenance import (
     carry_record,
     forget_english,
-    is_model_written,
     is_unedited_machine_draft,
     mark_outdated,
     record_text,
@@ -87,6 +87,10 @@ class LocaleReport(Record, frozen=True, kw_only=True):
     """Now in another domain."""
     carried: tuple[TextChange, ...] = ()
     """The change was cosmetic, so the translation stays in use."""
+    relinked: tuple[str, ...] = ()
+    """Those of the carried messages whose translation got their new address."""
+    own_address: tuple[str, ...] = ()
+    """Those whose address changed, but whose translation has an address of its own and kept that."""
     fuzzy: tuple[TextChange, ...] = ()
     """The translation is now outdated."""
     returned: tuple[str, ...] = ()
@@ -229,7 +233,7 @@ class _LocaleMerge:
 
     def _index(self, catalog: Catalog) -> None:
         for stored in catalog.entries:
-            entry = stored.as_reviewed() if stored.translated and not is_model_written(stored) else stored
+            entry = stored.as_reviewed() if stored.translated else stored
             if catalog.domain == ARCHIVE or entry.obsolete:
                 self._archive.add(entry)
                 continue
@@ -246,7 +250,7 @@ class _LocaleMerge:
         between the two, and whoever resolves it puts the one's msgid above the other's text.
         """
         is_removed = entry.key not in self._succession.known and entry.key not in self._current
-        return is_removed and entry.translated and self._archive.has_only_elsewhere(entry)
+        return is_removed and entry.is_published and self._archive.has_only_elsewhere(entry)
 
     def _index_originals(self) -> dict[MessageKey, tuple[MessageKey, Entry]]:
         """Return each outdated entry's key and its original, by the English that its record names."""
@@ -313,6 +317,7 @@ class _LocaleMerge:
                     self._inherit(message, entry.key, doubted, "fuzzy")
                 else:
                     self._inherit(message, entry.key, carried, "carried")
+                    self._report_address(entry, message)
                 return True
         if not candidates:
             return self._inherit_built_in(message)
@@ -325,6 +330,11 @@ class _LocaleMerge:
         else:
             self._inherit(message, entry.key, mark_outdated(entry), "fuzzy")
         return True
+
+    def _report_address(self, old: Entry, message: Message) -> None:
+        if old.state != "outdated" and pair_addresses(old.msgid, message.msgid):
+            is_own = has_own_address(old.msgstr, old.msgid, message.msgid)
+            self._outcomes["own_address" if is_own else "relinked"].append(message.msgid)
 
     def _inherit_built_in(self, message: Message) -> bool:
         """Give a message the built-in translation that its field had, so that the translator can revise it."""
@@ -384,14 +394,18 @@ class _LocaleMerge:
         is_inherited = entry.key in self._inherited
         if has_own_text(entry) and not is_inherited:
             self._outcomes["archived"].append(entry.msgid)
-        if not (is_redundant(entry, stored) or (is_inherited and is_unedited_machine_draft(entry))):
+        is_disposable = is_inherited and is_unedited_machine_draft(entry) and not entry.is_published
+        if not (is_redundant(entry, stored) or is_disposable):
             self._archive.add(entry)
 
 
 def _carry(entry: Entry, message: Message, field: str) -> str | None:
     """Return an entry's text if it also translates its successor."""
     if is_whole(entry.key) or is_whole(message.key):
-        # Only a harvest that divides the places of a description keeps its translation.
+        addresses = pair_addresses(entry.msgid, message.msgid) if entry.msgctxt == message.msgctxt else None
+        if addresses and replace_addresses(entry.msgid, addresses) == message.msgid:
+            return replace_addresses(entry.msgstr, addresses)
+        # Otherwise only a harvest that divides the places of a description keeps its translation.
         return entry.msgstr if entry.msgid == message.msgid and message.msgctxt.startswith(f"{WHOLE} ") else None
     return carry_translation(entry.msgstr, entry.msgid, message.msgid, field)
 

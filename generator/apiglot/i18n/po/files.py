@@ -26,6 +26,8 @@ _ESCAPED = {character: f"\\{letter}" for letter, character in ESCAPES.items()}
 _LINE_BREAK = re.compile(r"\r\n?|\n")
 _MARK = re.compile(r"[a-z]+-[a-z0-9]+")
 """A reference that is no place, such as the checksum of the msgid. It shares the line of the one before it."""
+WIDTH = 79
+"""The default of the gettext tools and of Poedit. They wrap references at it even if they do not wrap strings."""
 _NEEDS_ESCAPE = re.compile(f"[{re.escape(''.join(_ESCAPED))}]")
 
 
@@ -138,7 +140,7 @@ def format_entry(entry: Entry, format_string: Callable[[str, str], list[str]] = 
     if entry.comment:
         lines += [f"#. {line}".rstrip() for line in _LINE_BREAK.split(entry.comment)]
     for position, reference in enumerate(entry.references):
-        if position and _MARK.fullmatch(reference):
+        if position and _MARK.fullmatch(reference) and len(f"{lines[-1]} {reference}".encode()) <= WIDTH:
             lines[-1] += f" {reference}"
         else:
             lines.append(f"#: {_LINE_BREAK.sub(' ', reference)}")
@@ -146,13 +148,25 @@ def format_entry(entry: Entry, format_string: Callable[[str, str], list[str]] = 
         lines.append(f"#, {', '.join(entry.flags)}")
     if entry.previous:
         lines += [f"{'#~|' if entry.obsolete else '#|'} {line}" for line in format_string("msgid", entry.previous)]
-    body = format_string("msgctxt", entry.msgctxt) if entry.msgctxt else []
-    body += format_string("msgid", entry.msgid)
-    if entry.msgid_plural:
-        body += format_string("msgid_plural", entry.msgid_plural)
-        for index, form in enumerate(entry.forms):
-            body += format_string(f"msgstr[{index}]", form)
-    else:
-        body += format_string("msgstr", entry.msgstr)
+    body = _format_guarded(entry) if entry.padding and not entry.has_text else _format_body(entry, format_string)
     lines += [f"#~ {line}" for line in body] if entry.obsolete else body
     return "\n".join(lines) + "\n"
+
+
+def _format_body(entry: Entry, format_string: Callable[[str, str], list[str]]) -> list[str]:
+    body = format_string("msgctxt", entry.msgctxt) if entry.msgctxt else []
+    body += format_string("msgid", entry.msgid)
+    if not entry.msgid_plural:
+        return body + format_string("msgstr", entry.msgstr)
+    body += format_string("msgid_plural", entry.msgid_plural)
+    for index, form in enumerate(entry.forms):
+        body += format_string(f"msgstr[{index}]", form)
+    return body
+
+
+def _format_guarded(entry: Entry) -> list[str]:
+    """Return the strings of an empty entry so that it shares no line with the one it displaced."""
+    indented = " " * entry.padding + ' ""'
+    body = _format_body(entry, format_string)
+    body = [line.replace(' ""', indented) if line.startswith("msgstr") else line for line in body]
+    return body + ['""'] * entry.padding
