@@ -22,6 +22,5 @@ badges:
   CSIDriverSpec.preventPodSchedulingIfMissing: {default: false}
   CSIDriverSpec.requiresRepublish: {default: false}
   CSIDriverSpec.seLinuxMount: {default: false}
-  # Without a stage, the kind CSIStorageCapacity in the description is taken for the former gate of that name.
-  CSIDriverSpec.storageCapacity: {default: false, stage: stable}
+  CSIDriverSpec.storageCapacity: {default: false}
   CSIDriverSpec.volumeLifecycleModes: {default: [Persistent], immutable: true}

@@ -58,6 +58,22 @@ def test_tables_decide_in_a_known_release(pods, title, field, badges, constraint
     assert (badges, constraints) == shown(pods, title, field)
 
 
+@pytest.mark.parametrize(
+    ("text", "is_outdated"),
+    [
+        ("Names a SupplementalGroupsPolicy object.", False),
+        ("See `SupplementalGroupsPolicy`. This feature needs a recent runtime.", False),
+        ("Needs the `SupplementalGroupsPolicy` feature gate.", True),
+        ("Needs the feature gates Other and SupplementalGroupsPolicy.", True),
+        ("Ignored unless SupplementalGroupsPolicy is enabled.", True),
+    ],
+)
+def test_type_with_the_name_of_a_former_gate_is_not_that_gate(tmp_path, text, is_outdated):
+    project = opened(tmp_path, kubernetes(36, {"PodSecurityContext.supplementalGroupsPolicy": text}))
+
+    assert is_outdated == (OUTDATED in shown(project, "PodSecurityContext", "supplementalGroupsPolicy")[1])
+
+
 def test_off_by_default_covers_the_children(pods):
     gate = "Feature gate: GenericWorkload (off by default in Kubernetes 1.36)"
 

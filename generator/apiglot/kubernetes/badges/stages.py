@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import re
 from collections.abc import Collection, Iterable, Iterator
 
 from msgspec.structs import replace
@@ -147,10 +148,26 @@ def _contradicts(description: str, subject: Subject, maturity: Maturity) -> bool
     if stated.stage not in ("", maturity.stage, _find_version_stage(subject)):
         return True
     if not maturity.gates:
-        return any(gate in description for gate in list_all_gates(subject))
+        return any(_names_gate(description, gate) for gate in list_all_gates(subject))
     stated_gates = set(stated.feature_gate.split(", ")) - {""}
     names_other_gate = bool(stated_gates) and stated_gates.isdisjoint(maturity.gates)
     return names_other_gate or infer_gate_default(description) == bool(maturity.disabled_gates)
+
+
+def _names_gate(description: str, gate: str) -> bool:
+    """Return whether a description uses a name as that of a feature gate. Many gates are called like a kind or a type.
+
+    "Requires the RuntimeClass feature" does, and "Refers to a RuntimeClass object" does not.
+    """
+    name = rf"[`'\"]?\b{re.escape(gate)}\b[`'\"]?"
+    term = r"(?i:features?|gates?|flags?)"
+    others = r"(?:(?:,| and| or)+ \S+)*"
+    uses = (
+        rf"{name}{others}(?: alpha| beta)? {term}\b",
+        rf"\b{term}:?(?: \S+(?:,| and| or)+)* {name}",
+        rf"{name}(?:=| (?:is|to be|must be) (?:enabled|disabled))",
+    )
+    return gate in description and re.search("|".join(uses), " ".join(description.split())) is not None
 
 
 def inherit_disabled_gates(badges: Badges, above: Badge | None) -> None:
