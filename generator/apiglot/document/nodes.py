@@ -95,6 +95,8 @@ class Value(Record, frozen=True, kw_only=True):
     link: Link | None = None
     notes: tuple[Phrase, ...] = ()
     """Shown in parentheses after the value."""
+    blocks: tuple[Block, ...] = ()
+    """The message behind `text`, if an author wrote it."""
 
 
 class Property(Record, frozen=True, kw_only=True):

@@ -232,6 +232,12 @@ NONE_OF = N_("None of {fields} may be set")
 UNION = N_("At most one of {fields} may be set")
 # Translators: a requirement; the field {discriminator} says which of the {fields} is in use
 UNION_BY = N_("At most one of {fields} may be set, selected by {discriminator}")
+# Translators: a requirement; both placeholders are field names
+UNION_OF_ONE = N_("The value of {discriminator} decides whether {field} may be set")
+# Translators: a requirement; {field} is a field name
+MUST_BE_SET = N_("{field} must be set")
+# Translators: a requirement; {field} is a field name
+MUST_NOT_BE_SET = N_("{field} must not be set")
 # Translators: a list of a type's fields follows
 FIELDS_LABEL = N_("Fields:")
 # Translators: a list of values follows; the field may accept others too
@@ -338,6 +344,8 @@ RBAC_FOR_SIGNER = N_("The server can also require {verbs} on {resource} for the 
 # Translators: a further RBAC permission, such as "escalate on roles"
 RBAC_FOR_ESCALATION = N_("To grant permissions that you do not have, you also need {verbs} on {resource}.")
 REPLACES_LISTS = N_("This merge patch replaces each list that it contains. Include the items that you want to keep.")
+# Translators: "Read" is the title of the operation that returns an object; {field} is metadata.resourceVersion
+START_FROM_READ = N_("With curl, start from the object that Read returns. The server may refuse one without {field}.")
 SETUP_TITLE = N_("Before you run the commands")
 SETUP_TEXT = N_(
     "Replace the words in capitals. curl needs the URL of the API server, its CA certificate, and the token of a "
