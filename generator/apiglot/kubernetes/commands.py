@@ -116,6 +116,11 @@ def replaces_lists(operation: Operation) -> bool:
     return is_patch and _content_type(operation) == _MERGE_PATCH
 
 
+def replaces_object(operation: Operation) -> bool:
+    """Return whether the commands send a whole object. kubectl adds a missing resource version, but curl cannot."""
+    return operation.action == "put" and not operation.path.endswith("/scale")
+
+
 def subresource_path(operation: Operation, resource: Resource) -> tuple[str, ...]:
     """Return the path segments after the object's name, such as `("log",)` or `("proxy", "{path}")`."""
     segments = operation.path.replace("/namespaces/{namespace}", "", 1).strip("/").split("/")

@@ -41,7 +41,14 @@ from apiglot.document.structure.sitemap import SiteMap
 from apiglot.document.type_words import abbreviate
 from apiglot.i18n.extraction.contexts import Contexts
 from apiglot.kubernetes.badges.deciding import BadgeResolver
-from apiglot.kubernetes.commands import CONNECTION_SETUP, kubectl_names, raw_commands, replaces_lists, resource_commands
+from apiglot.kubernetes.commands import (
+    CONNECTION_SETUP,
+    kubectl_names,
+    raw_commands,
+    replaces_lists,
+    replaces_object,
+    resource_commands,
+)
 from apiglot.kubernetes.rbac import RbacRule, rbac_rule
 from apiglot.model.api import Api, Body, Operation, Parameter, Resource, Response
 from apiglot.model.paths import safe_name
@@ -246,6 +253,8 @@ def _list_notes(operation: Operation, rule: RbacRule | None) -> Iterator[Phrase]
         yield _EXTRA_PERMISSIONS[extra.reason].filled(verbs=extra.verbs, resource=extra.resource)
     if replaces_lists(operation):
         yield phrases.REPLACES_LISTS
+    if replaces_object(operation):
+        yield phrases.START_FROM_READ.filled(field="metadata.resourceVersion")
 
 
 def _describe_rbac(rule: RbacRule) -> Phrase:
