@@ -27,7 +27,3 @@ badges:
   QueuingConfiguration.handSize: {default: 8}
   QueuingConfiguration.queueLengthLimit: {default: 50}
   QueuingConfiguration.queues: {default: 64}
-patch:
-  definitions:
-    # Kubernetes declares a union with one member and a value, Queuing, that the server refuses.
-    io.k8s.api.flowcontrol.v1.LimitResponse: {unions: null}

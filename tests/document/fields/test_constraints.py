@@ -86,11 +86,22 @@ def constraint_texts(badges: BadgeOverrides | None = None, **stated: Any) -> lis
             "Exactly one of a, b + c must be set",
             {"required_sets": (RequiredSet(rule="exactly-one", members=(("a",), ("b", "c"))),)},
         ),
-        ("None of a may be set", {"required_sets": (RequiredSet(rule="none", members=(("a",),)),)}),
+        ("None of a, b may be set", {"required_sets": (RequiredSet(rule="none", members=(("a",), ("b",))),)}),
+        ("a must not be set", {"required_sets": (RequiredSet(rule="none", members=(("a",),)),)}),
+        ("a must be set", {"required_sets": (RequiredSet(rule="exactly-one", members=(("a",),)),)}),
+        (
+            "The value of type decides whether a may be set",
+            {"unions": (Union(discriminator="type", fields=(("a", "A"),)),)},
+        ),
     ],
 )
 def test_a_fact_is_said_in_words(expected: str, stated: dict[str, Any]):
     assert [expected] == constraint_texts(**stated)
+
+
+def test_at_most_one_of_one_field_is_no_constraint():
+    assert [] == constraint_texts(unions=(Union(fields=(("a", "A"),)),))
+    assert [] == constraint_texts(required_sets=(RequiredSet(rule="at-most-one", members=(("a",),)),))
 
 
 def test_a_discriminator_says_which_value_means_which_type():

@@ -346,17 +346,24 @@ def _describe_object(facts: Facts) -> Iterator[Phrase]:
         yield phrases.PRESERVE_UNKNOWN
     if facts.embedded_resource:
         yield phrases.EMBEDDED_RESOURCE
-    yield from map(_describe_union, facts.unions)
-    yield from map(_describe_required_set, facts.required_sets)
+    yield from filter(None, map(_describe_union, facts.unions))
+    yield from filter(None, map(_describe_required_set, facts.required_sets))
 
 
-def _describe_union(union: Union) -> Phrase:
+def _describe_union(union: Union) -> Phrase | None:
+    """Return None for one field without a discriminator, which restricts nothing."""
     fields = tuple(name for name, _ in union.fields)
+    if len(fields) == 1:
+        phrase = phrases.UNION_OF_ONE.filled(field=fields, discriminator=union.discriminator)
+        return phrase if union.discriminator else None
     if union.discriminator:
         return phrases.UNION_BY.filled(fields=fields, discriminator=union.discriminator)
     return phrases.UNION.filled(fields=fields)
 
 
-def _describe_required_set(choice: RequiredSet) -> Phrase:
+def _describe_required_set(choice: RequiredSet) -> Phrase | None:
     alternatives = tuple(" + ".join(field_names) for field_names in choice.members)
+    if len(alternatives) == 1:
+        phrase = phrases.MUST_NOT_BE_SET if choice.rule == "none" else phrases.MUST_BE_SET
+        return None if choice.rule == "at-most-one" else phrase.filled(field=alternatives)
     return _REQUIRED_SET_PHRASES[choice.rule].filled(fields=alternatives)
