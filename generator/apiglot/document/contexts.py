@@ -15,7 +15,7 @@ from apiglot.i18n.extraction.texts import (
     iter_descriptions,
     iter_parameter_use,
 )
-from apiglot.model.api import Api, Definition, Operation, Parameter, Source, Tag, TagGroup
+from apiglot.model.api import Api, Definition, Link, Operation, Parameter, Source, Tag, TagGroup
 from apiglot.record import Record
 from apiglot.text.contexts import Contextual, create_contextual, read_contexts
 
@@ -93,6 +93,8 @@ def _copy_texts(value: Any, affected: Container[str]) -> Any:
 
 def _is_message(owner: Record, name: str) -> bool:
     """The titles of tags and sources, and the labels of types, become the titles of pages."""
+    if name == "text":
+        return isinstance(owner, Link)
     if name == "title":
         return not isinstance(owner, Api | Tag | Source)
     return name in _TEXTS and not (name == "label" and isinstance(owner, Definition))

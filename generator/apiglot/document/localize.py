@@ -38,6 +38,7 @@ from apiglot.document.nodes import (
     Text,
     Topic,
     TypeText,
+    Value,
 )
 from apiglot.document.rest.links import resolve_link
 from apiglot.document.rest.overflow import link_topics
@@ -323,9 +324,16 @@ class Document:
             return translate_comments(node, self.locale)
         return self._localize_attributes(node)
 
+    def _translate_link(self, node: Any) -> dict[str, Any]:
+        """Return the attributes of a link in a page's header, translated if an author wrote its title."""
+        if not (isinstance(node, Value) and node.blocks and node.link):
+            return {}
+        title = self.locale.translate_title(node.link.text)
+        return {"text": title, "link": replace(node.link, text=title)}
+
     def _localize_attributes(self, node: Any) -> Any:
         changes = {name: self._localize(child) for name in attributes_with_text(node) if (child := getattr(node, name))}
-        changes |= self._translate_choices(node)
+        changes |= self._translate_choices(node) | self._translate_link(node)
         if isinstance(node, (GroupPage, GroupRow)):
             changes["title"] = self._translate_group_title(node)
         elif isinstance(node, (DiscoveryPage, ReferencePage)):
@@ -418,6 +426,11 @@ class Document:
         """The groups of the reference, in the order of this language."""
         rows = next((page.groups for page in self.outline.pages if isinstance(page, ReferencePage)), ())
         return self._sort_groups(self.localize_node(rows))
+
+    @cached_property
+    def release(self) -> str:
+        """The API and its release, such as `Kubernetes 1.36`; empty if the release is unknown."""
+        return next((page.release for page in self.outline.pages if isinstance(page, ReferencePage)), "")
 
     def _sort_groups(self, rows: tuple[GroupRow, ...]) -> tuple[GroupRow, ...]:
         """Sort translated titles alphabetically, within the order that the project sets."""

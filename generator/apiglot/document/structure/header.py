@@ -20,7 +20,9 @@ from apiglot.document.nodes import (
     VersionLink,
 )
 from apiglot.document.texts import first_sentence
+from apiglot.model.api import Link as WebLink
 from apiglot.text.blocks import Block, Paragraph
+from apiglot.text.description import parse_description
 from apiglot.text.inference import infer_status
 
 
@@ -92,8 +94,12 @@ def _code_property(name: str, label: Phrase | str, *values: str) -> Property:
 
 
 def _further_reading(page: ResourcePage | DefinitionPage) -> Property:
-    links = tuple(Value(text=link.text, link=Link(text=link.text, url=link.url)) for link in page.further)
-    return Property(id="further-reading", label=phrases.FURTHER_READING, values=links)
+    return Property(id="further-reading", label=phrases.FURTHER_READING, values=tuple(map(_link_value, page.further)))
+
+
+def _link_value(link: WebLink) -> Value:
+    title = link.text
+    return Value(text=title, link=Link(text=title, url=link.url), blocks=parse_description(title).blocks)
 
 
 def _version_value(version: VersionLink, page: Page) -> Value:

@@ -115,6 +115,7 @@ def iter_api_texts(api: Api) -> Iterator[Described]:
             yield from _iter_definition_texts(definition, place, prefix)
         if isinstance(page, Resource):
             yield from _iter_resource_texts(page, place, f"{prefix} {page.kind}")
+        yield from _iter_link_texts(page, place, prefix)
     for parameter in api.parameters:
         yield from iter_parameter_texts(parameter)
     for resource in api.resources:
@@ -206,6 +207,13 @@ def _iter_resource_texts(resource: Resource, place: TextPlace, label: str) -> It
     for column in resource.printer_columns:
         where = Path(owner=owner, part=f"column.{column.name}")
         yield Described(column.description, where, place, f"{label}, column {column.name} of kubectl get")
+
+
+def _iter_link_texts(page: Page, place: TextPlace, prefix: str) -> Iterator[Described]:
+    for number, link in enumerate(page.links, 1):
+        owner = page.definitions[0]
+        label = f"{prefix} {owner.short_name}, title of the link to {link.url}".strip()
+        yield Described(link.text, Path(owner=owner.name, part=f"link.{number}"), place, label, identity=(link.url,))
 
 
 def _iter_schema_texts(
