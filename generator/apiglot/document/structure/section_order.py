@@ -1,7 +1,8 @@
-"""The order of the sections on the pages of a custom kind, which follows its manifest."""
+"""The order of the sections on a page: that of a custom kind's manifest, and that of the table of contents."""
 
 from __future__ import annotations
 
+from collections import defaultdict
 from collections.abc import Mapping
 
 from apiglot.document.nodes import Section
@@ -29,3 +30,12 @@ def sort_sections(sections: tuple[Section, ...], definitions: Mapping[str, Defin
             ordered.append(remaining.pop(name))
             stack += reversed(used_types(definitions[name])) if name in definitions else ()
     return tuple(ordered)
+
+
+def follow_contents(sections: tuple[Section, ...]) -> tuple[Section, ...]:
+    """Return the sections with each one followed by those that the table of contents lists below it."""
+    heads = {section.anchor for section in sections if not section.under}
+    below: defaultdict[str, list[Section]] = defaultdict(list)
+    for section in sections:
+        below[section.under if section.under in heads else ""].append(section)
+    return tuple(each for section in below[""] for each in (section, *below[section.anchor]))

@@ -35,6 +35,8 @@ _INLINE_LIST = re.compile(r"\{(?<=[`*)>]\{)")
 _LINK_DEFINITION = re.compile(r"(\[[^\]]+\]:\s+)(\S+)(.*)")
 _FENCE = re.compile(r"`{3,}(?!.*`)|~{3,}")
 _FOLD = re.compile(r'(?:\?\?\?\+?|!!!) [\w -]*?(?:"(.*)")?$')
+_CONTINUED = "??? more continued-text "
+"""Starts the collapsed end of a description, whose title is only a button."""
 _FRONT_MATTER = re.compile(r"\A---\n.*?\n---\n", re.DOTALL)
 _DEFINITION = ":   "
 _INDENT = "    "
@@ -135,7 +137,9 @@ class _Converter:
             self._lines.append(margin + text)
         elif first in "?!" and (fold := _FOLD.match(text)):
             self._folds.append(indent + len(_INDENT))
-            self._lines += [margin + self._convert_text(fold[1]), ""] if fold[1] else []
+            self._lines += (
+                [margin + self._convert_text(fold[1]), ""] if fold[1] and not text.startswith(_CONTINUED) else []
+            )
         elif first in "{<" and ((follows_text and _ONLY_ATTRIBUTES.fullmatch(text)) or _ONLY_ANCHORS.fullmatch(text)):
             return
         elif first == "#":

@@ -15,6 +15,7 @@ from jinja2 import Environment
 from msgspec.structs import replace
 
 from apiglot.document import phrases
+from apiglot.document.introduction import split_introduction
 from apiglot.document.localize import Document, message_id
 from apiglot.document.nodes import (
     Badge,
@@ -48,6 +49,7 @@ from apiglot.document.nodes import (
 )
 from apiglot.document.phrases import SEPARATOR
 from apiglot.document.relative_paths import relate_path
+from apiglot.document.structure.section_order import follow_contents
 from apiglot.document.structure.sitemap import folder_uri
 from apiglot.document.texts import (
     describe_page,
@@ -142,6 +144,32 @@ class PageMarkdown(ReleasedLayouts):
             source = original if first is blocks[0] else first_sentence((original,))
             text = self._marks.label_draft(first, text, markdown.embedded(source, prose=self._unlinked))
         return f"{text}\n{self._marks.block(first, 'summary')}\n" if text else ""
+
+    def introduction(self, page: ResourcePage | DefinitionPage) -> tuple[str, str]:
+        """Format a page's description after the first sentence: the part to show, and the part to collapse.
+
+        A paragraph that one of the page's notices quotes is left out.
+        """
+        details = page.sections[0].details
+        quoted = {block for notice in page.notices for block in notice.blocks}
+        others = (block for block in details.blocks[1:] if block not in quoted)
+        shown, collapsed = split_introduction((*details.blocks[:1], *others))
+        return (self._schema_title(details) + self.all(shown)).rstrip("\n"), self.all(collapsed)
+
+    def introduction_badges(self, page: ResourcePage | DefinitionPage) -> str:
+        """Format the badges of a page's own type, apart from those beside the title."""
+        in_title = {badge.id for badge in page.badges}
+        return self.badges(tuple(badge for badge in page.sections[0].details.badges if badge.id not in in_title))
+
+    @staticmethod
+    def without_badges(section: Section) -> Section:
+        """Return a type whose badges are printed elsewhere."""
+        return replace(section, details=replace(section.details, badges=()))
+
+    @staticmethod
+    def in_contents_order(sections: tuple[Section, ...]) -> tuple[Section, ...]:
+        """Return the types of a page in the order of its table of contents."""
+        return follow_contents(sections)
 
     def summary_inline(self, blocks: tuple[Block, ...]) -> str:
         """Format the first sentence for use inside a line."""
@@ -372,7 +400,10 @@ class PageMarkdown(ReleasedLayouts):
     def value(self, value: Value) -> str:
         """Format one value of a page property or notice."""
         text = self.title(value.text)
-        if value.link:
+        title = value.blocks[0] if len(value.blocks) == 1 else None
+        if value.link and isinstance(title, Paragraph) and title.state:
+            shown = self._marked_link(title, value.link)
+        elif value.link:
             shown = self._text_link(text, value.link)
         else:
             shown = self.code(text) if value.style == "code" else self.name_cell(text)
@@ -463,6 +494,13 @@ class PageMarkdown(ReleasedLayouts):
 
     def _text_link(self, text: str, link: Link) -> str:
         return markdown.link(text, self.href(link))
+
+    def _marked_link(self, title: Paragraph, link: Link) -> str:
+        """Format a link whose title is a localized message, with the marks of its language and state."""
+        original = source_of(title, self._locale.translations.source)
+        source = markdown.embedded(original, prose=self._unlinked) if title.state == "draft" else ""
+        markup = self._marks.inline(title, self._text_link(title.text, link))
+        return self._marks.label_draft(title, markup, source)
 
     def parameters(self, group: ParameterGroup, write: Callable[[PageMarkdown, ParameterGroup], str]) -> str:
         """Call the macro `write` for a group of parameters, reusing its result across pages where possible."""

@@ -1,0 +1,38 @@
+"""Divide the description at the top of a page, so that a long one leaves room for the first fields."""
+
+from __future__ import annotations
+
+from itertools import accumulate
+from math import ceil
+
+from apiglot.text.blocks import Block, CodeBlock, Paragraph, iter_translatable, split_first_sentence
+
+_LINE_LENGTH = 100
+"""The characters in a line of a wide screen."""
+_SHOWN_LINES = 5
+_MIN_FOLDED_LINES = 2
+"""The title of the collapsed part takes a line itself."""
+
+
+def split_introduction(blocks: tuple[Block, ...]) -> tuple[tuple[Block, ...], tuple[Block, ...]]:
+    """Return the blocks after the first sentence: those that are always shown, and those that are collapsed.
+
+    Lengths are those of the source language, so every translation is divided at the same paragraph.
+    """
+    rest = split_first_sentence(blocks)[1]
+    heights = [_count_lines(block) for block in blocks]
+    fitting = sum(total <= _SHOWN_LINES for total in accumulate(heights))
+    # A list or a code block stays with the paragraph that introduces it.
+    while 0 < fitting < len(blocks) and not isinstance(blocks[fitting], Paragraph):
+        fitting -= 1
+    if sum(heights) < _SHOWN_LINES + _MIN_FOLDED_LINES:
+        return rest, ()
+    start = max(len(rest) - len(blocks[fitting:]), 0)
+    return rest[:start], rest[start:]
+
+
+def _count_lines(block: Block) -> int:
+    if isinstance(block, CodeBlock):
+        return len(block.text.splitlines())
+    lengths = (len(text.msgid or text.text) for _, text in iter_translatable((block,)))
+    return sum(ceil(length / _LINE_LENGTH) for length in lengths)

@@ -1,0 +1,46 @@
+"""The description at the top of a page, and the order of the types below it."""
+
+from __future__ import annotations
+
+import re
+
+import pytest
+from apiglot.document.introduction import split_introduction
+from apiglot.document.structure.outline import build_outline
+from apiglot.text.blocks import CodeBlock, Paragraph
+
+from tests.document.builders import api, definition, field, rendered, resource
+
+SUMMARY = Paragraph(text="A thing.")
+SHORT, LONG = Paragraph(text="Short."), Paragraph(text="word " * 70)
+CODE = CodeBlock(text="\n".join("abcdefgh"))
+
+
+@pytest.mark.parametrize(
+    ("blocks", "shown", "collapsed"),
+    [
+        ((), (), ()),
+        ((SUMMARY, LONG, SHORT), (LONG, SHORT), ()),
+        ((SUMMARY, LONG, LONG), (LONG,), (LONG,)),
+        ((SUMMARY, SHORT, SHORT, CODE), (SHORT,), (SHORT, CODE)),
+        ((CODE, SHORT), (), (CODE, SHORT)),
+        ((Paragraph(text="A thing. " + "Word " * 150 + "end."),), (), (Paragraph(text="Word " * 150 + "end."),)),
+    ],
+)
+def test_only_the_end_of_a_long_description_is_collapsed(blocks, shown, collapsed):
+    assert (shown, collapsed) == split_introduction(blocks)
+
+
+def test_types_of_a_built_in_kind_are_in_the_order_of_the_contents():
+    package = "io.k8s.api.flowcontrol.v1"
+    types = (
+        definition(f"{package}.Flow", field("spec", f"{package}.Spec"), field("status", f"{package}.Status")),
+        definition(f"{package}.Spec", field("rule", f"{package}.Rule")),
+        definition(f"{package}.Status", field("condition", f"{package}.Condition")),
+        definition(f"{package}.Rule", field("name")),
+        definition(f"{package}.Condition", field("type")),
+    )
+    pages = rendered(build_outline(api(resource("Flow", *types))))
+    (page,) = (text for name, text in pages.items() if name.endswith("flow-v1.md"))
+
+    assert ["Fields", "Spec", "Rule", "Status", "Condition"] == re.findall(r"^## (\w+)", page, re.MULTILINE)[:5]
