@@ -77,6 +77,18 @@ def test_rows_with_nothing_to_do_are_collapsed():
     assert ["    - `apps`"] == [line for line in lines if "apps" in line]
 
 
+def test_rows_that_only_wait_for_review_are_collapsed():
+    domains = (Part(name="apps", coverage=share(2)), Part(name="storage", coverage=share()))
+    lines = render(LocaleStats(locale="uk", total=share(), domains=domains))
+
+    assert '??? more "Fully translated, not yet reviewed: 1"' in lines
+    assert ["    - `apps`"] == [line for line in lines if "apps" in line]
+
+
+def test_open_tables_name_their_language():
+    assert 2 == render_coverage_page(progress(), JINJA).count("Українська</span>\n{ .label }")
+
+
 def test_kind_leads_to_its_page_and_is_not_rounded_up():
     assert "| [`storage.k8s.io/v1 CSIDriver`](reference/storage/node-v1.md) | 99% | 0% |" in rows()
 
