@@ -160,14 +160,14 @@ def test_printable_view_is_not_indexed(opened: Opener, project: Path):
         assert path.is_dir() or b"print/" not in path.read_bytes()
 
 
-def test_shared_text_is_printed_once_a_kind_and_says_where(opened: Opener):
+def test_shared_text_is_printed_once_and_says_where(opened: Opener):
     shown = opened().open(f"en/{PRINT}")
     shown.emulate_media(media="print")
     kinds = shown.locator(".printed")
     texts = kinds.locator("li", has_text="all stages of the dry run are processed")
     again = shown.locator("[id='csi-driver-v1--replace-query-dryRun'] + dd > a.again")
 
-    assert kinds.count() == texts.count()
+    assert 1 == texts.count()
     assert "More: Create" == again.inner_text()
     assert "#csi-driver-v1--create-query-dryRun" == again.get_attribute("href")
     assert again.is_visible()

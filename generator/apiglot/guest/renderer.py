@@ -17,6 +17,7 @@ from apiglot.document.structure.forwarding import select_needed_pages
 from apiglot.document.structure.sitemap import folder_uri
 from apiglot.fragments.notices import Notices
 from apiglot.fragments.originals import embed_originals, render_switch
+from apiglot.fragments.release import add_release
 from apiglot.fragments.theme import configure_environment
 from apiglot.fragments.theme_strings import load_attributions
 from apiglot.fragments.tree import render_field_tree
@@ -60,6 +61,8 @@ class Placement:
     """Whether an earlier fragment has the switch that shows the originals of all."""
     has_built_in: bool = False
     """Whether an earlier fragment has said that the page includes model-written translations."""
+    has_release: bool = False
+    """Whether an earlier fragment has stated the release."""
 
 
 class Fragment(Record, frozen=True, kw_only=True):
@@ -119,6 +122,9 @@ class Renderer:
             placement.has_built_in = True
             html += "" if coverage else self._notices.format_built_in_notice()
         html = self._add_originals(html + self._credits, excerpt, placement, has_tree=tree is not None)
+        if excerpt.is_whole_page and not placement.has_release:
+            placement.has_release = True
+            html = add_release(html, self.document.release)
         classes = "apiglot untranslated" if coverage and coverage.is_mostly_english else "apiglot"
         direction = ' dir="rtl"' if is_right_to_left(self._language) else ""
         html = f'<div class="{classes}" lang="{self._language}"{direction}>\n{html}\n</div>'

@@ -144,3 +144,21 @@ def test_renamed_page_keeps_its_former_anchors():
     (printed,) = build_print_views([index, page])
 
     assert all(f' id="{anchor}"' in printed.html for anchor in ("old", "old--a", "new", "new--a"))
+
+
+def test_parameter_is_described_once_in_a_view():
+    html = (
+        '<dt class="param" id="p">pretty</dt>\n<dd>\n<details class="more">\n<summary>Indents.</summary>\n'
+        "<p>{}</p>\n</details>\n</dd>"
+    )
+    texts = {"a": "Shared.", "b": "Shared.", "c": "Its own."}
+    view = only_view(*(page(f"reference/app/{name}/", html.format(text)) for name, text in texts.items()))
+
+    assert (1, 1) == (view.html.count("Shared."), view.html.count("Its own."))
+    assert 'id="b--p">pretty</dt>\n<dd>Indents.\n<a class="again" href="#a--p">1 - Pod v1</a></dd>' in view.html
+
+
+def test_path_of_a_request_wraps_after_its_slashes():
+    view = only_view(page("reference/app/a/", '<td data-method="GET"><code>GET</code> <code>/a/{name}</code></td>'))
+
+    assert "<code>/<wbr>a/<wbr>{name}</code>" in view.html

@@ -17,6 +17,7 @@ from mkdocs.structure.pages import Page
 
 from apiglot.compat.theme import ReleasedPageLinks
 from apiglot.fragments import theme_strings
+from apiglot.fragments.release import add_release, add_release_to_markdown
 from apiglot.fragments.theme_strings import Translator
 from apiglot.i18n.languages.locale_matching import language_tag
 from apiglot.i18n.languages.punctuation import find_punctuation
@@ -64,9 +65,12 @@ class Extras:
         self.print_views: dict[str, list[str]] = {}
         """The paths of the print views that were written, by the URL of their group."""
 
-    def start(self, env: jinja2.Environment, nav: Navigation, files: Files, include: Callable[[Snippet], str]) -> None:
+    def start(
+        self, env: jinja2.Environment, nav: Navigation, files: Files, include: Callable[[Snippet], str], release: str
+    ) -> None:
         """Take the state of the build, once all pages have been read."""
         self._include = include
+        self._release = release
         self._env, self._nav, self._files = env, nav, files
         self._urls = {file.url for file in files.documentation_pages()}
         self._groups = {find_group(url) for url in self._urls if find_group(url) not in {"", url}} & self._urls
@@ -85,7 +89,7 @@ class Extras:
             coverage=relative_url(coverage.url, page.url) if coverage and coverage is not page.file else "",
         )
 
-    def add_page(self, page: Page, index: PageIndex | None, attribution: str) -> None:
+    def add_page(self, page: Page, index: PageIndex | None, attribution: str, release: str) -> None:
         """Write a page's Markdown copy, also at its former URLs, and keep its content for the print view.
 
         Raises:
@@ -93,7 +97,7 @@ class Extras:
         """
         if not self._enabled:
             return
-        text = self._copy_page(page, index, attribution)
+        text = add_release_to_markdown(self._copy_page(page, index, attribution), release)
         for name in self.list_copies(page, index):
             write_file(self._site / name, text)
         self.add_article(page, index)
@@ -165,7 +169,8 @@ class Extras:
             "language": language_tag(self._locale),
             "languages": tuple(self._link_other_languages(view, config)),
         }
-        return isolate_values(self._env.get_template("print.html").render(context), self._locale)
+        html = self._env.get_template("print.html").render(context)
+        return isolate_values(add_release(html, self._release), self._locale)
 
     def _link_other_languages(self, view: PrintView, config: MkDocsConfig) -> Iterator[dict[str, str]]:
         """Link to the group's view in each locale. Whether a kind has a view of its own depends on the locale."""

@@ -33,6 +33,21 @@ def home_variables(indexes: Indexes, files: Files) -> dict[str, object]:
     }
 
 
+def find_release(indexes: Indexes) -> str:
+    """Return the API and its release, such as `Kubernetes 1.36`, or "" if the release is unknown."""
+    home = indexes[INDEX].home if INDEX in indexes else None
+    return home.release if home else ""
+
+
+def states_release(page: Page, indexes: Indexes) -> bool:
+    """Return whether a page is the overview of a REST API whose own version is the release."""
+    home = indexes[INDEX].home if INDEX in indexes else None
+    overviews = {api.src_uri for api in home.apis} if home else set()
+    is_overview = page.file.src_uri in overviews or INTRODUCTION in page.meta
+    version = find_release(indexes).rpartition(" ")[2]
+    return is_overview and f"`{version}`" in (page.markdown or "")
+
+
 def add_introduction(markdown: str, page: Page, indexes: Indexes, files: Files, translate: Translator) -> str:
     """Return a page's Markdown, with the overview of the site's only API if it is a home page with `groups: true`.
 

@@ -27,6 +27,7 @@ from apiglot.fragments.direction import install_direction_script
 from apiglot.fragments.forwarded_links import accept_forwarded_links
 from apiglot.fragments.notices import Notices, mark_untranslated
 from apiglot.fragments.originals import encode_originals, number_marks
+from apiglot.fragments.release import add_release
 from apiglot.fragments.theme import configure_environment, escaping
 from apiglot.fragments.theme_strings import describe_origin, load_attributions, load_glossary, load_ui_translations
 from apiglot.fragments.tree import (
@@ -48,9 +49,11 @@ from apiglot.site.locale.home import (
     INTRODUCTION,
     add_introduction,
     find_included_overview,
+    find_release,
     home_variables,
     mark_introduced,
     split_at_introduction,
+    states_release,
 )
 from apiglot.site.locale.inputs import loads_other_code
 from apiglot.site.locale.navigation import arrange_navigation, label_operations, mark_deprecated, nest_contents
@@ -192,7 +195,7 @@ class LocalePlugin(BasePlugin[NoSettings]):
         cache_frame(env, config)
         self.credits = env.get_template("partials/attribution.html").render(attributions=self.attributions).strip()
         self.env = env
-        self.extras.start(env, self.nav, files, self.converter.include)
+        self.extras.start(env, self.nav, files, self.converter.include, find_release(self.indexes))
         for page in self.reuse.select_pages(files, env, self.extras) if self.reuse else ():
             if page.file.src_uri in self.indexes:
                 self.converter.convert(page, files)
@@ -239,7 +242,8 @@ class LocalePlugin(BasePlugin[NoSettings]):
             mark_deprecated(page, index.deprecated)
         if shown := self._find_shown_index(page):
             self._add_notices(page, shown)
-        self.extras.add_page(page, shown and (index or replace(shown, former_urls=())), self.credits)
+        release = self._choose_release(page) if index or page.meta.get("groups") else ""
+        self.extras.add_page(page, shown and (index or replace(shown, former_urls=())), self.credits, release)
         if index and index.requests:
             page.content = add_console_links(page, index.requests, config, self.translations.ui)
         page.content = add_download_links(page.content or "", page, self.env, config)
@@ -251,6 +255,10 @@ class LocalePlugin(BasePlugin[NoSettings]):
     def _find_shown_index(self, page: Page) -> PageIndex | None:
         """Return the index of the generated text on a page: its own, or that of the overview which it includes."""
         return self.indexes.get(page.file.src_uri) or self.indexes.get(str(page.meta.get(INTRODUCTION)))
+
+    def _choose_release(self, page: Page) -> str:
+        """Return the release to add to a page, or "" if it is unknown or on the page already."""
+        return "" if states_release(page, self.indexes) else find_release(self.indexes)
 
     def _add_notices(self, page: Page, index: PageIndex) -> None:
         own_text, generated = split_at_introduction(page.content or "")
@@ -266,6 +274,7 @@ class LocalePlugin(BasePlugin[NoSettings]):
             output = mark_untranslated(mark_introduced(output), shown.coverage)
         if index := self.indexes.get(page.file.src_uri):
             output = mark_untranslated(mark_current_subpage(output, page), index.coverage)
+            output = add_release(output, self._choose_release(page))
             output = insert_operations_script(output, page) if index.methods or index.has_requests else output
             output = self._add_originals(output, page, index, config)
             if config.use_directory_urls:

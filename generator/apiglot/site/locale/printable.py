@@ -12,7 +12,7 @@ from collections import defaultdict
 from collections.abc import Callable, Iterable, Iterator, Mapping
 from functools import lru_cache
 
-from markupsafe import escape
+from markupsafe import Markup, escape
 from msgspec.structs import replace
 
 from apiglot.fragments.originals import number_marks
@@ -32,6 +32,11 @@ _SECTION = re.compile(r'<h2 id="([^"]*)"[^<>]*>(.*?)</h2>', re.DOTALL)
 _UNDESCRIBED = re.compile(
     r'<dt id="(?P<type>[^"]*)-(?P<name>apiVersion|kind|metadata)">.*</dt>\s*<dd>(?=(?:<!-- -->)?</dd>)'
 )
+_PARAMETER = re.compile(
+    r'(?P<term><dt class="param" id="(?P<anchor>[^"]*)">.*</dt>\s*)<dd>\s*'
+    r"(?P<text><details open[^<>]*>\s*<summary>(?P<summary>.*)</summary>(?s:(?!</?dd>).)*</details>)\s*</dd>"
+)
+_REQUEST_PATH = re.compile(r'( data-method="[^"]*"[^<>]*><code>[^<]*</code> <code>)([^<]*)')
 
 
 class Article(Record, frozen=True, kw_only=True):
@@ -146,8 +151,30 @@ def _build_view(url: str, subject: Article, articles: dict[str, Article]) -> Pri
         back=subject.url,
         title=number_marks(_find_title(subject.html), None),
         contents=tuple(heading for heading, _ in printed),
-        html="".join(html for _, html in printed),
+        html="".join(_shorten_repeats(printed)),
     )
+
+
+def _shorten_repeats(printed: Iterable[tuple[Heading, str]]) -> Iterator[str]:
+    """Yield the articles. A parameter that an earlier one describes keeps its first sentence, and gets a link."""
+    links: dict[str, str] = {}
+
+    def shorten(parameter: re.Match[str]) -> str:
+        link = links.get(parameter["text"])
+        return f"{parameter['term']}<dd>{parameter['summary']}\n{link}</dd>" if link else parameter[0]
+
+    for heading, html in printed:
+        shortened = _PARAMETER.sub(shorten, html)
+        yield shortened
+        title = Markup(heading.title).striptags()  # noqa: S704 - only its text is used
+        for parameter in _PARAMETER.finditer(shortened):
+            link = f'<a class="again" href="#{parameter["anchor"]}">{heading.number} - {escape(title)}</a>'
+            links.setdefault(parameter["text"], link)
+
+
+def _allow_line_breaks(request: re.Match[str]) -> str:
+    """Let the path of a request wrap after its slashes. On other pages, content.js does this."""
+    return request[1] + request[2].replace("/", "/<wbr>")
 
 
 def _print_article(number: str, article: Article, view_url: str, prefixes: dict[str, str]) -> tuple[Heading, str]:
@@ -164,6 +191,7 @@ def _print_article(number: str, article: Article, view_url: str, prefixes: dict[
     # The style sheet prints a link's URL after it, unless the link's text is that URL.
     html = _BARE_LINK.sub(r' href="\1" class="bare"', html)
     html = _DETAILS.sub("<details open", html)
+    html = _REQUEST_PATH.sub(_allow_line_breaks, html)
     sections = tuple((f"#{anchor}", title) for anchor, title in _SECTION.findall(html))
     for level in (5, 4, 3, 2):
         html = html.replace(f"<h{level}", f"<h{level + 1}").replace(f"</h{level}", f"</h{level + 1}")

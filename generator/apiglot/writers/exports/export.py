@@ -102,6 +102,7 @@ def export_files(  # noqa: PLR0913 - the last two are optional
             "title": shared.title_page(pages[0]) if len(pages) == 1 else _file_title(pages, document.locale),
             "parts": parts,
             "has_built_in": document.shows_built_in(tuple(pages)),
+            "release": document.release,
             "whole": len(pages) == 1,
             "weight": location.weight if isinstance(location, HugoLocation) else weights[file],
         }

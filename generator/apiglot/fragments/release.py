@@ -1,0 +1,30 @@
+"""State the release on a generated page.
+
+It is added at build time: in the committed Markdown, each release would change every page.
+"""
+
+from __future__ import annotations
+
+import re
+from html import escape
+
+from apiglot.writers import markdown
+
+_MARKDOWN_TITLE = re.compile(r"\A# .*\n")
+
+
+def add_release(html: str, release: str) -> str:
+    """Return a page or a fragment with the release before its title. Without a release or a title, it is unchanged."""
+    title = html.find("<h1", max(html.find("<article"), 0))
+    if not release or title < 0:
+        return html
+    return f'{html[:title]}<p class="release"><bdi>{escape(release)}</bdi></p>\n{html[title:]}'
+
+
+def add_release_to_markdown(text: str, release: str) -> str:
+    """Return plain Markdown with the release below its title, or else at its start."""
+    if not release:
+        return text
+    line = f"*{markdown.inline(release)}*\n"
+    title = _MARKDOWN_TITLE.match(text)
+    return f"{title[0]}\n{line}{text[title.end() :]}" if title else f"{line}\n{text}"
