@@ -132,3 +132,10 @@ def test_heading_levels_leave_none_out(opened: Opener, page: str):
     assert 1 == levels[0]
     assert 1 == levels.count(1)
     assert [] == [pair for pair in pairwise(levels) if pair[1] > pair[0] + 1]
+
+
+def test_scrolling_code_is_focusable_on_a_touch_screen(opened: Opener):
+    shown = opened(viewport={"width": 280, "height": 760}, is_mobile=True, has_touch=True).open(f"en/{RESOURCE}")
+    shown.evaluate("for (const fold of document.querySelectorAll('details')) fold.open = true")
+
+    assert [] == barriers(shown, "article", rules=("scrollable-region-focusable",))

@@ -23,6 +23,7 @@ def obj(description="", required=(), **properties):
     return {"type": "object", "description": description, "required": list(required), "properties": properties}
 
 
+LAST_WORDS = "It migrates."
 NESTS = "Made of straw. 둥지 재료. Із соломи."
 SPEC = obj(
     "The desired state.",
@@ -62,7 +63,7 @@ def farm(tmp_path_factory, root):
     document["spec"]["versions"][0] |= {
         "deprecated": True,
         "deprecationWarning": "Use Swan.",
-        "schema": {"openAPIV3Schema": obj("A bird.", spec=SPEC)},
+        "schema": {"openAPIV3Schema": obj(f"A bird.\n\n{'It honks. ' * 70}\n\n{LAST_WORDS}", spec=SPEC)},
     }
     (folder / "crd.json").write_text(json.dumps(document))
     (folder / "goose.yaml").write_text(EXAMPLE)
@@ -101,6 +102,48 @@ def test_first_screen_has_summary_warning_spec_and_example(tab):
     for part in (".summary", ".admonition.warning", "[data-path=spec]", ".fields-example"):
         expect(page.locator(part)).to_be_in_viewport(ratio=1)
     assert copy(page, ".fields-example") == yaml.safe_load(EXAMPLE)
+
+
+def test_long_description_opens_in_place_and_is_whole_on_paper(tab):
+    page = tab.open(f"en/{PAGE}")
+    ending = page.get_by_text(LAST_WORDS)
+    expect(ending).to_be_hidden()
+
+    page.get_by_text("Read more").click()
+    expect(ending).to_be_in_viewport()
+
+    page.get_by_text("Read more").click()
+    page.emulate_media(media="print")
+    assert ending.evaluate("text => text.checkVisibility()")
+
+
+def test_long_description_is_whole_without_scripts(tabs, farm):
+    with tabs.lent(farm, java_script_enabled=False) as plain:
+        page = plain.open(f"en/{PAGE}")
+
+        assert LAST_WORDS in page.locator("article").inner_text()
+        expect(page.get_by_text("Read more")).to_be_hidden()
+
+
+def test_narrow_example_wraps_and_is_copied_unchanged(tab):
+    tab.page.set_viewport_size({"width": 240, "height": 700})
+    page = tab.open(f"en/{PAGE}")
+
+    assert page.locator(".fields-example pre").evaluate("pre => pre.scrollWidth <= pre.clientWidth")
+    assert copy(page, ".fields-example") == yaml.safe_load(EXAMPLE)
+
+
+def test_link_to_one_of_the_last_operations_reaches_it(tab):
+    page = tab.open(f"en/{PAGE}#list")
+
+    expect(page.locator(".md-sidebar--secondary .md-nav__link--active")).to_have_text("List")
+
+
+def test_open_row_is_named_by_its_text(tab):
+    page = tab.open(f"en/{PAGE}#path=spec.nests")
+    arrived(page, "spec.nests")
+
+    assert [] == barriers(page, ".fields", rules=("label-content-name-mismatch",))
 
 
 @pytest.mark.parametrize(

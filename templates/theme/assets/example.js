@@ -8,6 +8,28 @@
     return style ? Object.assign(document.createElement("span"), { className: style, textContent: text }) : text;
   }
 
+  /** Puts each line of YAML into an element that knows its indentation. The text stays the same. */
+  function markLines(pre) {
+    const lines = [[]];
+    for (const node of pre.childNodes) {
+      const [first, ...others] = node.nodeType === Node.TEXT_NODE ? node.data.split("\n") : [node];
+      lines.at(-1).push(first);
+      lines.push(...others.map((text) => [text]));
+    }
+    const marked = lines.map((parts) => {
+      const line = Object.assign(document.createElement("span"), { className: "line" });
+      line.append(...parts);
+      line.style.setProperty("--spaces", line.textContent.match(/^[ -]*/)[0].length);
+      return line.textContent ? line : "";
+    });
+    pre.replaceChildren(...marked.flatMap((line) => ["\n", line]).slice(1));
+  }
+
+  const markExamples = () => document.querySelectorAll(".apiglot .fields-example pre:not(:has(.line))").forEach(markLines);
+  if (document.readyState === "loading") document.addEventListener("DOMContentLoaded", markExamples);
+  else markExamples();
+  window.document$?.subscribe(markExamples);
+
   /** Returns the values of the example, by path. */
   function readSamples(box) {
     const values = [...box.querySelectorAll("[data-manifest] [data-value]")];
@@ -64,6 +86,7 @@
     const { lines, isComplete, conflicts, gates } = await buildFragment(item.node, readSamples(box));
     if (!item.ariaSelected) return;
     fragment.querySelector("pre").replaceChildren(...lines.flatMap((line) => [...line.map(createToken), "\n"]));
+    markLines(fragment.querySelector("pre"));
     labelFragment(fragment, isComplete);
     listConflicts(fragment, conflicts);
     listGates(fragment, gates);

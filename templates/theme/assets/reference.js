@@ -46,7 +46,7 @@
 
   // A long name breaks between its words, not within one: PriorityLevel|Configuration, k8s.|io/|v1.
   const LONG_NAME = 20;
-  for (const place of document.querySelectorAll("article :is(h1, h2, th code, td:not([data-method]) code, dt:not([id]) + dd > code, .kind-cards b), .md-ellipsis")) {
+  for (const place of document.querySelectorAll("article :is(h1, h2, th code, td:not([data-method]) code, dt:not([id]) + dd > code, .kind-cards b, .fields-next), .md-ellipsis")) {
     const [text] = place.childNodes;
     if (text?.nodeType !== Node.TEXT_NODE || text.length < LONG_NAME) continue;
     const parts = text.data.split(/(?<=[a-z0-9])(?=[A-Z])|(?<=[/.])(?=.)/);
@@ -59,7 +59,31 @@
   const query = search?.querySelector("input");
   search?.setAttribute("aria-label", query?.ariaLabel ?? "");
   query?.addEventListener("input", () => query.dispatchEvent(new Event("keyup")));
-  search?.querySelector(".md-search-result__meta").setAttribute("role", "status");
+  const status = search?.querySelector(".md-search-result__meta");
+  status?.setAttribute("role", "status");
+  // The index is loaded for the first query. Until its results come, the theme would still ask for a query.
+  const initializing = status?.textContent.trim();
+  const prompt = JSON.parse(document.getElementById("__config")?.textContent ?? "{}").translations?.["search.result.placeholder"];
+  const correctStatus = () => {
+    const [wrong, right] = query.value ? [prompt, initializing] : [initializing, prompt];
+    if (wrong !== right && status.textContent === wrong) status.textContent = right;
+  };
+  if (query && status && prompt) {
+    query.addEventListener("input", correctStatus);
+    new MutationObserver(correctStatus).observe(status, { childList: true });
+  }
+
+  // Code that scrolls must be reachable by keyboard. The theme takes its tab stop away on a touch screen.
+  const keepFocusable = (changes) => {
+    for (const { target } of changes) {
+      if (!target.hasAttribute("tabindex") && target.scrollWidth > target.clientWidth) target.tabIndex = 0;
+    }
+  };
+  const [sizes, tabStops] = [new ResizeObserver(keepFocusable), new MutationObserver(keepFocusable)];
+  for (const scroller of document.querySelectorAll("article pre > code:not(.samples *)")) {
+    sizes.observe(scroller);
+    tabStops.observe(scroller, { attributeFilter: ["tabindex"] });
+  }
 
   // The theme puts each copy button into a landmark for navigation, which leads nowhere, when its code comes into view.
   new MutationObserver(() => {

@@ -117,6 +117,9 @@
       const preview = element("p", "", field.summary.text);
       markSummary(preview, field);
       const details = row.appendChild(element("div", "text", preview));
+      // An open row is named by all of its text.
+      row.closedLabel = row.ariaLabel ?? row.closedLabel;
+      row.ariaLabel = null;
       if (field.note) details.append(element("p", "path-note", field.note));
       if (withType && field.type.some((part) => part.url)) {
         details.append(element("p", "facts", this.#strings.typeLabel ?? "", " ", ...createTypeLinks(field)));
@@ -153,6 +156,7 @@
     close(row) {
       this.collapse(row);
       detailsOf(row)?.remove();
+      row.ariaLabel ??= row.closedLabel ?? null;
     }
 
     toggle(row) {
