@@ -23,11 +23,11 @@ SHARED = ("limit-c3", "pretty-b2")
 LONG = "It is said under each operation. Whoever reads it there a second time knows it already, and a link is enough."
 ADDRESS = "https://git.example/orchard"
 ADDED = re.compile(
-    rf' <a lang="\w+" href="{ADDRESS}[^>]*>.*?</a>|\n?<p class="(?:page-links|notice|shortcuts)">.*?</p>\n?'
+    rf' <a lang="\w+" href="{ADDRESS}[^>]*>.*?</a>|\n?<p class="(?:page-links|notice|shortcuts|release)">.*?</p>\n?'
     r'|<section class="fields".*?</section>\n?',
     re.DOTALL,
 )
-"""What only the plugin writes: links to translate, the notice, the tree of fields, the links at the foot."""
+"""What only the plugin writes: links to translate, the notice, the release, the field tree, the links at the foot."""
 AGAIN = re.compile(r'<dd>(?:<em [^>]*>)?([^<\n]*)(?:</em>)?\n<a class="again" href="#([^"]*)">')
 """The first sentence of a text that stands whole further up on the page, and where its link leads."""
 BLOCKS = frozenset({"h1", "h2", "h3", "h4", "p", "li", "dt", "dd", "td", "th", "pre", "summary", "details", "ul"})
