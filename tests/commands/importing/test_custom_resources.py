@@ -83,7 +83,8 @@ def test_the_accounting_misses_what_is_not_there():
 def _missing(version: Version, reference: Path) -> Iterator[tuple[str, ...]]:
     pages = _pages(version, reference)
     by_anchor = places(pages)
-    whole = "".join(pages)
+    # The title of the collapsed end of a kind's description stands between two of its paragraphs.
+    whole = "".join(pages).replace('??? more continued-text "Read more"', "")
     for stated in statements(version):
         place = "\n".join(by_anchor.get(each, "") for each in stated.anchor.split("|"))
         # The first sentence of a kind's description is the summary of its page, and stands there alone.
