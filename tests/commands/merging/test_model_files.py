@@ -34,13 +34,30 @@ def test_a_conflict_in_a_source_stops_everything_until_it_is_resolved(team):
     team.diverge(lambda: team.reword(DEPTH, "How deep."), lambda: team.reword(DEPTH, "How low."))
     before = team.read_files()
 
-    assert "buoy.yaml" in team.run("sync", status=3)
+    line = team.read("crds/buoy.yaml").splitlines().index("<<<<<<< HEAD") + 1
+    assert f"buoy.yaml:{line}: has a merge conflict; resolve it" in team.run("sync", status=3)
     assert team.read_files() == before
 
     team.git("checkout --ours api/crds/buoy.yaml")
     team.reword("How deep.", "How deep and low.")
     assert f"merged by value: model/.imported.json, {BUOY}" in team.finish()
     assert team.list_entries()["How deep and low."].state == "outdated"
+
+
+def test_a_conflict_in_the_settings_is_called_a_conflict(team):
+    def add_locale(locale):
+        team.substitute("apiglot.yml", "[en, de]", f"[en, de, {locale}]")
+
+    team.diverge(lambda: add_locale("fr"), lambda: add_locale("uk"))
+
+    line = team.read("apiglot.yml").splitlines().index("<<<<<<< HEAD") + 1
+    assert f"apiglot.yml:{line}: has a merge conflict; resolve it" in team.run("sync", status=3)
+
+
+def test_a_conflict_in_a_json_source_is_called_a_conflict(team):
+    write(team.folder, {"api.json": '{\n<<<<<<< HEAD\n"a": 1\n=======\n"a": 2\n>>>>>>> other\n}\n'})
+
+    assert "api.json:2: has a merge conflict; resolve it" in team.run("import api.json", status=3)
 
 
 def test_an_imported_file_may_be_resolved_by_taking_either_side(team):

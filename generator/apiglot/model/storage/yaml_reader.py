@@ -28,6 +28,8 @@ Loader: Any = getattr(yaml, "CSafeLoader", yaml.SafeLoader)
 _UNREADABLE = re.compile(r"[\x00-\x08\x0b\x0c\x0e-\x1f\x7f-\x84\x86-\x9f\ud800-\udfff\ufeff\ufffe\uffff]")
 """A character that YAML only allows as an escape sequence."""
 
+_CONFLICT = re.compile(r"^<{7,} ", re.MULTILINE)
+HAS_CONFLICT = "has a merge conflict; resolve it"
 _TAG = "tag:yaml.org,2002:"
 _PLAIN_TAGS = tuple(f"{_TAG}{word}" for word in ("null", "bool", "int", "float"))
 _SCALAR_TAGS = ("!", *_PLAIN_TAGS, *(f"{_TAG}{word}" for word in ("str", "value", "timestamp", "binary")))
@@ -139,6 +141,8 @@ def _parse_documents(text: str, where: str, rules: _Dialect) -> Iterator[tuple[A
     try:
         yield from _Reader(text, where, rules).documents()
     except yaml.MarkedYAMLError as problem:
+        if line := find_conflict_line(text):
+            raise rules.error(HAS_CONFLICT, where=f"{where}:{line}") from None
         mark = problem.problem_mark or problem.context_mark
         place = f"{where}:{mark.line + 1}" if mark else where
         if problem.context_mark and "quoted scalar" in (problem.context or "") and "unexpected" in str(problem.problem):
@@ -151,6 +155,12 @@ def _parse_documents(text: str, where: str, rules: _Dialect) -> Iterator[tuple[A
         position, name = (bad.start(), f"U+{ord(bad[0]):04X}") if bad else (0, "of an unknown kind")
         place = f"{where}:{text.count(chr(10), 0, position) + 1}"
         raise rules.error(f"contains a character that YAML forbids, {name}; remove it", where=place) from None
+
+
+def find_conflict_line(text: str) -> int:
+    """Return the line of git's first conflict marker, or 0."""
+    marker = _CONFLICT.search(text)
+    return text.count("\n", 0, marker.start()) + 1 if marker else 0
 
 
 def _suggest_fix(text: str, line: int) -> str:

@@ -16,7 +16,7 @@ from typing import Any, Literal, NamedTuple, NoReturn
 from apiglot.errors import SourceError
 from apiglot.model.storage.encoding import decode_unicode
 from apiglot.model.storage.limits import Limits, Usage, suggest_limit
-from apiglot.model.storage.yaml_reader import parse_source_yaml
+from apiglot.model.storage.yaml_reader import HAS_CONFLICT, find_conflict_line, parse_source_yaml
 from apiglot.record import Record
 from apiglot.sources.crds.olm import find_alm_examples
 from apiglot.sources.crds.xrd import is_xrd
@@ -220,6 +220,8 @@ def _parse_json(text: str, where: str) -> list[tuple[Any, int]]:
         if _SURROGATE.search(text):
             json.dumps(values, ensure_ascii=False).encode()
     except json.JSONDecodeError as error:
+        if line := find_conflict_line(text):
+            raise SourceError(HAS_CONFLICT, where=f"{where}:{line}") from None
         cut = error.pos >= len(text.rstrip())
         problem = "the file ends too early" if cut or "Unterminated" in error.msg else error.msg
         raise SourceError(f"not JSON: {problem}; fix or complete the file", where=f"{where}:{error.lineno}") from None
