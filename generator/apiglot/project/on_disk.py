@@ -80,7 +80,8 @@ class Project(ProjectState):
             path: The directory that contains apiglot.yml.
             on_scaffold: Called with the files that a method created for a newly added locale.
             log: Called with each line about the merge conflicts that a method resolved.
-            warn: Called with a line when a method replaces a manual edit of a generated file.
+            warn: Called with a line when a method replaces a manual edit of a generated file, or finds a merge
+                incomplete.
 
         Raises:
             ConfigError: apiglot.yml is missing or invalid.
@@ -377,9 +378,11 @@ class Project(ProjectState):
         """
         from apiglot.commands.importing.tracking import can_import
         from apiglot.commands.intake import Intake, needs_update_first
+        from apiglot.commands.merging.leftovers import describe_dropped_sides, describe_open_conflicts
         from apiglot.commands.translating.backlog import collect_backlogs
 
         with self._writing_after_merge(joins_duplicates=True):
+            dropped_sides = list(describe_dropped_sides(self))
             early_update = self.update_catalogs() if needs_update_first(self) else None
             imported = None
             if sources or options.get("cluster") or not if_present or can_import(self):
@@ -397,7 +400,11 @@ class Project(ProjectState):
                 raise
             if update and early_update:
                 update = replace(update, plan=summarize_steps(early_update.plan, update.plan))
-            return Intake(imported=imported, update=update, generated=generated, backlogs=collect_backlogs(self))
+            backlogs = collect_backlogs(self)
+        if self._warn:
+            for line in (*dropped_sides, *describe_open_conflicts(self.root)):
+                self._warn(line)
+        return Intake(imported=imported, update=update, generated=generated, backlogs=backlogs)
 
     def _update_after_import(self, *, migrates_model: bool) -> Update | None:
         if not self.languages.uses_catalogs:

@@ -11,6 +11,7 @@ from tests.small_sources import snapshot, write
 
 pytestmark = pytest.mark.slow
 PAGE = "docs/de/reference/sea/buoy-v1.md"
+SEA = "locales/de/LC_MESSAGES/sea.po"
 
 
 def list_warnings(output):
@@ -126,3 +127,42 @@ def test_lists_of_uses_come_after_the_other_changes(team):
 
     assert passages.index("deep") < passages.index("Raft.holder")
     assert ("Raft.holder" in before, "Raft.holder" in folded) == (False, True)
+
+
+@pytest.mark.parametrize("side", ["ours", "theirs"])
+def test_taking_one_side_of_a_catalog_prints_one_line_that_says_how_to_merge_it(team, side):
+    def add_kind(kind):
+        team.add_kind(kind, "sea", name=f"The {kind}.")
+        team.run("sync")
+        team.translate(f"The {kind}.", f"Das {kind}.")
+
+    team.diverge(lambda: add_kind("Raft"), lambda: add_kind("Reef"))
+    team.git(f"checkout --{side} api/{SEA}")
+
+    (warning,) = list_warnings(team.run("--quiet sync"))
+
+    assert f"{SEA} is the version of one side, without 1 translation of the other" in warning
+    assert f"`git checkout --merge {SEA}`" in warning
+    team.git(f"checkout --merge api/{SEA}")
+    assert list_warnings(team.finish()) == []
+    assert {"Das Raft.", "Das Reef."} <= {entry.msgstr for entry in team.list_entries().values()}
+
+
+def test_taking_one_side_of_a_disagreement_prints_no_warning(team):
+    team.diverge(lambda: team.translate(DEPTH, "Links."), lambda: team.translate(DEPTH, "Rechts."))
+    assert "generated again" not in team.run("sync", status=3)
+    team.git(f"checkout --theirs api/{SEA}")
+
+    assert list_warnings(team.finish()) == []
+
+
+def test_a_conflict_that_is_left_in_a_hand_written_page_is_named(team):
+    def change(word):
+        write(team.folder, {"docs/en/index.md": f"# {word}\n"})
+        team.add_kind(word, "sea", name=f"The {word}.")
+
+    team.diverge(lambda: change("Raft"), lambda: change("Reef"))
+
+    (warning,) = list_warnings(team.run("--quiet sync"))
+
+    assert "docs/en/index.md:1 still has a merge conflict" in warning

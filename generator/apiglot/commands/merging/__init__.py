@@ -6,6 +6,7 @@
     glossaries.py       unites the terms that each side put into an empty glossary
     model_files.py      merges imported files and their records by value; values.py merges plain data
     generated_files.py  pages, exports and the lists of files
+    leftovers.py        warns of markers that remain, and of translations that taking one side dropped
 
 The versions come from git's index, so a merge, a rebase, a cherry-pick and `stash pop` are all alike, and nothing is
 configured. The index is never changed. A file therefore counts as resolved once it has no markers, and later edits of
