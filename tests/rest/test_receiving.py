@@ -38,6 +38,9 @@ def respond(content, code="200"):
         ("text/event-stream", BINARY, "--no-buffer"),
         ("application/x-ndjson", OBJECT, "--no-buffer"),
         ("application/json-seq", {}, "--no-buffer"),
+        ("application/vnd.docker.raw-stream", BINARY, "--no-buffer"),
+        ("application/octet-stream", BINARY, "--fail -o response.bin"),
+        ("binary/octet-stream", {}, "--fail -o response.bin"),
         ("*/*", OBJECT, ""),
         ("text/html", {}, ""),
         ("application/problem+json", OBJECT, ""),
@@ -54,8 +57,10 @@ def test_nothing_is_saved_without_a_successful_body(method, code):
     assert " -o " not in print_command("/a", method, **respond({"application/zip": BINARY}, code))
 
 
-def test_a_swagger_operation_without_a_schema_saves_what_it_produces():
-    operation = {"tags": ["Shop"], "produces": ["application/zip"], "responses": {"200": {"description": "OK"}}}
+@pytest.mark.parametrize("errors", [{}, {"404": {"description": "No such file", **OBJECT}}])
+def test_a_swagger_operation_without_a_schema_saves_what_it_produces(errors):
+    responses = {"200": {"description": "OK"}, **errors}
+    operation = {"tags": ["Shop"], "produces": ["application/zip"], "responses": responses}
     document = {"swagger": "2.0", "info": {"title": "Shop", "version": "1"}, "paths": {"/a": {"get": operation}}}
     assert "-o response.zip" in render(document, "operations/shop").find(".//pre").text_content()
 

@@ -12,7 +12,8 @@ from apiglot.kubernetes.schema import NO_FACTS
 from apiglot.model.api import MediaType, Operation
 from apiglot.model.media_types import find_syntax
 
-_STREAMS = ("text/event-stream", "json-seq", "/stream+json")
+_STREAM = re.compile(r"(?:(?<!octet)-stream|json-seq|/stream\+json)\Z")
+"""The end of a media type such as `text/event-stream` or `application/vnd.docker.raw-stream`."""
 _TEXT_FORMATS = frozenset({"graphql", "javascript", "json", "jwt", "pem", "sql", "text", "toml", "xml", "yaml"})
 """A media type with one of these words can be printed, as `application/x-amz-json-1.1` can."""
 _EXTENSIONS = {
@@ -35,7 +36,7 @@ def list_expected_responses(operation: Operation, samples: BodySamples) -> dict[
         return {}
     successes = [response for response in operation.responses if is_success(response, operation)]
     formats = [media for response in successes for media in operation.list_content(response)]
-    has_schemas = any(response.type or response.content for response in operation.responses)
+    has_schemas = any(response.type or response.content for response in successes)
     if not has_schemas and any(response.code == "200" for response in successes):
         # Swagger 2 can name the media type of a response that has no schema.
         formats = [MediaType(name=name) for name in operation.produces]
@@ -58,7 +59,7 @@ def find_common_response(responses: Iterable[ExpectedResponse | None]) -> Expect
 
 def _classify(media: MediaType, *, has_binary_schema: bool) -> ExpectedResponse | None:
     name = media.name.partition(";")[0].strip().lower()
-    if media.stream or name.endswith(_STREAMS) or find_syntax(name) == "json-lines":
+    if media.stream or _STREAM.search(name) or find_syntax(name) == "json-lines":
         return ExpectedResponse(is_stream=True)
     if has_binary_schema or not _is_text(name):
         return ExpectedResponse(file=f"response.{_choose_extension(name)}")
