@@ -21,6 +21,8 @@ _NUMBER = re.compile(r"\s*(\w+[.)]) ")
 _WORD_BREAK = re.compile(r"[\W_]+|(?<=[a-z0-9])(?=[A-Z])|(?<=[A-Z])(?=[A-Z][a-z]{2})")
 _DIGEST = re.compile(r"[0-9a-fA-F-]{16,}|[\d\W_]*")
 """An ID without words, as some generators write it."""
+_NOTICE = re.compile(r"\W*(?:caution|deprecated|important|note|warning)\s*(?:[:.!]|\Z)", re.IGNORECASE)
+"""The start of a sentence that does not say what an operation does."""
 
 
 def add_title(section: OperationSection, operation: Operation) -> OperationSection:
@@ -45,7 +47,8 @@ def add_title(section: OperationSection, operation: Operation) -> OperationSecti
 def _derive_title(section: OperationSection, operation: Operation) -> OperationSection:
     for source in (operation.summary, operation.description):
         blocks = parse_description(source).blocks
-        if sentence := find_opening_sentence(blocks):
+        sentence = find_opening_sentence(blocks)
+        if sentence and not _NOTICE.match(plain_text(sentence.text)):
             title = phrases.VERBATIM.filled(text=format_title(sentence))
             kept = () if blocks == section.blocks and is_only_title(blocks) else section.blocks
             return replace(section, title=title, title_source=source, summary=(sentence,), blocks=kept)
