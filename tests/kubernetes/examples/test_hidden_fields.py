@@ -11,6 +11,7 @@ HEAD = "apiVersion: example.org/v1\nkind: Widget\nmetadata: {name: a}  # any nam
 PART = obj(debug=string(), size=INT, note=string())
 FIELDS = {
     "debug": OPEN,
+    "debugUrl": string(),
     "size": INT,
     "note": string(),
     "part": PART,
@@ -37,6 +38,55 @@ CASES = {
     -     #   url: secret
           note: |
             # debug: part of the text
+    """,
+    "switched off inside": """
+        spec:
+    -     debug:
+    -       url: secret
+    -   #    host: secret
+    -     #   port: secret
+    -
+    -       # path: secret
+
+          # For people.
+          note: a
+    """,
+    "item switched off": """
+        spec:
+    -     debug:
+    -     - secret
+    -     # - secret
+    -     #- secret
+          # For people.
+          note: a
+    """,
+    "a word in a manifest without the field": """
+        spec:
+          # Raise the size to debug slow starts.
+          # It is in metres.
+          size: 1  # debug builds need more
+    """,
+    "a path in a manifest without the field": """
+        spec:
+    -     # Ignored if spec.debug is secret.
+          size: 1
+    -     # Ignored if `debug` is secret.
+          note: a
+    """,
+    "a word in a manifest with the field": """
+        spec:
+    -     # Ignored if debug is secret.
+          size: 1
+    -     debug: secret
+    """,
+    "only field with comments": """
+        spec:
+    -     part:
+    -       debug:
+    -         url: secret
+    -         # host: secret
+    +     part: {}
+          size: 1  # kept
     """,
     "trailing comment": """
         spec:
@@ -94,7 +144,7 @@ def filter_text(text, fields=("debug",)):
 @pytest.mark.parametrize("name", CASES)
 def test_only_the_hidden_field_and_its_comments_are_removed(name):
     lines = CASES[name].strip("\n").splitlines()[:-1]
-    written, shown = (HEAD + "".join(f"{line[8:]}\n" for line in lines if line[4] != other) for other in "+-")
+    written, shown = (HEAD + "".join(f"{line[8:]}\n" for line in lines if line[4:5] != other) for other in "+-")
 
     assert shown == filter_text(written)
 
@@ -111,6 +161,16 @@ def test_aliases_and_merge_keys_do_not_keep_a_hidden_field(spec, expected):
     shown = filter_text(f"{HEAD}spec:{spec}\n")
 
     assert (expected, False) == (parse_manifest(shown)["spec"], "secret" in shown)
+
+
+def test_a_name_that_is_no_ordinary_word_is_removed_from_any_comment():
+    assert f"{HEAD}spec: {{}}\n" == filter_text(f"{HEAD}spec: {{}}  # see also debugUrl\n", ("debugUrl",))
+
+
+def test_an_ordinary_word_stays_if_the_manifest_has_only_another_hidden_field():
+    shown = f"{HEAD}spec:\n  size: 1  # note the unit\n"
+
+    assert shown == filter_text(f"{shown}  debug: secret\n", ("debug", "note"))
 
 
 def test_the_copy_that_kubectl_stores_is_removed():

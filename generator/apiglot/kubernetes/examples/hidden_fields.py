@@ -5,7 +5,8 @@ from __future__ import annotations
 import math
 import re
 from collections import defaultdict
-from collections.abc import Collection, Iterator, Mapping
+from collections.abc import Callable, Collection, Iterator, Mapping
+from functools import partial
 from itertools import groupby
 from typing import Any
 
@@ -52,7 +53,9 @@ class ManifestFilter:
         if kept is UNSET or (kept == manifest and not names):
             return text
 
-        edited = _remove_fields(_remove_comments(text, names), manifest, kept)
+        removed = {path[-1] for path in _iter_removed_paths(manifest, kept, ())}
+        names_field = partial(_names_field, hidden=names, removed=removed)
+        edited = _remove_fields(_remove_comments(text, names_field), manifest, kept)
         # An alias or a merge key, for example, cannot be edited in place.
         return edited if _parse(edited) == kept else f"{format_manifest(kept)}\n"
 
@@ -103,8 +106,22 @@ def _iter_removed_paths(value: Any, kept: Any, path: Path) -> Iterator[Path]:
         yield path
 
 
-def _remove_comments(text: str, names: Collection[str]) -> str:
-    """Remove each comment, or run of comment lines, that has one of the names. It may be a disabled field."""
+def _names_field(comment: str, hidden: Collection[str], removed: Collection[str | int]) -> bool:
+    """Return whether a comment names a hidden field.
+
+    A name that was not removed from this manifest counts only as code: `status: up`, `.status` or `debugUrl`,
+    but not "the status page".
+    """
+    for word in _WORD.finditer(comment):
+        is_ordinary = word[0].isalpha() and word[0].islower()
+        is_code = comment.endswith((".", "`"), 0, word.start()) or comment.startswith((":", '":'), word.end())
+        if word[0] in hidden and (word[0] in removed or is_code or not is_ordinary):
+            return True
+    return False
+
+
+def _remove_comments(text: str, names_field: Callable[[str], bool]) -> str:
+    """Remove each comment, or run of comment lines, that names a hidden field. It may be a disabled field."""
     lines = text.split("\n")
     content_ends: defaultdict[int, int] = defaultdict(int)
     for token in yaml.scan(text, Loader=Loader):
@@ -112,9 +129,6 @@ def _remove_comments(text: str, names: Collection[str]) -> str:
         if start.index < end.index:
             content_ends.update(dict.fromkeys(range(start.line, end.line), len(text)))
             content_ends[end.line] = max(content_ends[end.line], end.column)
-
-    def names_field(comment: str) -> bool:
-        return any(word in names for word in _WORD.findall(comment))
 
     kept: list[str] = []
     parts = [(line[: content_ends[number]], line[content_ends[number] :]) for number, line in enumerate(lines)]
@@ -166,15 +180,14 @@ def _is_emptied_block(node: Any, kept: Any) -> bool:
 
 
 def _replace_with_empty(lines: list[str], node: Any, start: Any, text: str) -> None:
-    lines[start.line : _find_last_line(node) + 1] = [lines[start.line][: start.column] + text]
+    end = _skip_inner_comments(lines, _find_last_line(node) + 1, node.start_mark.column - 1)
+    lines[start.line : end] = [lines[start.line][: start.column] + text]
 
 
 def _remove_entry(lines: list[str], key: Any, value: Any) -> None:
     """Remove a field with the comments above and inside it. If it starts a list item, the next field gets its dash."""
     first, column = key.start_mark.line, key.start_mark.column
-    end = max(first, _find_last_line(value)) + 1
-    while end < len(lines) and lines[end].startswith(" " * (column + 1)) and _is_comment(lines[end]):
-        end += 1
+    end = _skip_inner_comments(lines, max(first, _find_last_line(value)) + 1, column)
     dash = lines[first][:column]
     if dash.strip():
         successor = next((number for number in range(end, len(lines)) if _has_content(lines[number])), end)
@@ -182,6 +195,24 @@ def _remove_entry(lines: list[str], key: Any, value: Any) -> None:
     while not dash.strip() and first and lines[first - 1].startswith(f"{dash}#"):
         first -= 1
     del lines[first:end]
+
+
+def _skip_inner_comments(lines: list[str], end: int, column: int) -> int:
+    """Return the line after the comments that follow a value and are inside its field, whose key is at `column`."""
+    for number in range(end, len(lines)):
+        if _is_comment(lines[number]) and _is_inside_field(lines[number], column):
+            end = number + 1
+        elif lines[number].strip():
+            break
+    return end
+
+
+def _is_inside_field(comment: str, column: int) -> bool:
+    """Return whether a comment is indented below a key, or is a disabled part of its value wherever the `#` is."""
+    enabled = comment.replace("#", "", 1)
+    content = enabled.lstrip()
+    indent = len(enabled) - len(content)
+    return comment.index("#") > column or indent > column + 1 or (indent >= column and content.startswith("- "))
 
 
 def _find_last_line(node: Any) -> int:
