@@ -34,6 +34,8 @@ class Notice(Record, frozen=True, kw_only=True):
     """The consequence and the fix. It is Apiglot's own text, so reports do not escape it."""
     detail: str = ""
     """An error message or a value, which may quote the compared files."""
+    fingerprint: str = ""
+    """The change that was not checked, if an acknowledgement of it resolves the notice."""
     rules: tuple[str, ...] = ()
     """The rules that could not run, if the revision's author can fix the cause."""
     level: Level = "note"

@@ -7,7 +7,9 @@ import yaml
 
 from tests.commands.comparing.bakery import diff, read_report
 from tests.commands.comparing.ovens import format_crd
+from tests.kubernetes.cases import obj, rule, string
 from tests.small_sources import write
+from tests.sources.build import crd_data
 
 NIGHT = {"required": ["night"], "properties": {"night": {"const": True}}}
 CONDITION = {"if": NIGHT, "then": {"required": ["cabins"]}}
@@ -60,6 +62,28 @@ def test_a_change_passes_if_it_was_tried_or_could_not_fail(tmp_path, options):
     report = compare(tmp_path, format_oven("^[0-8.]+$", **options), format_oven("^[0-9.]+$", **options))
 
     assert (True, []) == (report["verdict"]["passed"], report["notices"])
+
+
+@pytest.mark.cel
+def test_the_report_offers_the_acknowledgement_of_an_unchecked_change(tmp_path):
+    compare(tmp_path, format_oven("^[0-9.]+$"), format_oven("^[0-8.]+$"))
+
+    output = diff("old.yaml", "new.yaml", "--api-only").stdout
+    (entry,) = yaml.safe_load(output[output.index("acknowledgements:") :].partition("\n\n")[0])["acknowledgements"]
+
+    entries = {"acknowledgements": [entry | {"reason": "Intended."}]}
+    write(tmp_path, {"acks.yml": yaml.safe_dump(entries)})
+    assert read_report("old.yaml", "new.yaml", "--api-only", "--ack", "acks.yml")["verdict"]["passed"]
+
+
+@pytest.mark.cel
+@pytest.mark.parametrize(("pattern", "passes"), [("^[a-z._]+$", True), ("^[a-z]+$", False)], ids=["wider", "narrower"])
+def test_an_unknown_function_in_another_rule_fails_only_a_change_that_refuses_a_value(tmp_path, pattern, passes):
+    def build(pattern):
+        fields = obj(release=string(), sign=string(pattern=pattern))
+        return json.dumps(crd_data(obj(spec=rule(fields, "!has(self.release) || isSemver(self.release)"))))
+
+    assert passes == compare(tmp_path, build("^[a-z.]+$"), build(pattern))["verdict"]["passed"]
 
 
 def test_a_keyword_that_is_judged_is_not_listed_as_not_compared(tmp_path):

@@ -62,8 +62,8 @@ def attach_counterexamples(changes: Iterable[Change], models: ModelPair, example
     """Return the changes, with a counterexample wherever one is found.
 
     A counterexample turns "may break" into "breaking". Without one, a constraint that the old schema may have
-    imposed in another place or form is only "may break". If no manifest was even valid in the base, the change gets
-    the adjustment `unchecked`.
+    imposed in another place or form is only "may break". If the verdict needs a whole manifest and none is
+    valid in the base, the change gets the adjustment `unchecked`.
     """
     result = list(changes)
     pending = [
@@ -95,7 +95,7 @@ def attach_counterexamples(changes: Iterable[Change], models: ModelPair, example
         sampler.budget, sampler.work = STEPS_PER_CHANGE, granted
         result[position] = search.judge()
         remaining -= granted - sampler.work
-        if result[position].effect == "may-break" and not search.has_valid_base:
+        if result[position].effect == "may-break" and not search.was_tried:
             sampler.budget, sampler.work = STEPS_PER_CHANGE, max(_MIN_STEPS, min(remaining, STEPS_PER_CHANGE))
             remaining -= sampler.work
             if not search.find_valid_base():
@@ -114,11 +114,7 @@ def _choose_names(gvk: GroupVersionKind, models: ModelPair, examples: list[dict[
 
 
 class _Search:
-    """The search for one change.
-
-    Attributes:
-        has_valid_base: Whether any candidate was valid in the base.
-    """
+    """The search for one change."""
 
     def __init__(  # noqa: PLR0913
         self,
@@ -130,7 +126,7 @@ class _Search:
         *,
         names: list[str],
     ) -> None:
-        self.has_valid_base = False
+        self._has_valid_base = self._has_valid_value = self._refuses_an_update = False
         self._names = names
         self._change, self._sampler, self._validators = change, sampler, validators
         self._refuses_a_value = False
@@ -158,6 +154,12 @@ class _Search:
         if self._change.effect != "breaking":
             return False
         return not may_be_restated(self._change, self._root, self._route, refuses_a_value=self._refuses_a_value)
+
+    @property
+    def was_tried(self) -> bool:
+        """Whether a manifest was valid in the base, or none was needed because the change refused no valid value."""
+        needs_manifest = self._refuses_a_value or self._refuses_an_update or self._change.rule in _NEED_MANIFEST
+        return self._has_valid_base or (self._has_valid_value and not needs_manifest)
 
     def judge(self) -> Change:
         """Search, and return the change with its final verdict."""
@@ -214,10 +216,12 @@ class _Search:
         if "oldSelf" in change.revision_expression and new:
             for first, second in permutations(islice(sampler.iter_valid(old, hints), 8), 2):
                 if sampler.validate(new, second, first).errors and not sampler.validate(new, second).errors:
+                    self._refuses_an_update = True
                     yield self._embed(second, route), self._embed(first, route)
         for value in sampler.iter_valid(old, hints):
             # Building the whole manifest is the expensive part, so test the value alone first.
             errors = sampler.validate(new, value).errors if new else ()
+            self._has_valid_value = new is not None
             self._refuses_a_value |= any(
                 self._is_caused_by_change(replace(each, path=(*route, *each.path))) for each in errors
             )
@@ -262,7 +266,7 @@ class _Search:
         before = old.validate(self._old, manifest, previous)
         if not before.is_valid or before.pruned or (previous and not old.validate(self._old, previous).is_valid):
             return None
-        self.has_valid_base = True
+        self._has_valid_base = True
         return before
 
     def _confirm(self, manifest: Any, previous: Any = None) -> Counterexample | None:

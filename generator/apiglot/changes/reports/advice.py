@@ -133,7 +133,8 @@ def format_acknowledgements(report: Report) -> list[str]:
     acknowledgement file with entries, the lines continue its list.
     """
     failing = list_failing_levels(report.fail_on)
-    changes = [change for change in report.changes if change.level in failing]
+    unchecked = {notice.fingerprint for notice in report.notices if notice.level in failing}
+    changes = [change for change in report.changes if change.level in failing or change.fingerprint in unchecked]
     subjects = {change.group: _name_group(change) for change in changes if change.group}
     lines: list[str] = []
     for subtree, members in _group_by_subtree([change for change in changes if not change.group]):

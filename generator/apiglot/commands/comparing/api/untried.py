@@ -4,6 +4,8 @@ from __future__ import annotations
 
 from collections.abc import Iterator
 
+from msgspec.structs import replace
+
 from apiglot.changes.change import Change
 from apiglot.changes.notices import Notice, report_unchecked_api
 from apiglot.changes.reports.content import FailOn, Report, list_failing_levels
@@ -26,9 +28,11 @@ def report_untried_changes(report: Report, policy: Diff, fail_on: FailOn, *, lac
     for change in _select_undecided(unchecked, policy, fail_on):
         explanation = (
             f"{change.rule} may be breaking, but Apiglot found no object to try that is valid in the base; "
-            f"add one with this field to `examples`, or acknowledge the fingerprint `{change.fingerprint}`"
+            f"acknowledge the fingerprint `{change.fingerprint}`, or add an object with this field to the `examples` "
+            "setting, which helps only if Apiglot can evaluate all of its rules"
         )
-        yield report_unchecked_api(change.label or change.path, explanation, str(change.gvk))
+        notice = report_unchecked_api(change.label or change.path, explanation, str(change.gvk))
+        yield replace(notice, fingerprint=change.fingerprint)
 
 
 def _select_undecided(changes: list[Change], policy: Diff, fail_on: FailOn) -> list[Change]:
