@@ -29,6 +29,26 @@ def test_coverage_follows_the_summary_with_a_link_to_the_rest():
     ) == annotate(f"{SUMMARY}<h2>X</h2>")
 
 
+@pytest.mark.parametrize("following", ["<dl><dt>Scope</dt></dl><h2>X</h2>", "<h2>X</h2><dl></dl>"])
+@pytest.mark.parametrize(
+    "rest",
+    [
+        "<p>More.</p>",
+        '<p lang="en" data-message="3">More.</p><ul><li>One.</li></ul>',
+        '<details class="more continued-text"><summary>Read more</summary><p>More.</p></details>',
+    ],
+)
+def test_coverage_does_not_interrupt_a_description(rest, following):
+    before, _, after = annotate(SUMMARY + rest + following).partition('<p class="notice">')
+
+    assert "More." in before
+    assert following == after.partition("</p>")[2].lstrip()
+
+
+def test_coverage_is_never_put_into_a_collapsed_section():
+    assert annotate(f"{SUMMARY}<p>More.</p><details><dl></dl></details>").startswith(f'{SUMMARY}\n<p class="notice">')
+
+
 def test_coverage_follows_the_title_if_there_is_no_summary():
     assert annotate("<p>Text.</p>").startswith('\n<p class="notice">THIS PAGE IS 50%')
 

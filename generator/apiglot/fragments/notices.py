@@ -23,6 +23,10 @@ from apiglot.writers.markdown import MESSAGE
 _MESSAGE_ATTRIBUTE = re.compile(rf' {MESSAGE}="[0-9a-f]+"(?=[^<>]*>)')
 _NESTED_BLOCKS = ("p", "ul", "ol", "dl", "div", "pre", "table", "details", "blockquote")
 _HEADINGS = ("h1", "h2", "h3", "h4")
+_MORE_DESCRIPTION = re.compile(
+    r'\s*<(?:p\b(?![^<>]* class="(?!english|draft))|[uo]l\b|[^<>]*(?:continued-text|highlight))'
+)
+_PROPERTIES_OR_SECTION = re.compile(r"\s*<(?:dl|h2)\b")
 _COMPLETE = 100
 TRANSLATORS_GUIDE = "guides/translating.md"
 """The page of a site that a notice about unreviewed text links to."""
@@ -66,7 +70,7 @@ class Notices:
         return _format_notice([escape(self._translate(theme_strings.MODEL_WRITTEN))])
 
     def _add_notices(self, html: str, coverage: PageCoverage, guide_url: str) -> str:
-        """Add what concerns the page's own descriptions below its summary, and the rest at its end."""
+        """Add what concerns the page's own descriptions below its introduction, and the rest at its end."""
         top, bottom = list(self._describe_coverage(coverage)), list[str]()
         if coverage.built_in:
             (top if coverage.built_in == "own" else bottom).append(escape(self._translate(theme_strings.MODEL_WRITTEN)))
@@ -79,9 +83,7 @@ class Notices:
         notice, link = top or bottom, self._format_link(coverage.url, _choose_link_label(coverage))
         # Two links in a row would read as one.
         notice.append(f"· {link}" if link and notice and notice[-1].endswith("</a>") else link)
-        summary = html.find('<p class="summary')
-        start, end_tag = (summary, "</p>") if summary >= 0 else (0, "</h1>")
-        position = found + len(end_tag) if (found := html.find(end_tag, start)) >= 0 else 0
+        position = _find_notice_position(html)
         above, below = _format_notice(top), _format_notice(bottom)
         return "".join((html[:position], above and f"\n{above}", html[position:], below and f"{below}\n"))
 
@@ -130,6 +132,19 @@ class Notices:
 
     def _format_link(self, url: str, msgid: str, attributes: str = "") -> str:
         return f'<a{attributes} href="{escape(url)}">{escape(self._translate(msgid))}</a>' if url else ""
+
+
+def _find_notice_position(html: str) -> int:
+    """Return the end of the description that starts with the summary; without a summary, that of the title."""
+    summary = html.find('<p class="summary')
+    start, end_tag = (summary, "</p>") if summary >= 0 else (0, "</h1>")
+    position = found + len(end_tag) if (found := html.find(end_tag, start)) >= 0 else 0
+    if summary < 0 or not _MORE_DESCRIPTION.match(html, position):
+        return position
+    following = _PROPERTIES_OR_SECTION.search(html, position)
+    skipped = html[position : following.start()] if following else ""
+    is_nested = any(skipped.count(f"<{tag}") != skipped.count(f"</{tag}>") for tag in ("details", "div"))
+    return position if is_nested else position + len(skipped)
 
 
 def _choose_link_label(coverage: PageCoverage) -> str:
