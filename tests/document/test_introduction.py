@@ -31,6 +31,17 @@ def test_only_the_end_of_a_long_description_is_collapsed(blocks, shown, collapse
     assert (shown, collapsed) == split_introduction(blocks)
 
 
+@pytest.mark.parametrize("separator", [" ", "\n\n"])
+def test_deprecation_that_the_notice_quotes_is_not_repeated(separator):
+    description = f"An old thing.{separator}Deprecated: use Flow instead."
+    old = definition("io.k8s.api.flowcontrol.v1.Old", field("name"), description=description)
+    pages = rendered(build_outline(api(resource("Old", old))))
+    (page,) = (text for name, text in pages.items() if name.endswith("old-v1.md"))
+
+    assert "!!! warning" in page
+    assert 1 == page.count("use Flow instead")
+
+
 def test_types_of_a_built_in_kind_are_in_the_order_of_the_contents():
     package = "io.k8s.api.flowcontrol.v1"
     types = (

@@ -157,7 +157,10 @@ class PageMarkdown(ReleasedLayouts):
         details = page.sections[0].details
         quoted = {block for notice in page.notices for block in notice.blocks}
         others = (block for block in details.blocks[1:] if block not in quoted)
-        shown, collapsed = split_introduction((*details.blocks[:1], *others))
+        start = details.blocks[:1]
+        if quoted.intersection(start):
+            start = (first_sentence(start),)
+        shown, collapsed = split_introduction((*start, *others))
         return (self._schema_title(details) + self.all(shown)).rstrip("\n"), self.all(collapsed)
 
     def introduction_badges(self, page: ResourcePage | DefinitionPage) -> str:
