@@ -15,6 +15,8 @@ definitions:
     To see which FlowSchema matched a request, such as one that failed with HTTP 429, run kubectl with `-v=8`. The response headers `X-Kubernetes-PF-FlowSchema-UID` and `X-Kubernetes-PF-PriorityLevel-UID` give the UIDs of the FlowSchema and its PriorityLevelConfiguration.
 
     The API server recreates its built-in objects if you delete them, and reverts your edits. To keep an edit, set the annotation `apf.kubernetes.io/autoupdate-spec` to `"false"`. The names `exempt` and `catch-all` are reserved for two mandatory objects, whose `spec` you cannot replace.
+
+    Kubernetes 1.32 and later serve only `v1` of this API. If a manifest with `v1beta3` or an earlier version fails with `no matches for kind`, [migrate it](https://kubernetes.io/docs/reference/using-api/deprecation-guide/#flowcontrol-resources-v132).
   fields:
   - name: spec
     type: FlowSchemaSpec

@@ -15,6 +15,8 @@ definitions:
     When the seats are taken, requests wait in a queue or are rejected with HTTP 429 (Too Many Requests). The metric `apiserver_flowcontrol_rejected_requests_total` shows the level and the reason. To reduce this throttling, raise `nominalConcurrencyShares`; to absorb bursts, raise `queueLengthLimit`.
 
     The API server recreates its built-in objects if you delete them, and reverts your edits. To keep an edit, set the annotation `apf.kubernetes.io/autoupdate-spec` to `"false"`. The names `exempt` and `catch-all` are reserved for two mandatory objects, whose `spec` you cannot replace.
+
+    Kubernetes 1.32 and later serve only `v1` of this API. If a manifest with `v1beta3` or an earlier version fails with `no matches for kind`, [migrate it](https://kubernetes.io/docs/reference/using-api/deprecation-guide/#flowcontrol-resources-v132).
   fields:
   - name: spec
     type: PriorityLevelConfigurationSpec
@@ -146,6 +148,8 @@ definitions:
       A larger value gives this level a larger nominal concurrency limit, at the cost of all other priority levels.
 
       The value cannot be negative. With 0, the level has no seats of its own, and can serve as a "jail" that holds requests back.
+
+      Such a level can still borrow seats unless `borrowingLimitPercent` is 0 too. Even then, it does not block every request: the server may run one at a time.
 - name: LimitResponse
   description: LimitResponse defines what to do with requests that cannot be executed immediately.
   unions:

@@ -44,6 +44,8 @@ definitions:
       - `ReadWriteOnceWithFSType`: each volume is examined to determine whether Kubernetes should modify its ownership and permissions. The `fsGroup` is applied only if an fstype is defined and the access mode of the volume contains `ReadWriteOnce`.
       - `File`: Kubernetes changes the ownership and permissions of every file in the volume to match the `fsGroup` that the pod requests, regardless of fstype and access mode.
       - `None`: volumes are mounted without any change of ownership or permissions.
+
+      You can change this field in an existing CSIDriver, except in Kubernetes 1.28 and earlier.
   - name: nodeAllocatableUpdatePeriodSeconds
     since: '1.33'
     type: integer(int64)
@@ -61,6 +63,8 @@ definitions:
       - `csi.storage.k8s.io/ephemeral`: the value `"true"` if a CSIVolumeSource defines the volume as an ephemeral inline volume, otherwise `"false"`
 
       A driver that supports both `Persistent` and `Ephemeral` volumes needs the last key to tell them apart.
+
+      You can change this field in an existing CSIDriver, except in Kubernetes 1.28 and earlier.
   - name: preventPodSchedulingIfMissing
     type: boolean
     description: |-
