@@ -185,15 +185,23 @@ def test_an_overlay_inside_an_embedded_type_is_still_shown(tmp_path: Path, apigl
     assert "The name of the kiln." in {message.msgid for message in Project.load(tmp_path).languages.api_messages}
 
 
-@pytest.mark.parametrize("setting", ["layout: compact", "hide: ['*.Firing.spec.template.*']", "hide: ['*.template']"])
-def test_examples_and_schemas_know_the_fields_that_are_not_shown(tmp_path: Path, apiglot: Apiglot, setting: str):
+@pytest.mark.parametrize(
+    ("setting", "findings", "is_whole"),
+    [
+        ("layout: compact", [], True),
+        ("hide: ['*.Firing.spec.template.*']", [], False),
+        # The sample is invalid without this required field.
+        ("hide: ['*.template']", ["example-unused"], False),
+    ],
+)
+def test_examples_and_schemas_know_the_fields_that_are_not_shown(tmp_path, apiglot, setting, findings, is_whole):
     project = Project.load(start_project(apiglot, tmp_path, firing(), f"examples: [samples]\n{setting}\n"))
     project.write_schemas(tmp_path / "schemas")
 
-    assert () == project.check(only=["model"])
+    assert findings == [finding.check for finding in project.check(only=["model"])]
     example = find_kind(project).example
     assert example
-    assert SAMPLE.strip() == example.manifest
+    assert is_whole == (SAMPLE.strip() == example.manifest) == ("burner" in example.manifest)
     assert "hostname" not in example.skeleton
     wrong = SAMPLE.replace("image:", "imago:")
     for name in ("firing_v1.json", "firing_v1-strict.json"):
