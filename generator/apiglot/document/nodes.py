@@ -878,8 +878,12 @@ class ParametersPage(Page, frozen=True, kw_only=True):
 
     @property
     def parameters(self) -> tuple[SharedParameter, ...]:
-        """Each wording that has a partial."""
-        return tuple(each for common in self.entries for each in common.wordings if each.entry.partial)
+        """Each wording with a partial to include. One with a relative link has the partial without that link."""
+        wordings = (each for common in self.entries for each in common.wordings)
+        return tuple(
+            replace(each, entry=replace(each.entry, partial=each.entry.partial or each.entry.anchor))
+            for each in wordings
+        )
 
 
 class GroupRow(Record, frozen=True, kw_only=True):

@@ -65,6 +65,9 @@ class Tags:
                 for name in group.tags:
                     self._groups.setdefault((source.name, name), group.name)
         listed = [(source.name, tag) for source in api.sources for tag in source.tags if tag.operations]
+        # Hand-written operations that join an imported tag follow its own, and do not move its page.
+        imported = {tag.name for source, tag in listed if source}
+        listed.sort(key=lambda each: not each[0] and each[1].name in imported)
         keys = dict.fromkeys((*self._groups, *((source, tag.name) for source, tag in listed)))
         self._tag_ranks = {key: rank for rank, key in enumerate(keys)}
         places = ((tag.name, request) for _, tag in listed for request in tag.operations)
