@@ -2,6 +2,7 @@
 
 import json
 import re
+import textwrap
 
 import lxml.html
 import pytest
@@ -146,6 +147,60 @@ def test_an_import_keeps_what_hand_written_operations_share(start):
     assert 1 == library.read(DISCOVERY).count("code: 401")
     assert "TOKEN" not in library.read("docs/en/reference/operations/t0.md")
     library.run("check")
+
+
+@pytest.mark.parametrize("indent", ["", "  "])
+def test_imports_leave_the_authors_lines_as_they_are(start, indent):
+    head, _, operations = REST[DISCOVERY].partition("operations:\n")
+    operations = operations.replace("- id: storeBook", "\n# Not in the first release.\n- id: storeBook  # Keep it.")
+    discovery = f"operations:\n{textwrap.indent(operations, indent)}\n# What they share\n{head}"
+    library = start(REST | {DISCOVERY: discovery})
+    parameters = [query("page", "The page.")]
+
+    for source in (describe_shop(parameters, parameters), describe_shop([query("after", "A cursor.")])):
+        library.write("shop.json", source)
+        library.run("import", library.root / "shop.json", "--update")
+
+        for path, written in ((DISCOVERY, discovery), (PARAMETERS, REST[PARAMETERS])):
+            lines = iter(library.read(path).splitlines())
+            assert [] == [line for line in written.splitlines() if line not in lines]
+    assert "/p1" not in library.read(DISCOVERY)
+    library.run("check")
+
+
+def test_a_recorded_release_leaves_the_authors_lines_as_they_are(start):
+    library = start(REST)
+    commit(library)
+    path = "model/definitions/book.yaml"
+    library.write(path, REST[path] + "  - {name: year, type: integer}\n")
+
+    library.run("diff", "HEAD", "--record", "2.0")
+
+    assert REST[path] + "  - {name: year, since: '2.0', type: integer}\n" == library.read(path)
+
+
+def test_an_operation_that_joins_an_imported_tag_moves_nothing(start):
+    shop = start({"shop.json": describe_shop([], [])})
+    shop.run("import", shop.root / "shop.json", "--update")
+
+    shop.write(DISCOVERY, shop.read(DISCOVERY) + "- {id: ping, method: GET, path: /a, tag: T1}\n")
+    shop.run("sync")
+
+    page = shop.read("docs/en/reference/operations/t1.md")
+    assert ["/p1", "/a"] == re.findall(r"^`GET` `(.+)`", page, re.MULTILINE)
+    assert ["t0", "t1"] == re.findall(r"operations/(t\d)\.md", shop.read("docs/en/reference/index.md"))
+
+
+def test_the_released_common_page_has_a_parameter_with_a_link(start):
+    parameters = [query("after", "See [the first one](#tag/T0).")]
+    released = (ROOT / "tests/compat/released_templates/dea6eb29/parameters.md.j2").read_text()
+    shop = start({"shop.json": describe_shop(parameters, parameters), "templates/parameters.md.j2": released})
+
+    shop.run("import", shop.root / "shop.json", "--update")
+    shop.run("build", "--strict")
+
+    page = read_article(shop, "en/reference/query-parameters")
+    assert "See the first one." in page.xpath("string(.//dt[@id='after']/following-sibling::dd)")
 
 
 def test_a_reworded_rest_parameter_is_one_partial_and_one_passage(start):

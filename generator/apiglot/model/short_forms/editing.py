@@ -11,6 +11,7 @@ from msgspec.structs import replace
 from apiglot.model.api import Definition, Field, Page
 from apiglot.model.storage.comments import copy_comments
 from apiglot.model.storage.files import DiscoveryFile, ParametersFile, format_file
+from apiglot.model.storage.splicing import splice_list
 from apiglot.model.storage.yaml_reader import Loader, parse_yaml
 from apiglot.model.storage.yaml_records import convert_if_valid
 from apiglot.model.storage.yaml_writer import dump_data, format_scalar
@@ -20,10 +21,11 @@ from apiglot.record import Record
 def edit_short_file(text: str, path: str, old: Record, new: Record) -> str | None:
     """Return the text of a file whose content changes from `old` to `new`.
 
-    Returns None if the file has no short forms, or if an import replaces its page.
+    Returns None if the file has no short forms, or if an import replaces its page. An entry in braces, such as
+    `{name: size}`, counts as a short form.
     """
     data = parse_yaml(text, where=path)
-    if convert_if_valid(data, type(old)):
+    if convert_if_valid(data, type(old)) and not _has_braced_entry(text, old):
         return None
     if old == new:
         return text
@@ -38,8 +40,23 @@ def edit_short_file(text: str, path: str, old: Record, new: Record) -> str | Non
     entries = []
     for record, entry in zip(getattr(new, section), parse_yaml(canonical, where=path)[section], strict=True):
         entries.append(written.get(_identify(entry), entry) if record in unchanged else entry)
+    if spliced := splice_list(text, section, entries, _identify):
+        return spliced
     schema_line = canonical.partition("\n")[0]
     return copy_comments(text, f"{schema_line}\n{dump_data(data | {section: entries})}")
+
+
+def _has_braced_entry(text: str, content: Record) -> bool:
+    """Return whether an author wrote a type, field, operation or parameter in braces, which Apiglot never does."""
+    if "- {" not in text:
+        return False
+    root = yaml.compose(text, Loader=Loader)
+    if isinstance(content, DiscoveryFile | ParametersFile):
+        (section,) = content.__struct_fields__
+        return any(node.flow_style for node in _index_values(root)[section].value)
+    if isinstance(content, Page) and not content.source:
+        return any(node.flow_style for node, _ in _match_nodes(root, content))
+    return False
 
 
 def _identify(entry: dict[str, Any]) -> tuple[Any, ...]:

@@ -2,5 +2,5 @@
 
 yaml_reader.py parses a file, with encoding.py and limits.py, and yaml_records.py converts the result to records.
 entries.py keeps a value together with its line. yaml_writer.py writes canonical YAML, and comments.py carries a
-user's comments over.
+user's comments over. splicing.py changes one list in place.
 """

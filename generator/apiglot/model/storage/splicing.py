@@ -1,0 +1,65 @@
+"""Change the items of one list in a YAML file, and leave all other lines as their author wrote them."""
+
+from __future__ import annotations
+
+import textwrap
+from collections.abc import Callable, Hashable, Sequence
+from itertools import pairwise
+from typing import Any
+
+import yaml
+
+from apiglot.errors import ModelError
+from apiglot.model.storage.comments import copy_comments, find_comments
+from apiglot.model.storage.yaml_reader import Loader, parse_yaml
+from apiglot.model.storage.yaml_writer import dump_data
+
+_Item = dict[str, Any]
+
+
+def splice_list(text: str, key: str, items: Sequence[_Item], identify: Callable[[_Item], Hashable]) -> str | None:
+    """Return `text` with `items` under the top-level `key`, or None if its layout needs a rewrite of the file.
+
+    An item that the file already has keeps its lines, with the comments above it.
+    """
+    data = parse_yaml(text, where="")
+    lines = (text.removesuffix("\n") + "\n").splitlines(keepends=True)
+    bounds, indent = _locate_items(text, lines, key)
+    if not bounds:
+        return None
+    chunks = ("".join(lines[start:end]) for start, end in pairwise(bounds))
+    written = {identify(item): (item, chunk) for item, chunk in zip(data[key], chunks, strict=True)}
+    parts = lines[: bounds[0]]
+    for item in items:
+        old_item, chunk = written.pop(identify(item), (None, ""))
+        if item != old_item:
+            _, _, dumped = dump_data({key: [item]}).partition("\n")
+            chunk = textwrap.indent(copy_comments(chunk, dumped), indent)
+        parts.append(chunk)
+    for _, removed in written.values():
+        parts += (f"{indent}{comment.text}\n" for comment in find_comments(removed))
+    spliced = "".join((*parts, *lines[bounds[-1] :]))
+    try:
+        return spliced if parse_yaml(spliced, where="") == data | {key: list(items)} else None
+    except ModelError:
+        return None
+
+
+def _locate_items(text: str, lines: Sequence[str], key: str) -> tuple[list[int], str]:
+    """Return the first line of each item and the line after the list, and the indentation of the dashes.
+
+    There are no lines unless each item starts on the line of its dash.
+    """
+    entries = yaml.compose(text, Loader=Loader).value
+    position = [name.value for name, _ in entries].index(key)
+    sequence = entries[position][1]
+    starts = [item.start_mark.line for item in sequence.value]
+    if not starts or not all(lines[start].lstrip().startswith("- ") for start in starts):
+        return [], ""
+    end = entries[position + 1][0].start_mark.line if position + 1 < len(entries) else len(lines)
+    comment_lines = {comment.line for comment in find_comments(text) if not comment.inline}
+    bounds = []
+    for start in (*starts, end):
+        above = reversed(range(start))
+        bounds.append(next(line + 1 for line in above if lines[line].strip() and line not in comment_lines))
+    return bounds, " " * sequence.start_mark.column
