@@ -50,7 +50,8 @@ def _locate_items(text: str, lines: Sequence[str], key: str) -> tuple[list[int],
 
     There are no lines unless each item starts on the line of its dash.
     """
-    entries = yaml.compose(text, Loader=Loader).value
+    root: Any = yaml.compose(text, Loader=Loader)
+    entries = root.value
     position = [name.value for name, _ in entries].index(key)
     sequence = entries[position][1]
     starts = [item.start_mark.line for item in sequence.value]
