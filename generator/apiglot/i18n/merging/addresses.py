@@ -14,10 +14,15 @@ _MASK = "\0"
 
 
 def _find_addresses(text: str) -> list[LiteralText]:
-    """Return the URLs and the link targets of a text. One in a code span is a value, and no address."""
+    """Return the URLs and the link targets of a source text. One in a code span is a value, and no address."""
     if "://" not in text and "](" not in text and "<" not in text:
         return []
-    return [literal for literal in find_literals(text, also=_TARGET) if literal.kind != "code"]
+    return [literal for literal in _find_mentions(text) if literal.kind != "code"]
+
+
+def _find_mentions(text: str) -> list[LiteralText]:
+    """Return the addresses and the code spans of a text. A translator may have put an address in backticks."""
+    return find_literals(text, also=_TARGET)
 
 
 def mask_addresses(text: str) -> str:
@@ -34,15 +39,19 @@ def pair_addresses(old: str, new: str) -> dict[str, str] | None:
     if len(pairs) != len(set(before)):
         # One address became two, and the translation may have them in another order.
         return None
-    return {first: second for first, second in pairs if first != second}
+    changes = {first: second for first, second in pairs if first != second}
+    values = (literal.content for literal in _find_mentions(old) if literal.kind == "code")
+    # The translation does not show whether it quotes the address or the value.
+    return changes if changes.keys().isdisjoint(values) else None
 
 
 def replace_addresses(text: str, changes: dict[str, str]) -> str:
     """Return a text with the successor of each address that has one."""
-    return replace_literals(text, _find_addresses(text), lambda address: changes.get(address.text, address.text))
+    changed = (mention for mention in _find_mentions(text) if mention.content in changes)
+    return replace_literals(text, changed, lambda old: old.text.replace(old.content, changes[old.content]))
 
 
 def has_own_address(translation: str, old: str, new: str) -> bool:
     """Return whether the translation of `old` lacks one of the addresses that changed in `new`."""
-    used = {address.text for address in _find_addresses(translation)}
+    used = {mention.content for mention in _find_mentions(translation)}
     return not used.issuperset(pair_addresses(old, new) or ())
