@@ -3,6 +3,7 @@
 import json
 import re
 import shutil
+import subprocess
 
 import polib
 import pytest
@@ -148,6 +149,31 @@ def test_an_entry_of_format_7_keeps_its_state(kitchen, flags, text, expected):
 
     (stored,) = polib.pofile(str(kitchen / CATALOG))
     assert (text, expected[1] != "project") == (stored.msgstr, stored.fuzzy)
+
+
+@pytest.mark.parametrize(("number", "origin"), [(6, "built-in"), (7, "built-in"), (FORMAT, "project")])
+def test_a_missing_flag_approves_nothing_in_a_late_file_of_an_earlier_format(kitchen, number, origin):
+    file = kitchen / CATALOG
+    file.write_text(re.sub(r"(?m)^#.*\n", "", file.read_text(encoding="utf-8")), encoding="utf-8")
+    edit(file, f"Format: {FORMAT}", f"Format: {number}")
+
+    for _ in range(2):
+        assert (UKRAINIAN, origin) == look_up(kitchen)
+        Project.load(kitchen).update_catalogs()
+
+
+@pytest.mark.gettext
+@pytest.mark.skipif(not shutil.which("msgmerge"), reason="needs GNU gettext")
+@pytest.mark.parametrize("english", [ENGLISH, "A kettle boils no water."])
+def test_a_draft_that_msgmerge_gives_to_other_english_is_not_published(kitchen, english):
+    edit(kitchen / MODEL, ENGLISH, english)
+    Project.load(kitchen).update_catalogs()
+    git(kitchen, "restore", CATALOG)
+    subprocess.run(["msgmerge", "-q", "-o", CATALOG, CATALOG, "locales/kitchen.pot"], cwd=kitchen, check=True)
+
+    for _ in range(2):
+        assert ((UKRAINIAN, "built-in") if english == ENGLISH else (english, "")) == look_up(kitchen, english)
+        Project.load(kitchen).update_catalogs()
 
 
 @pytest.mark.parametrize(

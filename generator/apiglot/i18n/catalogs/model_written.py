@@ -13,6 +13,7 @@ from apiglot.files.plan import read_files
 from apiglot.i18n.merging.provenance import record_model_written
 from apiglot.i18n.merging.supplied import checksum_text
 from apiglot.i18n.po.entries import MODEL_WRITTEN, WRITTEN_FOR, Catalog, Entry
+from apiglot.i18n.po.formats import predates_fuzzy_model_text
 
 MODEL_WRITTEN_FILE = "model-written.txt"
 _HEADER = "# Checksums of the published drafts, in case a tool drops their comments. Written by `apiglot update`."
@@ -38,7 +39,10 @@ def restore_model_written(catalog: Catalog, listing: bytes, *, is_rebuilt: bool)
     is_current = _HEADER.encode() in listing
     # In format 7 they had no fuzzy flag. If the file still has some records, a person deleted the others.
     has_records = any(entry.has_note(WRITTEN_FOR) for entry in catalog.entries)
-    lacks_flags = not is_current and is_rebuilt and not has_records
+    # A branch or a platform can return such a file after the upgrade. One that has the flags only kept its old header.
+    has_flags = any(entry.fuzzy and _checksum(entry) in checksums for entry in catalog.entries)
+    is_earlier = not is_current or (predates_fuzzy_model_text(catalog) and not has_flags)
+    lacks_flags = is_earlier and is_rebuilt and not has_records
 
     def restore(entry: Entry) -> Entry:
         if entry.has_status or _checksum(entry) not in checksums:

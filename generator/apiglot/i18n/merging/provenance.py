@@ -51,6 +51,12 @@ def read_provenance(entry: Entry) -> Provenance | None:
     return None
 
 
+def records_other_english(entry: Entry) -> bool:
+    """Return whether an entry's record names another source text than its msgid, even if its text was edited since."""
+    record = _RECORD.search(entry.notes)
+    return record is not None and record[1] != checksum_text(entry.msgid)
+
+
 def record_machine_draft(entry: Entry) -> Entry:
     """Return an entry that records its text as a model's translation of its msgid."""
     return record_text(entry, entry.msgid, "model")

@@ -31,6 +31,7 @@ from apiglot.errors import CatalogError
 from apiglot.i18n.po.entries import Catalog, Header
 
 FORMAT = 8
+_FUZZY_MODEL_TEXT_SINCE = 8
 _MODEL_TEXT_SINCE = _ONLY_USED_LABELS_SINCE = _ROUND_TRIPS_SINCE = 7
 FORMAT_HEADER = ("X-Apiglot-Catalog-Format", str(FORMAT))
 _FIRST_FORMAT_HEADER = ("X-Apiglot-Upgraded-From-Format", "1")
@@ -46,6 +47,11 @@ def read_format(catalog: Catalog) -> int | None:
 def records_model_text(catalog: Catalog) -> bool:
     """Return whether a catalog's format tells a published model-written text from one that a person approved."""
     return (read_format(catalog) or 0) >= _MODEL_TEXT_SINCE
+
+
+def predates_fuzzy_model_text(catalog: Catalog) -> bool:
+    """Return whether a catalog names a format in which an unreviewed entry could lack the fuzzy flag."""
+    return (read_format(catalog) or FORMAT) < _FUZZY_MODEL_TEXT_SINCE
 
 
 def supports_round_trips(catalog: Catalog) -> bool:

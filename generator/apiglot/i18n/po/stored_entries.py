@@ -17,7 +17,7 @@ from msgspec.structs import replace
 from apiglot.config import ENGLISH
 from apiglot.i18n.catalogs.english_copies import clear_english_copies
 from apiglot.i18n.extraction.texts import ARCHIVE
-from apiglot.i18n.merging.provenance import end_doubts_if_edited
+from apiglot.i18n.merging.provenance import end_doubts_if_edited, records_other_english
 from apiglot.i18n.merging.supplied import checksum_text
 from apiglot.i18n.migrations.model_written import migrate_model_written
 from apiglot.i18n.po.displacement import PADDING, Displacement, is_mark, read_padding, trace_displacement
@@ -65,10 +65,12 @@ def interpret_entry(stored: Entry) -> Entry:
         flags = tuple(flag for flag in entry.flags if flag != "fuzzy")
         return replace(entry, msgstr="", plurals=("",) * len(entry.plurals), flags=flags).without_notes(MERGE_GUARD)
 
-    is_misplaced = any(checksum != _format_checksum(entry) for checksum in checksums)
+    is_misplaced = any(checksum != format_checksum(entry) for checksum in checksums)
     # A text that took the place of a guard but left its flag may be a branch's translation of the earlier English.
     is_unconfirmed = entry.fuzzy and (entry.has_note(STAND_IN) or entry.has_note(MERGE_GUARD))
-    if entry.has_text and (is_misplaced or is_unconfirmed):
+    # msgmerge copies a text with its comments to a similar msgid, and replaces the references.
+    is_guessed = not checksums and entry.is_published_draft and records_other_english(entry)
+    if entry.has_text and (is_misplaced or is_unconfirmed or is_guessed):
         entry = entry.without_notes(WRITTEN_FOR).as_fuzzy().with_notes(MAYBE_OUTDATED)
     return end_doubts_if_edited(entry.without_notes(STAND_IN, MERGE_GUARD)) if entry.notes else entry
 
@@ -115,7 +117,7 @@ def _add_merge_guards(catalog: Catalog, stored: Catalog | None) -> Catalog:
         if padding and not entry.has_text:
             entry = replace(entry, padding=padding)
             marks.append(f"{PADDING}{padding}")
-        return replace(entry, references=(*entry.references, *marks, _format_checksum(entry)))
+        return replace(entry, references=(*entry.references, *marks, format_checksum(entry)))
 
     return catalog.mapped(prepare)
 
@@ -135,5 +137,6 @@ def _has_dots(entry: Entry) -> bool:
     return entry.msgstr in _DOTS and entry.msgid not in _DOTS
 
 
-def _format_checksum(entry: Entry) -> str:
+def format_checksum(entry: Entry) -> str:
+    """Return the reference that has the checksum of an entry's msgid."""
     return _CHECKSUM + checksum_text(entry.msgid)
