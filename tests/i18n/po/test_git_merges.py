@@ -187,6 +187,71 @@ def test_a_text_that_a_merge_commit_gives_to_a_second_message_is_not_mixed(tmp_p
     assert read_entries(project, "de")[LAST["zone"]].translated
 
 
+def reword_and_save_in_an_editor(project, english):
+    run(project, "import", write_crd(project, FIRST | {"door": english} | LAST), "--update")
+    save_with_gettext(project)
+    commit(project)
+
+
+@pytest.mark.parametrize(
+    "commands",
+    [
+        ["merge --no-edit translator", "commit --allow-empty -m Later"],
+        ["merge --squash translator"],
+        ["checkout translator", "rebase main"],
+    ],
+    ids=["merge, then a commit", "squash", "rebase"],
+)
+def test_a_text_that_git_moves_after_an_editor_dropped_the_guard_is_outdated(tmp_path, commands):
+    project = make_project(tmp_path, "en,de", FIRST | {"door": MAY} | LAST)
+    translate_on_a_branch(project, tmp_path)
+    reword_and_save_in_an_editor(project, NEVER)
+    for command in commands:
+        assert git(project, *command.split()) == 0
+    assert read_entries(project, "de")[NEVER].translated
+
+    assert "catalog-stale" in run(project, "check", "--only", "catalogs", code=1)
+    run(project, "update")
+
+    assert read_entries(project, "de")[NEVER].state == "outdated"
+    assert read_entries(project, "de", "archive")[MAY].msgstr == GERMAN
+    translate(project, NEVER, GERMAN)
+    run(project, "update")
+    assert read_entries(project, "de")[NEVER].translated
+
+
+def test_a_person_can_fill_in_a_guarded_entry_with_the_text_of_another_one(tmp_path):
+    project = make_project(tmp_path, "en,de", FIRST | {"door": MAY} | LAST)
+    git(project, "init", "-qb", "main")
+    translate(project, LAST["zone"], GERMAN)
+    commit(project)
+    reword_and_save_in_an_editor(project, NEVER)
+
+    translate(project, NEVER, GERMAN)
+    run(project, "update")
+
+    assert read_entries(project, "de")[NEVER].translated
+
+
+def test_a_text_that_git_moves_below_another_address_is_outdated(tmp_path):
+    old, new = (f"{MAY} See https://example.com/{page}" for page in ("old", "new"))
+    project = make_project(tmp_path, "en,de", FIRST | {"door": old} | LAST)
+    save_with_gettext(project)
+    git(project, "init", "-qb", "main")
+    commit(project)
+    git(project, "checkout", "-qb", "translator")
+    translate(project, old, f"{GERMAN} Siehe https://example.com/old")
+    save_with_gettext(project)
+    commit(project)
+    git(project, "checkout", "-q", "main")
+    reword_and_save_in_an_editor(project, new)
+    assert git(project, "merge", "--no-edit", "translator") == 0
+
+    run(project, "update")
+
+    assert read_entries(project, "de")[new].state == "outdated"
+
+
 def remove_the_group(project):
     crd = write_crd(project, OTHER)
     crd.write_text(crd.read_text().replace("light.", "air.").replace("Lamp", "Fan").replace("lamps", "fans"))

@@ -7,7 +7,7 @@ from collections.abc import Sequence
 from pathlib import Path, PurePosixPath
 
 from apiglot.errors import CatalogError
-from apiglot.git_process import read_git_output
+from apiglot.git_process import read_blobs, read_git_output
 from apiglot.i18n.po.entries import Catalog
 from apiglot.i18n.po.files import read_po
 
@@ -43,6 +43,13 @@ def find_last_versions(root: Path, paths: Sequence[str]) -> dict[str, Catalog]:
 
     catalogs = {path: read_committed_catalog(root, blob, path) for path, blob in blobs.items()}
     return {path: catalog for path, catalog in catalogs.items() if catalog}
+
+
+def read_recent_versions(root: Path, path: str, count: int) -> set[bytes]:
+    """Return a file's content in its latest commits on any branch, also in those that a rebase has replaced."""
+    options = ("--all", "--reflog", "--full-history", "--no-merges", f"--max-count={count}")
+    commits = read_git_output(root, "rev-list", *options, "--", path).decode().split()
+    return set(read_blobs(root, (f"{commit}:./{path}" for commit in commits)).values())
 
 
 def read_committed_catalog(root: Path, blob: str, path: str) -> Catalog | None:
