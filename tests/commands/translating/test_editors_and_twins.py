@@ -209,6 +209,31 @@ def test_a_part_of_a_crd_is_taken_as_written(tmp_path, is_exported):
     assert russian == {name: translations.lookup(text).text for name, text in english.items()}
 
 
+def test_a_part_of_a_crd_is_taken_where_pages_link_to_a_shared_type(tmp_path):
+    english, russian = "status of the condition, one of True, False, Unknown.", "Статус: True, False или Unknown."
+    project = make_project(tmp_path, "en,ru")
+    crd = yaml.safe_load((project / "lamp.yaml").read_bytes())
+    fields = {name: {"type": "string"} for name in ("lastTransitionTime", "message", "reason", "status", "type")}
+    fields["observedGeneration"] = {"type": "integer", "format": "int64"}
+    fields["lastTransitionTime"]["format"] = "date-time"
+    fields["type"]["description"] = "type of condition in CamelCase or in foo.example.com/CamelCase."
+    fields["message"]["description"] = "message is a human readable message indicating details about the transition."
+    condition = {"type": "object", "properties": fields}
+    status = {"type": "object", "properties": {"conditions": {"type": "array", "items": condition}}}
+    crd["spec"]["versions"][0]["schema"]["openAPIV3Schema"]["properties"] = {"status": status}
+    for name, text in (("lamp.yaml", english), ("doc-ru-lamp.yaml", russian)):
+        fields["status"]["description"] = text
+        (project / name).write_text(yaml.safe_dump(crd))
+    outputs = [{"format": "source", "folder": "out/{locale}"}]
+    configure(project, layout="compact", sources={"lamp": "lamp.yaml"}, outputs=outputs)
+    run(project, "sync")
+
+    pages = (project / "doc-ru-lamp.yaml", "--source-pages", project / "lamp.yaml")
+    run(project, "harvest", "--locale", "ru", *pages, "--accept")
+
+    assert Project.load(project).languages.translations("ru").lookup(english).text == russian
+
+
 @pytest.fixture(scope="module")
 def lamps(tmp_path_factory):
     return make_project(tmp_path_factory.mktemp("lamps"), "en,uk,ko")

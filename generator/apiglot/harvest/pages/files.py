@@ -20,6 +20,7 @@ from apiglot.i18n.extraction.texts import Path as MessagePath
 
 _SUFFIXES = frozenset({".md", ".markdown", ".html", ".htm", ".txt", ".yaml", ".yml"})
 _MAX_BYTES = 64 * 1024 * 1024
+_Place = MessagePath | tuple[str, ...]
 
 
 class Page(NamedTuple):
@@ -48,19 +49,24 @@ def load_pages(
     """
     files = [(name, file) for name, file in _find_files(paths) if file.resolve() not in documents]
     source_files = [(name, file) for name, file in _find_files(source_paths) if file.resolve() not in documents]
-    sources: dict[MessagePath | None, dict[str, str]] = {}
+    sources: dict[_Place, dict[str, str]] = {}
     for name, file in source_files:
         # Translated CRDs share a folder with their originals.
         for text in _load(name, file, index).texts if original_file_name(file.name) == file.name else ():
-            if text.path and text.text:
-                sources.setdefault(text.path, {}).setdefault(file.name, text.text)
-    if source_paths and not sources and not documents:
+            if _locate(text) and text.text:
+                sources.setdefault(_locate(text), {}).setdefault(file.name, text.text)
+    if source_paths and not documents and not any(isinstance(place, MessagePath) for place in sources):
         message = "no description of this API was found; --source-pages needs the originals of the pages"
         raise ConfigError(message, where=str(source_paths[0]))
     for name, file in files:
         page = _load(name, file, index)
-        texts = [replace(t, english=t.english or _choose_source(sources.get(t.path, {}), file)) for t in page.texts]
+        texts = [replace(t, english=t.english or _choose_source(sources.get(_locate(t), {}), file)) for t in page.texts]
         yield _identify(page._replace(texts=texts), file)
+
+
+def _locate(text: PageText) -> _Place:
+    """Return a text's place in the model, or else in its CRD. Pages replace a type such as Condition with a link."""
+    return text.path or text.trail
 
 
 def _identify(page: Page, file: Path) -> Page:
