@@ -214,12 +214,14 @@ def test_a_part_of_a_crd_is_taken_where_pages_link_to_a_shared_type(tmp_path):
     project = make_project(tmp_path, "en,ru")
     crd = yaml.safe_load((project / "lamp.yaml").read_bytes())
     fields = {name: {"type": "string"} for name in ("lastTransitionTime", "message", "reason", "status", "type")}
+    required = list(fields)
     fields["observedGeneration"] = {"type": "integer", "format": "int64"}
     fields["lastTransitionTime"]["format"] = "date-time"
     fields["type"]["description"] = "type of condition in CamelCase or in foo.example.com/CamelCase."
     fields["message"]["description"] = "message is a human readable message indicating details about the transition."
-    condition = {"type": "object", "properties": fields}
-    status = {"type": "object", "properties": {"conditions": {"type": "array", "items": condition}}}
+    condition = {"type": "object", "properties": fields, "required": required}
+    conditions = {"type": "array", "description": "The conditions.", "items": condition}
+    status = {"type": "object", "properties": {"conditions": conditions}}
     crd["spec"]["versions"][0]["schema"]["openAPIV3Schema"]["properties"] = {"status": status}
     for name, text in (("lamp.yaml", english), ("doc-ru-lamp.yaml", russian)):
         fields["status"]["description"] = text
