@@ -94,7 +94,7 @@ def pseudo_project(sample: Path, tmp_path_factory: pytest.TempPathFactory) -> Pa
 
 @pytest.fixture(scope="module")
 def names(pseudo_project: Path) -> frozenset[str]:
-    """Names that are the same in every language: the API, its kinds, types and groups."""
+    """Names that are the same in every language: the API, its kinds, types, parameters and groups."""
     project = ProjectState(pseudo_project)
     groups = (page.title for page in project.outline.pages if isinstance(page, GroupPage))
     return frozenset(WORD.findall(" ".join((*_names(project.api), *groups))))
@@ -105,6 +105,7 @@ def _names(api: Api) -> Iterator[str]:
     for resource in api.resources:
         yield from (resource.kind, resource.group, *known_kind(resource).columns)
     yield from (definition.short_name for definition in api.definitions())
+    yield from (parameter.name for parameter in api.parameters)
 
 
 class Visit(NamedTuple):

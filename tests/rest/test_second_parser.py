@@ -48,8 +48,10 @@ PER_PAGE = 20
 
 def build_descriptions(descriptions, folder):
     """Return the element of the built site that shows each description."""
+    # Without a summary, a short description would become the title.
+    operation = {"summary": "Read", "responses": {}}
     paths = {
-        f"/{number}": {"get": {"tags": [f"t{number // PER_PAGE}"], "description": text, "responses": {}}}
+        f"/{number}": {"get": operation | {"tags": [f"t{number // PER_PAGE}"], "description": text}}
         for number, text in enumerate(descriptions)
     }
     write(

@@ -80,10 +80,15 @@
     }
   };
   const [sizes, tabStops] = [new ResizeObserver(keepFocusable), new MutationObserver(keepFocusable)];
-  for (const scroller of document.querySelectorAll("article pre > code:not(.samples *)")) {
-    sizes.observe(scroller);
-    tabStops.observe(scroller, { attributeFilter: ["tabindex"] });
-  }
+  const watchCode = (root) => {
+    for (const scroller of root.querySelectorAll("article pre > code:not(.samples *)")) {
+      sizes.observe(scroller);
+      tabStops.observe(scroller, { attributeFilter: ["tabindex"] });
+    }
+  };
+  watchCode(document);
+  // A repeated description is filled in when it is first opened.
+  document.addEventListener("toggle", ({ target }) => requestAnimationFrame(() => watchCode(target)), true);
 
   // The theme puts each copy button into a landmark for navigation, which leads nowhere, when its code comes into view.
   new MutationObserver(() => {

@@ -84,6 +84,8 @@ def test_twenty_one_word_edits_touch_twenty_messages_a_locale(official: Path, ap
 
     for locale in ("uk", "ko"):
         changed = git(official, "diff", "-U0", "--", f"locales/{locale}").splitlines()
+        # A long list of references is wrapped, as gettext does it.
+        changed = [line for line in changed if not line.startswith("+#: msgid-")]
         kinds = [
             re.split(r' "|, | model/| for English', line)[0] for line in changed if re.match(r"[+-](?![+-])", line)
         ]
