@@ -116,7 +116,8 @@ def test_a_translated_description_reaches_the_site(reader: Reader, source: str, 
     translate(reader.folder, msgid, "Das ist die deutsche Beschreibung.")
     reader.follow(publish)
 
-    assert "Das ist die deutsche Beschreibung." in (reader.folder / "site/de" / page).read_text(encoding="utf-8")
+    # As the title of an operation, the sentence has no full stop.
+    assert "Das ist die deutsche Beschreibung" in (reader.folder / "site/de" / page).read_text(encoding="utf-8")
 
 
 @pytest.mark.slow

@@ -284,7 +284,7 @@ def test_only_the_modules_that_parse_a_file_claim_to_have_taken_it_in(root):
     assert claiming - {"plan.py", "outputs.py"} == {
         *("updating.py", "draft_store.py", "archiving.py"),  # Apiglot's catalogs
         *("model_writing.py", "in_memory.py", "adopting.py", "harvesting.py"),  # YAML that keeps its comments
-        "separating.py",  # the same
+        *("separating.py", "own_files.py"),  # the same
         "planning.py",  # the files of a merge conflict, which are parsed and whose versions git has
         *("generating.py", "hand_edited.py", "edits.py"),  # harvested pages, whose other text is archived
     }

@@ -38,7 +38,8 @@ IGNORED = {
 def run_quietly(folder, command):
     result = invoke(folder, command)
     assert result.exit_code == 0, f"{command}: {result.output}"
-    assert not re.search(r"(?i)\bwarning\b", result.output), f"{command}: {result.output}"
+    # After a conflict, the outputs of the other commands have their markers until those commands run.
+    assert not re.search(r"(?i)\bwarning\b(?!: \S+ still has a merge conflict)", result.output), result.output
 
 
 def read_work_tree(folder):

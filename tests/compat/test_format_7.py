@@ -76,7 +76,8 @@ def test_reviewed_text_is_published(built):
     for translation in STOVE_TRANSLATIONS.values():
         assert translation in stove
     assert OTHER_TRANSLATIONS["Wood or coal."] in read_article(built, "definitions/fuel")
-    assert list_reviewed(FROZEN) <= list_reviewed(built)
+    # A model-written entry was never reviewed, and format 8 says so with the fuzzy flag.
+    assert {text for _, text in list_reviewed(FROZEN) - list_reviewed(built)} <= {MODEL_WRITTEN}
 
 
 @pytest.mark.parametrize(

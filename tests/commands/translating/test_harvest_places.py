@@ -13,6 +13,7 @@ import pytest
 import yaml
 from apiglot import Project
 from apiglot.workspace.documents import build_document
+from msgspec.structs import replace
 
 from tests.small_sources import write
 from tests.sources.build import crd_data
@@ -77,7 +78,10 @@ def read_site(locale="de"):
     shown = {}
     for page in document.pages:
         for operation in getattr(page, "operations", ()):
-            shown[operation.path.strip("/")] = [text.text for text in document.iter_texts(operation)]
+            # A title that is taken from the description repeats its first sentence.
+            is_repeated = operation.title_source and operation.blocks
+            described = replace(operation, summary=()) if is_repeated else operation
+            shown[operation.path.strip("/")] = [text.text for text in document.iter_texts(described)]
         for section in getattr(page, "sections", ()):
             for field in section.fields:
                 shown[f"{section.definition}.{field.name}"] = [text.text for text in document.iter_texts(field)]

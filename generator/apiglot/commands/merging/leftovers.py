@@ -28,7 +28,7 @@ def describe_open_conflicts(root: Path) -> Iterator[str]:
     if conflicts:
         first, *others = (f"{conflict.path}:{conflict.marker_line}" for conflict in conflicts)
         more = f" (also {format_list(others, _NAMED)})" if others else ""
-        yield f"{first} still has a merge conflict{more}; resolve it before you run `git add`"
+        yield f"{first} still has a merge conflict{more}; resolve it, or generate it again, before you run `git add`"
 
 
 def describe_dropped_sides(project: ProjectState) -> Iterator[str]:

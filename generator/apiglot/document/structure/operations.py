@@ -199,7 +199,7 @@ class OperationSections:
             if location == "path" and operation.is_rest:
                 # The model has Kubernetes' order, in which `name` leads.
                 rows.sort(key=lambda row: operation.path.find(f"{{{row.name}}}"))
-            has_common = not operation.webhook and any(map(self._is_common, rows))
+            has_common = not (operation.webhook and operation.is_rest) and any(map(self._is_common, rows))
             if rows and operation.is_rest:
                 entries = tuple(self._use_rest_parameter(row, parameter_anchor(anchor, row)) for row in rows)
                 nested = (self._rest.fields.find_in_parameter(row, side, parameter_anchor(anchor, row)) for row in rows)

@@ -35,7 +35,11 @@ def sort_sections(sections: tuple[Section, ...], definitions: Mapping[str, Defin
 def follow_contents(sections: tuple[Section, ...]) -> tuple[Section, ...]:
     """Return the sections with each one followed by those that the table of contents lists below it."""
     heads = {section.anchor for section in sections if not section.under}
+    outermost = []
     below: defaultdict[str, list[Section]] = defaultdict(list)
     for section in sections:
-        below[section.under if section.under in heads else ""].append(section)
-    return tuple(each for section in below[""] for each in (section, *below[section.anchor]))
+        if section.under and section.under in heads:
+            below[section.under].append(section)
+        else:
+            outermost.append(section)
+    return tuple(each for section in outermost for each in (section, *below[section.anchor]))

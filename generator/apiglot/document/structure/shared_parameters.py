@@ -110,7 +110,7 @@ def _locate_operations(api: Api, pages: Iterable[Page]) -> Iterator[tuple[Operat
         for section in page.operations:
             request = f"{section.method} {section.path}"
             operation = of_kinds[page.gvk, request] if isinstance(page, ResourcePage) else others[request]
-            if not operation.webhook:
+            if not (operation.webhook and operation.is_rest):
                 yield operation, _Use(page, section)
 
 

@@ -29,7 +29,8 @@ _PART_TITLE = re.compile(r"<(h[2-6]|dt) .*?</\1>", re.DOTALL)
 _HIDDEN_TEXT = re.compile(r"<(?:!--(?!.*-->)|script|style|template)")
 """A heading inside one of these starts no section."""
 _ROLES: dict[str, Role] = {"dt": "term", **dict.fromkeys(_HEADINGS, "heading")}
-_BACK_REFERENCE_CLASS = "used"
+_BACK_REFERENCE_CLASSES = frozenset({"used", "takers"})
+"""The lists of the fields that use a type, and of the operations that take a parameter."""
 _MAX_REPEATS = 30
 _CELL_SEPARATOR = " | "
 _LABEL_SEPARATOR = " > "
@@ -145,7 +146,7 @@ class _Reader:
             self._add_passage((Run(element.text_content().strip("\n"), is_code=True),), "code")
             return
         was_in_back_reference = self._in_back_reference
-        self._in_back_reference |= _BACK_REFERENCE_CLASS in element.get("class", "").split()
+        self._in_back_reference |= not _BACK_REFERENCE_CLASSES.isdisjoint(element.get("class", "").split())
         is_code = is_code or tag == "code"
         self._add_text(_describe_start(element))
         self._add_text(element.text, is_code=is_code)
