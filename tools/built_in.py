@@ -16,10 +16,10 @@ from apiglot import ApiglotError, Project
 from apiglot.i18n.built_in.descriptions import built_in_folder, has_built_in, match_built_in
 from apiglot.i18n.built_in.passage_files import identify_passage, list_group_files, read_group_file, split_passage
 from apiglot.i18n.catalogs.folder import Layout, message_flags
-from apiglot.i18n.checks.finding import Context
+from apiglot.i18n.checks.finding import CheckContext
 from apiglot.i18n.extraction.messages import Message
 from apiglot.i18n.extraction.texts import UI
-from apiglot.i18n.po.entries import Catalog, Entry
+from apiglot.i18n.po.entries import Catalog, PoEntry
 from apiglot.i18n.po.files import format_po, read_po
 from apiglot.i18n.review.drafts import find_errors
 
@@ -29,7 +29,7 @@ _HEADER = """\
 """
 
 
-def store_entries(folder: Path, entries: Iterable[Entry]) -> None:
+def store_entries(folder: Path, entries: Iterable[PoEntry]) -> None:
     """Add translations to a language's folder, replacing those of the same English.
 
     Args:
@@ -58,14 +58,14 @@ def store_entries(folder: Path, entries: Iterable[Entry]) -> None:
         (folder / f"{name}.yaml").write_text(_HEADER + text, encoding="utf-8")
 
 
-def list_missing(language: str, messages: Iterable[Message], *, everything: bool = False) -> Iterator[Entry]:
+def list_missing(language: str, messages: Iterable[Message], *, everything: bool = False) -> Iterator[PoEntry]:
     """Yield a PO entry for each description without a built-in translation, or for `everything`."""
     descriptions = [message for message in messages if message.domain != UI]
     known = match_built_in(language, descriptions)
     for message in descriptions:
         if everything or message.key not in known:
             group = "core" if message.domain.startswith("core-") else message.domain.removesuffix(".k8s.io")
-            yield Entry(
+            yield PoEntry(
                 msgid=message.msgid,
                 msgstr=known.get(message.key, ""),
                 flags=message_flags(message),
@@ -82,7 +82,7 @@ def _load_project(document: str) -> Project:
     return Project.from_sources(document, settings={"locales": ["en", *_list_languages()]})
 
 
-def _select_reviewed(catalog: Catalog, context: Context) -> list[Entry]:
+def _select_reviewed(catalog: Catalog, context: CheckContext) -> list[PoEntry]:
     """Return the entries to store, or stop at the first that could not be stored or published."""
     reviewed = [entry for entry in catalog.by_key.values() if entry.translated]
     for entry in reviewed:
@@ -129,7 +129,7 @@ def import_translations(folder: Path, store: Path) -> None:
         file = folder / f"{language}.po"
         if file.is_file():
             catalog = read_po(file.read_bytes(), str(file), "built-in", language)
-            reviewed[language] = _select_reviewed(catalog, Context(locale=language))
+            reviewed[language] = _select_reviewed(catalog, CheckContext(locale=language))
             left = len(catalog.by_key) - len(reviewed[language])
             click.echo(f"{file}: {len(reviewed[language])} reviewed, {left} empty or fuzzy")
     for language, entries in reviewed.items():

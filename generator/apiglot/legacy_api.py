@@ -19,7 +19,7 @@ from apiglot.compat.python_api import resolve_alias
 from apiglot.errors import ApiglotError
 from apiglot.model.api import Api
 from apiglot.project import Project as CurrentProject
-from apiglot.workspace.languages import Languages as CurrentLanguages
+from apiglot.workspace.languages import ProjectLanguages
 
 __all__ = [
     "ApiglotError",
@@ -64,7 +64,7 @@ class Project(CurrentProject):
         return self.config.splits
 
 
-class Languages(CurrentLanguages):
+class Languages(ProjectLanguages):
     """The catalogs of a project, read on first use."""
 
     def __init__(self, project: CurrentProject) -> None:

@@ -7,7 +7,7 @@ from pathlib import Path
 
 import pytest
 import yaml
-from apiglot.sources import Document
+from apiglot.sources import InputFile
 
 from tests.commands.conftest import apiglot  # noqa: F401 - a shared fixture
 from tests.rest.documents import REST_DOCUMENTS, SMALL_DOCUMENTS, build_real_site
@@ -51,7 +51,7 @@ def test_a_literal_path_wins_over_a_template(apiglot, tmp_path):  # noqa: F811
 @pytest.mark.ci_cases(name=SMALL_DOCUMENTS)
 def test_every_documented_path_finds_its_own_operation(once, data, tmp_path, name):
     path = data / name
-    model = api(Document(name=path.name, source="test", data=path.read_bytes(), path=path))
+    model = api(InputFile(name=path.name, source="test", data=path.read_bytes(), path=path))
     targets = {}
     for operation in (each for each in model.discovery if not (each.webhook or each.internal)):
         targets[operation.request] = [operation.request]

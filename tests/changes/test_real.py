@@ -14,7 +14,7 @@ from apiglot.changes.change import Change
 from apiglot.changes.diff import find_changes
 from apiglot.changes.reports.content import group_entries
 from apiglot.model.api import Api
-from apiglot.sources import Document, import_documents
+from apiglot.sources import InputFile, import_documents
 
 from tests.changes.crd_mutations import walk
 from tests.changes.mutations import mutate
@@ -23,7 +23,7 @@ from tests.sources import real
 
 
 def imported(source: str, text: bytes) -> Api:
-    return import_documents([Document(name=source, source=source, data=text)]).api
+    return import_documents([InputFile(name=source, source=source, data=text)]).api
 
 
 RELEASES = {version: f"openapi/kubernetes-{version}-swagger.json" for version in ("1.35", "1.36")}

@@ -8,14 +8,14 @@ from typing import Any
 
 from apiglot.config import ConfigFile
 from apiglot.document.fields.details import build_details
-from apiglot.document.localize import Locale, localize
+from apiglot.document.localize import LocaleTranslations, localize
 from apiglot.document.nodes import Entry, OperationSection, Outline, Page, Phrase, ResourcePage, Section
 from apiglot.document.structure.outline import build_outline
 from apiglot.i18n.translations import Translations
 from apiglot.kubernetes.badges.deciding import BadgeResolver
 from apiglot.model.api import Api, CommonDefinition, Definition, Field, Operation, Parameter, Resource, Response
 from apiglot.model.types import parse_type
-from apiglot.sources import Document, import_documents
+from apiglot.sources import InputFile, import_documents
 from apiglot.writers.pages.mkdocs import MkDocsWriter
 from apiglot.writers.templates import create_environment
 
@@ -27,7 +27,7 @@ TEMPLATES = ROOT / "templates"
 @cache
 def imported(name: str) -> Api:
     """The API of a file under tests/specs/."""
-    return import_documents([Document(name=name, source="spec", data=(SPECS / name).read_bytes())]).api
+    return import_documents([InputFile(name=name, source="spec", data=(SPECS / name).read_bytes())]).api
 
 
 def outline_of(name: str) -> Outline:
@@ -107,7 +107,7 @@ def rendered(
     **more: Any,
 ) -> dict[str, str]:
     """Path -> Markdown of every page and partial."""
-    shared = Locale(translations or Translations(locale), locale, **more)
+    shared = LocaleTranslations(translations or Translations(locale), locale, **more)
     return dict(MkDocsWriter(localize(of, shared), create_environment(folders, shared.translations)).render_all())
 
 

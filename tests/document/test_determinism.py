@@ -12,7 +12,7 @@ from typing import Any
 import pytest
 import yaml
 from apiglot.document.structure.outline import build_outline
-from apiglot.sources import Document, import_documents
+from apiglot.sources import InputFile, import_documents
 
 from tests.document.builders import ROOT, SPECS, rendered
 
@@ -20,7 +20,7 @@ SPEC = "orchard.yaml"
 
 
 def digest(content: bytes) -> str:
-    api = import_documents([Document(name="spec.json", source="spec", data=content)]).api
+    api = import_documents([InputFile(name="spec.json", source="spec", data=content)]).api
     return hashlib.sha256(json.dumps(rendered(build_outline(api))).encode()).hexdigest()
 
 

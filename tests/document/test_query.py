@@ -8,7 +8,7 @@ import pytest
 from apiglot.bundled import bundled_path
 from apiglot.changes.reports.text import strip_styles
 from apiglot.document.briefs import build_briefs
-from apiglot.document.localize import Locale, localize
+from apiglot.document.localize import LocaleTranslations, localize
 from apiglot.document.nodes import Outline
 from apiglot.document.query import Reference, build_reference, list_fields, resolve_query
 from apiglot.document.structure.outline import build_outline
@@ -69,7 +69,7 @@ def kubernetes(locale: str) -> Reference:
 
 def reference_of(of: Api, laid_out: Outline, translations: Translations) -> Reference:
     return build_reference(
-        of, build_briefs(localize(laid_out, Locale(translations, translations.locale))), translations
+        of, build_briefs(localize(laid_out, LocaleTranslations(translations, translations.locale))), translations
     )
 
 

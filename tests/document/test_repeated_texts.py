@@ -8,7 +8,7 @@ from typing import Any
 import pytest
 from apiglot.document.nodes import Outline
 from apiglot.document.structure.outline import build_outline
-from apiglot.i18n.po.files import Catalog, Entry
+from apiglot.i18n.po.files import Catalog, PoEntry
 from apiglot.i18n.translations import Translations
 from apiglot.model.api import Body, Parameter
 from apiglot.model.types import parse_type
@@ -134,7 +134,10 @@ def test_operations_without_a_kind_lead_to_each_other():
 
 
 def test_name_of_the_operation_is_text_whatever_a_translator_wrote():
-    entries = (Entry(msgid="Create", msgstr="*Create* <b>"), Entry(msgid="More: {operation}", msgstr="Ще: {operation}"))
+    entries = (
+        PoEntry(msgid="Create", msgstr="*Create* <b>"),
+        PoEntry(msgid="More: {operation}", msgstr="Ще: {operation}"),
+    )
     translations = Translations("uk", (Catalog(domain="ui", locale="uk", entries=entries),))
     page = rendered(operations(DRY_RUN), locale="uk", translations=translations)[PAGE]
     link = below(page, "patch-query-dryRun").splitlines()[1]

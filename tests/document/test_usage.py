@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import pytest
 from apiglot import Project
-from apiglot.document.localize import Document, Locale
+from apiglot.document.localize import Document, LocaleTranslations
 from apiglot.document.usage import find_affected_pages, map_usage
 from apiglot.i18n.translations import Translations
 
@@ -35,7 +35,8 @@ def test_text_of_a_partial_belongs_to_the_pages_that_include_it(outline):
 )
 def test_translation_affects_only_the_pages_that_show_it(outline, english, expected):
     before, after = (
-        Document(outline, Locale(Translations("uk", built_in=texts), "uk")) for texts in ({}, {("", english): "Текст."})
+        Document(outline, LocaleTranslations(Translations("uk", built_in=texts), "uk"))
+        for texts in ({}, {("", english): "Текст."})
     )
 
     assert expected == find_affected_pages(before, after, map_usage(outline))

@@ -9,11 +9,11 @@ from apiglot.harvest.api_index import ApiIndex
 from apiglot.harvest.outcomes import Harvester
 from apiglot.harvest.pages.layouts import read_page
 from apiglot.harvest.storing import rank_candidates
-from apiglot.i18n.checks.finding import Context
+from apiglot.i18n.checks.finding import CheckContext
 from apiglot.i18n.checks.pair import collect_api_names
 from apiglot.i18n.extraction.messages import extract_api_messages
 from apiglot.model.api import Api
-from apiglot.sources import Document
+from apiglot.sources import InputFile
 
 from tests.sources.build import result, v2
 
@@ -64,7 +64,7 @@ def _operation(kind: str) -> dict[str, Any]:
     }
 
 
-def openapi() -> Document:
+def openapi() -> InputFile:
     """The document of lanterns, their keepers, and buoys."""
     definitions = {
         f"{PACKAGE}.Lantern": _definition(
@@ -92,7 +92,7 @@ class Harvested:
     def __init__(self, *pages: str, locale: str = "uk", file: str = "page.md") -> None:
         self.api = api()
         harvester = Harvester(
-            self.api, extract_api_messages(self.api), Context(locale=locale, names=collect_api_names(self.api))
+            self.api, extract_api_messages(self.api), CheckContext(locale=locale, names=collect_api_names(self.api))
         )
         index = ApiIndex(self.api)
         self.problems: list[str] = []

@@ -2,13 +2,13 @@
 
 import pytest
 from apiglot.harvest.leftovers import StoredText, collect_leftovers
-from apiglot.i18n.po.entries import Catalog, Entry
+from apiglot.i18n.po.entries import Catalog, PoEntry
 
 ENTRIES = (
-    Entry(msgid="Never open the valve.", msgstr="Не можна відкривати клапан."),
-    Entry(msgid="Close the lid only at night.", msgstr="Закривайте кришку лише вночі."),
-    Entry(msgid="The limit is 1.5 bar.", msgstr="Межа становить 1.5 бар."),
-    Entry(msgid="More info: https://example.org/boilers", msgstr="Докладніше: https://example.org/boilers"),
+    PoEntry(msgid="Never open the valve.", msgstr="Не можна відкривати клапан."),
+    PoEntry(msgid="Close the lid only at night.", msgstr="Закривайте кришку лише вночі."),
+    PoEntry(msgid="The limit is 1.5 bar.", msgstr="Межа становить 1.5 бар."),
+    PoEntry(msgid="More info: https://example.org/boilers", msgstr="Докладніше: https://example.org/boilers"),
 )
 
 

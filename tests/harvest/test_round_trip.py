@@ -12,7 +12,7 @@ from apiglot.harvest.api_index import ApiIndex
 from apiglot.harvest.outcomes import Harvester
 from apiglot.harvest.pages.layouts import read_page
 from apiglot.harvest.storing import rank_candidates
-from apiglot.i18n.checks.finding import Context
+from apiglot.i18n.checks.finding import CheckContext
 from apiglot.i18n.checks.pair import collect_api_names
 from apiglot.i18n.extraction.messages import extract_api_messages
 from apiglot.model.api import Api, Definition
@@ -97,7 +97,7 @@ def bundled() -> Api:
 @pytest.mark.parametrize("layout", [with_tables, with_lists])
 def test_every_text_comes_back_to_its_message(bundled: Api, layout: Callable[..., str]):
     harvester = Harvester(
-        bundled, extract_api_messages(bundled), Context(locale="bg", names=collect_api_names(bundled))
+        bundled, extract_api_messages(bundled), CheckContext(locale="bg", names=collect_api_names(bundled))
     )
     index = ApiIndex(bundled)
     for name, page in pages(bundled, layout):

@@ -7,11 +7,11 @@ from apiglot.harvest.api_index import ApiIndex
 from apiglot.harvest.outcomes import Harvester
 from apiglot.harvest.pages.files import load_pages
 from apiglot.harvest.storing import rank_candidates, store_candidates
-from apiglot.i18n.checks.finding import Context
+from apiglot.i18n.checks.finding import CheckContext
 from apiglot.i18n.checks.locale import check_locale_catalogs
 from apiglot.i18n.checks.pair import collect_api_names
 from apiglot.i18n.extraction.messages import extract_api_messages
-from apiglot.i18n.po.entries import Catalog, Entry
+from apiglot.i18n.po.entries import Catalog, PoEntry
 
 from tests.data_folder import require_data
 from tests.sources.build import document, result
@@ -39,7 +39,7 @@ def find_description(release, path):
 @pytest.mark.ci_cases(state=["unverified"])
 def test_most_unchanged_words_are_taken(releases, api, pages, state, target):
     locale = "zh-cn" if pages == "zh-cn" else "uk"
-    context, extracted = Context(locale=locale, names=collect_api_names(api)), extract_api_messages(api)
+    context, extracted = CheckContext(locale=locale, names=collect_api_names(api)), extract_api_messages(api)
     harvester = Harvester(api, extracted, context)
     english_pages = [require_data("website/en")] if pages == "uk" else []
     for page in load_pages([require_data(f"website/{pages}")], english_pages, ApiIndex(api)):
@@ -47,7 +47,7 @@ def test_most_unchanged_words_are_taken(releases, api, pages, state, target):
     reports = harvester.finish()
     candidates = rank_candidates(reports)
     entries = {
-        m.key: store_candidates(Entry(msgid=m.msgid, flags=m.flags), candidates.get(m.key, ())) for m in extracted
+        m.key: store_candidates(PoEntry(msgid=m.msgid, flags=m.flags), candidates.get(m.key, ())) for m in extracted
     }
     expected = {path for page in reports for path in (*page.missing, *(text.path for text in page.texts))}
     words = {

@@ -6,7 +6,7 @@ from apiglot.i18n.catalogs.folder import Layout
 from apiglot.i18n.extraction.messages import Message, match_pattern
 from apiglot.i18n.extraction.texts import Path
 from apiglot.i18n.merging.merge import Merged, merge_catalogs
-from apiglot.i18n.po.files import Catalog, Entry, format_po
+from apiglot.i18n.po.files import Catalog, PoEntry, format_po
 
 LAYOUT = Layout(locales=("uk",), title="Tests")
 
@@ -33,7 +33,7 @@ def translated(state: Merged, msgstrs: dict[str, str]) -> Merged:
         entries = tuple(
             entry
             if entry.msgid not in msgstrs or catalog.domain == "archive"
-            else Entry(
+            else PoEntry(
                 msgid=entry.msgid,
                 msgctxt=entry.msgctxt,
                 msgstr=msgstrs[entry.msgid],
@@ -62,7 +62,7 @@ def updated(state: Merged, *messages: Message) -> Merged:
     return merge_catalogs(state.pots, state.catalogs, messages, LAYOUT)
 
 
-def entry(state: Merged, msgid: str, domain: str = "") -> Entry:
+def entry(state: Merged, msgid: str, domain: str = "") -> PoEntry:
     """The entry of a msgid, wherever it is, or in one domain."""
     return next(
         entry

@@ -4,14 +4,14 @@ import pytest
 from apiglot.i18n.catalogs.shared import SharedTranslations
 from apiglot.i18n.languages.source_language import SourceLanguage
 from apiglot.i18n.merging.supplied import checksum_text
-from apiglot.i18n.po.entries import DOUBTFUL, OUTDATED, SENTENCE_DRAFT, Catalog, Entry
+from apiglot.i18n.po.entries import DOUBTFUL, OUTDATED, SENTENCE_DRAFT, Catalog, PoEntry
 from apiglot.i18n.review.built_in_review import make_copy
 from apiglot.i18n.translations import Translations
 from msgspec.structs import replace
 
 ENGLISH, OWN, SHARED, BUILT_IN = "The door.", "Die Tür.", "Die Klappe.", "Die Pforte."
 KEY = ("", ENGLISH)
-EMPTY = Entry(msgid=ENGLISH)
+EMPTY = PoEntry(msgid=ENGLISH)
 REVIEWED = replace(EMPTY, msgstr=OWN)
 DRAFT = REVIEWED.as_fuzzy()
 COPY = make_copy(EMPTY, OWN)
@@ -73,7 +73,7 @@ def test_a_draft_has_no_origin(entry, sources, origin):
 
 
 def test_labels_that_others_wrote_do_not_count_as_the_projects():
-    own, shared, shipped = (catalog(Entry(msgid=label, msgstr=OWN), domain="ui") for label in ("A", "B", "C"))
+    own, shared, shipped = (catalog(PoEntry(msgid=label, msgstr=OWN), domain="ui") for label in ("A", "B", "C"))
     sharing = SharedTranslations(texts={}, labels=(shared,))
     found = Translations("de", [own, shared, shipped], shared=sharing, shipped=[shipped])
 
@@ -101,8 +101,8 @@ def test_a_label_shows_a_draft_only_if_that_is_published_and_no_mere_copy(entry,
 
 
 def test_an_archived_draft_or_a_text_that_a_current_pattern_covers_is_not_shown():
-    archive = catalog(DRAFT, Entry(msgid="name of the Pod", msgstr="Pod-Name"), domain="archive")
-    found = Translations("de", [archive, catalog(Entry(msgid="name of the {kind}"))], drafts=[KEY])
+    archive = catalog(DRAFT, PoEntry(msgid="name of the Pod", msgstr="Pod-Name"), domain="archive")
+    found = Translations("de", [archive, catalog(PoEntry(msgid="name of the {kind}"))], drafts=[KEY])
 
     assert [found.lookup(text).state for text in (ENGLISH, "name of the Pod")] == ["fallback", "fallback"]
 

@@ -12,7 +12,7 @@ from apiglot.i18n.built_in.passages import find_translation
 from apiglot.i18n.extraction.texts import ARCHIVE, UI
 from apiglot.i18n.merging.merge import merge_catalogs
 from apiglot.i18n.merging.sentence_drafts import SentenceMemory, add_sentence_drafts
-from apiglot.i18n.po.entries import Entry
+from apiglot.i18n.po.entries import PoEntry
 from apiglot.i18n.po.files import format_po
 from msgspec.structs import replace
 
@@ -117,7 +117,7 @@ def test_most_of_the_newest_release_has_a_starting_point_without_its_own_built_i
     *earlier, newest = (Project.from_sources(document, settings=settings).languages for document in documents)
     known = {key[1]: text for languages in earlier for key, text in languages.built_in("uk").items()}
     store_entries(
-        tmp_path, (Entry(msgid=english, msgstr=text, references=("all", "all")) for english, text in known.items())
+        tmp_path, (PoEntry(msgid=english, msgstr=text, references=("all", "all")) for english, text in known.items())
     )
     passages = PassageFolder(tmp_path)
     published = {message.key for message in newest.api_messages if find_translation(message.msgid, passages.find)}

@@ -1,7 +1,7 @@
 """Validation and the diff resolve a type in the same way."""
 
 import pytest
-from apiglot.changes.schemas.nodes import Node
+from apiglot.changes.schemas.nodes import SchemaNode
 from apiglot.kubernetes.schema import Schema
 from apiglot.model.api import Definition, Facts, Field
 from apiglot.model.types import Json, Object, Ref, Scalar
@@ -20,7 +20,7 @@ DEFINITIONS = {
 }
 
 
-@pytest.mark.parametrize("resolve", [Schema, Node])
+@pytest.mark.parametrize("resolve", [Schema, SchemaNode])
 def test_fields_are_inherited_through_aliases_and_every_parent(resolve):
     resolved = resolve(Ref("Alias"), Facts(), DEFINITIONS)
 
@@ -28,6 +28,6 @@ def test_fields_are_inherited_through_aliases_and_every_parent(resolve):
     assert {"name": True, "tag": False} == {name: field.required for name, field in resolved.fields.items()}
 
 
-@pytest.mark.parametrize("resolve", [Schema, Node])
+@pytest.mark.parametrize("resolve", [Schema, SchemaNode])
 def test_a_circular_reference_ends(resolve):
     assert ["Loop"] == resolve(Ref("Loop"), Facts(), DEFINITIONS).names

@@ -3,7 +3,7 @@
 import lxml.html
 import markdown
 from apiglot.bundled import bundled_path
-from apiglot.document.localize import Locale, localize
+from apiglot.document.localize import LocaleTranslations, localize
 from apiglot.document.structure.outline import build_outline
 from apiglot.i18n.translations import Translations
 from apiglot.model.views.idioms import resolve_idioms
@@ -35,7 +35,7 @@ def create_writer(document, *overrides):
     api = mark_commonmark(api, list_rest_sources(api))
     translations = Translations("en", ())
     jinja = create_environment((*overrides, bundled_path("templates")), translations)
-    return MkDocsWriter(localize(build_outline(api), Locale(translations, "en")), jinja)
+    return MkDocsWriter(localize(build_outline(api), LocaleTranslations(translations, "en")), jinja)
 
 
 def render(document, page, *overrides):

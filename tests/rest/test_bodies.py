@@ -4,7 +4,7 @@ import pytest
 from apiglot.document.rest.bodies.samples import BodySamples
 from apiglot.model.media_types import find_syntax
 from apiglot.model.views.idioms import resolve_idioms
-from apiglot.sources import Document
+from apiglot.sources import InputFile
 
 from tests.rest import oracle
 from tests.rest.documents import CI_DOCUMENTS, CORE_DOCUMENTS
@@ -32,7 +32,7 @@ def build_samples(schema, media_type="application/json", schemas=None, **media):
 
 def check_every_body(path):
     """Validate examples and generated requests against the document. Return the origins of the JSON defaults."""
-    model = resolve_idioms(api(Document(name=path.name, source="test", data=path.read_bytes(), path=path)))
+    model = resolve_idioms(api(InputFile(name=path.name, source="test", data=path.read_bytes(), path=path)))
     samples = BodySamples({each.name: each for each in model.definitions()})
     origins = []
     for operation in model.discovery:

@@ -10,7 +10,7 @@ from urllib.parse import parse_qsl, unquote, urlsplit
 import pytest
 from apiglot.document.structure.outline import build_outline
 from apiglot.model.views.idioms import resolve_idioms
-from apiglot.sources import Document
+from apiglot.sources import InputFile
 from apiglot.writers.pages.connection_data import encode_connection
 from msgspec.structs import replace
 
@@ -78,7 +78,7 @@ def require(place, name, **more):
 )
 def test_200_real_operations(data, receiver):
     models = [
-        resolve_idioms(api(Document(name=path.name, source="test", data=path.read_bytes(), path=path)))
+        resolve_idioms(api(InputFile(name=path.name, source="test", data=path.read_bytes(), path=path)))
         for path in (data / name for name in REST_DOCUMENTS if "qdrant-" not in name)
     ]
     operations = [(model, each) for model in models for each in model.discovery if not each.webhook]

@@ -3,10 +3,10 @@
 import lxml.html
 import markdown
 import pytest
-from apiglot.document.localize import Locale, localize
+from apiglot.document.localize import LocaleTranslations, localize
 from apiglot.document.structure.outline import build_outline
 from apiglot.fragments.conversion.blocks import convert_blocks
-from apiglot.i18n.po.entries import Catalog, Entry
+from apiglot.i18n.po.entries import Catalog, PoEntry
 from apiglot.i18n.translations import Translations
 from apiglot.indexes.field_tree import TreeBuilder
 from apiglot.model.views.idioms import resolve_idioms
@@ -239,8 +239,8 @@ def test_the_literal_marks_of_a_title_are_shown(form, msgstr):
     summary = r"Find \*name\* files"
     operation = {"summary": summary, "responses": {"200": {"description": "OK"}}}
     api = resolve_idioms(build.api(build.document(describe_api({"/files": {"get": operation}}))))
-    catalog = Catalog(domain="files", locale="de", entries=(Entry(msgid=summary, msgstr=msgstr),))
-    document = localize(build_outline(api), Locale(Translations("de", (catalog,)), "de"))
+    catalog = Catalog(domain="files", locale="de", entries=(PoEntry(msgid=summary, msgstr=msgstr),))
+    document = localize(build_outline(api), LocaleTranslations(Translations("de", (catalog,)), "de"))
     jinja = create_environment((TEMPLATES,), document.locale.translations)
 
     if form == "site":

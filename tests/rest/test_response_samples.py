@@ -6,7 +6,7 @@ import re
 import pytest
 from apiglot.document.rest.bodies.choices import MORE, find_side
 from apiglot.document.rest.bodies.labels import list_labels
-from apiglot.sources import Document
+from apiglot.sources import InputFile
 
 from tests.rest import oracle
 from tests.rest.documents import CI_DOCUMENTS, CORE_DOCUMENTS
@@ -144,7 +144,7 @@ def list_top_level_fields(schema):
 
 def check_responses(path):
     """Return the number of generated JSON samples of responses and webhooks, and the faults in all samples."""
-    operations, samples = load(Document(name=path.name, source="test", data=path.read_bytes(), path=path))
+    operations, samples = load(InputFile(name=path.name, source="test", data=path.read_bytes(), path=path))
     count, faults = 0, []
     for operation in operations.values():
         for code, payload in ((None, operation.body), *((each.code, each) for each in operation.responses)):

@@ -9,7 +9,7 @@ from apiglot.document.rest.bodies.samples import BodySamples
 from apiglot.document.rest.curl import format_command
 from apiglot.document.rest.request_builder import RequestBuilder
 from apiglot.model.views.idioms import resolve_idioms
-from apiglot.sources import Document
+from apiglot.sources import InputFile
 from msgspec.structs import replace
 
 from tests.rest import oracle
@@ -52,7 +52,7 @@ def dump_without(files, value):
 def check_document(path, receiver):
     """Validate what each command sends against the document, and count the commands by what was checked."""
     counts, compared = Counter(), set()
-    source = Document(name=path.name, source="test", data=path.read_bytes(), path=path)
+    source = InputFile(name=path.name, source="test", data=path.read_bytes(), path=path)
     for operation, sample, request in send_every_choice(source, receiver):
         assert operation.method == request.method
         counts["commands"] += 1

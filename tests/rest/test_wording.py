@@ -7,7 +7,7 @@ import lxml.html
 import polib
 import pytest
 from apiglot.document.commonmark import translate_commonmark
-from apiglot.document.localize import Locale
+from apiglot.document.localize import LocaleTranslations
 from apiglot.document.nodes import Outline
 from apiglot.i18n.built_in.labels import load_built_in_labels
 from apiglot.i18n.languages.source_language import SourceLanguage
@@ -88,7 +88,7 @@ def test_an_untranslated_alert_has_the_label_of_its_source_language_if_apiglot_k
     blocks = parse_description(WARNING).blocks
 
     outline = Outline(pages=(), partials=(), commonmark=frozenset(iter_texts(blocks)))
-    _, alert = translate_commonmark(blocks, Locale(translations, "ja"), outline, keep_target)
+    _, alert = translate_commonmark(blocks, LocaleTranslations(translations, "ja"), outline, keep_target)
 
     assert f"{label} A booking cannot be moved." == plain_text(alert.text)
 

@@ -8,7 +8,7 @@ import yaml
 from apiglot.document.rest.bodies.labels import list_labels
 from apiglot.document.rest.bodies.samples import BodySamples
 from apiglot.model.views.idioms import resolve_idioms
-from apiglot.sources import Document
+from apiglot.sources import InputFile
 
 from tests.rest import oracle
 from tests.rest.documents import REST_DOCUMENTS
@@ -112,7 +112,7 @@ def list_written_examples(media):
 def test_every_value_of_every_request_example_of_real_documents_is_in_its_sample(data):
     checked = 0
     for path in (data / name for name in REST_DOCUMENTS):
-        model = resolve_idioms(api(Document(name=path.name, source="test", data=path.read_bytes(), path=path)))
+        model = resolve_idioms(api(InputFile(name=path.name, source="test", data=path.read_bytes(), path=path)))
         samples = BodySamples({each.name: each for each in model.definitions()})
         for operation in (each for each in model.discovery if each.body):
             choices = samples.list_choices(operation, operation.body)

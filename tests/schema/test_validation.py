@@ -5,7 +5,7 @@ import random
 import pytest
 from apiglot.model.types import Ref
 from apiglot.schema.conversion import Converter
-from apiglot.schema.validation import ExampleBudget, Validator
+from apiglot.schema.validation import ExampleBudget, RestValidator
 from jsonschema import Draft202012Validator
 
 from tests.rest.test_bodies import STRING, ref, requiring
@@ -23,7 +23,7 @@ def convert(schema, side=None, **schemas):
 
 
 def judge(schema, value, side=None, **schemas):
-    verdict = Validator().check(convert(schema, side, **schemas), value)
+    verdict = RestValidator().check(convert(schema, side, **schemas), value)
     if verdict.violation:
         return f"{verdict.violation.location}: {verdict.violation.rule}"
     return "valid" if verdict.is_certain else "undecided"
@@ -75,7 +75,7 @@ def test_a_required_field_of_the_other_side_may_be_missing():
 
 
 def test_a_spent_budget_leaves_a_value_undecided():
-    verdict = Validator(steps=5).check(convert({"items": INTEGER}), [*range(10), "a"])
+    verdict = RestValidator(steps=5).check(convert({"items": INTEGER}), [*range(10), "a"])
 
     assert (None, False) == verdict
 
@@ -112,7 +112,7 @@ def test_verdicts_on_objects_and_lists_agree_with_plain_jsonschema(schema):
 
     values += [{"b": 1}, ["a", 1]]
 
-    verdicts = [Validator().check(converted, value).is_valid for value in values]
+    verdicts = [RestValidator().check(converted, value).is_valid for value in values]
 
     assert list(map(reference.is_valid, values)) == verdicts
     assert {True, False} == set(verdicts)

@@ -16,7 +16,7 @@ from typing import Any, Literal
 
 import yaml
 from apiglot.bundled import bundled_path
-from apiglot.document.localize import Locale, localize
+from apiglot.document.localize import LocaleTranslations, localize
 from apiglot.document.nodes import Outline
 from apiglot.document.structure.outline import build_outline
 from apiglot.errors import ApiglotError
@@ -27,7 +27,7 @@ from apiglot.i18n.po.files import read_po
 from apiglot.i18n.translations import Translations
 from apiglot.model.api import Api
 from apiglot.model.storage.files import load_model
-from apiglot.sources import Document, ImportOptions, Limits, import_documents
+from apiglot.sources import ImportOptions, InputFile, Limits, import_documents
 from apiglot.writers.pages.mkdocs import MkDocsWriter
 from apiglot.writers.templates import create_environment
 from hypothesis import HealthCheck, settings
@@ -44,7 +44,7 @@ Outcome = Literal["site", "refused"]
 
 _ANCHOR = re.compile(r"(?<!\\)\{#([^\s}]+)[^{}]*\}")
 _CODE = re.compile(r"(?ms)^ *(`{3,}).*?^ *\1$|(`+)(?!`).*?(?<!`)\2(?!`)")
-_ENGLISH = Locale(Translations("en"), "en")
+_ENGLISH = LocaleTranslations(Translations("en"), "en")
 _TEMPLATES = create_environment((bundled_path("templates"),), _ENGLISH.translations)
 
 
@@ -80,7 +80,7 @@ def outcome_of_document(data: bytes, name: str = "x.yaml", *, render: bool = Fal
     """What becomes of a document."""
     with bounded():
         try:
-            document = Document(name=name, source="x", data=data)
+            document = InputFile(name=name, source="x", data=data)
             api = import_documents((document,), options=ImportOptions(limits=LIMITS)).api
         except ApiglotError as error:
             check_message(error)

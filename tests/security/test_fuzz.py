@@ -17,7 +17,7 @@ from apiglot.i18n.catalogs.folder import Layout
 from apiglot.i18n.extraction.messages import extract_api_messages
 from apiglot.i18n.merging.merge import merge_catalogs
 from apiglot.model.api import Api
-from apiglot.sources import Document, import_documents
+from apiglot.sources import InputFile, import_documents
 from hypothesis import given
 from hypothesis import strategies as st
 
@@ -57,7 +57,7 @@ HOSTILE = (_small(), documents.crd())
 
 
 def _api(document: Any) -> Api:
-    return import_documents((Document(name="x.json", source="x", data=as_bytes(document)),)).api
+    return import_documents((InputFile(name="x.json", source="x", data=as_bytes(document)),)).api
 
 
 MODELS = tuple(dict(dump_model(_api(each))) for each in DOCUMENTS)

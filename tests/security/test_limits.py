@@ -13,8 +13,8 @@ import yaml
 from apiglot.config import load_config
 from apiglot.errors import ApiglotError, SourceError
 from apiglot.i18n.glossary.terms import parse_glossary
-from apiglot.i18n.po.files import Entry
-from apiglot.sources import Document, ImportOptions, Limits, import_documents
+from apiglot.i18n.po.files import PoEntry
+from apiglot.sources import ImportOptions, InputFile, Limits, import_documents
 from apiglot.text.description import parse_description
 from apiglot.writers.markdown import blocks, cell, heading
 
@@ -65,7 +65,7 @@ def test_translation_of_one_sign_is_no_slow_check(locale: str, unit: str):
     text = (unit * 40_000)[:40_000]
     with bounded():
         for msgid, msgstr in (("The name of the pod.", text), (text, f"{text}д")):
-            list(entry_findings(Entry(msgid=msgid, msgstr=msgstr), context(locale)))
+            list(entry_findings(PoEntry(msgid=msgid, msgstr=msgstr), context(locale)))
 
 
 def test_text_that_is_signs_is_shown_as_code():
@@ -108,7 +108,7 @@ def _nested(levels: int) -> Any:
 
 def _imported(data: Any, **limits: int) -> None:
     text = yaml.safe_dump(data).encode()
-    import_documents((Document(name="x.yaml", source="x", data=text),), options=ImportOptions(limits=Limits(**limits)))
+    import_documents((InputFile(name="x.yaml", source="x", data=text),), options=ImportOptions(limits=Limits(**limits)))
 
 
 @pytest.mark.parametrize(

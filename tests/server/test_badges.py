@@ -10,7 +10,7 @@ import pytest
 import yaml
 from apiglot.bundled import bundled_path
 from apiglot.kubernetes.badges.context import load_known_badges
-from apiglot.kubernetes.badges.deciding import Badge
+from apiglot.kubernetes.badges.deciding import BadgeFact
 from apiglot.model.types import Json, iter_references
 from apiglot.workspace.state import ProjectState
 
@@ -197,7 +197,7 @@ def test_a_false_badge_is_detected(start_trials):
     (trial,) = start_trials(resource)
 
     for name, badge in [
-        ("reclaimPolicy", Badge(name="default", origin="overlay", value=Json("Retain"))),
-        ("allowVolumeExpansion", Badge(name="immutable", origin="overlay")),
+        ("reclaimPolicy", BadgeFact(name="default", origin="overlay", value=Json("Retain"))),
+        ("allowVolumeExpansion", BadgeFact(name="immutable", origin="overlay")),
     ]:
         assert trial.run(badge, (name,), fields[name]).startswith("false")

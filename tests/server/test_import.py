@@ -8,7 +8,7 @@ import shutil
 
 import pytest
 from apiglot.project import Project
-from apiglot.sources import Document
+from apiglot.sources import InputFile
 
 from tests.commands.conftest import apiglot, new_project, project  # noqa: F401 - shared fixtures
 from tests.kubernetes.cases import read_documents
@@ -62,7 +62,7 @@ def run_intercepted(run_import, group, tmp_path, monkeypatch):
 
 
 def fetch(cluster, path):
-    return Document(name=path, source="saved", data=cluster.shell(f"kubectl get --raw {path}").stdout.encode())
+    return InputFile(name=path, source="saved", data=cluster.shell(f"kubectl get --raw {path}").stdout.encode())
 
 
 def summarize(resource):

@@ -6,7 +6,7 @@ from pathlib import Path
 
 import pytest
 from apiglot.bundled import bundled_path
-from apiglot.i18n.review.coverage import Coverage, LocaleStats, Part
+from apiglot.i18n.review.coverage import Coverage, CoveragePart, LocaleStats
 from apiglot.i18n.translations import Translations
 from apiglot.site.assembly.build import build_site
 from apiglot.site.coverage import Progress, encode_progress, progress_path, read_progress, render_coverage_page
@@ -25,8 +25,8 @@ def share(translated: int = 1, words: int = 2) -> Coverage:
 
 
 def progress(locale: str = "uk") -> Progress:
-    kinds = (Part(name=KIND, coverage=share(199, 200)),)
-    storage = tuple(Part(name="storage", coverage=share(translated)) for translated in (1, 0))
+    kinds = (CoveragePart(name=KIND, coverage=share(199, 200)),)
+    storage = tuple(CoveragePart(name="storage", coverage=share(translated)) for translated in (1, 0))
     return Progress(
         locale=locale,
         stats=(
@@ -68,7 +68,7 @@ def test_the_tables_of_other_languages_are_collapsed(locale: str, shown: list[st
 
 def test_rows_with_nothing_to_do_are_collapsed():
     finished = Coverage(messages=1, translated=1, reviewed=1, words=1, translated_words=1, reviewed_words=1)
-    domains = (Part(name="apps", coverage=finished), Part(name="storage", coverage=share()))
+    domains = (CoveragePart(name="apps", coverage=finished), CoveragePart(name="storage", coverage=share()))
 
     lines = render(LocaleStats(locale="uk", total=share(), domains=domains), locale="en")
 
@@ -78,7 +78,7 @@ def test_rows_with_nothing_to_do_are_collapsed():
 
 
 def test_rows_that_only_wait_for_review_are_collapsed():
-    domains = (Part(name="apps", coverage=share(2)), Part(name="storage", coverage=share()))
+    domains = (CoveragePart(name="apps", coverage=share(2)), CoveragePart(name="storage", coverage=share()))
     lines = render(LocaleStats(locale="uk", total=share(), domains=domains))
 
     assert '??? more "Fully translated, not yet reviewed: 1"' in lines

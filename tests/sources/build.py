@@ -7,30 +7,30 @@ from pathlib import Path
 from typing import Any
 
 from apiglot.model.api import Api, Definition, Field
-from apiglot.sources import Document, ImportOptions, ImportResult, import_documents
+from apiglot.sources import ImportOptions, ImportResult, InputFile, import_documents
 
 SPECS = Path(__file__).parent.parent / "specs"
 KIND = {"group": "example.org", "version": "v1", "kind": "Widget"}
 
 
-def spec(name: str) -> Document:
+def spec(name: str) -> InputFile:
     """A document of tests/specs."""
-    return Document(name=name, source=name.partition(".")[0], data=(SPECS / name).read_bytes())
+    return InputFile(name=name, source=name.partition(".")[0], data=(SPECS / name).read_bytes())
 
 
-def document(data: Any, name: str = "a.json") -> Document:
-    return Document(name=name, source="test", data=json.dumps(data).encode())
+def document(data: Any, name: str = "a.json") -> InputFile:
+    return InputFile(name=name, source="test", data=json.dumps(data).encode())
 
 
-def text(data: str | bytes, name: str = "a.yaml") -> Document:
-    return Document(name=name, source="test", data=data if isinstance(data, bytes) else data.encode())
+def text(data: str | bytes, name: str = "a.yaml") -> InputFile:
+    return InputFile(name=name, source="test", data=data if isinstance(data, bytes) else data.encode())
 
 
-def v2(definitions: dict[str, Any], paths: dict[str, Any] | None = None, **top: Any) -> Document:
+def v2(definitions: dict[str, Any], paths: dict[str, Any] | None = None, **top: Any) -> InputFile:
     return document({"swagger": "2.0", "definitions": definitions, "paths": paths or {}, **top})
 
 
-def v3(schemas: dict[str, Any], paths: dict[str, Any] | None = None, **components: Any) -> Document:
+def v3(schemas: dict[str, Any], paths: dict[str, Any] | None = None, **components: Any) -> InputFile:
     return document({"openapi": "3.0.0", "components": {"schemas": schemas, **components}, "paths": paths or {}})
 
 
@@ -50,21 +50,21 @@ def crd_data(schema: dict[str, Any], **version: Any) -> dict[str, Any]:
     }
 
 
-def crd(properties: dict[str, Any], **version: Any) -> Document:
+def crd(properties: dict[str, Any], **version: Any) -> InputFile:
     """A CRD whose spec has these properties."""
     schema = {"type": "object", "properties": {"spec": {"type": "object", "properties": properties}}}
     return document(crd_data(schema, **version))
 
 
-def result(*documents: Document, **options: Any) -> ImportResult:
+def result(*documents: InputFile, **options: Any) -> ImportResult:
     return import_documents(documents, options=ImportOptions(**options))
 
 
-def api(*documents: Document, **options: Any) -> Api:
+def api(*documents: InputFile, **options: Any) -> Api:
     return result(*documents, **options).api
 
 
-def left_out(*documents: Document, **options: Any) -> list[tuple[str, str]]:
+def left_out(*documents: InputFile, **options: Any) -> list[tuple[str, str]]:
     """Reason and thing of what an import leaves out."""
     return [(item.reason, item.what) for item in result(*documents, **options).left_out]
 

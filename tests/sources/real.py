@@ -5,15 +5,15 @@ from __future__ import annotations
 from functools import cache
 from pathlib import Path
 
-from apiglot.sources import Document, ImportResult, import_documents
+from apiglot.sources import ImportResult, InputFile, import_documents
 
 from tests.data_folder import DATA, require_data
 
 
-def document(relative: str) -> Document:
+def document(relative: str) -> InputFile:
     """A document under the name of its source: `kubernetes` for openapi/kubernetes-1.36-swagger.json."""
     path = require_data(relative)
-    return Document(name=path.name, source=path.stem.partition("-")[0], data=path.read_bytes())
+    return InputFile(name=path.name, source=path.stem.partition("-")[0], data=path.read_bytes())
 
 
 def kubernetes_releases() -> dict[str, str]:

@@ -1,7 +1,7 @@
 """A traced import knows the file, pointer and line of each part, and gives the same model."""
 
 import pytest
-from apiglot.sources import Document, Limits, import_documents
+from apiglot.sources import InputFile, Limits, import_documents
 from apiglot.sources.importing import trace_documents
 from apiglot.text.origins import get_origins
 
@@ -25,7 +25,7 @@ properties:
 
 
 def read(path):
-    return [Document(name=path.name, source="shop", data=path.read_bytes(), path=path)]
+    return [InputFile(name=path.name, source="shop", data=path.read_bytes(), path=path)]
 
 
 def test_positions_lead_through_references_and_inheritance(tmp_path):

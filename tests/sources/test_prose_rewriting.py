@@ -8,11 +8,11 @@ import pytest
 from apiglot.model.storage.limits import Limits
 from apiglot.sources.prose.files import SourceFile
 from apiglot.sources.prose.rewriting import Rewriter
-from apiglot.sources.reading.documents import Document
+from apiglot.sources.reading.documents import InputFile
 
 
 def rewrite(text: str, edits: dict[Any, Any], name: str = "api.yaml") -> str:
-    file = SourceFile(Document(name=name, source="", data=text.encode()), Limits())
+    file = SourceFile(InputFile(name=name, source="", data=text.encode()), Limits())
     return Rewriter(file).rewrite(edits).decode()
 
 
@@ -92,7 +92,7 @@ def test_a_comment_beside_the_change_stays(before: str, key: str | int, after: s
 
 
 def test_lost_comments_are_counted() -> None:
-    rewriter = Rewriter(SourceFile(Document(name="a.yaml", source="", data=b"# one\na: b # two\n"), Limits()))
+    rewriter = Rewriter(SourceFile(InputFile(name="a.yaml", source="", data=b"# one\na: b # two\n"), Limits()))
 
     assert rewriter.count_lost_comments(rewriter.rewrite({(0, "a"): "c"})) == 0
     assert rewriter.count_lost_comments(b"# A header\na: '# two'\n") == 2

@@ -7,7 +7,7 @@ from functools import cache
 
 import lxml.html
 import markdown
-from apiglot.document.localize import Locale, localize
+from apiglot.document.localize import LocaleTranslations, localize
 from apiglot.document.structure.outline import build_outline
 from apiglot.document.structure.shared_parameters import PARAMETERS
 from apiglot.i18n.translations import Translations
@@ -276,7 +276,7 @@ def outline(*, split=False):
 
 def document_of(source, translations=None):
     translations = translations or Translations("en")
-    return localize(source, Locale(translations, translations.locale))
+    return localize(source, LocaleTranslations(translations, translations.locale))
 
 
 def walk(node):

@@ -24,7 +24,7 @@ ALLOWED = {
 }  # fmt: skip
 
 
-MARKED = markdown.Prose(marks=TemplateMarks(PageMarkdown, None))
+MARKED = markdown.ProseOptions(marks=TemplateMarks(PageMarkdown, None))
 
 
 def page(blocks: tuple[Block, ...]) -> Reader:

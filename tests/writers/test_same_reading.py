@@ -9,7 +9,7 @@ from random import Random
 import pytest
 from apiglot import Project
 from apiglot.i18n.checks.pair import Pair
-from apiglot.i18n.po.entries import Entry
+from apiglot.i18n.po.entries import PoEntry
 from apiglot.i18n.po.files import format_po, read_po
 from apiglot.text import stand_ins
 from apiglot.workspace.documents import build_document
@@ -97,7 +97,7 @@ def test_an_output_shows_a_random_translation_as_it_was_written(lamp, messages, 
 @pytest.mark.parametrize("is_markdown", [False, True])
 def test_the_checks_find_the_code_and_links_of_a_random_translation(messages, is_markdown):
     for english, translation, expected in messages:
-        read = Pair(Entry(msgid=english, msgstr=translation), is_markdown=is_markdown).translation
+        read = Pair(PoEntry(msgid=english, msgstr=translation), is_markdown=is_markdown).translation
 
         assert (read.codes, read.urls) == (expected.codes, expected.urls), translation
 
@@ -166,6 +166,6 @@ def test_the_checks_find_the_code_and_links_of_every_translation_of_kubernetes(k
     for message in kubernetes.languages.api_messages:
         context, msgid = message.key
         msgstr = document.locale.translations.lookup(msgid, context).text
-        read, expected = Pair(Entry(msgid=msgid, msgstr=msgstr)).translation, expect(msgid, context)
+        read, expected = Pair(PoEntry(msgid=msgid, msgstr=msgstr)).translation, expect(msgid, context)
 
         assert (read.codes, read.urls) == (expected.codes, expected.urls), msgstr

@@ -11,9 +11,9 @@ from apiglot.changes.change import Change
 from apiglot.changes.location import Location
 from apiglot.changes.models import Index, ModelPair, locate_resource
 from apiglot.changes.schemas.constraints import FACTS
-from apiglot.changes.schemas.nodes import Node, Route
+from apiglot.changes.schemas.nodes import Route, SchemaNode
 from apiglot.changes.tables import compare_records
-from apiglot.changes.verdicts.effects import Context
+from apiglot.changes.verdicts.effects import SurroundingSchemas
 from apiglot.model.types import Array, GroupVersionKind, Map
 
 Mismatch = tuple[Route, bool]
@@ -53,14 +53,14 @@ def find_mismatches(index: Index, gvk: GroupVersionKind) -> set[Mismatch]:
     return set(_walk(index.get_root(gvk), index.get_root(stored), ()))
 
 
-def _walk(served: Node, stored: Node, route: Route) -> Iterator[Mismatch]:
+def _walk(served: SchemaNode, stored: SchemaNode, route: Route) -> Iterator[Mismatch]:
     if len(route) > _MAX_DEPTH or (served.names and served.names == stored.names):
         return
     if (type(served.type), served.scalar) != (type(stored.type), stored.scalar):
         yield route, False
         return
     for first, second in ((served, stored), (stored, served)):
-        location = Location(context=Context(first, second, is_crd=True))
+        location = Location(context=SurroundingSchemas(first, second, is_crd=True))
         differences = compare_records(first.facts, second.facts, location, ((("items",), None), *FACTS))
         if any(each.effect != "compatible" for each in differences):
             yield route, False

@@ -8,15 +8,15 @@ from msgspec.structs import replace
 
 from apiglot.changes.change import Change, Direction
 from apiglot.changes.rules import classify, get_rule
-from apiglot.changes.schemas.nodes import Node
-from apiglot.changes.verdicts.effects import Context, judge_change
+from apiglot.changes.schemas.nodes import SchemaNode
+from apiglot.changes.verdicts.effects import SurroundingSchemas, judge_change
 from apiglot.kubernetes.stages.lookup import StageLookup
 from apiglot.model.api import Api
 from apiglot.model.types import AnyType, GroupVersionKind, Json
 from apiglot.record import Record
 
 WRITE_ONLY = Json({"writeOnly": True})
-_UNKNOWN = Node(AnyType(), None, {})
+_UNKNOWN = SchemaNode(AnyType(), None, {})
 _NO_STAGES = StageLookup(Api())
 
 
@@ -36,7 +36,7 @@ class Location(Record, frozen=True, kw_only=True):
     """One side comes from a Kubernetes document without any enums, so a missing enum means nothing."""
     is_unused: bool = False
     """The value never travels: it is read-only in a request, or write-only in a response."""
-    context: Context = Context(_UNKNOWN, _UNKNOWN)
+    context: SurroundingSchemas = SurroundingSchemas(_UNKNOWN, _UNKNOWN)
     stages: StageLookup = _NO_STAGES
     """Knows which fields of the base are behind a feature gate."""
 
@@ -88,22 +88,24 @@ class Location(Record, frozen=True, kw_only=True):
         """Return this location with a longer path and label."""
         return replace(self, path=self.path + suffix, label=self.label + suffix)
 
-    def with_schemas(self, old: Node, new: Node) -> Location:
+    def with_schemas(self, old: SchemaNode, new: SchemaNode) -> Location:
         """Return this location with the schemas of its value."""
         return replace(self, context=self.context._replace(old=old, new=new))
 
     def enter_items(self) -> Location:
         """Return the location of the list items or map values."""
         parent = self.context
-        return replace(self.extend("[]"), context=Context(parent.old.item, parent.new.item, parent.is_crd, parent))
+        return replace(
+            self.extend("[]"), context=SurroundingSchemas(parent.old.item, parent.new.item, parent.is_crd, parent)
+        )
 
-    def enter_field(self, name: str, old: Node, new: Node) -> Location:
+    def enter_field(self, name: str, old: SchemaNode, new: SchemaNode) -> Location:
         """Return the location of a field. A REST field travels in one direction if it is read-only or write-only."""
         direction = self.direction
         if direction and old.facts.read_only and new.facts.read_only:
             direction = "response"
         elif direction and WRITE_ONLY in old.facts.other_rules and WRITE_ONLY in new.facts.other_rules:
             direction = "request"
-        context = Context(old, new, self.context.is_crd, self.context, name)
+        context = SurroundingSchemas(old, new, self.context.is_crd, self.context, name)
         is_unused = self.is_unused or {self.direction, direction} == {"request", "response"}
         return replace(self.extend(f".{name}"), field=name, direction=direction, is_unused=is_unused, context=context)

@@ -11,8 +11,8 @@ from typing import Any, NamedTuple
 from apiglot.changes.change import Change, Direction
 from apiglot.changes.location import WRITE_ONLY, Location
 from apiglot.changes.schemas.empty_objects import define_empty_objects
-from apiglot.changes.schemas.nodes import Node, iter_json_leaves
-from apiglot.changes.verdicts.effects import Context
+from apiglot.changes.schemas.nodes import SchemaNode, iter_json_leaves
+from apiglot.changes.verdicts.effects import SurroundingSchemas
 from apiglot.kubernetes.stages.lookup import StageLookup
 from apiglot.kubernetes.stages.release import add_recognized_release
 from apiglot.kubernetes.validation.metadata import is_custom_resource
@@ -93,15 +93,15 @@ class Index:
         self.discovery = api.discovery
         self.operations = _index_operations(api)
         """By request: `GET /api/v1/pods`. The location has a direction only if it is not a Kubernetes operation."""
-        self._nodes: dict[str, Node] = {}
+        self._nodes: dict[str, SchemaNode] = {}
 
-    def get_node(self, name: str) -> Node:
+    def get_node(self, name: str) -> SchemaNode:
         """Return the resolved schema of a definition."""
         if name not in self._nodes:
-            self._nodes[name] = Node(Ref(name), None, self.definitions)
+            self._nodes[name] = SchemaNode(Ref(name), None, self.definitions)
         return self._nodes[name]
 
-    def get_root(self, gvk: GroupVersionKind) -> Node:
+    def get_root(self, gvk: GroupVersionKind) -> SchemaNode:
         """Return the resolved schema of a kind."""
         return self.get_node(self.resources[gvk].definitions[0].name)
 
@@ -248,7 +248,7 @@ def _has_enum(facts: Facts) -> bool:
     return bool(facts.enum) or (facts.items is not None and _has_enum(facts.items))
 
 
-class Side(NamedTuple):
+class ComparisonHalf(NamedTuple):
     """One half of a comparison: something that `model` has and `other` lacks is reported with `verb`."""
 
     verb: str
@@ -263,7 +263,10 @@ class ModelPair:
     def __init__(self, base: Api, revision: Api) -> None:
         self.base = Index(base)
         self.revision = Index(revision)
-        self.sides = (Side("removed", self.base, self.revision), Side("added", self.revision, self.base))
+        self.sides = (
+            ComparisonHalf("removed", self.base, self.revision),
+            ComparisonHalf("added", self.revision, self.base),
+        )
         for side in self.sides:
             owners = define_empty_objects(side.model.definitions, side.other.definitions)
             for name, owner in owners.items():
@@ -294,7 +297,7 @@ class ModelPair:
             used_by=len(using_kinds),
             direction=direction,
             enums_unpublished=lacks_enums and not is_crd and not direction,
-            context=Context(self.base.get_node(name), self.revision.get_node(name), is_crd),
+            context=SurroundingSchemas(self.base.get_node(name), self.revision.get_node(name), is_crd),
             stages=self._stages,
         )
 

@@ -21,10 +21,10 @@ NOTICE_TITLES: dict[NoticeReason, str] = {
 }
 """In the order of a report."""
 API_RULES = "api"
-"""Stands for all rules that compare the API, in `Notice.rules`."""
+"""Stands for all rules that compare the API, in `DiffNotice.rules`."""
 
 
-class Notice(Record, frozen=True, kw_only=True):
+class DiffNotice(Record, frozen=True, kw_only=True):
     """A limit of the comparison, or a change to the gate itself."""
 
     reason: NoticeReason
@@ -42,26 +42,26 @@ class Notice(Record, frozen=True, kw_only=True):
     """The highest level of those rules. It fails a run as a change of that level would."""
 
 
-def report_base_fault(file: str, message: str) -> Notice:
+def report_base_fault(file: str, message: str) -> DiffNotice:
     """Return the notice for an input of the base that has an error. It never fails a run."""
-    return Notice(reason="base-fault", what=file, explanation="changes to it were not compared", detail=message)
+    return DiffNotice(reason="base-fault", what=file, explanation="changes to it were not compared", detail=message)
 
 
-def report_unchecked_api(what: str, explanation: str, detail: str = "") -> Notice:
+def report_unchecked_api(what: str, explanation: str, detail: str = "") -> DiffNotice:
     """Return the notice for a part of the API that could not be compared. It fails a run."""
-    return Notice(reason="not-checked", what=what, explanation=explanation, detail=detail, rules=(API_RULES,))
+    return DiffNotice(reason="not-checked", what=what, explanation=explanation, detail=detail, rules=(API_RULES,))
 
 
-def report_empty_base(name: str, cause: str) -> Notice:
+def report_empty_base(name: str, cause: str) -> DiffNotice:
     """Return the notice for a base without an API. Reports do not escape `cause`, so it must be Apiglot's own text."""
     explanation = f"{cause} and is treated as empty, so everything counts as new"
-    return Notice(reason="base-empty", what=name, explanation=explanation)
+    return DiffNotice(reason="base-empty", what=name, explanation=explanation)
 
 
-def report_unread_submodule(folder: str, rules: tuple[str, ...]) -> Notice:
+def report_unread_submodule(folder: str, rules: tuple[str, ...]) -> DiffNotice:
     """Return the notice for a submodule whose commit changed, and that is not in the clone on both sides."""
     explanation = (
         "this submodule changed, but the clone lacks one of its commits; "
         "run `git submodule update --init --recursive`, and `git fetch` in it if it is shallow"
     )
-    return Notice(reason="not-checked", what=f"{folder}/", explanation=explanation, rules=rules)
+    return DiffNotice(reason="not-checked", what=f"{folder}/", explanation=explanation, rules=rules)

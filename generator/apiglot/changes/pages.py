@@ -21,14 +21,14 @@ PAGE_RULES: tuple[PageRule, ...] = ("url-removed", "translation-lost", "page-edi
 """The ids that `diff.levels` and acknowledgements accept besides those of the API rules."""
 
 
-class Run(NamedTuple):
+class TextRun(NamedTuple):
     """Text in one style."""
 
     text: str
     is_code: bool = False
 
 
-Runs = tuple[Run, ...]
+Runs = tuple[TextRun, ...]
 """A text as readers see it. Paragraphs are separated by a newline."""
 
 
@@ -58,7 +58,7 @@ class PageChange(Record, frozen=True, kw_only=True):
     """The URL to which a removed page redirects."""
 
 
-class Place(Record, frozen=True, kw_only=True):
+class PassagePosition(Record, frozen=True, kw_only=True):
     """The position of a passage."""
 
     src_uri: str
@@ -74,7 +74,7 @@ class PassageChange(Record, frozen=True, kw_only=True):
     before: Runs
     after: Runs
     causes: tuple[Cause, ...]
-    places: tuple[Place, ...]
+    places: tuple[PassagePosition, ...]
     partial: str = ""
     """The name of the shared partial that contains the passage, if one does."""
     is_back_reference: bool = False
@@ -155,7 +155,7 @@ class EditedPage(Record, frozen=True, kw_only=True):
     """A hash of the changed lines."""
 
 
-class Problem(Record, frozen=True, kw_only=True):
+class PageProblem(Record, frozen=True, kw_only=True):
     """A finding that the policy can turn into a failure."""
 
     rule: PageRule
@@ -183,7 +183,7 @@ def _hash_parts(*parts: str) -> str:
     return hashlib.sha256("\0".join(parts).encode(errors="surrogatepass")).hexdigest()[:12]
 
 
-class Skipped(Record, frozen=True, kw_only=True):
+class SkippedInput(Record, frozen=True, kw_only=True):
     """Something that may change the site, but that the page diff could not compare."""
 
     reason: str
@@ -203,14 +203,14 @@ class PageDiff(Record, frozen=True, kw_only=True):
     """The text of the added pages. A new language has none."""
     translations: tuple[TranslationChange, ...] = ()
     edited: tuple[EditedPage, ...] = ()
-    problems: tuple[Problem, ...] = ()
-    not_compared: tuple[Skipped, ...] = ()
+    problems: tuple[PageProblem, ...] = ()
+    not_compared: tuple[SkippedInput, ...] = ()
     site_url: str = ""
     """The public URL of the site, if it has one."""
     project_path: str = ""
     """The project's folder in its repository, such as `website/api/`. Annotations need it before a file."""
 
     @property
-    def open_problems(self) -> tuple[Problem, ...]:
+    def open_problems(self) -> tuple[PageProblem, ...]:
         """The problems that are neither acknowledged nor hidden."""
         return tuple(each for each in self.problems if not each.reason and each.level != "hidden")

@@ -10,7 +10,7 @@ from msgspec.structs import replace
 
 from apiglot.changes.change import Change
 from apiglot.changes.location import Location
-from apiglot.changes.models import Index, ModelPair, Side, get_stage, locate_resource
+from apiglot.changes.models import ComparisonHalf, Index, ModelPair, get_stage, locate_resource
 from apiglot.changes.schemas.constraints import compare_descriptions
 from apiglot.changes.schemas.structure import SchemaComparer
 from apiglot.changes.tables import Comparison, compare_records, flag_row, set_row, value_row
@@ -34,7 +34,7 @@ def compare_resources(models: ModelPair) -> Iterator[Change]:
 _SERVED = {"removed": "version-unserved", "added": "version-served"}
 
 
-def _find_unmatched_kinds(side: Side, models: ModelPair) -> Iterator[Change]:
+def _find_unmatched_kinds(side: ComparisonHalf, models: ModelPair) -> Iterator[Change]:
     """Groups, kinds and versions that only one model has."""
     verb, index, other = side
     groups = {group: _group_change(group, members, verb) for group, members in _find_unmatched_groups(side).items()}
@@ -57,7 +57,7 @@ def _find_unmatched_kinds(side: Side, models: ModelPair) -> Iterator[Change]:
         yield replace(change, deprecated=verb == "removed" and index.resources[gvk].deprecated)
 
 
-def _find_unmatched_unserved(side: Side) -> Iterator[Change]:
+def _find_unmatched_unserved(side: ComparisonHalf) -> Iterator[Change]:
     """Yield the unserved versions that the other model does not list at all."""
     verb, index, other = side
     unserved = {
@@ -73,7 +73,7 @@ def _find_unmatched_unserved(side: Side) -> Iterator[Change]:
             yield location.compare_optional("unserved-version", *operands)
 
 
-def _find_unmatched_groups(side: Side) -> dict[str, list[Resource]]:
+def _find_unmatched_groups(side: ComparisonHalf) -> dict[str, list[Resource]]:
     """The groups that only one model has, with their kinds."""
     others = {gvk.group for gvk in side.other.resources}
     groups: defaultdict[str, list[Resource]] = defaultdict(list)

@@ -18,7 +18,7 @@ Levels = tuple[Level, ...]
 """The levels in a stable, a beta and an alpha version. The last one repeats."""
 
 
-class Verdict(Record, frozen=True, kw_only=True):
+class RuleLevels(Record, frozen=True, kw_only=True):
     """The levels of a rule, a variant or an adjustment."""
 
     id: str
@@ -56,16 +56,16 @@ class Verdict(Record, frozen=True, kw_only=True):
         return "breaks-readers" if self.affects == "responses" else "surprises-readers"
 
 
-class ChangeRule(Verdict, frozen=True, kw_only=True):
+class ChangeRule(RuleLevels, frozen=True, kw_only=True):
     """One kind of difference."""
 
     fix: str = ""
     """What the API's author should do, or nothing if the change needs no action."""
     of_text: bool = False
     """It changes the documentation, not the API."""
-    variants: tuple[Verdict, ...] = ()
+    variants: tuple[RuleLevels, ...] = ()
 
-    def get_case(self, variant: str) -> Verdict:
+    def get_case(self, variant: str) -> RuleLevels:
         """Return a variant, or the rule itself if it has no such variant."""
         for case in self.variants:
             if case.id == variant:
@@ -78,7 +78,7 @@ class ChangeRule(Verdict, frozen=True, kw_only=True):
 
 
 class _Registry(Record, frozen=True):
-    adjustments: tuple[Verdict, ...]
+    adjustments: tuple[RuleLevels, ...]
     rules: dict[str, tuple[ChangeRule, ...]]
     """By the title of their section on the documentation page."""
 
@@ -170,7 +170,7 @@ def _describe_levels(rule: ChangeRule) -> str:
     return f"Level: {stable}." if stable == beta == alpha else f"Stable: {stable}. Beta: {beta}. Alpha: {alpha}."
 
 
-def _format_levels(verdict: Verdict) -> str:
+def _format_levels(verdict: RuleLevels) -> str:
     """Return the levels of a stable, a beta and an alpha version, or one level if all three are the same."""
     levels = [verdict.get_level(stage) for stage in range(3)]
     return levels[0] if len(set(levels)) == 1 else ", ".join(levels)

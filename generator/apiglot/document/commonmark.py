@@ -27,7 +27,7 @@ from apiglot.text.translated.emphasis import settle_unspaced_bold
 from apiglot.text.translated.images import SourceImages
 
 if TYPE_CHECKING:
-    from apiglot.document.localize import Locale
+    from apiglot.document.localize import LocaleTranslations
 
 _MARKUP = re.compile(r"[*_\\]|&#?\w+;|\]\(|^[>#=-]|^</?(?:div|center|details)\b|<a href=.#")
 _REST_MARKUP = re.compile(rf"{_MARKUP.pattern}|<[/A-Za-z]|`[`\s]+`|``")
@@ -73,7 +73,7 @@ def _select_texts(descriptions: Iterable[str], markup: re.Pattern[str]) -> froze
 
 
 def translate_commonmark(
-    blocks: tuple[Block, ...], locale: Locale, outline: Outline, resolve: LinkResolver
+    blocks: tuple[Block, ...], locale: LocaleTranslations, outline: Outline, resolve: LinkResolver
 ) -> tuple[Block, ...]:
     """Translate blocks, and rewrite the markup of those that the outline lists as CommonMark."""
 
@@ -95,7 +95,7 @@ def translate_commonmark(
     return tuple(translated)
 
 
-def _translate_row(row: EnumValue, locale: Locale, outline: Outline, resolve: LinkResolver) -> EnumValue:
+def _translate_row(row: EnumValue, locale: LocaleTranslations, outline: Outline, resolve: LinkResolver) -> EnumValue:
     """Translate the description of a value, whose first paragraph is the row's own text."""
     opening = (Paragraph(text=row.text, context=row.context),) if row.text else ()
     blocks = translate_commonmark((*opening, *row.blocks), locale, outline, resolve)
@@ -106,7 +106,7 @@ def _translate_row(row: EnumValue, locale: Locale, outline: Outline, resolve: Li
 
 
 def _read_whole(
-    blocks: tuple[Block, ...], whole: Localized, locale: Locale, resolve: LinkResolver
+    blocks: tuple[Block, ...], whole: Localized, locale: LocaleTranslations, resolve: LinkResolver
 ) -> tuple[Block, ...]:
     """Read the markup in the blocks of a whole translation. Only images from the hosts of its source are shown."""
     originals = iter_texts(parse_description(CommonMark(whole.source)).blocks) if locale.shows_images else ()
@@ -123,7 +123,7 @@ def _read_whole(
 
 
 def _convert(
-    blocks: tuple[Block, ...], texts: frozenset[str], translate: Callable[[Text], Text], locale: Locale
+    blocks: tuple[Block, ...], texts: frozenset[str], translate: Callable[[Text], Text], locale: LocaleTranslations
 ) -> tuple[Block, ...]:
     """Apply `translate` to each text, and find the quotes and callouts among the CommonMark `texts`."""
 

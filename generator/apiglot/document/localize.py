@@ -65,7 +65,7 @@ from apiglot.text.translated.reading import read_translation
 _T = TypeVar("_T")
 
 
-class Locale:
+class LocaleTranslations:
     """The translations and link settings of one language.
 
     Attributes:
@@ -208,7 +208,7 @@ class Document:
         locale: Translates the UI strings that nodes contain as a `Phrase`.
     """
 
-    def __init__(self, outline: Outline, locale: Locale) -> None:
+    def __init__(self, outline: Outline, locale: LocaleTranslations) -> None:
         self.outline = outline
         self.locale = locale
         self._sources = {page.src_uri: page for page in outline.pages}
@@ -488,7 +488,7 @@ def _has_tag_title(page: Page) -> bool:
     return isinstance(page, DiscoveryPage) and page.has_tag_title
 
 
-def translate_comments(example: Example, locale: Locale) -> Example:
+def translate_comments(example: Example, locale: LocaleTranslations) -> Example:
     """Return an example with the comments that Apiglot wrote in the language of a locale."""
 
     def translate(text: str, comments: Comments) -> str:
@@ -504,7 +504,7 @@ def translate_comments(example: Example, locale: Locale) -> Example:
     )
 
 
-def localize(outline: Outline, locale: Locale) -> Document:
+def localize(outline: Outline, locale: LocaleTranslations) -> Document:
     """Return the Document of an outline in one locale."""
     return Document(outline, locale)
 

@@ -47,7 +47,7 @@ class Link(Record, frozen=True, kw_only=True):
 
 
 class Phrase(Record, frozen=True, kw_only=True, cache_hash=True):
-    """A UI string with the values of its placeholders. `Locale.phrase` translates it."""
+    """A UI string with the values of its placeholders. `LocaleTranslations.phrase` translates it."""
 
     msgid: str
     context: str = ""

@@ -85,11 +85,11 @@ class Answer(Record, frozen=True, kw_only=True):
     """The other versions of the kind."""
 
 
-class FieldTree(NamedTuple):
+class NestedField(NamedTuple):
     """A field with its nested fields, which are None if they were not expanded."""
 
     brief: Brief
-    children: tuple[FieldTree, ...] | None
+    children: tuple[NestedField, ...] | None
 
 
 class _Start(NamedTuple):
@@ -157,7 +157,7 @@ def _parse_query(query: str) -> tuple[str, list[str]]:
     return api_version, [segment for segment in segments if segment and not _INDEX_SEGMENT.fullmatch(segment)]
 
 
-def list_fields(reference: Reference, answer: Answer, *, recursive: bool = False) -> tuple[FieldTree, ...]:
+def list_fields(reference: Reference, answer: Answer, *, recursive: bool = False) -> tuple[NestedField, ...]:
     """Return the fields of an answer, each with the facts that hold at its path.
 
     With `recursive`, nested fields are included until a type contains itself. Types that link to each other have
@@ -174,12 +174,12 @@ def list_fields(reference: Reference, answer: Answer, *, recursive: bool = False
                 break
             expanded.add(path)
 
-    def expand(field: Brief, parent_path: _Path) -> FieldTree:
+    def expand(field: Brief, parent_path: _Path) -> NestedField:
         path = (*parent_path, field.name)
         brief = overrides.get(path, field)
         if path not in expanded:
-            return FieldTree(brief, None)
-        return FieldTree(brief, tuple(expand(child, path) for child in reference.types[field.target].fields))
+            return NestedField(brief, None)
+        return NestedField(brief, tuple(expand(child, path) for child in reference.types[field.target].fields))
 
     return tuple(expand(field, answer.path) for field in answer.type.fields)
 

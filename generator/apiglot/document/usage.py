@@ -11,7 +11,7 @@ from collections.abc import Iterator, Mapping
 
 from msgspec.structs import replace
 
-from apiglot.document.localize import Document, Locale
+from apiglot.document.localize import Document, LocaleTranslations
 from apiglot.document.nodes import Entry, Outline
 from apiglot.document.traversal import BLOCK_TYPES, attributes_with_text
 from apiglot.i18n.po.entries import MessageKey
@@ -96,7 +96,7 @@ def _read_text(document: Document, text: str, context: str) -> object:
 def _record_lookups(outline: Outline, node: object) -> set[MessageKey]:
     recorder = _LookupRecorder()
     # A new Document, because one that has translated a description does not look it up again.
-    Document(outline, Locale(recorder, folder="")).localize_node(node)
+    Document(outline, LocaleTranslations(recorder, folder="")).localize_node(node)
     return recorder.keys
 
 

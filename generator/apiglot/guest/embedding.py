@@ -9,7 +9,7 @@ from apiglot.guest.assets import SCRIPT
 from apiglot.guest.hosts import HostPage
 from apiglot.guest.links import PageUrl
 from apiglot.guest.reference import GuestReference
-from apiglot.guest.renderer import Fragment, Placement
+from apiglot.guest.renderer import Fragment, HostPageState
 from apiglot.guest.site_config import find_unwatched
 from apiglot.hosting.directive import Options, embeds_page
 
@@ -21,7 +21,7 @@ class Embedder:
         self._reference = reference
         self._host = host
         self._has_pages = reference.settings.pages and self._has_page(f"{ROOT}/index.md")
-        self._placement = Placement(
+        self._placement = HostPageState(
             taken_ids=taken_ids,
             page_href=cache(partial(self._link_to_page, host.href)),
             page_url=cache(partial(self._link_to_page, host.url)),

@@ -44,7 +44,7 @@ from apiglot.writers.templates import create_environment, render_template
 
 
 @dataclass(kw_only=True)
-class Placement:
+class HostPageState:
     """The state that the fragments on one host page share."""
 
     taken_ids: set[str]
@@ -102,7 +102,7 @@ class Renderer:
         self._find_link = create_link_finder(project, translations, suggestions=False)
         self._originals = OriginalCollector(self.document, create_corrections(project, translations))
 
-    def render(self, excerpt: Excerpt, placement: Placement) -> Fragment:
+    def render(self, excerpt: Excerpt, placement: HostPageState) -> Fragment:
         """Render an excerpt, and record its ids in `placement`.
 
         Raises:
@@ -141,7 +141,7 @@ class Renderer:
         needed = select_needed_pages(pages, taken, "set the plugin's `path` to another directory")
         return {page.src_uri: render_forwarding_page(page, self._jinja, settings.host_uri) for page in needed}
 
-    def _add_originals(self, html: str, excerpt: Excerpt, placement: Placement, *, has_tree: bool) -> str:
+    def _add_originals(self, html: str, excerpt: Excerpt, placement: HostPageState, *, has_tree: bool) -> str:
         """Add the originals of a fragment's translations, including those of the types that its tree can reach."""
         if not self.document.locale.translations.has_messages:
             return html
@@ -165,7 +165,7 @@ class Renderer:
             return None
         return builder.build_subtree(page.sections[0], excerpt.path)
 
-    def _render_tree(self, tree: FieldTree, excerpt: Excerpt, ids: dict[str, str], placement: Placement) -> str:
+    def _render_tree(self, tree: FieldTree, excerpt: Excerpt, ids: dict[str, str], placement: HostPageState) -> str:
         """Render a tree that carries all its data, because a Markdown extension cannot add files to the site."""
         locate = LinkResolver(excerpt.page.src_uri, ids, self._pages, placement.page_url).locate
         types = self._collect_types(excerpt, locate)

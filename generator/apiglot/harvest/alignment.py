@@ -15,7 +15,7 @@ from collections.abc import Iterable, Iterator, Sequence
 from itertools import groupby, pairwise
 from typing import NamedTuple
 
-from apiglot.harvest.anchoring import Pair, Shape, pair_blocks
+from apiglot.harvest.anchoring import AlignedPair, BlockShape, pair_blocks
 from apiglot.i18n.checks.length import weighted_length
 from apiglot.text.blocks import iter_translatable
 from apiglot.text.description import parse_description
@@ -250,7 +250,9 @@ def _doubt_around_stray(aligned: Sequence[Aligned], translated: Sequence[Block])
     return [each._replace(doubt=each.doubt or _UNCLEAR) if each.text in whole else each for each in aligned]
 
 
-def _doubt_unconfirmed(aligned: Sequence[Aligned], translated: Sequence[Block], pairs: Sequence[Pair]) -> list[Aligned]:
+def _doubt_unconfirmed(
+    aligned: Sequence[Aligned], translated: Sequence[Block], pairs: Sequence[AlignedPair]
+) -> list[Aligned]:
     """Doubt the blocks that only their position pairs. A missing and an extra block shift all those between them.
 
     A shift involves at least two neighbours. A single unconfirmed block is more likely a free translation.
@@ -274,13 +276,13 @@ def _align_fragments(english: Sequence[Block], translated: Sequence[Block]) -> l
 
 
 def _align_between_pairs(
-    english: Sequence[Block], translated: Sequence[Block], pairs: Sequence[Pair]
+    english: Sequence[Block], translated: Sequence[Block], pairs: Sequence[AlignedPair]
 ) -> Iterator[Aligned]:
     """Take the certain pairs as they are, and align each run of blocks between them by itself."""
     likely = {pair.source: translated[pair.translation].text for pair in pairs}
     certain = [pair for pair in pairs if pair.is_certain]
     start, translated_start = 0, 0
-    for end, translated_end, _ in (*certain, Pair(len(english), len(translated), is_certain=True)):
+    for end, translated_end, _ in (*certain, AlignedPair(len(english), len(translated), is_certain=True)):
         run = translated[translated_start:translated_end]
         if len(english) == len(translated) and (start, end) == (translated_start, translated_end):
             yield from (Aligned(block.text, _TOO_LONG) for block in run)
@@ -293,8 +295,8 @@ def _align_between_pairs(
         start, translated_start = end + 1, translated_end + 1
 
 
-def _measure_blocks(english: Sequence[Block], translated: Sequence[Block]) -> tuple[list[Shape], list[Shape]]:
-    def measure(blocks: Sequence[Block], others: Sequence[Block]) -> list[Shape]:
+def _measure_blocks(english: Sequence[Block], translated: Sequence[Block]) -> tuple[list[BlockShape], list[BlockShape]]:
+    def measure(blocks: Sequence[Block], others: Sequence[Block]) -> list[BlockShape]:
         is_latin = not any(_NON_LATIN_LETTER.search(block.text) for block in blocks)
         shared = _find_names(" ".join(block.text for block in others))
         shapes = []
@@ -302,7 +304,7 @@ def _measure_blocks(english: Sequence[Block], translated: Sequence[Block]) -> tu
             names = frozenset(_find_untranslated_names(text, is_latin=is_latin) & shared)
             form = text.partition(" ")[0] if text.startswith("#") else kind
             shapes.append(
-                Shape(form, weighted_length(text), count_sentences(text), frozenset(_find_names(text)), names)
+                BlockShape(form, weighted_length(text), count_sentences(text), frozenset(_find_names(text)), names)
             )
         return shapes
 

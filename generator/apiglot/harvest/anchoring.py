@@ -32,7 +32,7 @@ _Cell = tuple[int, int]
 """The numbers of blocks that are used up on both sides."""
 
 
-class Shape(NamedTuple):
+class BlockShape(NamedTuple):
     """What can be compared of a block in any language."""
 
     kind: str
@@ -44,7 +44,7 @@ class Shape(NamedTuple):
     """Those of them that a translation keeps, and that the other side has somewhere."""
 
 
-class Pair(NamedTuple):
+class AlignedPair(NamedTuple):
     """The positions of two blocks that the cheapest alignment puts together."""
 
     source: int
@@ -52,7 +52,7 @@ class Pair(NamedTuple):
     is_certain: bool
 
 
-def pair_blocks(sources: Sequence[Shape], translations: Sequence[Shape]) -> list[Pair]:
+def pair_blocks(sources: Sequence[BlockShape], translations: Sequence[BlockShape]) -> list[AlignedPair]:
     """Return the blocks that translate each other one to one, in order. Neither side may be empty."""
     moves = list(_iter_moves(sources, translations))
     end = (len(sources), len(translations))
@@ -72,15 +72,17 @@ def pair_blocks(sources: Sequence[Shape], translations: Sequence[Shape]) -> list
             for index in range(start[0], target[0]):
                 options[index].append((total, start, target))
 
-    pairs: list[Pair] = []
+    pairs: list[AlignedPair] = []
     for close in filter(None, options):
         _, (row, column), target = min(close)
         if target == (row + 1, column + 1) and (not pairs or column > pairs[-1].translation):
-            pairs.append(Pair(row, column, is_certain=len(close) == 1))
+            pairs.append(AlignedPair(row, column, is_certain=len(close) == 1))
     return pairs
 
 
-def _iter_moves(sources: Sequence[Shape], translations: Sequence[Shape]) -> Iterator[tuple[_Cell, _Cell, float]]:
+def _iter_moves(
+    sources: Sequence[BlockShape], translations: Sequence[BlockShape]
+) -> Iterator[tuple[_Cell, _Cell, float]]:
     """Yield each step from a cell near the diagonal with its cost. A cell comes after all that lead to it."""
     rows, columns = len(sources), len(translations)
     band = min(_MIN_BAND + abs(rows - columns), _MAX_BAND) + columns // rows
@@ -94,14 +96,14 @@ def _iter_moves(sources: Sequence[Shape], translations: Sequence[Shape]) -> Iter
                     yield (row, column), (row + down, column + right), cost
 
 
-def _estimate_scale(sources: Sequence[Shape], translations: Sequence[Shape]) -> float:
+def _estimate_scale(sources: Sequence[BlockShape], translations: Sequence[BlockShape]) -> float:
     """Return how much longer the source's average block is. Few blocks say little, so they give a value near 1."""
     one, other = (fmean(each.length for each in shapes) + 1 for shapes in (sources, translations))
     count = min(len(sources), len(translations))
     return math.pow(one / other, count / (count + _FEW_BLOCKS))
 
 
-def _price(source: Sequence[Shape], translation: Sequence[Shape], scale: float) -> float:
+def _price(source: Sequence[BlockShape], translation: Sequence[BlockShape], scale: float) -> float:
     if not source or not translation:
         return _SKIP_COST
     one, other = _join(source), _join(translation)
@@ -115,9 +117,9 @@ def _price(source: Sequence[Shape], translation: Sequence[Shape], scale: float) 
     return cost
 
 
-def _join(shapes: Sequence[Shape]) -> Shape:
+def _join(shapes: Sequence[BlockShape]) -> BlockShape:
     first, last = shapes[0], shapes[-1]
     if len(shapes) == 1:
         return first
     words, names = first.words | last.words, first.names | last.names
-    return Shape(first.kind, first.length + last.length, first.sentences + last.sentences, words, names)
+    return BlockShape(first.kind, first.length + last.length, first.sentences + last.sentences, words, names)

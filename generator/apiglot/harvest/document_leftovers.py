@@ -15,13 +15,13 @@ import yaml
 from apiglot.errors import SourceError
 from apiglot.harvest.leftovers import CONTEXT, StoredText, collect_leftovers
 from apiglot.harvest.pages.files import decode_page
-from apiglot.i18n.po.entries import ALTERNATIVE, Catalog, Entry
+from apiglot.i18n.po.entries import ALTERNATIVE, Catalog, PoEntry
 from apiglot.sources.prose.files import SourceFile
 from apiglot.sources.prose.places import format_trail
 from apiglot.sources.prose.rewriting import is_json, iter_comments
 
 
-class Replacement(NamedTuple):
+class ReplacedDocument(NamedTuple):
     """A hand-kept file, and the generated one that takes its place."""
 
     path: str
@@ -38,7 +38,9 @@ class _Value(NamedTuple):
     content: Any
 
 
-def collect_document_leftovers(replacements: Sequence[Replacement], catalogs: Sequence[Catalog]) -> Iterator[Entry]:
+def collect_document_leftovers(
+    replacements: Sequence[ReplacedDocument], catalogs: Sequence[Catalog]
+) -> Iterator[PoEntry]:
     """Yield an entry for each file that has text which is neither in a locale's catalogs nor in the generated files."""
     kept = set(_iter_catalog_texts(catalogs))
     for replacement in replacements:
@@ -58,7 +60,7 @@ def collect_document_leftovers(replacements: Sequence[Replacement], catalogs: Se
             if text:
                 lines.append(f"{format_trail(keys)}: {text}" if keys else text)
         if lines:
-            yield Entry(msgctxt=CONTEXT, msgid=replacement.path, msgstr="\n".join(lines)).as_fuzzy()
+            yield PoEntry(msgctxt=CONTEXT, msgid=replacement.path, msgstr="\n".join(lines)).as_fuzzy()
 
 
 def _find_lost_text(text: str, known: set[str], stored: StoredText) -> str:

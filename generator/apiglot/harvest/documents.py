@@ -17,12 +17,12 @@ from apiglot.errors import ConfigError
 from apiglot.harvest.alignment import Block, split_blocks
 from apiglot.harvest.api_index import PageText
 from apiglot.harvest.corrections import match_corrections
-from apiglot.harvest.matching import Match, fingerprint
+from apiglot.harvest.matching import BlockMatch, fingerprint
 from apiglot.harvest.outcomes import Harvester
-from apiglot.harvest.pages.files import Page
+from apiglot.harvest.pages.files import HarvestedPage
 from apiglot.harvest.pairing import has_same_blocks, match_by_position, suggests_shift
 from apiglot.harvest.results import Candidate, Drift, Outcome
-from apiglot.i18n.checks.finding import Context
+from apiglot.i18n.checks.finding import CheckContext
 from apiglot.i18n.extraction.contexts import Spot, format_place, list_spots
 from apiglot.i18n.extraction.messages import FLAG, Message, list_msgids, match_pattern
 from apiglot.i18n.extraction.texts import Path as MessagePath
@@ -34,12 +34,12 @@ from apiglot.model.api import Api
 from apiglot.model.storage.limits import Limits
 from apiglot.sources.prose.files import FileSet, Pointer, SourceFile, is_openapi
 from apiglot.sources.prose.pairing import Pairing, count_shared_parts
-from apiglot.sources.prose.places import Place, ProseDocument, find_heading_scope, is_localized_path, localize_path
-from apiglot.sources.reading.documents import Document
+from apiglot.sources.prose.places import ProseDocument, ProsePlace, find_heading_scope, is_localized_path, localize_path
+from apiglot.sources.reading.documents import InputFile
 from apiglot.sources.reading.gate import Gate
 from apiglot.text.commonmark import CommonMark, copy_syntax
 from apiglot.text.translated.escaping import unescape_markup
-from apiglot.text.translated.heading_links import HeadingLinks, list_headings
+from apiglot.text.translated.heading_links import HeadingCounterparts, list_headings
 from apiglot.text.translated.inserting import Syntax, insert_translations, insert_whole
 
 _SUFFIXES = (".json", ".yaml", ".yml")
@@ -67,7 +67,7 @@ class English(NamedTuple):
 class Edits(Protocol):
     """What a person has changed in a generated document."""
 
-    def read(self, place: Place) -> str:
+    def read(self, place: ProsePlace) -> str:
         """Return the text of a place of that document if it was edited, and otherwise ""."""
 
     def is_generated(self, block: str) -> bool:
@@ -100,7 +100,9 @@ def load_documents(
             name = file.relative_to(path).as_posix() if folder else file.name
             data = Gate(folder or file, source_root).read(file, limits.size, name)
             if _VERSION_KEY.search(data.removeprefix(b"\xef\xbb\xbf")):
-                files.append(Document(name=name, source="", data=data, path=file.resolve(), root=source_root or folder))
+                files.append(
+                    InputFile(name=name, source="", data=data, path=file.resolve(), root=source_root or folder)
+                )
     file_set = FileSet(files, limits)
     return [ProseDocument(root, file_set, prose_keys) for root in file_set.roots if is_openapi(root.value)]
 
@@ -133,7 +135,7 @@ class DocumentHarvester(Harvester):
         self,
         api: Api,
         messages: Sequence[Message],
-        context: Context,
+        context: CheckContext,
         kinds: Mapping[tuple[str, ...], English],
         reviewed: Container[MessageKey] = (),
     ) -> None:
@@ -147,7 +149,7 @@ class DocumentHarvester(Harvester):
         self._messages_by_key = {message.key: message for message in messages}
         self._is_reading_document = self._is_reading_crd = self._is_taken_as_written = False
         self._edits: Edits | None = None
-        self._headings = HeadingLinks()
+        self._headings = HeadingCounterparts()
         self._syntaxes: dict[MessagePath, Syntax] = {}
         self._written: dict[MessagePath | None, list[Block]] = {}
         """The blocks that Apiglot wrote at each edited place of the current document."""
@@ -235,13 +237,13 @@ class DocumentHarvester(Harvester):
                 )
         return outcomes
 
-    def add_file(self, page: Page) -> None:
+    def add_file(self, page: HarvestedPage) -> None:
         """Match the texts of a page or a CRD. Those of a team's own CRD, or of a part of one, are taken as written."""
         self._is_reading_crd = page.generated_file is None and any(text.trail for text in page.texts)
         self.add_page(page.name, page.texts, page.problem)
         self._is_reading_crd = False
 
-    def _register(self, place: Place, english: English, syntax: Syntax) -> MessagePath:
+    def _register(self, place: ProsePlace, english: English, syntax: Syntax) -> MessagePath:
         return self._register_at(MessagePath(owner=place.file.document.name, part=place.label), english, syntax)
 
     def _register_at(self, path: MessagePath, english: English, syntax: Syntax) -> MessagePath:
@@ -387,7 +389,7 @@ class DocumentHarvester(Harvester):
             return description.text.split() in (english.split(), description.english.split())
         return super()._is_untranslated(description, english)
 
-    def _is_untranslated_block(self, match: Match) -> bool:
+    def _is_untranslated_block(self, match: BlockMatch) -> bool:
         is_written = self._is_adopting and match.translation not in {match.source, match.english}
         return not is_written and super()._is_untranslated_block(match)
 
@@ -397,7 +399,7 @@ class DocumentHarvester(Harvester):
         new = [block.text for block in split_blocks(description.text) if not self._edits.is_generated(block.text)]
         return "\n\n".join(new) or description.text
 
-    def _match_blocks(self, description: PageText, path: MessagePath) -> list[Match]:
+    def _match_blocks(self, description: PageText, path: MessagePath) -> list[BlockMatch]:
         """Pair the blocks of a document by position, or compare an edited text with the one that Apiglot wrote."""
         english = self._full_english[path]
         text, original = copy_syntax(english, description.text), copy_syntax(english, description.english)
@@ -410,7 +412,7 @@ class DocumentHarvester(Harvester):
         kinds = [block.kind for block in written]
         if description.english == english and kinds == _list_kinds(english) != _list_kinds(description.text):
             pairs = zip(split_blocks(english), match_corrections(written, split_blocks(description.text)), strict=True)
-            matches = [Match(block.text, each.text, block.text, each.doubt) for block, each in pairs]
+            matches = [BlockMatch(block.text, each.text, block.text, each.doubt) for block, each in pairs]
         elif _list_kinds(text) == _list_kinds(original or english) and not suggests_shift(original or english, text):
             matches = match_by_position(text, original, english)
         else:
@@ -418,7 +420,7 @@ class DocumentHarvester(Harvester):
 
         return [match._replace(is_unedited=self._edits.is_generated(match.translation)) for match in matches]
 
-    def _create_candidate(self, message: Message, match: Match) -> Candidate:
+    def _create_candidate(self, message: Message, match: BlockMatch) -> Candidate:
         """Keep the markup and links of a document. Unlike a rendered page, it has them as its translator wrote them."""
         candidate = super()._create_candidate(message, match)
         is_verbatim = (self._is_reading_document or self._is_adopting) and FLAG not in message.flags
@@ -432,9 +434,9 @@ def _list_written(edits: Edits, english: English) -> list[Block]:
     return list(map(Block, _list_kinds(english.text), edits.list_published(english)))
 
 
-def _pair_headings(pairing: Pairing) -> HeadingLinks:
+def _pair_headings(pairing: Pairing) -> HeadingCounterparts:
     """Return the headings and tags of a translated document, with those of its original as their counterparts."""
-    headings = HeadingLinks(pairing.tag_names)
+    headings = HeadingCounterparts(pairing.tag_names)
     for source, translation in pairing.places:
         if (tag := find_heading_scope(source)) is not None:
             old, new = (list_headings(CommonMark(place.text)) for place in (source, translation))
@@ -447,11 +449,11 @@ def _list_kinds(description: str) -> list[str]:
     return [block.kind for block in split_blocks(description)]
 
 
-def _position(place: Place) -> _Position:
+def _position(place: ProsePlace) -> _Position:
     return place.file, place.pointer
 
 
-def _list_texts(document: ProseDocument, source_locale: str) -> Iterator[Place]:
+def _list_texts(document: ProseDocument, source_locale: str) -> Iterator[ProsePlace]:
     for place in document.collect_places():
         if place.text.strip() and not is_localized_path(place, source_locale):
             yield place
@@ -459,18 +461,18 @@ def _list_texts(document: ProseDocument, source_locale: str) -> Iterator[Place]:
 
 def _find_successors(
     original: ProseDocument | None, current: ProseDocument, english: Mapping[_Position, English], source_locale: str
-) -> dict[_Position, list[Place]]:
+) -> dict[_Position, list[ProsePlace]]:
     """Return the current places of each place of the original. One that has moved is recognized by its text."""
     if original is None:
         return {}
-    successors: dict[_Position, list[Place]] = {}
+    successors: dict[_Position, list[ProsePlace]] = {}
     pairs = Pairing(original, current).places
     for old, new in pairs:
         if _position(new) in english:
             successors.setdefault(_position(old), []).append(new)
 
     taken = {_position(new) for _, new in pairs}
-    moved: dict[str, list[Place]] = {}
+    moved: dict[str, list[ProsePlace]] = {}
     for place in _list_texts(current, source_locale):
         if _position(place) not in taken:
             moved.setdefault(place.text, []).append(place)

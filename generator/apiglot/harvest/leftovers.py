@@ -11,7 +11,7 @@ import re
 from collections.abc import Iterable, Iterator
 from itertools import pairwise
 
-from apiglot.i18n.po.entries import Catalog, Entry
+from apiglot.i18n.po.entries import Catalog, PoEntry
 from apiglot.text.literals import find_literals, replace_literals
 
 CONTEXT = "replaced page"
@@ -73,7 +73,7 @@ class StoredText:
         return all(address.rstrip(".,:;") in self._typed for address in (*urls, *_LOCAL_ADDRESS.findall(line)))
 
 
-def collect_leftovers(path: str, page: str, stored: StoredText) -> Entry | None:
+def collect_leftovers(path: str, page: str, stored: StoredText) -> PoEntry | None:
     """Return an entry with the lines of a page that are not stored, or None if there are none.
 
     The lines then count as stored, so that a text that many pages repeat is kept once.
@@ -83,7 +83,7 @@ def collect_leftovers(path: str, page: str, stored: StoredText) -> Entry | None:
         if not stored.has(line, starts_sentence=not previous.strip()):
             lines.append(line.strip())
             stored.add(line)
-    return Entry(msgctxt=CONTEXT, msgid=path, msgstr="\n".join(lines)).as_fuzzy() if lines else None
+    return PoEntry(msgctxt=CONTEXT, msgid=path, msgstr="\n".join(lines)).as_fuzzy() if lines else None
 
 
 def _split_sentences(text: str) -> list[str]:

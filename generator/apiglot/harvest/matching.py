@@ -27,7 +27,7 @@ _AFTER_COLON = re.compile(r"(?:(?<=:) |(?<=：))[^:：]+\Z")
 _LIST_NUMBER = re.compile(r"(?:^|(?<=[.:;] ))\s*\d[.)] ", re.MULTILINE)
 
 
-class Match(NamedTuple):
+class BlockMatch(NamedTuple):
     """The translation of one block of the current English."""
 
     english: str
@@ -45,7 +45,7 @@ def fingerprint(text: str) -> str:
     return "".join(_SIGNIFICANT.findall(_LIST_NUMBER.sub("", text))).casefold()
 
 
-def match_description(translation: str, source: str, full: str, shown: str) -> list[Match]:
+def match_description(translation: str, source: str, full: str, shown: str) -> list[BlockMatch]:
     """Return a match for each block of `shown`.
 
     Args:
@@ -68,22 +68,22 @@ def match_description(translation: str, source: str, full: str, shown: str) -> l
     return [_combine(text, matches) for _, text in split_blocks(shown)]
 
 
-def _combine(english: str, matches: list[Match]) -> Match:
+def _combine(english: str, matches: list[BlockMatch]) -> BlockMatch:
     parts = [match for match in matches if fingerprint(match.english) in fingerprint(english)]
     if fingerprint(" ".join(part.english for part in parts if part.translation)) != fingerprint(english):
         whole = join_sentences(match.translation for match in matches)
-        return Match(english, whole, "", "the page includes boilerplate that this message omits; remove it")
+        return BlockMatch(english, whole, "", "the page includes boilerplate that this message omits; remove it")
     source = english if all(part.source == part.english for part in parts) else join_sentences(p.source for p in parts)
     doubted = max(parts, key=lambda part: part.doubt)
     translation = join_sentences(part.translation for part in parts)
-    return Match(english, translation, source, doubted.doubt)
+    return BlockMatch(english, translation, source, doubted.doubt)
 
 
-def _match_blocks(current: Sequence[Block], description: str, translation: str, source: str) -> list[Match]:
+def _match_blocks(current: Sequence[Block], description: str, translation: str, source: str) -> list[BlockMatch]:
     translated = _drop_code(split_blocks(_restore_breaks(translation, current)), description, current)
     if not source or _is_unchanged(source, description, current, translation):
         aligned = zip(current, align(current, translated), strict=True)
-        return [Match(block.text, each.text, block.text if source else "", each.doubt) for block, each in aligned]
+        return [BlockMatch(block.text, each.text, block.text if source else "", each.doubt) for block, each in aligned]
     # The translation follows the structure of the old English, whose unchanged blocks are still usable.
     previous = _drop_code(split_blocks(source), description, current)
     return list(_carry_over(previous, align(previous, translated), current))
@@ -128,18 +128,20 @@ def _is_unchanged(source: str, description: str, current: Sequence[Block], trans
     return not remaining
 
 
-def _carry_over(previous: Sequence[Block], aligned: Sequence[Aligned], current: Sequence[Block]) -> Iterator[Match]:
+def _carry_over(
+    previous: Sequence[Block], aligned: Sequence[Aligned], current: Sequence[Block]
+) -> Iterator[BlockMatch]:
     old_keys, new_keys = ([fingerprint(block.text) for block in blocks] for blocks in (previous, current))
     for _, old_start, old_end, start, end in SequenceMatcher(None, old_keys, new_keys, autojunk=False).get_opcodes():
         old, texts, new = previous[old_start:old_end], aligned[old_start:old_end], current[start:end]
         is_same = "".join(old_keys[old_start:old_end]) == "".join(new_keys[start:end])
         if old_keys[old_start:old_end] == new_keys[start:end] or (len(old) == len(new) and not is_same):
             for before, each, now in zip(old, texts, new, strict=True):
-                yield Match(now.text, each.text, now.text if is_same else before.text, each.doubt)
+                yield BlockMatch(now.text, each.text, now.text if is_same else before.text, each.doubt)
             continue
         source = " ".join(block.text for block in old)
         earlier = max(texts, key=lambda each: each.doubt, default=Aligned())
         blocks = [Block(block.kind, each.text) for block, each in zip(old, texts, strict=True) if each.text]
         for now, each in zip(new, align(new, blocks), strict=True):
             doubted = earlier if earlier.doubt else each
-            yield Match(now.text, each.text, now.text if is_same else source, doubted.doubt)
+            yield BlockMatch(now.text, each.text, now.text if is_same else source, doubted.doubt)

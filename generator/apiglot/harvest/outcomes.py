@@ -10,9 +10,9 @@ from msgspec.structs import replace
 from apiglot.harvest.alignment import iter_sentences
 from apiglot.harvest.api_index import PageText
 from apiglot.harvest.markup import insert_placeholders, match_markup
-from apiglot.harvest.matching import Match, match_description
+from apiglot.harvest.matching import BlockMatch, match_description
 from apiglot.harvest.results import Candidate, Outcome, PageReport, State
-from apiglot.i18n.checks.finding import Context, Finding
+from apiglot.i18n.checks.finding import CheckContext, Finding
 from apiglot.i18n.checks.formatting import apply_safe_fixes
 from apiglot.i18n.checks.length import LengthLimits
 from apiglot.i18n.checks.locale import check_translation
@@ -21,7 +21,7 @@ from apiglot.i18n.checks.registry import CONTENT_CHECKS
 from apiglot.i18n.extraction.contexts import Spot, format_place, list_spots
 from apiglot.i18n.extraction.messages import Message, list_msgids, match_pattern
 from apiglot.i18n.extraction.texts import Path, find_untrimmed_descriptions, iter_descriptions
-from apiglot.i18n.po.entries import Entry, MessageKey
+from apiglot.i18n.po.entries import MessageKey, PoEntry
 from apiglot.model.api import Api
 
 _WORD = re.compile(r"[^\W\d_]+")
@@ -55,7 +55,7 @@ class Harvester:
         seen: The blocks that the pages have or should have, translated or not.
     """
 
-    def __init__(self, api: Api, messages: Iterable[Message], context: Context) -> None:
+    def __init__(self, api: Api, messages: Iterable[Message], context: CheckContext) -> None:
         self.seen: set[Spot] = set()
         self._shown_english = {description.path: description.text for description in iter_descriptions(api)}
         self._full_english = self._shown_english | find_untrimmed_descriptions(api)
@@ -117,7 +117,7 @@ class Harvester:
 
     def finish(self) -> tuple[PageReport, ...]:
         """Run the translation checks, with length limits learned from all pages, and return the reports."""
-        entries: dict[_Translation, Entry] = {}
+        entries: dict[_Translation, PoEntry] = {}
         for candidate in self._iter_candidates():
             if candidate.is_usable:
                 entries[candidate.key, candidate.msgstr] = self._create_entry(candidate)
@@ -137,9 +137,9 @@ class Harvester:
             for outcome in page.texts:
                 yield from outcome.found
 
-    def _create_entry(self, candidate: Candidate) -> Entry:
+    def _create_entry(self, candidate: Candidate) -> PoEntry:
         context, msgid = candidate.key
-        return Entry(msgctxt=context, msgid=msgid, msgstr=candidate.msgstr, flags=self._flags.get(candidate.key, ()))
+        return PoEntry(msgctxt=context, msgid=msgid, msgstr=candidate.msgstr, flags=self._flags.get(candidate.key, ()))
 
     def _find_missing(self, texts: Sequence[PageText]) -> Iterator[Path]:
         """Yield the descriptions that the API has for the types on a page, but that the page did not give."""
@@ -208,19 +208,19 @@ class Harvester:
     def _is_untranslated(self, description: PageText, english: str) -> bool:
         return _is_english(self._select_new_text(description), f"{english} {description.english}")
 
-    def _is_untranslated_block(self, match: Match) -> bool:
+    def _is_untranslated_block(self, match: BlockMatch) -> bool:
         return _is_english_prose(match.translation, match.english)
 
     def _match_whole(self, _description: PageText, _path: Path, /) -> Candidate | None:
         """Return a description as one message, unless it is to be split into blocks, as those of pages are."""
         return None
 
-    def _match_blocks(self, description: PageText, path: Path) -> list[Match]:
+    def _match_blocks(self, description: PageText, path: Path) -> list[BlockMatch]:
         """Return a match for each block of the English."""
         full, shown = self._full_english[path], self._shown_english[path]
         return match_description(description.text, description.english, full, shown)
 
-    def _create_candidate(self, message: Message, match: Match) -> Candidate:
+    def _create_candidate(self, message: Message, match: BlockMatch) -> Candidate:
         msgstr = match_markup(match.english, match.translation, self._context.names)
         is_from_english = self._context.source.has_english(match.english)
         doubt = match.doubt or (_find_damage(msgstr, match.english) if is_from_english else "")
@@ -234,7 +234,7 @@ class Harvester:
             else:
                 msgstr = with_placeholders
 
-        entry = apply_safe_fixes(Entry(msgid=message.msgid, msgstr=msgstr), self._context.locale)
+        entry = apply_safe_fixes(PoEntry(msgid=message.msgid, msgstr=msgstr), self._context.locale)
         is_verified = match.source == match.english
         previous = "" if is_verified else match.source
         return Candidate(key=message.key, msgstr=entry.msgstr, previous=previous, verified=is_verified, doubt=doubt)

@@ -5,7 +5,7 @@ from __future__ import annotations
 import re
 
 from apiglot.harvest.alignment import count_sentences, split_blocks
-from apiglot.harvest.matching import Match
+from apiglot.harvest.matching import BlockMatch
 from apiglot.i18n.merging.predecessors import pair_blocks
 from apiglot.text.translated.escaping import unescape_markup
 from apiglot.text.translated.inserting import Syntax, insert_translations, insert_whole
@@ -49,19 +49,19 @@ def suggests_shift(source: str, translation: str) -> bool:
     return any(max(ratio, 1 / ratio) > _MAX_STRETCH for ratio in ratios)
 
 
-def match_by_position(translation: str, original: str, current: str) -> list[Match]:
+def match_by_position(translation: str, original: str, current: str) -> list[BlockMatch]:
     """Return a match for each block of `current`. The translation has the blocks of `original`, if that is known."""
     texts = _list_texts(translation)
     old, new = ([("", block.text) for block in split_blocks(each)] for each in (original or current, current))
     if old == new:
-        return [Match(key[1], text, original and key[1], "") for key, text in zip(new, texts, strict=True)]
+        return [BlockMatch(key[1], text, original and key[1], "") for key, text in zip(new, texts, strict=True)]
     translated = dict(zip(old, texts, strict=True))
     sources = {key: earlier for earlier, key in pair_blocks(old, new)} | {key: [key] for key in old}
     matches = []
     for key in new:
         earlier = sources.get(key, ())
         text, source = " ".join(translated[each] for each in earlier), " ".join(msgid for _, msgid in earlier)
-        matches.append(Match(key[1], text, source, ""))
+        matches.append(BlockMatch(key[1], text, source, ""))
     return matches
 
 

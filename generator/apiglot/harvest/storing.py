@@ -9,7 +9,7 @@ from msgspec.structs import replace
 
 from apiglot.harvest.results import Candidate, Outcome, PageReport
 from apiglot.i18n.merging.proposals import add_proposal, proposal_note, takes_proposal
-from apiglot.i18n.po.entries import DOUBTFUL, OUTDATED, Entry, MessageKey
+from apiglot.i18n.po.entries import DOUBTFUL, OUTDATED, MessageKey, PoEntry
 
 
 def rank_candidates(pages: Iterable[PageReport]) -> dict[MessageKey, list[Candidate]]:
@@ -33,7 +33,7 @@ def rank_candidates_of(candidates: Sequence[Candidate]) -> dict[MessageKey, list
     return {key: list(distinct.values()) for key, distinct in ranked.items()}
 
 
-def store_candidates(entry: Entry, candidates: Sequence[Candidate]) -> Entry:
+def store_candidates(entry: PoEntry, candidates: Sequence[Candidate]) -> PoEntry:
     """Fill an empty entry or an unedited copy with the best candidate, and list all others in its comment."""
     if entry.obsolete or not candidates:
         return entry
@@ -51,14 +51,14 @@ def store_candidates(entry: Entry, candidates: Sequence[Candidate]) -> Entry:
     return _propose(entry, best, [proposal_note(best.page), *alternatives])
 
 
-def _propose(entry: Entry, candidate: Candidate, notes: list[str]) -> Entry:
+def _propose(entry: PoEntry, candidate: Candidate, notes: list[str]) -> PoEntry:
     status = OUTDATED if candidate.previous else DOUBTFUL + " ".join(candidate.doubt.split()) if candidate.doubt else ""
     return add_proposal(
         entry, candidate.msgstr, entry.msgid if candidate.verified else candidate.previous, [*notes, status]
     )
 
 
-def mark_kept(outcome: Outcome, entries: Mapping[MessageKey, Entry]) -> Outcome:
+def mark_kept(outcome: Outcome, entries: Mapping[MessageKey, PoEntry]) -> Outcome:
     """Change an outcome to `kept` if the catalogs have a reviewed or different translation for it."""
     stored = [(entries[each.key], each.msgstr) for each in outcome.found if each.key in entries]
     is_partial = outcome.state == "doubtful" and all(each.is_usable for each in outcome.found)
@@ -69,7 +69,7 @@ def mark_kept(outcome: Outcome, entries: Mapping[MessageKey, Entry]) -> Outcome:
     return outcome
 
 
-def is_stored(outcome: Outcome, entries: Mapping[MessageKey, Entry]) -> bool:
+def is_stored(outcome: Outcome, entries: Mapping[MessageKey, PoEntry]) -> bool:
     """Return whether the catalogs have all the translations of a description, at least as alternatives in comments."""
     pairs = ((entries[each.key], each.msgstr) for each in outcome.found if each.key in entries)
     return all(entry.with_alternatives(msgstr) == entry for entry, msgstr in pairs)

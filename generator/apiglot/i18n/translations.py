@@ -22,7 +22,7 @@ from apiglot.i18n.languages.grammar import PLACEHOLDER, fill_placeholders
 from apiglot.i18n.languages.source_language import SourceLanguage
 from apiglot.i18n.merging.supplied import is_unedited_copy, is_unedited_sentence_draft
 from apiglot.i18n.po.entries import is_example, is_whole
-from apiglot.i18n.po.files import Catalog, Entry, MessageKey
+from apiglot.i18n.po.files import Catalog, MessageKey, PoEntry
 from apiglot.i18n.po.plurals import plural_rule
 from apiglot.record import Record
 from apiglot.text.blocks import TextOrigin
@@ -105,7 +105,7 @@ class Translations:
         self._shipped = tuple(shipped)
         self._api_labels = api_labels
         self._names = names
-        self._entries: dict[MessageKey, tuple[Catalog, Entry]] = {}
+        self._entries: dict[MessageKey, tuple[Catalog, PoEntry]] = {}
         self._cache: dict[MessageKey, Localized] = {}
         for catalog in self._catalogs:
             if catalog.domain != ARCHIVE:
@@ -201,7 +201,7 @@ class Translations:
             return self.built_in[key], "translated", "built-in"
         return None
 
-    def _gives_way(self, draft: Entry) -> bool:
+    def _gives_way(self, draft: PoEntry) -> bool:
         """Return whether a draft is only what Apiglot supplied, and an inherited translation is shown in its place."""
         is_inherited = draft.key in self.shared.texts or draft.key in self.built_in
         return is_unedited_copy(draft) or (is_inherited and is_unedited_sentence_draft(draft))
@@ -238,7 +238,7 @@ class Translations:
         entry = self.entry(text, context) or self.entry(pattern, context)
         return self._fill_names(entry.msgstr, values) if entry is not None and entry.fuzzy else ""
 
-    def find_label(self, key: MessageKey) -> tuple[Catalog, Entry] | None:
+    def find_label(self, key: MessageKey) -> tuple[Catalog, PoEntry] | None:
         """Return a UI string's reviewed or built-in translation, or else its published draft, with its catalog."""
         found = self._entries.get(key)
         if found and found[1].is_published:
@@ -286,7 +286,7 @@ class Translations:
         """Return a plural UI string with its placeholders filled. `{count}` and `{num}` default to the count."""
         return self._fill(self.ngettext(singular, plural, count, context), {"count": count, "num": count, **values})
 
-    def entry(self, msgid: str, context: str = "") -> Entry | None:
+    def entry(self, msgid: str, context: str = "") -> PoEntry | None:
         """Return the entry of a msgid from any domain, in any state."""
         found = self._entries.get((context, msgid))
         return found[1] if found else None
@@ -348,6 +348,6 @@ class PseudoTranslations(Translations):
         """Return the English form for the count, in the pseudo-locale."""
         return pseudo(super().ngettext(singular, plural, count, context))
 
-    def entry(self, msgid: str, context: str = "") -> Entry:
+    def entry(self, msgid: str, context: str = "") -> PoEntry:
         """Return an entry that is always translated."""
-        return Entry(msgid=msgid, msgctxt=context, msgstr=pseudo(msgid))
+        return PoEntry(msgid=msgid, msgctxt=context, msgstr=pseudo(msgid))

@@ -13,7 +13,7 @@ from functools import lru_cache, partial
 
 from apiglot.document import phrases
 from apiglot.document.fields.badges import add_short_default, is_about_gate
-from apiglot.document.localize import Locale
+from apiglot.document.localize import LocaleTranslations
 from apiglot.document.nodes import Badge, Details, Entry, Link, Page, PathFacts, Phrase, ResourcePage, Section, TypeText
 from apiglot.document.structure.sitemap import folder_uri
 from apiglot.document.texts import first_sentence, original_id
@@ -45,7 +45,7 @@ _MARKER = re.compile("([\ue000-\ue00f])")
 class TreeBuilder:
     """Builds tree data from the nodes of one page."""
 
-    def __init__(self, page: Page, locale: Locale, locate: Locate | None = None) -> None:
+    def __init__(self, page: Page, locale: LocaleTranslations, locate: Locate | None = None) -> None:
         """Take a page and its locale. `locate` resolves links; by default they are relative to the page on our site."""
         self._page = page
         self._locale = locale
@@ -200,7 +200,7 @@ class TreeBuilder:
         )
 
 
-def build_badges(badges: Iterable[Badge], locale: Locale) -> tuple[TreeBadge, ...]:
+def build_badges(badges: Iterable[Badge], locale: LocaleTranslations) -> tuple[TreeBadge, ...]:
     """Return badges in one locale."""
     return tuple(
         TreeBadge(
@@ -213,7 +213,7 @@ def build_badges(badges: Iterable[Badge], locale: Locale) -> tuple[TreeBadge, ..
     )
 
 
-def _split_label(phrase: Phrase, locale: Locale) -> tuple[str, ...]:
+def _split_label(phrase: Phrase, locale: LocaleTranslations) -> tuple[str, ...]:
     """Return the text of a UI string and its values in turn."""
     if not phrase.values:
         return (locale.phrase(phrase),)

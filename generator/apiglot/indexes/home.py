@@ -8,7 +8,7 @@ from pathlib import PurePosixPath
 from msgspec.structs import replace
 
 from apiglot.document import phrases
-from apiglot.document.localize import Document, Locale
+from apiglot.document.localize import Document, LocaleTranslations
 from apiglot.document.nodes import DiscoveryPage, GroupPage, KindRow, Page, ReferencePage
 from apiglot.document.structure.sitemap import folder_uri
 from apiglot.document.texts import first_sentence
@@ -53,7 +53,7 @@ def _link_apis(root: ReferencePage, document: Document) -> Iterator[HomeLink]:
             yield replace(_link(overview, document.locale), kinds=_link_pages(document, *tags))
 
 
-def _link_kind(row: KindRow, group: str, locale: Locale) -> HomeLink:
+def _link_kind(row: KindRow, group: str, locale: LocaleTranslations) -> HomeLink:
     api_version = f"{group}/{row.versions[0].version}".lstrip("/")
     return replace(_link(row, locale), api=api_version)
 
@@ -62,7 +62,7 @@ def _link_pages(document: Document, *src_uris: str) -> tuple[HomeLink, ...]:
     return tuple(_link(document.page(src_uri), document.locale) for src_uri in src_uris if src_uri)
 
 
-def _link(target: KindRow | Page, locale: Locale) -> HomeLink:
+def _link(target: KindRow | Page, locale: LocaleTranslations) -> HomeLink:
     summary = first_sentence(target.blocks)
     label = f"({locale.phrase(phrases.DRAFT)}) " if summary.state == "draft" else ""
     return HomeLink(

@@ -8,7 +8,7 @@ from apiglot.config import ENGLISH
 from apiglot.record import Record
 
 
-class Styled(Record, frozen=True, kw_only=True):
+class StyledPart(Record, frozen=True, kw_only=True):
     """A part of a text that is not plain."""
 
     tag: Literal["code", "strong", "em", "a"]
@@ -16,7 +16,7 @@ class Styled(Record, frozen=True, kw_only=True):
     url: str = ""
 
 
-Runs = tuple[str | Styled, ...]
+Runs = tuple[str | StyledPart, ...]
 
 
 class Correction(Record, frozen=True, kw_only=True):

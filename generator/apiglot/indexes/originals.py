@@ -10,7 +10,7 @@ from apiglot.config import ENGLISH, PSEUDO_LOCALE
 from apiglot.document.localize import Document, message_id
 from apiglot.document.texts import is_translation
 from apiglot.i18n.languages.locale_matching import language_tag
-from apiglot.indexes.original_data import Correction, IssueForm, Original, PageOriginals, Runs, Styled
+from apiglot.indexes.original_data import Correction, IssueForm, Original, PageOriginals, Runs, StyledPart
 from apiglot.text.commonmark.inline import read_inline
 from apiglot.text.inline import Span, parse_spans, plain_text, rewrite_urls
 from apiglot.text.translated.emphasis import settle_unspaced_bold
@@ -79,13 +79,13 @@ def _split_into_runs(english: str) -> tuple[Runs, Runs]:
     return tuple(map(_convert_span, parse_spans(first))), tuple(map(_convert_span, parse_spans(rest)))
 
 
-def _convert_span(span: Span) -> str | Styled:
+def _convert_span(span: Span) -> str | StyledPart:
     if span.kind == "text":
         return span.text
     if span.kind == "code":
-        return Styled(tag="code", text=span.text)
+        return StyledPart(tag="code", text=span.text)
     text = span.text if span.text == span.href else plain_text(span.text)
     if span.kind != "link":
-        return Styled(tag="strong" if span.kind == "strong" else "em", text=text)
+        return StyledPart(tag="strong" if span.kind == "strong" else "em", text=text)
     # The translation above has the links within the reference.
-    return text if span.page else Styled(tag="a", text=text, url=span.href)
+    return text if span.page else StyledPart(tag="a", text=text, url=span.href)

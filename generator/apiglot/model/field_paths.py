@@ -36,7 +36,7 @@ def parse_field_path(text: str) -> FieldPath | None:
     return FieldPath(kind=kind, fields=tuple(name.replace("\\.", ".") for name in _DOT.split(match["fields"])[1:]))
 
 
-class Place(Record, frozen=True, kw_only=True):
+class PathTarget(Record, frozen=True, kw_only=True):
     """What a path leads to."""
 
     owner: Definition
@@ -60,14 +60,16 @@ class FieldPathResolver:
         """Return a kind if the model has that version, or else its preferred version."""
         return kind if kind in self._kinds else self._preferred.get((kind.group, kind.kind))
 
-    def resolve(self, path: FieldPath) -> Place | None:
+    def resolve(self, path: FieldPath) -> PathTarget | None:
         """Return the place of a path, or None if the model lacks it."""
         root = self._kinds.get(path.kind)
-        place = Place(owner=root, field=None, target=root) if root else None
+        place = PathTarget(owner=root, field=None, target=root) if root else None
         for name in path.fields:
             owner = place.target if place else None
             field = next((each for each in owner.fields if each.name == name), None) if owner else None
             if owner is None or field is None:
                 return None
-            place = Place(owner=owner, field=field, target=self._definitions.get(next(iter_references(field.type), "")))
+            place = PathTarget(
+                owner=owner, field=field, target=self._definitions.get(next(iter_references(field.type), ""))
+            )
         return place

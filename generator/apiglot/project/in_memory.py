@@ -31,7 +31,7 @@ if TYPE_CHECKING:
     from apiglot.commands.publishing.previewing import Regeneration
     from apiglot.i18n.checks.finding import Finding
     from apiglot.site.records import BuildReport, Site
-    from apiglot.sources import Document
+    from apiglot.sources import InputFile
 
 
 class MemoryProject(Project):
@@ -84,7 +84,7 @@ class MemoryProject(Project):
         self._write_model()
         return ProjectState(self.root).model_files
 
-    def read_source_files(self) -> tuple[Document, ...]:
+    def read_source_files(self) -> tuple[InputFile, ...]:
         """Read the files that were given, or else those of the `sources` setting."""
         from apiglot.workspace.source_files import read_sources
 
@@ -92,7 +92,7 @@ class MemoryProject(Project):
             raise ConfigError("has no file name to export; save it to a file first", where="<stdin>")
         return tuple(read_sources(self, self._sources, "")) if self._sources else super().read_source_files()
 
-    def _read_imported_files(self, source: str) -> tuple[Document, ...]:
+    def _read_imported_files(self, source: str) -> tuple[InputFile, ...]:
         return tuple(each for each in self._rest_documents if each.source == source)
 
     def _forget_model(self) -> None:

@@ -25,7 +25,7 @@ from apiglot.workspace.state import ProjectState
 if TYPE_CHECKING:
     from apiglot.changes.reports.content import Report
     from apiglot.commands.checking.runner import CheckPart
-    from apiglot.commands.comparing.api.history import History
+    from apiglot.commands.comparing.api.history import ReleaseHistory
     from apiglot.commands.comparing.comparison import Comparison
     from apiglot.commands.comparing.request import DiffRequest
     from apiglot.commands.importing.adopting import Adopted
@@ -44,7 +44,7 @@ if TYPE_CHECKING:
     from apiglot.i18n.machine.batches import Task
     from apiglot.model.api import Api, Release
     from apiglot.site.records import BuildReport, Downloads, MkDocsOptions, Site
-    from apiglot.sources import Document, Selector
+    from apiglot.sources import InputFile, Selector
 
 LOCK_TIMEOUT = 5.0
 """Seconds to wait for another process that is writing to the project, such as a live preview."""
@@ -224,7 +224,7 @@ class Project(ProjectState):
         is_writing = self._writing_thread == threading.get_ident()
         return load_labels(self.root, templates, is_read_only=not is_writing)
 
-    def read_source_files(self) -> tuple[Document, ...]:
+    def read_source_files(self) -> tuple[InputFile, ...]:
         """Read the files that the model was imported from.
 
         Raises:
@@ -236,7 +236,7 @@ class Project(ProjectState):
             raise ConfigError(f"cannot be translated as a document: {reason}", where=name)
         return tuple(read_tracked_sources(self, skip_missing=False))
 
-    def _read_imported_files(self, source: str) -> tuple[Document, ...]:
+    def _read_imported_files(self, source: str) -> tuple[InputFile, ...]:
         """Read the files of one source, or raise a ConfigError if they are unknown or missing."""
         from apiglot.commands.importing.tracking import read_tracked_source
 
@@ -749,7 +749,7 @@ class Project(ProjectState):
         self._forget_model()
         return next(release for release in api.releases if release.name == name)
 
-    def record_history(self, *tags: str, match: str = "*") -> History:
+    def record_history(self, *tags: str, match: str = "*") -> ReleaseHistory:
         """Record the API changes between git tags for the "What changed" page, like `apiglot history`.
 
         Args:

@@ -35,7 +35,7 @@ class UndecidedError(Exception):
     """A schema cannot be evaluated."""
 
 
-class Validator:
+class RestValidator:
     """Validates related values within one budget, and remembers the verdicts on their parts.
 
     A value must not be changed after it was validated.
@@ -92,7 +92,7 @@ class Validator:
             _RUNNING.reset(token)
 
 
-_RUNNING: ContextVar[Validator] = ContextVar("validator")
+_RUNNING: ContextVar[RestValidator] = ContextVar("validator")
 """The validator that the keywords below work for. jsonschema has no way to pass them a state."""
 
 
@@ -116,11 +116,11 @@ class ExampleBudget:
         return self._violations[key]
 
     @contextmanager
-    def lend_validator(self, example: Any) -> Iterator[Validator]:
+    def lend_validator(self, example: Any) -> Iterator[RestValidator]:
         """Yield a validator for one example, and take from the reserve what it used beyond its own steps."""
         earned = _STEPS_PER_PART * _count_parts(example)
         steps = min(earned + self._reserve, _MAX_STEPS)
-        validator = Validator(steps)
+        validator = RestValidator(steps)
         yield validator
         used = steps - max(validator.steps, 0)
         self._reserve -= max(used - earned, 0)
@@ -138,7 +138,7 @@ def _count_parts(value: Any) -> int:
 
 def is_valid(schema: Any, value: Any) -> bool:
     """Return whether a converted schema accepts a value. Raises UndecidedError if that is unknown."""
-    verdict = Validator().check_json(schema, value)
+    verdict = RestValidator().check_json(schema, value)
     if not verdict.is_certain:
         raise UndecidedError
     return verdict.violation is None
@@ -149,7 +149,7 @@ def list_violations(schema: JsonSchema, value: Any) -> list[Violation]:
     violations: list[Violation] = []
     seen: set[Subschema] = set()
     while not _allows_null(schema, value):
-        violations += Validator().iter_violations(schema, value)
+        violations += RestValidator().iter_violations(schema, value)
         # A reference reports only its first violation.
         parent = schema.get("$ref")
         if parent is None or parent in seen:

@@ -12,7 +12,7 @@ from apiglot.config import FILE_NAME, load_config
 from apiglot.files.state_folder import STATE_DIR, locate_state
 from apiglot.fragments.theme_strings import language_name
 from apiglot.i18n.languages.locale_matching import language_tag
-from apiglot.i18n.review.coverage import Coverage, LocaleStats, Part
+from apiglot.i18n.review.coverage import Coverage, CoveragePart, LocaleStats
 from apiglot.record import Record
 from apiglot.writers import markdown
 from apiglot.writers.pages.common_helpers import format_attributes, format_heading
@@ -124,7 +124,7 @@ class _CoverageMarkdown:
         return f'"*{markdown.cell(language_name(locale))}*{markdown.attr(lang=language_tag(locale))}"'
 
 
-def _list_rows(parts_by_locale: list[tuple[Part, ...]], pages: dict[str, str]) -> list[CoverageRow]:
+def _list_rows(parts_by_locale: list[tuple[CoveragePart, ...]], pages: dict[str, str]) -> list[CoverageRow]:
     columns = [{part.name: part.coverage for part in parts} for parts in parts_by_locale]
     names = dict.fromkeys(name for column in columns for name in column)
     return [

@@ -16,7 +16,7 @@ lists everything that an import skips.
 from apiglot.model.storage.limits import Limits
 from apiglot.sources.importing import ImportResult, import_documents
 from apiglot.sources.options import ImportOptions
-from apiglot.sources.reading.documents import Document
+from apiglot.sources.reading.documents import InputFile
 from apiglot.sources.report import LeftOut, left_out_lines
 from apiglot.sources.selection import Selector, parse_selector
 
@@ -24,6 +24,7 @@ __all__ = [
     "Document",
     "ImportOptions",
     "ImportResult",
+    "InputFile",
     "LeftOut",
     "Limits",
     "Selector",
@@ -31,3 +32,6 @@ __all__ = [
     "left_out_lines",
     "parse_selector",
 ]
+
+Document = InputFile
+"""The name in releases up to 0.7.0."""

@@ -30,7 +30,7 @@ from apiglot.sources.ownership import Ownership, assign_pages
 from apiglot.sources.packages import label_pages
 from apiglot.sources.parameter_keys import assign_keys, reuse_hashed_keys
 from apiglot.sources.paths import Uses, group_by_resource, infer_kinds, parse_path
-from apiglot.sources.reading.documents import Document, ParsedDocument, named_schemas
+from apiglot.sources.reading.documents import InputFile, ParsedDocument, named_schemas
 from apiglot.sources.report import Notes
 from apiglot.sources.schemas.keywords import join_paragraphs, read_selectable_fields
 from apiglot.text.origins import merge_origins
@@ -55,7 +55,7 @@ class Parts:
         self.customs: dict[GroupVersionKind, CustomResource] = {}
         """What CRDs define; the parameters of their operations have the keys that built-in kinds use."""
         self.samples: defaultdict[GroupVersionKind, list[str]] = defaultdict(list)
-        self.traced_files: list[Document] = []
+        self.traced_files: list[InputFile] = []
         """The files that the documents of a traced import reference."""
         self._operation_origins: dict[tuple[str, str], ParsedDocument] = {}
         self._notes = notes

@@ -28,7 +28,7 @@ from apiglot.sources.openapi.reader import OpenApiReader
 from apiglot.sources.options import ImportOptions, ReadContext
 from apiglot.sources.ownership import is_kind
 from apiglot.sources.positions import Positions
-from apiglot.sources.reading.documents import Document, ParsedDocument, named_schemas, parse_documents
+from apiglot.sources.reading.documents import InputFile, ParsedDocument, named_schemas, parse_documents
 from apiglot.sources.reading.references import Registry
 from apiglot.sources.report import LeftOut, Notes, left_out_lines
 from apiglot.sources.schemas.inheritance import inherit_fields
@@ -59,7 +59,7 @@ class ImportResult(Record, frozen=True, kw_only=True):
 
 
 def import_documents(
-    documents: Iterable[Document], *, only: Iterable[Selector] = (), options: ImportOptions | None = None
+    documents: Iterable[InputFile], *, only: Iterable[Selector] = (), options: ImportOptions | None = None
 ) -> ImportResult:
     """Return the model that the documents describe, with the warnings and omissions of the import.
 
@@ -121,7 +121,7 @@ def import_documents(
     )
 
 
-def trace_documents(documents: Collection[Document], limits: Limits) -> Positions:
+def trace_documents(documents: Collection[InputFile], limits: Limits) -> Positions:
     """Import documents for the positions of their parts.
 
     Raises:
@@ -133,7 +133,7 @@ def trace_documents(documents: Collection[Document], limits: Limits) -> Position
 
 
 @contextmanager
-def _skip_on_error(file: Document, name: str, options: ImportOptions, notes: Notes) -> Iterator[None]:
+def _skip_on_error(file: InputFile, name: str, options: ImportOptions, notes: Notes) -> Iterator[None]:
     """Turn an error into a note if the file was only found in a folder and the import is not strict."""
     try:
         yield
@@ -144,7 +144,7 @@ def _skip_on_error(file: Document, name: str, options: ImportOptions, notes: Not
         notes.add("other-file", name, error.message)
 
 
-def _read_documents(found: list[ParsedDocument], files: Iterable[Document], context: ReadContext) -> Parts:
+def _read_documents(found: list[ParsedDocument], files: Iterable[InputFile], context: ReadContext) -> Parts:
     """Read all documents. CRDs come first, because they contain more than a server publishes of them."""
     parts = Parts(context.notes, trace=context.trace)
     for document in found:
@@ -195,7 +195,7 @@ def _read_crd(document: ParsedDocument, parts: Parts, context: ReadContext) -> N
         parts.add_custom_resource(version, crd)
 
 
-def _read_openapi(apis: list[ParsedDocument], files: Iterable[Document], parts: Parts, context: ReadContext) -> None:
+def _read_openapi(apis: list[ParsedDocument], files: Iterable[InputFile], parts: Parts, context: ReadContext) -> None:
     registry = Registry(files, apis)
     from_crds = frozenset(parts.definitions)
     seen: dict[str, Any] = {}
@@ -244,7 +244,7 @@ def _read_versions_from_names(api: Api, documents: Iterable[ParsedDocument]) -> 
     return msgspec.structs.replace(api, sources=tuple(sources))
 
 
-def _name_file_or_folder(file: Document) -> str:
+def _name_file_or_folder(file: InputFile) -> str:
     """Return the name of a file, or of the folder in which it was found."""
     return PurePosixPath(file.name.removesuffix(file.member) if file.found else file.name).name
 

@@ -10,7 +10,7 @@ import yaml
 
 from apiglot.model.api import Api, Definition, Parameter
 from apiglot.model.storage.yaml_reader import Loader
-from apiglot.sources.reading.documents import Document
+from apiglot.sources.reading.documents import InputFile
 from apiglot.text.origins import Origin
 
 
@@ -28,7 +28,7 @@ class Positions:
         files: The documents and the files that they reference.
     """
 
-    def __init__(self, api: Api, parameters: Mapping[str, tuple[Parameter, ...]], files: Iterable[Document]) -> None:
+    def __init__(self, api: Api, parameters: Mapping[str, tuple[Parameter, ...]], files: Iterable[InputFile]) -> None:
         self.api = api
         self.types: dict[str, Definition] = {each.name: each for each in api.definitions()}
         self.operations = {each.request: each for each in api.operations()}
@@ -48,7 +48,7 @@ class Positions:
         return line
 
 
-def _compose(file: Document) -> list[yaml.Node]:
+def _compose(file: InputFile) -> list[yaml.Node]:
     """Return the syntax tree of each document that is not empty."""
     # JSON may be indented with tabs, which YAML refuses.
     data = file.data.replace(b"\t", b" ") if file.name.endswith(".json") else file.data

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from weakref import WeakKeyDictionary
 
-from apiglot.document.localize import Document, Locale, localize
+from apiglot.document.localize import Document, LocaleTranslations, localize
 from apiglot.workspace.state import ProjectState
 
 _documents: WeakKeyDictionary[ProjectState, dict[str, Document]] = WeakKeyDictionary()
@@ -24,13 +24,13 @@ def build_document(project: ProjectState, locale: str) -> Document:
     return documents[locale]
 
 
-def create_locale(project: ProjectState, locale: str) -> Locale:
+def create_locale(project: ProjectState, locale: str) -> LocaleTranslations:
     """Return a project's translations and link settings for one locale.
 
     Raises:
         CatalogError: a catalog cannot be read.
     """
-    return Locale(
+    return LocaleTranslations(
         project.languages.translations(locale),
         locale,
         project.config.address_links,

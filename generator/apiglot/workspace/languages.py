@@ -50,7 +50,7 @@ from apiglot.workspace.model_state import ModelState
 from apiglot.workspace.source_change import find_former_source_locale, refuse_reordered_locales
 
 if TYPE_CHECKING:
-    from apiglot.i18n.checks.finding import Context
+    from apiglot.i18n.checks.finding import CheckContext
     from apiglot.workspace.source_prose import SourceProse
 
 TEMPLATE_SUFFIXES = (".j2", ".jinja", ".html")
@@ -58,7 +58,7 @@ _ADDED_LABEL = ("", "Valid values:")
 """A paragraph of the parameters that Apiglot adds to a CRD. It is no team's text, so the equal label translates it."""
 
 
-class Languages:
+class ProjectLanguages:
     """The catalogs and messages of a project. Each is read on first use, and once."""
 
     def __init__(self, project: ModelState, *, with_source_texts: bool = False) -> None:
@@ -337,20 +337,20 @@ class Languages:
             self._drafts[locale] = frozenset(publishable_drafts(self.catalogs.of(locale), self.check_context(locale)))
         return self._drafts[locale]
 
-    def check_context(self, locale: str) -> Context:
+    def check_context(self, locale: str) -> CheckContext:
         """Return the names, paths and glossaries that the checks of a locale's translations need."""
         others = tuple((other, self.glossary(other)) for other in self.targets if other != locale)
         return replace(self._shared_context, locale=locale, glossary=self.glossary(locale), others=others)
 
     @cached_property
-    def _shared_context(self) -> Context:
+    def _shared_context(self) -> CheckContext:
         from apiglot.document.commonmark import find_commonmark_texts  # noqa: PLC0415
-        from apiglot.i18n.checks.finding import Context  # noqa: PLC0415 - most builds do not need the checks
+        from apiglot.i18n.checks.finding import CheckContext  # noqa: PLC0415 - most builds do not need the checks
         from apiglot.i18n.checks.pair import collect_api_names  # noqa: PLC0415
         from apiglot.i18n.checks.schemas import collect_schemas  # noqa: PLC0415
 
         api = self._project.api
-        return Context(
+        return CheckContext(
             locale=self.layout.source,
             source=self.source,
             names=collect_api_names(api),

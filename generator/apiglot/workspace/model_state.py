@@ -33,8 +33,8 @@ if TYPE_CHECKING:
     from apiglot.document.nodes import Outline
     from apiglot.document.structure.forwarding import ForwardingPage
     from apiglot.kubernetes.examples.hidden_fields import ManifestFilter
-    from apiglot.kubernetes.examples.samples import Sample
-    from apiglot.sources import Document
+    from apiglot.kubernetes.examples.samples import SampleManifest
+    from apiglot.sources import InputFile
 
 
 class ModelState:
@@ -64,7 +64,7 @@ class ModelState:
         """The YAML files of the model folder as text."""
         return decode_yaml_files(self.model_files, self.config.paths.model)
 
-    def read_source_files(self) -> tuple[Document, ...]:
+    def read_source_files(self) -> tuple[InputFile, ...]:
         """Read the files that the model was imported from. Only a `Project` can; a side of a diff has none.
 
         Raises:
@@ -182,7 +182,7 @@ class ModelState:
         return frozenset(each.name for each in self.api.definitions() if each != imported.get(each.name))
 
     @cached_property
-    def samples(self) -> tuple[Sample, ...]:
+    def samples(self) -> tuple[SampleManifest, ...]:
         """The manifests of the `examples` setting."""
         from apiglot.workspace.samples import read_samples  # noqa: PLC0415 - as in `outline`
 

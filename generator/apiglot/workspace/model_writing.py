@@ -14,7 +14,7 @@ from apiglot.model.jsonschema import FOLDER, build_model_schemas, build_schema
 from apiglot.model.short_forms.editing import edit_short_file
 from apiglot.model.short_forms.expansion import names_operation_set
 from apiglot.model.storage.comments import copy_comments, find_comments
-from apiglot.model.storage.entries import Entry
+from apiglot.model.storage.entries import WrittenEntry
 from apiglot.model.storage.files import (
     FORMAT,
     OPERATION_SETS,
@@ -109,12 +109,12 @@ def _find_listed_keys(text: str, content: Record) -> set[str]:
         keys.update(operation.parameters)
     # Only a file that may name a set is parsed again.
     is_canonical_list = "\noperations:\n- " in text
-    return keys if not keys or is_canonical_list or not names_operation_set(Entry.parse(text, "")) else set()
+    return keys if not keys or is_canonical_list or not names_operation_set(WrittenEntry.parse(text, "")) else set()
 
 
 def list_written_parameters(text: str) -> set[str]:
     """Return the keys in the text of parameters.yaml. The model also has those that sets of operations imply."""
-    return {entry["key"] for entry in Entry.parse(text, "").get("parameters").value or ()}
+    return {entry["key"] for entry in WrittenEntry.parse(text, "").get("parameters").value or ()}
 
 
 def _omit_implied_parameters(

@@ -7,14 +7,14 @@ from functools import cached_property
 
 from apiglot.config import compile_globs
 from apiglot.model.views.withholding import Withheld, withhold_hidden
-from apiglot.sources import Document
+from apiglot.sources import InputFile
 from apiglot.sources.importing import trace_documents
 from apiglot.sources.positions import Positions
-from apiglot.sources.prose.places import Place, ProseDocument
+from apiglot.sources.prose.places import ProseDocument, ProsePlace
 from apiglot.text.commonmark import copy_syntax
 from apiglot.text.description import strip_internal_notes
 from apiglot.workspace.model_state import ModelState
-from apiglot.workspace.source_prose import Prose, SourceProse
+from apiglot.workspace.source_prose import EnglishProse, SourceProse
 
 _OVERVIEW = ("info", "tag", "server", "variable", "security scheme")
 """`texts.drop_internal` leaves the texts of these alone."""
@@ -23,7 +23,7 @@ _OVERVIEW = ("info", "tag", "server", "variable", "security scheme")
 class PublicProse(SourceProse):
     """The REST documents of a project, for readers."""
 
-    def __init__(self, project: ModelState, files: Iterable[Document], other_files: Iterable[Document] = ()) -> None:
+    def __init__(self, project: ModelState, files: Iterable[InputFile], other_files: Iterable[InputFile] = ()) -> None:
         """Take the files of one source. The names of its types also depend on `other_files`, read on demand."""
         super().__init__(project, files)
         self._other_files = other_files
@@ -41,9 +41,9 @@ class PublicProse(SourceProse):
     def _get_hide_rules(self) -> tuple[str, ...]:
         return self._project.config.hide if self.shown.api != self._project.internal.api else ()
 
-    def _read(self, place: Place, document: ProseDocument) -> Prose:
+    def _read(self, place: ProsePlace, document: ProseDocument) -> EnglishProse:
         prose = super()._read(place, document)
         if self._project.config.texts.drop_internal and place.owner.kind not in _OVERVIEW:
             english = copy_syntax(prose.english, strip_internal_notes(prose.english))
-            return prose if english == prose.english else Prose(place, english)
+            return prose if english == prose.english else EnglishProse(place, english)
         return prose

@@ -11,7 +11,7 @@ from pathlib import Path
 
 from apiglot.errors import ConfigError, SourceError
 from apiglot.files.plan import relative_path
-from apiglot.kubernetes.examples.samples import Sample, parse_samples
+from apiglot.kubernetes.examples.samples import SampleManifest, parse_samples
 from apiglot.sources.reading.gate import open_gate
 
 _SUFFIXES = frozenset({".yaml", ".yml", ".json"})
@@ -22,13 +22,13 @@ _MAX_MEBIBYTES = 16
 class SampleFiles:
     """The contents of the sample files."""
 
-    by_entry: dict[str, list[Sample]] = field(default_factory=dict)
+    by_entry: dict[str, list[SampleManifest]] = field(default_factory=dict)
     """The manifests of each entry of the setting, in the order of their file names."""
     errors: dict[str, SourceError] = field(default_factory=dict)
     """The files that could not be read. `check` reports them; they do not stop a build."""
 
     @property
-    def samples(self) -> tuple[Sample, ...]:
+    def samples(self) -> tuple[SampleManifest, ...]:
         """All manifests in order of preference, each once."""
         return tuple(dict.fromkeys(sample for samples in self.by_entry.values() for sample in samples))
 

@@ -13,7 +13,7 @@ from pathlib import Path
 from apiglot.config import ConfigFile
 from apiglot.errors import SourceError
 from apiglot.files.plan import is_leftover, relative_path
-from apiglot.sources import Document
+from apiglot.sources import InputFile
 from apiglot.sources.reading.gate import OutsideRootError, open_gate
 from apiglot.workspace.state import ProjectState
 
@@ -21,7 +21,7 @@ SUFFIXES = (".json", ".yaml", ".yml")
 STDIN = "-"
 
 
-def read_documents(pattern: str, config: ConfigFile, root: Path, source: str = "") -> Iterator[Document]:
+def read_documents(pattern: str, config: ConfigFile, root: Path, source: str = "") -> Iterator[InputFile]:
     """Read the files that match a path, folder or glob.
 
     `root` is the project's folder. `source` names the files' source, unless the `sources` setting has a name for them.
@@ -49,7 +49,7 @@ def read_documents(pattern: str, config: ConfigFile, root: Path, source: str = "
         except OutsideRootError as refusal:
             error = refusal
         chosen = configured.find_name(unfollowed) or configured.find_name(real) or source
-        yield Document(
+        yield InputFile(
             name=name,
             source=chosen or (_name_folder_source(folder, root) if folder else path.name),
             data=data,
@@ -137,7 +137,7 @@ def _walk_folder(folder: Path) -> Iterator[Path]:
         yield from (path for path in paths if path.suffix.lower() in SUFFIXES and path.is_file())
 
 
-def read_sources(project: ProjectState, patterns: tuple[str, ...], source: str) -> Iterator[Document]:
+def read_sources(project: ProjectState, patterns: tuple[str, ...], source: str) -> Iterator[InputFile]:
     """Read the files, folders or globs that a user named. `-` is stdin.
 
     Raises:
@@ -147,7 +147,7 @@ def read_sources(project: ProjectState, patterns: tuple[str, ...], source: str) 
     for pattern in patterns:
         if pattern == STDIN:
             data = sys.stdin.buffer.read(config.limits.size + 1)
-            yield Document(name="<stdin>", source=source or "stdin", data=data, location="" if source else STDIN)
+            yield InputFile(name="<stdin>", source=source or "stdin", data=data, location="" if source else STDIN)
         else:
             yield from read_documents(pattern, config, project.root, source)
 

@@ -32,9 +32,9 @@ from apiglot.sources.importing import trace_documents
 from apiglot.sources.positions import Positions
 from apiglot.sources.prose.examples import list_example_strings
 from apiglot.sources.prose.files import FileSet
-from apiglot.sources.prose.places import DISPLAY_NAME, REF, Place, ProseDocument, Trail, is_localized_path
+from apiglot.sources.prose.places import DISPLAY_NAME, REF, ProseDocument, ProsePlace, Trail, is_localized_path
 from apiglot.sources.prose.withholding import InternalParts, locate_unpublished
-from apiglot.sources.reading.documents import Document
+from apiglot.sources.reading.documents import InputFile
 from apiglot.sources.schemas.keywords import INTERNAL
 from apiglot.text.blocks import iter_texts
 from apiglot.text.commonmark import CommonMark
@@ -50,10 +50,10 @@ _PART = "document."
 _EXAMPLE_HINT = "Optional: a value in an example of the translated document."
 
 
-class Prose(NamedTuple):
+class EnglishProse(NamedTuple):
     """The English at one place of a source."""
 
-    place: Place
+    place: ProsePlace
     english: str
     """The text of the place, or the one with which an overlay corrects it."""
     contexts: tuple[str, ...] = ()
@@ -77,12 +77,12 @@ class SourceProse:
         documents: Each of them, in the order of their files.
     """
 
-    def __init__(self, project: ModelState, files: Iterable[Document]) -> None:
+    def __init__(self, project: ModelState, files: Iterable[InputFile]) -> None:
         self._project = project
         self._files = tuple(files)
         file_set = FileSet(self._files, project.config.limits)
         self.documents = [ProseDocument(root, file_set, project.config.texts.prose_keys) for root in file_set.roots]
-        self._prose: dict[ProseDocument, list[Prose]] = {}
+        self._prose: dict[ProseDocument, list[EnglishProse]] = {}
         self._applied: set[Path] = set()
 
     @cached_property
@@ -105,7 +105,7 @@ class SourceProse:
         """Return no rules: `hide` is about pages, and a translated source is the whole API."""
         return ()
 
-    def list_prose(self, document: ProseDocument) -> list[Prose]:
+    def list_prose(self, document: ProseDocument) -> list[EnglishProse]:
         """Return every text of a document."""
         if document not in self._prose:
             internal = self.internal_parts.get(document)
@@ -115,7 +115,7 @@ class SourceProse:
             self._prose[document] = [self._add_harvested_contexts(prose, document) for prose in texts]
         return self._prose[document]
 
-    def list_examples(self, document: ProseDocument) -> dict[MessageKey, Place]:
+    def list_examples(self, document: ProseDocument) -> dict[MessageKey, ProsePlace]:
         """Return the strings in a document's examples by their messages, except in examples with internal parts."""
         internal = self.internal_parts.get(document)
         examples = {}
@@ -125,18 +125,18 @@ class SourceProse:
                     examples[create_example_key(place)] = place
         return examples
 
-    def locate(self, prose: Prose, document: ProseDocument) -> Path:
+    def locate(self, prose: EnglishProse, document: ProseDocument) -> Path:
         """Return the path of a text that does not depend on the model."""
         has_siblings = self._document_counts[document.root.file.document.source] > 1
         return prose.build_path((name_document(document),) if has_siblings else ())
 
-    def list_links(self, prose: Prose) -> list[Path]:
+    def list_links(self, prose: EnglishProse) -> list[Path]:
         """Return the texts of the model that a text of a document became."""
         place, msgids = prose.place, set(list_msgids(prose.english))
         paths = _find_tag_title(place) or self._sort_paths(self._shown_paths.get(place.origin, ()), place)
         return [path for path in paths if not msgids.isdisjoint(self._iter_msgids(path))]
 
-    def locate_in_kind(self, prose: Prose) -> tuple[str, ...]:
+    def locate_in_kind(self, prose: EnglishProse) -> tuple[str, ...]:
         """Return the root type and the steps to the schema that has a CRD's description. Other prose gives `()`."""
         schema = prose.place.owner
         if (schema.kind, prose.place.key) != ("schema", "description") or "openAPIV3Schema" not in schema.pointer:
@@ -151,7 +151,7 @@ class SourceProse:
         resources = sorted(self._positions.api.resources, key=lambda each: "claim" not in each.categories)
         return {origin: each.definitions[0].name for each in resources for origin in get_origins(each.version)}
 
-    def _add_harvested_contexts(self, prose: Prose, document: ProseDocument) -> Prose:
+    def _add_harvested_contexts(self, prose: EnglishProse, document: ProseDocument) -> EnglishProse:
         contexts = self._project.contexts
         msgids = list_msgids(prose.english) if contexts.harvested else ()
         if not contexts.has_harvested(msgids):
@@ -180,11 +180,11 @@ class SourceProse:
                 texts[path].append(described.text)
         return texts
 
-    def _sort_paths(self, paths: Iterable[Path], place: Place) -> list[Path]:
+    def _sort_paths(self, paths: Iterable[Path], place: ProsePlace) -> list[Path]:
         """Return the paths of a place, with the texts that are written there before their copies."""
         return sorted(paths, key=lambda path: not self._is_written_at(path, place))
 
-    def _is_written_at(self, path: Path, place: Place) -> bool:
+    def _is_written_at(self, path: Path, place: ProsePlace) -> bool:
         owner = self._positions.types.get(path.owner)
         return owner is not None and any(each.contains(place.owner.origin) for each in get_origins(owner.name))
 
@@ -211,7 +211,7 @@ class SourceProse:
                     msgctxt=context,
                     domain=COMMON,
                     comment=f"{place.label}\n{_EXAMPLE_HINT}",
-                    paths=(self.locate(Prose(place, text), document).at(1),),
+                    paths=(self.locate(EnglishProse(place, text), document).at(1),),
                     file="model/api.yaml",
                     is_optional=True,
                 )
@@ -231,10 +231,10 @@ class SourceProse:
                     )
         return descriptions
 
-    def _read(self, place: Place, document: ProseDocument) -> Prose:
+    def _read(self, place: ProsePlace, document: ProseDocument) -> EnglishProse:
         splits = self._project.config.splits
         if not splits and not self._corrections:
-            return Prose(place, self._mark_syntax(place.text, place, document))
+            return EnglishProse(place, self._mark_syntax(place.text, place, document))
 
         paths = self._list_paths(place)
         path = paths[0] if paths and not _is_shared_by_operations(paths) else None
@@ -242,13 +242,13 @@ class SourceProse:
         if corrected := self._find_corrected_path(place, paths):
             english = self._corrections[corrected]
             self._applied.update(each for each in paths if self._corrections.get(each) == english)
-        prose = Prose(place, self._mark_syntax(english, place, document))
+        prose = EnglishProse(place, self._mark_syntax(english, place, document))
         if path is None or not splits:
             return prose
         contexts = tuple(find_context(splits, path.at(number + 1)) for number in range(len(prose.list_blocks())))
         return prose._replace(contexts=contexts if any(contexts) else ())
 
-    def _mark_syntax(self, text: str, place: Place, document: ProseDocument) -> str:
+    def _mark_syntax(self, text: str, place: ProsePlace, document: ProseDocument) -> str:
         """Give a text the syntax that the model gives it, so that both have the same messages."""
         is_rest = place.file.document.source in self._rest_sources and document.find_syntax(place) == "commonmark"
         is_embedded = any(step.startswith("io.k8s.") for step in place.owner.trail[:3])
@@ -258,7 +258,7 @@ class SourceProse:
     def _rest_sources(self) -> frozenset[str]:
         return list_rest_sources(self._project.imported)
 
-    def _list_paths(self, place: Place) -> list[Path]:
+    def _list_paths(self, place: ProsePlace) -> list[Path]:
         """Return the texts of the model that were imported from a place, or that an overlay can add there."""
         text = _squeeze(place.text)
         paths = []
@@ -270,7 +270,7 @@ class SourceProse:
                 paths.append(path)
         return [] if place.owner.kind == "path" and not text else paths
 
-    def _find_corrected_path(self, place: Place, paths: list[Path]) -> Path | None:
+    def _find_corrected_path(self, place: ProsePlace, paths: list[Path]) -> Path | None:
         """Return the path whose correction a place takes. That of one use must not change a part that others share."""
         uses = paths
         if not _is_shared_by_operations(paths):
@@ -312,7 +312,7 @@ def _has_marks(document: ProseDocument) -> bool:
     return any(INTERNAL.encode() in file.document.data for file in document.list_files())
 
 
-def _find_tag_title(place: Place) -> list[Path]:
+def _find_tag_title(place: ProsePlace) -> list[Path]:
     """Return the path of a tag's title if a place is for one. A tag that is only used has a title too."""
     match (*(step for step in place.owner.trail if step != REF), place.key):
         case ("tags", name, key) if key == DISPLAY_NAME:
@@ -337,7 +337,7 @@ def _index_names(document: ProseDocument) -> dict[Trail, str]:
     return names
 
 
-def _is_generated_title(prose: Prose, names: Mapping[Trail, str]) -> bool:
+def _is_generated_title(prose: EnglishProse, names: Mapping[Trail, str]) -> bool:
     """Return whether a text is the title of a schema, and only repeats a name."""
     owner, title = prose.place.owner, prose.english
     if (owner.kind, prose.place.key) != ("schema", "title"):
@@ -387,7 +387,7 @@ def iter_recorded_messages(pots: Iterable[Catalog]) -> Iterator[Message]:
                 )
 
 
-def create_example_key(place: Place) -> MessageKey:
+def create_example_key(place: ProsePlace) -> MessageKey:
     """Return the message of a string in an example. Each place has its own: a word may be a constant elsewhere."""
     return EXAMPLE + place.label, place.text
 

@@ -5,7 +5,7 @@ from __future__ import annotations
 from pathlib import Path
 
 from apiglot.config import ConfigFile
-from apiglot.workspace.languages import Languages
+from apiglot.workspace.languages import ProjectLanguages
 from apiglot.workspace.model_state import ModelState
 
 
@@ -15,11 +15,11 @@ class ProjectState(ModelState):
     def __init__(self, root: Path, config: ConfigFile | None = None) -> None:
         """Take the project's folder, and its settings if they are not in that folder yet."""
         super().__init__(root, config)
-        self.languages = Languages(self)
+        self.languages = ProjectLanguages(self)
 
     def _forget_model(self) -> None:
         super()._forget_model()
-        self.languages = Languages(self)
+        self.languages = ProjectLanguages(self)
 
 
 def path_in_repository(folder: Path) -> str:

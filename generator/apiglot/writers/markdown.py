@@ -96,7 +96,7 @@ class Marks:
         return f"{'#' * text.level} {markup} {attr(text.anchor)}"
 
 
-class Prose(NamedTuple):
+class ProseOptions(NamedTuple):
     """Options for writing a description."""
 
     mentions: Mentions | None = None
@@ -109,7 +109,7 @@ class Prose(NamedTuple):
     punctuation: Punctuation = ENGLISH_PUNCTUATION
 
 
-_PROSE = Prose()
+_PROSE = ProseOptions()
 
 
 @lru_cache(maxsize=65_536)
@@ -118,14 +118,14 @@ def inline(text: str) -> str:
     return escape_line_start(_inline(_one_line(text)))
 
 
-def linked(text: str, prose: Prose) -> str:
+def linked(text: str, prose: ProseOptions) -> str:
     """Return a text like `inline`, with its links to other pages and links to the kinds that it mentions."""
     if "](" in text or (prose.mentions and prose.mentions.may_occur(text)):
         return escape_line_start(_inline(_one_line(text), _Context(prose=prose)))
     return inline(text)
 
 
-def embedded(text: Text, *, in_cell: bool = False, verbatim: bool = False, prose: Prose = _PROSE) -> str:
+def embedded(text: Text, *, in_cell: bool = False, verbatim: bool = False, prose: ProseOptions = _PROSE) -> str:
     """Return a text for use inside another line, marked with its language. `verbatim` shows emphasis as typed."""
     context = (_IN_CELL if in_cell else _IN_LINE)._replace(prose=prose)
     if verbatim:
@@ -203,7 +203,7 @@ def fence(code: str, language: str = "") -> str:
     return "\n".join(_write_fence(CodeBlock(text=normalize_text(code).strip("\n"), language=language)))
 
 
-def blocks(of: Iterable[Block], prose: Prose = _PROSE) -> str:
+def blocks(of: Iterable[Block], prose: ProseOptions = _PROSE) -> str:
     """Return the Markdown of a description's blocks. Enum values become a list, whose label the caller writes."""
     return "\n".join(_write_blocks(tuple(of), prose))
 
@@ -242,7 +242,7 @@ class _Context(NamedTuple):
     """An attribute list earlier on the line extends to the last closing brace."""
     emphasis: Literal["shown", "plain", "typed"] = "shown"
     """Whether emphasis is rendered, dropped, or shown with its markers as typed."""
-    prose: Prose = _PROSE
+    prose: ProseOptions = _PROSE
 
 
 _IN_TEXT, _IN_HEADING = _Context(), _Context(braces=False)
@@ -380,7 +380,7 @@ def _one_line(text: str) -> str:
     return _SPACE.sub(" ", text).strip(" ") if "  " in text or "\n" in text else text.strip(" ")
 
 
-def _write_blocks(of: tuple[Block, ...], prose: Prose) -> list[str]:
+def _write_blocks(of: tuple[Block, ...], prose: ProseOptions) -> list[str]:
     """Return the lines of blocks, none indented, with blank lines between the blocks."""
     lines: list[str] = []
     before: Block | None = None
@@ -406,7 +406,7 @@ def _list_marker(block: Block | None) -> str:
     return "-" if isinstance(block, EnumTable) else ""
 
 
-def _write_block(block: Block, prose: Prose) -> list[str]:
+def _write_block(block: Block, prose: ProseOptions) -> list[str]:
     if isinstance(block, Paragraph):
         classes = ["callout", f"callout-{block.alert}"] if block.alert else ["quote"] * block.quoted
         classes += ["callout-start"] * block.starts_alert
@@ -422,7 +422,7 @@ def _write_block(block: Block, prose: Prose) -> list[str]:
     return ["***"] if isinstance(block, Divider) else _write_container(block, prose)
 
 
-def _write_container(block: Quote | Fold, prose: Prose) -> list[str]:
+def _write_container(block: Quote | Fold, prose: ProseOptions) -> list[str]:
     lines = _write_blocks(block.blocks, prose)
     if isinstance(block, Quote):
         return [f"> {line}".rstrip() for line in lines]
@@ -430,12 +430,12 @@ def _write_container(block: Quote | Fold, prose: Prose) -> list[str]:
     return [f'??? fold "{summary}"', "", *(f"    {line}" if line else "" for line in lines)]
 
 
-def _write_heading(text: Paragraph, prose: Prose) -> list[str]:
+def _write_heading(text: Paragraph, prose: ProseOptions) -> list[str]:
     title = _inline(_one_line(text.text), _IN_HEADING._replace(emphasis="plain", links=False))
     return prose.marks.heading(text, _TRAILING_HASHES.sub(r"\\\g<0>", title)).split("\n")
 
 
-def _write_text(text: Text, prose: Prose, *classes: str, **values: str) -> list[str]:
+def _write_text(text: Text, prose: ProseOptions, *classes: str, **values: str) -> list[str]:
     shown = linked(text.text, prose)
     attributes = prose.marks.block(text, *classes, **values)
     if not shown:
@@ -443,7 +443,7 @@ def _write_text(text: Text, prose: Prose, *classes: str, **values: str) -> list[
     return [shown, attributes] if attributes else [shown]
 
 
-def _write_list(block: ListBlock, prose: Prose) -> list[str]:
+def _write_list(block: ListBlock, prose: ProseOptions) -> list[str]:
     loose = any(not isinstance(child, ListBlock) for item in block.items for child in item.blocks)
     if loose and block.ordered and block.start != 1:
         return _write_numbered_paragraphs(block, prose)
@@ -458,13 +458,13 @@ def _write_list(block: ListBlock, prose: Prose) -> list[str]:
     return lines
 
 
-def _write_table(block: Table, prose: Prose) -> list[str]:
+def _write_table(block: Table, prose: ProseOptions) -> list[str]:
     context = _IN_CELL._replace(prose=prose)
     rows = [f"| {' | '.join(_write_embedded(text, context) for text in row)} |" for row in block.rows]
     return [rows[0], f"|{'---|' * len(block.rows[0])}", *rows[1:]]
 
 
-def _write_numbered_paragraphs(block: ListBlock, prose: Prose) -> list[str]:
+def _write_numbered_paragraphs(block: ListBlock, prose: ProseOptions) -> list[str]:
     """Return a list as paragraphs: only an entry without blocks of its own can be given a number."""
     lines: list[str] = []
     for number, item in enumerate(block.items, block.start):
@@ -474,7 +474,7 @@ def _write_numbered_paragraphs(block: ListBlock, prose: Prose) -> list[str]:
     return lines[1:]
 
 
-def _write_item(item: Item, prose: Prose, *, loose: bool, **values: str) -> list[str]:
+def _write_item(item: Item, prose: ProseOptions, *, loose: bool, **values: str) -> list[str]:
     lines = _write_text(item, prose, **values)
     below = _write_blocks(item.blocks, prose)
     if lines and below and loose:
@@ -482,7 +482,7 @@ def _write_item(item: Item, prose: Prose, *, loose: bool, **values: str) -> list
     return lines + below
 
 
-def _write_enum_table(table: EnumTable, prose: Prose) -> list[str]:
+def _write_enum_table(table: EnumTable, prose: ProseOptions) -> list[str]:
     loose = any(value.blocks for value in table.values)
     lines: list[str] = []
     for value in table.values:
@@ -493,7 +493,7 @@ def _write_enum_table(table: EnumTable, prose: Prose) -> list[str]:
     return lines
 
 
-def _write_enum_value(value: EnumValue, prose: Prose) -> list[str]:
+def _write_enum_value(value: EnumValue, prose: ProseOptions) -> list[str]:
     code = code_span(value.value or '""')
     if not value.text:
         return [code]

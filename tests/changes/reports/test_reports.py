@@ -15,7 +15,7 @@ import msgspec
 import pytest
 from apiglot.changes.change import Change, Counterexample, Level
 from apiglot.changes.diff import find_changes
-from apiglot.changes.notices import Notice
+from apiglot.changes.notices import DiffNotice
 from apiglot.changes.reports.content import FailOn, Report, count_levels, group_entries, reaches_threshold
 from apiglot.changes.reports.html import render_html
 from apiglot.changes.reports.json import render_json
@@ -126,7 +126,7 @@ def test_a_growing_enum_is_one_entry_however_many_values_and_operations():
 )
 def test_every_format_starts_with_the_verdict_and_its_notices(levels, reason, fail_on, verdict):
     level = "error" if reason == "not-checked" else "note"
-    notices = (Notice(reason=reason, what=HOSTILE, explanation="so beware", detail=HOSTILE, level=level),)
+    notices = (DiffNotice(reason=reason, what=HOSTILE, explanation="so beware", detail=HOSTILE, level=level),)
     changes = tuple(change for each in levels for change in many_changes(each, 1))
     shown = Report(base="a", revision="b", changes=changes, notices=notices if reason else (), fail_on=fail_on)
 

@@ -1,6 +1,6 @@
 """The comment and the job summary stay within GitHub's limits, and added pages share the room."""
 
-from apiglot.changes.pages import AddedPage, AddedPassage, PageChange, PageDiff, Run
+from apiglot.changes.pages import AddedPage, AddedPassage, PageChange, PageDiff, TextRun
 from apiglot.changes.reports.content import Report
 from apiglot.changes.reports.markdown import COMMENT_LIMIT, render_github, render_markdown
 
@@ -9,7 +9,7 @@ def report_added_pages(**paragraphs):
     pages, texts = [], []
     for name, lines in paragraphs.items():
         pages.append(PageChange(locale="ko", src_uri=name, url=name, title=name, state="added", causes=("api",)))
-        texts.append(AddedPage(locale="ko", src_uri=name, passages=tuple(AddedPassage((Run(x),)) for x in lines)))
+        texts.append(AddedPage(locale="ko", src_uri=name, passages=tuple(AddedPassage((TextRun(x),)) for x in lines)))
     diff = PageDiff(locales=("ko",), pages=tuple(pages), added=tuple(texts))
     return Report(base="main", revision="model", changes=(), pages=diff)
 

@@ -2,15 +2,15 @@
 
 import pytest
 from apiglot.changes.change import Change
-from apiglot.changes.notices import Notice
-from apiglot.changes.pages import PageDiff, Problem
+from apiglot.changes.notices import DiffNotice
+from apiglot.changes.pages import PageDiff, PageProblem
 from apiglot.changes.reports.content import Report, reaches_threshold
 from apiglot.changes.reports.verdict import format_verdict, shorten_notices
 from apiglot.changes.verdicts.acknowledgements import Acknowledged
 
 
 def notice(level="note", reason="not-checked"):
-    return Notice(reason=reason, what="api.yaml", explanation="it could not be read", level=level)
+    return DiffNotice(reason=reason, what="api.yaml", explanation="it could not be read", level=level)
 
 
 def removed(level, field="a", **facts):
@@ -18,7 +18,7 @@ def removed(level, field="a", **facts):
 
 
 def pages(level, reason=""):
-    return PageDiff(problems=(Problem(rule="url-removed", path="a/", locales=("en",), level=level, reason=reason),))
+    return PageDiff(problems=(PageProblem(rule="url-removed", path="a/", locales=("en",), level=level, reason=reason),))
 
 
 @pytest.mark.parametrize(

@@ -5,12 +5,12 @@ from __future__ import annotations
 import random
 
 import pytest
-from apiglot.changes.pages import Run, join_runs
+from apiglot.changes.pages import TextRun, join_runs
 from apiglot.changes.reports.words import compare_words
 
 
 def list_changes(before, after):
-    segments = compare_words((Run(before),), (Run(after),))
+    segments = compare_words((TextRun(before),), (TextRun(after),))
     return [(join_runs(each.before), join_runs(each.after)) for each in segments if each.is_changed]
 
 
@@ -31,9 +31,9 @@ def test_marks_whole_words(before, after, expected):
 
 
 def test_word_that_becomes_code_is_a_change():
-    segments = compare_words((Run("Set it to true"),), (Run("Set it to "), Run("true", is_code=True)))
+    segments = compare_words((TextRun("Set it to true"),), (TextRun("Set it to "), TextRun("true", is_code=True)))
 
-    assert [((Run("true"),), (Run("true", is_code=True),))] == [each for each in segments if each.is_changed]
+    assert [((TextRun("true"),), (TextRun("true", is_code=True),))] == [each for each in segments if each.is_changed]
 
 
 def test_segments_add_up_to_both_texts():
@@ -41,7 +41,7 @@ def test_segments_add_up_to_both_texts():
     for _ in range(300):
         before, after = ("".join(rng.choices(["a", "б", "값", " ", ".", "\n", "'"], k=rng.randrange(30))) for _ in "ab")
 
-        segments = compare_words((Run(before),), (Run(after),))
+        segments = compare_words((TextRun(before),), (TextRun(after),))
 
         assert before == "".join(join_runs(each.before) for each in segments)
         assert after == "".join(join_runs(each.after) for each in segments)

@@ -9,11 +9,11 @@ from collections.abc import Iterator
 from pathlib import Path
 
 import pytest
-from apiglot.i18n.checks.finding import Context
+from apiglot.i18n.checks.finding import CheckContext
 from apiglot.i18n.checks.locale import check_locale_catalogs
 from apiglot.i18n.checks.registry import CHECKS
 from apiglot.i18n.glossary.terms import parse_glossary
-from apiglot.i18n.po.files import Catalog, Entry
+from apiglot.i18n.po.files import Catalog, PoEntry
 
 from tests.commands.conftest import Apiglot
 from tests.i18n.checks.examples import EXAMPLES
@@ -106,11 +106,13 @@ def faulty(repository: Path) -> Path:
 
 def by_neighbours() -> set[str]:
     """What is found between messages, and in the glossary, of a catalog."""
-    entries = [Entry(msgid=msgid, msgstr=msgstr, lineno=lineno) for lineno, (msgid, msgstr) in enumerate(NEIGHBOURS, 1)]
-    entries.append(Entry(msgid="a {kind}", msgstr="{kind|이가}", flags=("apiglot-format",), lineno=9))
+    entries = [
+        PoEntry(msgid=msgid, msgstr=msgstr, lineno=lineno) for lineno, (msgid, msgstr) in enumerate(NEIGHBOURS, 1)
+    ]
+    entries.append(PoEntry(msgid="a {kind}", msgstr="{kind|이가}", flags=("apiglot-format",), lineno=9))
     columns = "en,pos,term,stems,forbidden,unless,reading,note\n"
     others = (("uk", parse_glossary(f"{columns}node,noun,вузол,вузол|вузл,,,,\n")),)
-    context = Context(
+    context = CheckContext(
         locale="ko", house_style=True, glossary=parse_glossary(columns), others=others, fillers=("Lantern",)
     )
     return {

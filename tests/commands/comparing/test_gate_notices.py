@@ -4,7 +4,7 @@ from pathlib import Path
 
 import pytest
 from apiglot.changes.change import Change
-from apiglot.changes.notices import API_RULES, Notice, report_base_fault, report_unchecked_api
+from apiglot.changes.notices import API_RULES, DiffNotice, report_base_fault, report_unchecked_api
 from apiglot.changes.reports.content import Report
 from apiglot.changes.verdicts.acknowledgements import Ack, fingerprint_subtree
 from apiglot.commands.comparing.api.gate import (
@@ -25,7 +25,7 @@ from tests.changes.builders import api, of_field, operation
 DOCUMENT = Side(name="api.yaml", api=Api())
 UNREAD = report_unchecked_api("api.yaml", "it could not be read")
 FAULT = report_base_fault("apiglot.yml", "unknown key")
-NO_PAGES = Notice(reason="not-checked", what="templates/", explanation="", rules=("url-removed", "page-edited"))
+NO_PAGES = DiffNotice(reason="not-checked", what="templates/", explanation="", rules=("url-removed", "page-edited"))
 
 
 def project(gaps=None, **settings):

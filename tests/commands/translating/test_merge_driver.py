@@ -3,16 +3,16 @@
 import pytest
 from apiglot.commands.translating.merge_driver import merge_files
 from apiglot.i18n.merging.provenance import mark_outdated, record_machine_draft
-from apiglot.i18n.po.entries import STAND_IN, Catalog, Entry
+from apiglot.i18n.po.entries import STAND_IN, Catalog, PoEntry
 from apiglot.i18n.po.files import format_po, read_po
 from msgspec.structs import replace
 
-EMPTY = Entry(msgid="The lamp is on.")
+EMPTY = PoEntry(msgid="The lamp is on.")
 COPY = EMPTY.with_english()
 PLACEHOLDER = COPY.as_fuzzy().with_notes(STAND_IN)
 REVIEWED = replace(EMPTY, msgstr="Die Lampe ist an.")
 DRAFT = record_machine_draft(replace(EMPTY, msgstr="Das Licht ist an.").as_fuzzy())
-OUTDATED = replace(mark_outdated(Entry(msgid="The lamp is off.", msgstr="Die Lampe ist aus.")), msgid=EMPTY.msgid)
+OUTDATED = replace(mark_outdated(PoEntry(msgid="The lamp is off.", msgstr="Die Lampe ist aus.")), msgid=EMPTY.msgid)
 UNFINISHED = replace(OUTDATED, msgstr="Die Lampe leuchtet")
 TYPED_OVER = replace(PLACEHOLDER, msgstr="Die Lampe leuchtet")
 KEPT_IN_ENGLISH = COPY.with_notes("apiglot-ignore: text-untranslated")

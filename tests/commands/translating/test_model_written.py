@@ -10,7 +10,7 @@ import pytest
 from apiglot import Project
 from apiglot.bundled import bundled_path
 from apiglot.i18n.merging.provenance import record_model_written
-from apiglot.i18n.po.entries import MODEL_WRITTEN, Entry
+from apiglot.i18n.po.entries import MODEL_WRITTEN, PoEntry
 from apiglot.i18n.po.files import format_po, read_po
 from apiglot.i18n.po.formats import FORMAT
 from msgspec.structs import replace
@@ -114,7 +114,7 @@ def test_an_outdated_entry_is_left_out_and_listed_before_the_unreviewed_ones(kit
         kitchen / MODEL, ENGLISH, f"{ENGLISH}\n  fields:\n  - {{name: lid, type: string, description: The lid is on.}}"
     )
     Project.load(kitchen).update_catalogs()
-    draft = record_model_written(Entry(msgid="The lid is on.", msgstr="Кришка на місці."))
+    draft = record_model_written(PoEntry(msgid="The lid is on.", msgstr="Кришка на місці."))
     edit_entry(kitchen, "uk", draft.msgid, "kitchen", msgstr=draft.msgstr, flags=draft.flags, notes=draft.notes)
     edit(kitchen / MODEL, "is on", "is off")
 

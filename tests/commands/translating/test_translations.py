@@ -15,7 +15,7 @@ from apiglot.files.plan import read_tree
 from apiglot.i18n.catalogs.folder import Layout, read_catalogs
 from apiglot.i18n.merging.proposals import PROPOSED
 from apiglot.i18n.po.entries import OUTDATED
-from apiglot.i18n.po.files import MAX_BYTES, Catalog, Entry
+from apiglot.i18n.po.files import MAX_BYTES, Catalog, PoEntry
 
 from tests.commands.conftest import Apiglot, git, translate_everything
 
@@ -34,7 +34,7 @@ def catalogs(project: Path, locale: str) -> tuple[Catalog, ...]:
     return read_catalogs(project, Layout(locales=(locale,))).readable().of(locale)
 
 
-def entries(project: Path, locale: str) -> Iterator[Entry]:
+def entries(project: Path, locale: str) -> Iterator[PoEntry]:
     return (entry for catalog in catalogs(project, locale) for entry in catalog.entries)
 
 

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import pytest
 from apiglot.config import ConfigFile
-from apiglot.document.localize import Locale, localize
+from apiglot.document.localize import LocaleTranslations, localize
 from apiglot.document.nodes import ResourcePage
 from apiglot.document.structure.outline import build_outline
 from apiglot.i18n.translations import Translations
@@ -78,7 +78,7 @@ def shown(text: str, *rules: tuple[str, str], page: str = "") -> str:
     laid_out = build_outline(claim(field("a", description=text)), ConfigFile(names=dict(rules)))
     (claim_page,) = (each for each in laid_out.pages if each.title == "Claim")
     assert isinstance(claim_page, ResourcePage)
-    document = localize(laid_out, Locale(Translations("en"), "en"))
+    document = localize(laid_out, LocaleTranslations(Translations("en"), "en"))
     return PageMarkdown(page or claim_page.src_uri, document).all(claim_page.sections[1].fields[0].details.blocks)
 
 

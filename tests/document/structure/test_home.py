@@ -2,7 +2,7 @@
 
 import pytest
 from apiglot.config import ConfigFile
-from apiglot.document.localize import Locale, localize
+from apiglot.document.localize import LocaleTranslations, localize
 from apiglot.document.structure.home import name_release
 from apiglot.document.structure.outline import build_outline
 from apiglot.i18n.translations import Translations
@@ -23,7 +23,7 @@ MANY = tuple(resource(f"Thing{letter}") for letter in "ABCDEFGHI")
 
 def list_kinds(kinds, *featured):
     outline = build_outline(api(*kinds), ConfigFile(featured_kinds=featured))
-    document = localize(outline, Locale(Translations("en"), "en"))
+    document = localize(outline, LocaleTranslations(Translations("en"), "en"))
     home = build_home(document.page("reference/index.md"), document)
     others = [kind.title for group in home.groups for kind in group.kinds]
     return [f"{kind.api} {kind.title}" for kind in home.featured], others

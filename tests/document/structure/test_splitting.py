@@ -3,10 +3,10 @@
 from __future__ import annotations
 
 import pytest
-from apiglot.document.localize import Locale, localize
+from apiglot.document.localize import LocaleTranslations, localize
 from apiglot.document.nodes import Link, ResourcePage, SplitPage
 from apiglot.document.structure.outline import build_outline
-from apiglot.document.structure.splitting import MAX_PAGE_SIZE, Split, estimate_page_size, split_resource
+from apiglot.document.structure.splitting import MAX_PAGE_SIZE, PageSplit, estimate_page_size, split_resource
 from apiglot.i18n.translations import Translations
 from apiglot.model.api import Definition, Resource
 from apiglot.writers.exports.export import export_files
@@ -44,7 +44,7 @@ def names(of: tuple[Definition, ...]) -> list[str]:
     return [each.short_name for each in of]
 
 
-def titles(of: Split) -> list[str]:
+def titles(of: PageSplit) -> list[str]:
     return [part.title for part in of.parts]
 
 
@@ -163,7 +163,7 @@ def test_plain_markdown_leads_to_the_parts():
     english = Translations("en")
     files = export_files(
         "markdown",
-        localize(build_outline(api(tree()), max_page_size=LIGHT), Locale(english, "en")),
+        localize(build_outline(api(tree()), max_page_size=LIGHT), LocaleTranslations(english, "en")),
         "kind",
         create_environment((TEMPLATES,), english),
     )

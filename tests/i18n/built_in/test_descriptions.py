@@ -10,7 +10,7 @@ from apiglot import Project
 from apiglot.commands.publishing.briefs import add_built_in_types
 from apiglot.commands.publishing.schema_files import render_described_schemas
 from apiglot.i18n.built_in.descriptions import has_own_wordings, list_description_files, match_built_in
-from apiglot.i18n.checks.finding import Context
+from apiglot.i18n.checks.finding import CheckContext
 from apiglot.i18n.checks.locale import check_locale_catalogs
 from apiglot.i18n.extraction.messages import extract_api_messages, extract_link_titles
 from apiglot.i18n.extraction.texts import UI
@@ -91,7 +91,7 @@ def test_a_catalog_is_current_passes_the_checks_and_says_who_wrote_it(added_mess
     catalog = read_po(list_description_files()[locale].read_bytes(), "common.po", "common", locale)
     current = {message.key for message in (*added_messages, *extract_link_titles(added_messages, {}))}
 
-    findings = check_locale_catalogs([catalog], Context(locale=locale))
+    findings = check_locale_catalogs([catalog], CheckContext(locale=locale))
 
     assert [(finding.check, finding.msgid) for finding in findings] == []
     assert catalog.by_key.keys() <= current

@@ -13,7 +13,7 @@ from apiglot.i18n.built_in.passages import digest_text
 from apiglot.i18n.checks.length import LengthLimits
 from apiglot.i18n.checks.locale import check_translation
 from apiglot.i18n.checks.pair import Pair
-from apiglot.i18n.po.entries import Entry
+from apiglot.i18n.po.entries import PoEntry
 from apiglot.workspace.documents import build_document
 from msgspec.structs import replace
 
@@ -95,7 +95,7 @@ def find_problems(projects, locale):
         languages = project.languages
         built_in, context = languages.built_in(locale), languages.check_context(locale)
         matched = [each for each in languages.messages if each.key in built_in]
-        entries = [Entry(msgid=each.msgid, msgstr=built_in[each.key], flags=each.flags) for each in matched]
+        entries = [PoEntry(msgid=each.msgid, msgstr=built_in[each.key], flags=each.flags) for each in matched]
         limits = LengthLimits(map(Pair, entries))
         for entry in entries:
             case = describe_case(entry, context)

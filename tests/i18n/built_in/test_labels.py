@@ -8,10 +8,10 @@ from apiglot import Project
 from apiglot.document import phrases
 from apiglot.fragments.theme_strings import load_ui_translations
 from apiglot.i18n.built_in.labels import list_label_files, load_built_in_labels
-from apiglot.i18n.checks.finding import Context
+from apiglot.i18n.checks.finding import CheckContext
 from apiglot.i18n.checks.locale import check_locale_catalogs
 from apiglot.i18n.migrations.ui_strings import migrate_ui_strings
-from apiglot.i18n.po.entries import Catalog, Entry
+from apiglot.i18n.po.entries import Catalog, PoEntry
 from apiglot.i18n.po.files import read_po
 from apiglot.i18n.translations import Translations
 from apiglot.indexes.field_tree import TreeBuilder
@@ -53,7 +53,7 @@ def project(pristine, tmp_path):
 def test_a_built_in_catalog_passes_the_checks_and_says_who_wrote_it(locale):
     catalog = read_po(list_label_files()[locale].read_bytes(), "ui.po", "ui", locale)
 
-    findings = check_locale_catalogs([catalog], Context(locale=locale))
+    findings = check_locale_catalogs([catalog], CheckContext(locale=locale))
 
     assert [(finding.check, finding.msgid) for finding in findings if finding.msgid not in LOANWORDS] == []
     assert catalog.notes.startswith("Model-written")
@@ -142,7 +142,7 @@ def test_a_projects_own_ukrainian_label_survives_an_update(project):
 
 
 def test_a_label_that_the_built_in_catalog_lacks_is_english():
-    labels = Catalog(domain="ui", entries=(Entry(msgid="Old", msgstr="Alt"),))
+    labels = Catalog(domain="ui", entries=(PoEntry(msgid="Old", msgstr="Alt"),))
     translations = Translations("de", built_in_labels=labels)
 
     assert (translations.ui("Old"), translations.ui("New")) == ("Alt", "New")
@@ -189,7 +189,7 @@ def test_the_tree_calls_an_inline_type_object_in_a_language_without_spaces(proje
 
 
 def test_a_stored_translation_of_a_requirement_survives_its_rewording():
-    stored = Catalog(domain="ui", entries=(Entry(msgid="None of {fields} is set", msgstr="Nessuno di {fields}"),))
+    stored = Catalog(domain="ui", entries=(PoEntry(msgid="None of {fields} is set", msgstr="Nessuno di {fields}"),))
 
     translations = Translations("it", [migrate_ui_strings(stored)])
 

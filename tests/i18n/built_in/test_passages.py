@@ -3,7 +3,7 @@
 import pytest
 from apiglot.i18n.built_in.passage_files import PassageFolder, split_passage
 from apiglot.i18n.built_in.passages import find_translation
-from apiglot.i18n.po.entries import Entry
+from apiglot.i18n.po.entries import PoEntry
 
 from tools.built_in import store_entries
 
@@ -14,7 +14,7 @@ MORE_UK = "Докладніше: https://example.com/lamps"
 
 
 def store(folder, group, texts):
-    entries = [Entry(msgid=english, msgstr=text, references=(group, "Lamp/delay")) for english, text in texts.items()]
+    entries = [PoEntry(msgid=english, msgstr=text, references=(group, "Lamp/delay")) for english, text in texts.items()]
     store_entries(folder, entries)
 
 

@@ -9,7 +9,7 @@ import pytest
 from apiglot import Project
 from apiglot.i18n.catalogs.round_trips import interpret_catalogs
 from apiglot.i18n.merging.provenance import record_model_written
-from apiglot.i18n.po.entries import Catalog, Entry
+from apiglot.i18n.po.entries import Catalog, PoEntry
 from apiglot.i18n.po.formats import FORMAT_HEADER
 from apiglot.i18n.po.plurals import plural_forms
 from babel.messages.frontend import CommandLineInterface
@@ -196,14 +196,14 @@ def test_the_empty_file_of_a_failed_download_stops_a_command(ferry, command):
 
 @pytest.mark.parametrize(
     ("mark", "expected"),
-    [(Entry.as_reviewed, "Die Tür."), (Entry.as_fuzzy, ""), (record_model_written, "")],
+    [(PoEntry.as_reviewed, "Die Tür."), (PoEntry.as_fuzzy, ""), (record_model_written, "")],
     ids=["reviewed", "draft", "model-written"],
 )
 def test_only_a_reviewed_text_from_the_archive_fills_an_export_after_a_cosmetic_change(mark, expected):
-    entries = (Entry(msgid="The door."),)
+    entries = (PoEntry(msgid="The door."),)
     pot = Catalog(domain="house", header=(FORMAT_HEADER,), entries=entries)
     exported = Catalog(domain="house", locale="de", entries=entries)
-    archive = Catalog(domain="archive", locale="de", entries=(mark(Entry(msgid="the door.", msgstr="Die Tür.")),))
+    archive = Catalog(domain="archive", locale="de", entries=(mark(PoEntry(msgid="the door.", msgstr="Die Tür.")),))
 
     restored, _ = interpret_catalogs([pot, exported, archive])
 

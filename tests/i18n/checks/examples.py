@@ -2,12 +2,12 @@
 
 from __future__ import annotations
 
-from apiglot.i18n.checks.finding import Context, Finding
+from apiglot.i18n.checks.finding import CheckContext, Finding
 from apiglot.i18n.checks.locale import check_locale_catalogs
 from apiglot.i18n.checks.pair import Names
 from apiglot.i18n.extraction.messages import FLAG
 from apiglot.i18n.glossary.terms import parse_glossary
-from apiglot.i18n.po.files import Catalog, Entry
+from apiglot.i18n.po.files import Catalog, PoEntry
 from apiglot.record import Record
 
 NAMES = Names(
@@ -59,7 +59,7 @@ GLOSSARIES = {
 }  # fmt: skip
 
 
-def entry_findings(entry: Entry, context: Context, *, ui: bool = False) -> list[Finding]:
+def entry_findings(entry: PoEntry, context: CheckContext, *, ui: bool = False) -> list[Finding]:
     """What is found in a catalog of one message."""
     return list(
         check_locale_catalogs(
@@ -68,8 +68,8 @@ def entry_findings(entry: Entry, context: Context, *, ui: bool = False) -> list[
     )
 
 
-def context(locale: str) -> Context:
-    return Context(locale=locale, house_style=True, names=NAMES, glossary=GLOSSARIES[locale])
+def context(locale: str) -> CheckContext:
+    return CheckContext(locale=locale, house_style=True, names=NAMES, glossary=GLOSSARIES[locale])
 
 
 class Example(Record, frozen=True, kw_only=True):
@@ -83,8 +83,8 @@ class Example(Record, frozen=True, kw_only=True):
     ui: bool = False
     flags: tuple[str, ...] = ()
 
-    def entry(self, msgstr: str) -> Entry:
-        return Entry(msgid=self.english, msgstr=msgstr, flags=self.flags, lineno=7)
+    def entry(self, msgstr: str) -> PoEntry:
+        return PoEntry(msgid=self.english, msgstr=msgstr, flags=self.flags, lineno=7)
 
 
 def both(check: str, english: str, uk: tuple[str, str], ko: tuple[str, str], **rest: object) -> tuple[Example, Example]:

@@ -1,10 +1,10 @@
 """A translation that changes a fact gets a finding, and one that only changes the wording gets none."""
 
 import pytest
-from apiglot.i18n.checks.finding import Context
+from apiglot.i18n.checks.finding import CheckContext
 from apiglot.i18n.checks.locale import check_translation
 from apiglot.i18n.checks.schemas import FieldSchema
-from apiglot.i18n.po.entries import Entry
+from apiglot.i18n.po.entries import PoEntry
 from hypothesis import given, settings
 from hypothesis import strategies as st
 
@@ -12,8 +12,8 @@ MODES = FieldSchema(values=frozenset({"Quiet", "Boost", "off"}), defaults=frozen
 
 
 def check(locale, english, text, schema=None):
-    context = Context(locale=locale, schemas={("", english): schema} if schema else {})
-    findings = check_translation(Entry(msgid=english, msgstr=text), context)
+    context = CheckContext(locale=locale, schemas={("", english): schema} if schema else {})
+    findings = check_translation(PoEntry(msgid=english, msgstr=text), context)
     assert {"warning"} >= {finding.severity for finding in findings}
     return [finding.check for finding in findings]
 
@@ -119,9 +119,9 @@ def test_another_wording_of_the_same_claim_passes(locale, english, text):
 
 def test_the_dropped_sentence_is_named():
     english = "The fan turns slowly. A guard of steel covers all of the blades. Clean it with a brush every 14 days."
-    entry = Entry(msgid=english, msgstr="Вентилятор повільний. Чистіть його щіткою кожні 14 днів.")
+    entry = PoEntry(msgid=english, msgstr="Вентилятор повільний. Чистіть його щіткою кожні 14 днів.")
 
-    (finding,) = check_translation(entry, Context(locale="uk"))
+    (finding,) = check_translation(entry, CheckContext(locale="uk"))
 
     assert "“A guard of steel" in finding.advice
 
@@ -130,7 +130,7 @@ def test_one_wrong_sentence_is_found_among_hundreds():
     english = " ".join(f"The blade waits {number} seconds." for number in range(10, 310))
     text = " ".join(f"Лопать чекає {number} {'хвилин' if number == 150 else 'секунд'}." for number in range(10, 310))
 
-    (finding,) = check_translation(Entry(msgid=english, msgstr=text), Context(locale="uk"))
+    (finding,) = check_translation(PoEntry(msgid=english, msgstr=text), CheckContext(locale="uk"))
 
     assert "150 ⟦хвилин⟧" in finding.text
 
@@ -140,7 +140,7 @@ def test_a_dismissal_of_the_length_covers_the_sentence_that_explains_it():
 
     assert ["sentence-missing"] == check("uk", english, text)
     assert [] == check_translation(
-        Entry(msgid=english, msgstr=text, flags=("ignore-length-unusual",)), Context(locale="uk")
+        PoEntry(msgid=english, msgstr=text, flags=("ignore-length-unusual",)), CheckContext(locale="uk")
     )
 
 
@@ -159,6 +159,6 @@ TEXTS = st.lists(st.sampled_from(FRAGMENTS), min_size=1, max_size=25).map("".joi
 @given(TEXTS, TEXTS, st.sampled_from(["uk", "ko", "de"]))
 @settings(max_examples=200, deadline=None, derandomize=True)
 def test_any_texts_can_be_compared(english, text, locale):
-    context = Context(locale=locale, schemas={("", english): MODES})
+    context = CheckContext(locale=locale, schemas={("", english): MODES})
 
-    assert all(finding.advice for finding in check_translation(Entry(msgid=english, msgstr=text), context))
+    assert all(finding.advice for finding in check_translation(PoEntry(msgid=english, msgstr=text), context))

@@ -1,18 +1,18 @@
 from __future__ import annotations
 
-from apiglot.i18n.checks.finding import Context
+from apiglot.i18n.checks.finding import CheckContext
 from apiglot.i18n.checks.locale import check_locale_catalogs
-from apiglot.i18n.po.files import Catalog, Entry
+from apiglot.i18n.po.files import Catalog, PoEntry
 
 
 def ids(locale: str, *texts: tuple[str, str], domain: str = "storage") -> list[str]:
     entries = tuple(
-        Entry(msgid=english, msgstr=msgstr, lineno=number) for number, (english, msgstr) in enumerate(texts, 1)
+        PoEntry(msgid=english, msgstr=msgstr, lineno=number) for number, (english, msgstr) in enumerate(texts, 1)
     )
     return [
         each.check
         for each in check_locale_catalogs(
-            [Catalog(domain=domain, entries=entries, locale=locale)], Context(locale=locale, house_style=True)
+            [Catalog(domain=domain, entries=entries, locale=locale)], CheckContext(locale=locale, house_style=True)
         )
     ]
 
@@ -31,13 +31,13 @@ def test_one_english_text_with_one_translation_is_right():
 
 def test_a_message_that_was_split_by_a_context_may_differ():
     entries = (
-        Entry(msgid="required", msgctxt="field", msgstr="обовʼязкове", lineno=1),
-        Entry(msgid="required", msgctxt="parameter", msgstr="обовʼязковий", lineno=2),
+        PoEntry(msgid="required", msgctxt="field", msgstr="обовʼязкове", lineno=1),
+        PoEntry(msgid="required", msgctxt="parameter", msgstr="обовʼязковий", lineno=2),
     )
 
     assert [] == list(
         check_locale_catalogs(
-            [Catalog(domain="ui", locale="uk", entries=entries)], Context(locale="uk", house_style=True)
+            [Catalog(domain="ui", locale="uk", entries=entries)], CheckContext(locale="uk", house_style=True)
         )
     )
 

@@ -12,7 +12,7 @@ from apiglot.i18n.checks.length import LengthLimits
 from apiglot.i18n.checks.locale import check_locale_catalogs, check_translation
 from apiglot.i18n.checks.pair import Pair
 from apiglot.i18n.checks.schemas import FieldSchema
-from apiglot.i18n.po.entries import Entry
+from apiglot.i18n.po.entries import PoEntry
 from apiglot.text.blocks import iter_translatable
 from apiglot.text.description import parse_description
 from msgspec.structs import replace
@@ -69,7 +69,7 @@ def read_corpus(languages, source, locale):
         return [entry.as_reviewed() for entry in entries if entry.state == "draft"]
     built_in = languages.built_in(locale)
     messages = (message for message in languages.messages if message.key in built_in)
-    return [Entry(msgid=each.msgid, msgstr=built_in[each.key], flags=each.flags) for each in messages]
+    return [PoEntry(msgid=each.msgid, msgstr=built_in[each.key], flags=each.flags) for each in messages]
 
 
 def iter_twin_texts(english, twin):
@@ -98,7 +98,7 @@ def read_dify(data, context):
         if len(msgids) == len(msgstrs):
             for msgid, msgstr in zip(msgids, msgstrs, strict=True):
                 translations.setdefault(msgid, msgstr)
-    return [Entry(msgid=msgid, msgstr=text) for msgid, text in translations.items() if ("", msgid) in context.paths]
+    return [PoEntry(msgid=msgid, msgstr=text) for msgid, text in translations.items() if ("", msgid) in context.paths]
 
 
 def iter_findings(kind, corpus, context, foreign):

@@ -4,25 +4,29 @@ import json
 from pathlib import Path
 
 import pytest
-from apiglot.i18n.checks.finding import Context, create_finding
+from apiglot.i18n.checks.finding import CheckContext, create_finding
 from apiglot.i18n.checks.locale import check_locale_catalogs, check_translation
 from apiglot.i18n.checks.report import format_github, format_json, format_text
 from apiglot.i18n.glossary.terms import Glossary, parse_glossary
-from apiglot.i18n.po.entries import Catalog, Entry
+from apiglot.i18n.po.entries import Catalog, PoEntry
 from apiglot.i18n.po.files import read_po
 
 from tests.i18n.checks.examples import GLOSSARIES, NAMES
 
 
 def check(locale, msgid, msgstr, **fields):
-    findings = check_translation(Entry(msgid=msgid, msgstr=msgstr, **fields), Context(locale=locale, names=NAMES))
+    findings = check_translation(
+        PoEntry(msgid=msgid, msgstr=msgstr, **fields), CheckContext(locale=locale, names=NAMES)
+    )
     return [f"{finding.severity} {finding.check}" for finding in findings]
 
 
 def check_all(entries, locale="uk", **settings):
     po = Catalog(domain="a", locale=locale, entries=tuple(entries))
     return [
-        each for each in check_locale_catalogs([po], Context(locale=locale, **settings)) if each.severity != "notice"
+        each
+        for each in check_locale_catalogs([po], CheckContext(locale=locale, **settings))
+        if each.severity != "notice"
     ]
 
 
@@ -101,35 +105,35 @@ def test_an_entry_dismisses_only_the_checks_that_it_names(fields):
 
 
 def test_a_misspelled_dismissal_is_reported():
-    (finding,) = check_all([Entry(msgid="Size.", msgstr="Розмір.", notes="apiglot-ignore: lenght-unusual")])
+    (finding,) = check_all([PoEntry(msgid="Size.", msgstr="Розмір.", notes="apiglot-ignore: lenght-unusual")])
 
     assert "did you mean 'length-unusual'" in finding.advice
 
 
 @pytest.mark.parametrize(("published", "severity"), [(False, "warning"), (True, "error")])
 def test_a_draft_fails_the_run_only_if_it_is_published(published, severity):
-    draft = Entry(msgid="Up to 5.", msgstr="До 6.", flags=("fuzzy",))
+    draft = PoEntry(msgid="Up to 5.", msgstr="До 6.", flags=("fuzzy",))
 
     assert [severity] == [finding.severity for finding in check_all([draft], publish_drafts=published)]
 
 
 def test_the_built_in_glossary_is_house_style():
-    entries, glossary = [Entry(msgid="The node.", msgstr="Нода.")], Glossary().over(GLOSSARIES["uk"])
+    entries, glossary = [PoEntry(msgid="The node.", msgstr="Нода.")], Glossary().over(GLOSSARIES["uk"])
 
     assert [] == check_all(entries, glossary=glossary)
     assert ["term-missing"] == [each.check for each in check_all(entries, glossary=glossary, house_style=True)]
 
 
 def test_length_limits_follow_the_catalog():
-    entries = [Entry(msgid=f"{'word ' * 20}{n}", msgstr=f"{'я' * (38 + n % 5)} {n}") for n in range(40)]
-    padded = Entry(msgid="text " * 20, msgstr="ю" * 100)
+    entries = [PoEntry(msgid=f"{'word ' * 20}{n}", msgstr=f"{'я' * (38 + n % 5)} {n}") for n in range(40)]
+    padded = PoEntry(msgid="text " * 20, msgstr="ю" * 100)
 
     assert [padded.msgid] == [finding.msgid for finding in check_all([*entries, padded])]
 
 
 def test_reports_put_meaning_first_and_give_each_term_one_line():
-    entries = [Entry(msgid=f"Node {n} and nodes.", msgstr=f"Нода {n}.") for n in range(30)]
-    entries.append(Entry(msgid="Not set.", msgstr="Задано."))
+    entries = [PoEntry(msgid=f"Node {n} and nodes.", msgstr=f"Нода {n}.") for n in range(30)]
+    entries.append(PoEntry(msgid="Not set.", msgstr="Задано."))
     findings = check_all(entries, glossary=parse_glossary("en,term\nnode,вузол\n"))
 
     for report in (format_text(findings), format_github(findings)):

@@ -2,23 +2,23 @@
 
 import pytest
 from apiglot.i18n.checks.code import check_code, check_markup
-from apiglot.i18n.checks.finding import Context
+from apiglot.i18n.checks.finding import CheckContext
 from apiglot.i18n.checks.locale import check_translation
 from apiglot.i18n.checks.meaning.number_words import read_numeral
 from apiglot.i18n.checks.meaning.numbers import check_numbers
 from apiglot.i18n.checks.meaning.placement import check_placement
 from apiglot.i18n.checks.pair import Pair
-from apiglot.i18n.po.entries import Entry
+from apiglot.i18n.po.entries import PoEntry
 
 
 def check(locale, english, text, **context):
-    findings = check_translation(Entry(msgid=english, msgstr=text), Context(locale=locale, **context))
+    findings = check_translation(PoEntry(msgid=english, msgstr=text), CheckContext(locale=locale, **context))
     return [finding.check for finding in findings]
 
 
 def compare(locale, source, text):
     """Run the checks that need no English, and return each hit's id and severity."""
-    pair, context = Pair(Entry(msgid=source, msgstr=text)), Context(locale=locale)
+    pair, context = Pair(PoEntry(msgid=source, msgstr=text)), CheckContext(locale=locale)
     hits = [*check_placement(pair, (), context)]
     for function in (check_numbers, check_code, check_markup):
         hits += function(pair, context)

@@ -1,9 +1,9 @@
 from __future__ import annotations
 
 import pytest
-from apiglot.i18n.checks.finding import Context
+from apiglot.i18n.checks.finding import CheckContext
 from apiglot.i18n.checks.formatting import apply_safe_fixes
-from apiglot.i18n.po.files import Entry
+from apiglot.i18n.po.files import PoEntry
 from hypothesis import example, given, settings
 from hypothesis import strategies as st
 
@@ -27,7 +27,7 @@ from tests.i18n.checks.examples import EXAMPLES, GOOD, entry_findings
     ],
 )  # fmt: skip
 def test_what_is_certain_is_mended_in_ukrainian(english: str, before: str, after: str):
-    assert after == apply_safe_fixes(Entry(msgid=english, msgstr=before), "uk").msgstr
+    assert after == apply_safe_fixes(PoEntry(msgid=english, msgstr=before), "uk").msgstr
 
 
 @pytest.mark.parametrize(
@@ -38,7 +38,7 @@ def test_what_is_certain_is_mended_in_ukrainian(english: str, before: str, after
     ],
 )
 def test_what_is_certain_is_mended_in_korean(english: str, before: str, after: str):
-    assert after == apply_safe_fixes(Entry(msgid=english, msgstr=before), "ko").msgstr
+    assert after == apply_safe_fixes(PoEntry(msgid=english, msgstr=before), "ko").msgstr
 
 
 @pytest.mark.parametrize(
@@ -52,26 +52,26 @@ def test_what_is_certain_is_mended_in_korean(english: str, before: str, after: s
     ],
 )
 def test_what_is_not_certain_stays(english: str, msgstr: str):
-    entry = Entry(msgid=english, msgstr=msgstr)
+    entry = PoEntry(msgid=english, msgstr=msgstr)
 
     assert entry is apply_safe_fixes(entry, "uk")
 
 
 def test_an_apostrophe_is_mended_in_a_fuzzy_translation_too_and_stays_fuzzy():
-    assert Entry(msgid="Name", msgstr="Імʼя", flags=("fuzzy",)) == apply_safe_fixes(
-        Entry(msgid="Name", msgstr="Ім'я", flags=("fuzzy",)), "uk"
+    assert PoEntry(msgid="Name", msgstr="Імʼя", flags=("fuzzy",)) == apply_safe_fixes(
+        PoEntry(msgid="Name", msgstr="Ім'я", flags=("fuzzy",)), "uk"
     )
 
 
 def test_an_apostrophe_is_nobodys_business_in_another_language():
-    entry = Entry(msgid="Name", msgstr="Ім'я")
+    entry = PoEntry(msgid="Name", msgstr="Ім'я")
 
     assert entry is apply_safe_fixes(entry, "be")
 
 
 def test_a_mend_takes_its_finding_away():
-    context = Context(locale="uk", house_style=True)
-    entry = Entry(msgid="The name of the object.", msgstr="Ім'я обєкта  з Oдеси ")
+    context = CheckContext(locale="uk", house_style=True)
+    entry = PoEntry(msgid="The name of the object.", msgstr="Ім'я обєкта  з Oдеси ")
 
     before = {finding.check for finding in entry_findings(entry, context)}
     after = {finding.check for finding in entry_findings(apply_safe_fixes(entry, "uk"), context)}
@@ -82,7 +82,7 @@ def test_a_mend_takes_its_finding_away():
 
 def test_a_good_translation_is_not_touched():
     entries = [(example.entry(example.good), example.locale) for example in EXAMPLES]
-    entries += [(Entry(msgid=english, msgstr=msgstr), locale) for locale, english, msgstr in GOOD]
+    entries += [(PoEntry(msgid=english, msgstr=msgstr), locale) for locale, english, msgstr in GOOD]
 
     assert [] == [entry.msgstr for entry, locale in entries if apply_safe_fixes(entry, locale) is not entry]
 
@@ -91,6 +91,6 @@ def test_a_good_translation_is_not_touched():
 @given(st.text(alphabet="абіїo'`’ \u00a0.Podiс-", max_size=30), st.sampled_from(["Names.", "A `b` i"]))
 @settings(deadline=None)
 def test_mending_twice_changes_nothing(msgstr: str, english: str):
-    once = apply_safe_fixes(Entry(msgid=english, msgstr=msgstr), "uk")
+    once = apply_safe_fixes(PoEntry(msgid=english, msgstr=msgstr), "uk")
 
     assert once == apply_safe_fixes(once, "uk")

@@ -1,22 +1,22 @@
 from __future__ import annotations
 
 from apiglot.errors import CatalogError
-from apiglot.i18n.checks.finding import Context
+from apiglot.i18n.checks.finding import CheckContext
 from apiglot.i18n.checks.locale import check_locale_catalogs, check_published_fuzzy, report_catalog_error
-from apiglot.i18n.po.files import Catalog, Entry
+from apiglot.i18n.po.files import Catalog, PoEntry
 from apiglot.i18n.po.headers import make_header
 
-UK = Context(locale="uk", house_style=True)
+UK = CheckContext(locale="uk", house_style=True)
 WHERE = "locales/uk/LC_MESSAGES/storage.po"
 
 
-def catalog(*entries: Entry, **rest: object) -> Catalog:
+def catalog(*entries: PoEntry, **rest: object) -> Catalog:
     values = {"domain": "storage", "locale": "uk", "where": WHERE, "header": make_header("Storage", "uk")} | rest
     return Catalog(entries=entries, **values)
 
 
-def entry(msgid: str, msgstr: str = "", *flags: str, lineno: int = 10) -> Entry:
-    return Entry(msgid=msgid, msgstr=msgstr, flags=flags, lineno=lineno, comment="storage/v1 Volume.size")
+def entry(msgid: str, msgstr: str = "", *flags: str, lineno: int = 10) -> PoEntry:
+    return PoEntry(msgid=msgid, msgstr=msgstr, flags=flags, lineno=lineno, comment="storage/v1 Volume.size")
 
 
 def ids(*catalogs: Catalog) -> list[str]:
@@ -24,7 +24,7 @@ def ids(*catalogs: Catalog) -> list[str]:
 
 
 def test_the_same_text_with_a_context_of_its_own_is_no_duplicate():
-    split = Entry(msgid="required", msgctxt="parameter", msgstr="обовʼязковий", lineno=14)
+    split = PoEntry(msgid="required", msgctxt="parameter", msgstr="обовʼязковий", lineno=14)
 
     assert [] == ids(catalog(entry("required", "обовʼязкове"), split))
 
@@ -38,12 +38,12 @@ def test_an_untranslated_message_and_a_fuzzy_one_are_notices():
 
 def test_an_outdated_translation_is_not_checked():
     assert ["message-untranslated"] == ids(
-        catalog(Entry(msgid="Not `a`.", msgstr="Об'єкт", flags=("fuzzy",), previous="Object"))
+        catalog(PoEntry(msgid="Not `a`.", msgstr="Об'єкт", flags=("fuzzy",), previous="Object"))
     )
 
 
 def test_what_is_out_of_use_is_left_alone():
-    obsolete = Entry(msgid="Gone.", msgstr="Ім'я", obsolete=True)
+    obsolete = PoEntry(msgid="Gone.", msgstr="Ім'я", obsolete=True)
 
     assert [] == ids(catalog(obsolete), catalog(entry("Old.", "Ім'я"), domain="archive"))
 
@@ -68,7 +68,7 @@ def test_the_number_of_plural_forms_may_be_that_of_cldr():
 
 
 def test_a_finding_names_file_line_message_and_path():
-    context = Context(
+    context = CheckContext(
         locale="uk", house_style=True, paths={("", "Size."): ("io.k8s.Volume/size:1", "io.k8s.Disk/size:1")}
     )
 

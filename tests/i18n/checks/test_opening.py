@@ -1,13 +1,13 @@
 """A translation may drop the opening that only repeats the name of its own field or type."""
 
 import pytest
-from apiglot.i18n.checks.finding import Context
+from apiglot.i18n.checks.finding import CheckContext
 from apiglot.i18n.checks.locale import check_translation
 from apiglot.i18n.checks.pair import Names
 from apiglot.i18n.checks.schemas import FieldSchema
 from apiglot.i18n.extraction.messages import FLAG
 from apiglot.i18n.glossary.terms import parse_glossary
-from apiglot.i18n.po.entries import Entry
+from apiglot.i18n.po.entries import PoEntry
 
 NAMES = Names(
     kinds=frozenset({"KettleSpec", "ObjectMeta", "TeaPot"}),
@@ -19,8 +19,8 @@ GLOSSARY = parse_glossary("en,term,stems\nselector,селектор,селект
 def check(english, text, *paths, flags=(), values=()):
     places = {("", english): tuple(f"example.v1.{path}:1" for path in paths)}
     schemas = {("", english): FieldSchema(values=frozenset(values))}
-    context = Context(locale="uk", names=NAMES, glossary=GLOSSARY, paths=places, schemas=schemas, house_style=True)
-    return [finding.check for finding in check_translation(Entry(msgid=english, msgstr=text, flags=flags), context)]
+    context = CheckContext(locale="uk", names=NAMES, glossary=GLOSSARY, paths=places, schemas=schemas, house_style=True)
+    return [finding.check for finding in check_translation(PoEntry(msgid=english, msgstr=text, flags=flags), context)]
 
 
 @pytest.mark.parametrize(

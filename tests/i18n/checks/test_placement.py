@@ -1,16 +1,16 @@
 """A number keeps its sign, its unit and its meaning, in any word order."""
 
 import pytest
-from apiglot.i18n.checks.finding import Context
+from apiglot.i18n.checks.finding import CheckContext
 from apiglot.i18n.checks.locale import check_translation
-from apiglot.i18n.po.entries import Entry
+from apiglot.i18n.po.entries import PoEntry
 
 LIMITS = "The minimum is 2. The maximum is 8."
 CYCLE = "Heats for 5 minutes and rests for 30 seconds."
 
 
 def check(locale, english, text):
-    findings = check_translation(Entry(msgid=english, msgstr=text), Context(locale=locale))
+    findings = check_translation(PoEntry(msgid=english, msgstr=text), CheckContext(locale=locale))
     return [(finding.check, finding.severity) for finding in findings]
 
 

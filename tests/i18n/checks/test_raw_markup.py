@@ -1,13 +1,13 @@
 """Markup that a page would show as typed gets a warning."""
 
 import pytest
-from apiglot.i18n.checks.finding import Context
+from apiglot.i18n.checks.finding import CheckContext
 from apiglot.i18n.checks.locale import check_translation
-from apiglot.i18n.po.entries import Entry
+from apiglot.i18n.po.entries import PoEntry
 
 
 def is_reported(english, text):
-    findings = check_translation(Entry(msgid=english, msgstr=text), Context(locale="ko"))
+    findings = check_translation(PoEntry(msgid=english, msgstr=text), CheckContext(locale="ko"))
     return "markup-raw" in [finding.check for finding in findings]
 
 

@@ -1,16 +1,16 @@
 """The checks judge the code, links and marks that a reader gets."""
 
 import pytest
-from apiglot.i18n.checks.finding import Context
+from apiglot.i18n.checks.finding import CheckContext
 from apiglot.i18n.checks.locale import check_translation
-from apiglot.i18n.po.entries import Entry
+from apiglot.i18n.po.entries import PoEntry
 
 LUMEN = "See https://en.wikipedia.org/wiki/Lumen_(unit) for details."
 
 
 def list_advice(english, translation, check, locale="ko", *, is_markdown=False):
-    context = Context(locale=locale, commonmark=frozenset([english] if is_markdown else []))
-    findings = check_translation(Entry(msgid=english, msgstr=translation), context)
+    context = CheckContext(locale=locale, commonmark=frozenset([english] if is_markdown else []))
+    findings = check_translation(PoEntry(msgid=english, msgstr=translation), context)
     return [finding.advice for finding in findings if finding.check == check]
 
 

@@ -4,7 +4,7 @@ import re
 
 import pytest
 from apiglot.i18n.checks.registry import CATEGORIES, CHECKS, render_checks_guide
-from apiglot.i18n.po.files import Entry
+from apiglot.i18n.po.files import PoEntry
 
 from tests.i18n.checks.examples import EXAMPLES, GOOD, Example, context, entry_findings
 
@@ -37,7 +37,7 @@ def test_a_good_translation_gives_no_finding(example: Example):
 
 @pytest.mark.parametrize(("locale", "english", "msgstr"), GOOD, ids=[english for _, english, _ in GOOD])
 def test_what_is_right_gives_no_finding(locale: str, english: str, msgstr: str):
-    entry = Entry(msgid=english, msgstr=msgstr)
+    entry = PoEntry(msgid=english, msgstr=msgstr)
 
     assert [] == [finding.advice for finding in entry_findings(entry, context(locale))]
 

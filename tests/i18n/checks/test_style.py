@@ -1,18 +1,18 @@
 """The checks of house style accept what the style of a language asks for."""
 
 import pytest
-from apiglot.i18n.checks.finding import Context
+from apiglot.i18n.checks.finding import CheckContext
 from apiglot.i18n.checks.formatting import apply_safe_fixes
 from apiglot.i18n.checks.locale import check_translation
 from apiglot.i18n.glossary.terms import parse_glossary
-from apiglot.i18n.po.entries import Entry
+from apiglot.i18n.po.entries import PoEntry
 
 GLOSSARY = parse_glossary("en,term,stems,forbidden\ncondition,умова,умов,статус;обставин\nstatus,статус,статус,\n")
 
 
 def check(locale, english, text):
-    context = Context(locale=locale, glossary=GLOSSARY, house_style=True)
-    return [finding.check for finding in check_translation(Entry(msgid=english, msgstr=text), context)]
+    context = CheckContext(locale=locale, glossary=GLOSSARY, house_style=True)
+    return [finding.check for finding in check_translation(PoEntry(msgid=english, msgstr=text), context)]
 
 
 @pytest.mark.parametrize(
@@ -26,7 +26,7 @@ def check(locale, english, text):
 )
 def test_a_korean_sentence_ends_with_a_full_stop_even_before_a_list(english, text):
     assert check("ko", english, text) == []
-    assert apply_safe_fixes(Entry(msgid=english, msgstr=text), "ko").msgstr == text
+    assert apply_safe_fixes(PoEntry(msgid=english, msgstr=text), "ko").msgstr == text
 
 
 @pytest.mark.parametrize(

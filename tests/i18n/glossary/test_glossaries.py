@@ -4,12 +4,12 @@ from __future__ import annotations
 
 import pytest
 from apiglot.bundled import bundled_path
-from apiglot.i18n.checks.finding import Context
+from apiglot.i18n.checks.finding import CheckContext
 from apiglot.i18n.checks.pair import Pair
 from apiglot.i18n.checks.terms import check_phrases
 from apiglot.i18n.glossary.terms import Glossary, compile_stems, parse_glossary
 from apiglot.i18n.languages import grammar
-from apiglot.i18n.po.files import Entry
+from apiglot.i18n.po.files import PoEntry
 
 
 def shipped(locale: str) -> Glossary:
@@ -110,9 +110,9 @@ def test_kinds_are_read_by_their_last_word(name: str, form: str):
     ],
 )
 def test_a_phrase_that_reads_in_two_ways_or_only_follows_the_english_is_found(locale: str, text: str):
-    context = Context(locale=locale, house_style=True, glossary=shipped(locale))
+    context = CheckContext(locale=locale, house_style=True, glossary=shipped(locale))
 
-    assert 1 == len(list(check_phrases(Pair(Entry(msgid="English.", msgstr=text)), context)))
+    assert 1 == len(list(check_phrases(Pair(PoEntry(msgid="English.", msgstr=text)), context)))
 
 
 @pytest.mark.parametrize(
@@ -127,6 +127,6 @@ def test_a_phrase_that_reads_in_two_ways_or_only_follows_the_english_is_found(lo
     ],
 )
 def test_a_phrase_that_reads_in_one_way_is_left_alone(locale: str, text: str):
-    context = Context(locale=locale, house_style=True, glossary=shipped(locale))
+    context = CheckContext(locale=locale, house_style=True, glossary=shipped(locale))
 
-    assert [] == list(check_phrases(Pair(Entry(msgid="English.", msgstr=text)), context))
+    assert [] == list(check_phrases(Pair(PoEntry(msgid="English.", msgstr=text)), context))

@@ -3,13 +3,13 @@
 import pytest
 from apiglot.document.mentions import Mentions
 from apiglot.document.nodes import KindWord, Link
-from apiglot.i18n.checks.finding import Context
+from apiglot.i18n.checks.finding import CheckContext
 from apiglot.i18n.checks.locale import check_translation
 from apiglot.i18n.checks.pair import Names
 from apiglot.i18n.checks.terms import find_glossary_terms
 from apiglot.i18n.glossary.kind_names import KindNames
 from apiglot.i18n.glossary.terms import Glossary, parse_glossary
-from apiglot.i18n.po.entries import Entry
+from apiglot.i18n.po.entries import PoEntry
 from apiglot.i18n.translations import Translations
 
 GLOSSARY = parse_glossary(
@@ -58,8 +58,10 @@ def test_a_custom_namesake_is_renamed_only_by_the_glossary_of_its_project():
     ],
 )
 def test_the_checks_accept_the_name_of_the_same_kind(name, expected):
-    context = Context(locale="ko", glossary=GLOSSARY, names=Names(kinds=frozenset(GLOSSARY.by_name)), house_style=True)
-    entry = Entry(msgid="Lists the PersistentVolumes.", msgstr=f"{name}의 목록이다.")
+    context = CheckContext(
+        locale="ko", glossary=GLOSSARY, names=Names(kinds=frozenset(GLOSSARY.by_name)), house_style=True
+    )
+    entry = PoEntry(msgid="Lists the PersistentVolumes.", msgstr=f"{name}의 목록이다.")
 
     assert [finding.check for finding in check_translation(entry, context)] == expected
 
@@ -80,6 +82,6 @@ def test_a_name_takes_a_particle_but_is_not_the_start_of_another_word():
 
 
 def test_a_model_is_told_the_names_of_the_kinds_in_a_text():
-    rows = find_glossary_terms("Lists the DaemonSets of a Lease.", Context(locale="ko", glossary=GLOSSARY))
+    rows = find_glossary_terms("Lists the DaemonSets of a Lease.", CheckContext(locale="ko", glossary=GLOSSARY))
 
     assert [row.terms for row in rows] == [("데몬셋",)]

@@ -5,12 +5,12 @@ import re
 import shutil
 
 import pytest
-from apiglot.i18n.checks.finding import Context
+from apiglot.i18n.checks.finding import CheckContext
 from apiglot.i18n.checks.locale import check_translation
 from apiglot.i18n.languages.prose import count_words
 from apiglot.i18n.languages.source_language import SourceLanguage
 from apiglot.i18n.machine.memory import TranslationMemory
-from apiglot.i18n.po.entries import Entry
+from apiglot.i18n.po.entries import PoEntry
 
 from tests.i18n.chat_server import serve_chat
 from tests.i18n.projects import (
@@ -175,9 +175,9 @@ def test_a_copy_of_the_source_is_untranslated(project):
     ],
 )
 def test_checks_of_literals_work_for_any_pair(msgid, msgstr, expected):
-    context = Context(locale="en", source=SourceLanguage(locale="ja"))
+    context = CheckContext(locale="en", source=SourceLanguage(locale="ja"))
 
-    findings = check_translation(Entry(msgid=msgid, msgstr=msgstr), context)
+    findings = check_translation(PoEntry(msgid=msgid, msgstr=msgstr), context)
 
     assert [(finding.check, finding.severity) for finding in findings] == expected
     assert not any("English" in finding.advice for finding in findings)
@@ -294,9 +294,9 @@ def test_bold_source_text_needs_no_spaces(tmp_path, locale, text, bold):
 
 
 def test_bold_that_a_translation_leaves_open_is_found():
-    entry = Entry(msgid="**警告：**Archive 将被删除。", msgstr="**Warning: the Archive is deleted.")
+    entry = PoEntry(msgid="**警告：**Archive 将被删除。", msgstr="**Warning: the Archive is deleted.")
 
-    findings = check_translation(entry, Context(locale="en", source=SourceLanguage(locale="zh")))
+    findings = check_translation(entry, CheckContext(locale="en", source=SourceLanguage(locale="zh")))
 
     assert "markup-raw" in [finding.check for finding in findings]
 
@@ -364,8 +364,8 @@ def test_harvest_expects_no_translation_of_english_into_english(project, tmp_pat
 
 
 def test_a_text_that_is_spelled_like_a_label_is_translated_from_the_source_language():
-    entry = Entry(msgid="Name")
-    context = Context(locale="en", source=SourceLanguage(locale="de"), paths={entry.key: ("templates/a.md.j2",)})
+    entry = PoEntry(msgid="Name")
+    context = CheckContext(locale="en", source=SourceLanguage(locale="de"), paths={entry.key: ("templates/a.md.j2",)})
 
     assert context.find_source_locale(entry) == "de"
 

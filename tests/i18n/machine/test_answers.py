@@ -3,12 +3,12 @@
 import json
 
 import pytest
-from apiglot.i18n.checks.finding import Context
+from apiglot.i18n.checks.finding import CheckContext
 from apiglot.i18n.checks.length import LengthLimits
 from apiglot.i18n.machine.answers import AnswerChecker, RejectedError, parse_answer
 from apiglot.i18n.machine.echoes import repeats_request
 from apiglot.i18n.machine.memory import TranslationMemory
-from apiglot.i18n.po.entries import Entry
+from apiglot.i18n.po.entries import PoEntry
 
 from tests.i18n.ferry import BERTH, DECK, FARE, FIELDS, GERMAN, PETS, import_ferry, read_german, teach_german, translate
 from tests.i18n.projects import edit_entry, run
@@ -40,8 +40,8 @@ CHAT = [{"role": "system", "content": f"Translate.\n{STYLE}"}, {"role": "user", 
 
 
 def check(locale, english, reply, memory=None):
-    entry = Entry(msgid=english, comment="Crossing.berth (string)")
-    checker = AnswerChecker(Context(locale=locale), LengthLimits(), memory or TranslationMemory())
+    entry = PoEntry(msgid=english, comment="Crossing.berth (string)")
+    checker = AnswerChecker(CheckContext(locale=locale), LengthLimits(), memory or TranslationMemory())
     return checker.check(parse_answer(reply, entry), entry, CHAT)
 
 
@@ -154,11 +154,11 @@ def test_a_repeated_phrase_that_may_be_a_name_is_doubted(english):
 
 
 def test_english_with_few_function_words_is_recognized_by_the_words_of_the_api():
-    context = Context(locale="de", paths={("", "Ferries stop at piers where passengers board."): ()})
+    context = CheckContext(locale="de", paths={("", "Ferries stop at piers where passengers board."): ()})
     checker = AnswerChecker(context, LengthLimits(), TranslationMemory())
 
     with pytest.raises(RejectedError, match="still English"):
-        checker.check("Passengers board ferries at piers.", Entry(msgid=BERTH), CHAT)
+        checker.check("Passengers board ferries at piers.", PoEntry(msgid=BERTH), CHAT)
 
 
 def test_an_answer_that_copies_an_example_is_doubted():
@@ -196,7 +196,7 @@ def test_a_repeated_command_is_a_doubtful_draft_and_is_not_sent_again(ferry, ser
 
 @pytest.mark.parametrize("reply", ["```\n{}\n```", "```text\n{}\n```", '```json\n"{}"\n```', "~~~\n{}\n~~~"])
 def test_a_fence_around_a_whole_reply_is_removed(reply):
-    assert parse_answer(reply.format("Der `Steg`."), Entry(msgid="The `Steg`.")) == "Der `Steg`."
+    assert parse_answer(reply.format("Der `Steg`."), PoEntry(msgid="The `Steg`.")) == "Der `Steg`."
 
 
 def test_a_draft_with_a_link_of_its_own_is_doubtful():

@@ -4,7 +4,7 @@ import html
 
 import pytest
 from apiglot.i18n.merging.provenance import record_machine_draft
-from apiglot.i18n.po.entries import DOUBTFUL, Catalog, Entry
+from apiglot.i18n.po.entries import DOUBTFUL, Catalog, PoEntry
 from apiglot.i18n.po.stored_entries import interpret_entry
 from apiglot.i18n.po.three_way import merge_versions
 from msgspec.structs import replace
@@ -26,7 +26,7 @@ from tests.i18n.projects import edit_entry, po_file, run
 NO_PETS = "Pets are not allowed on this crossing."
 DOG_FARE = "The fare for one dog on this crossing."
 DRAFT = record_machine_draft(
-    Entry(msgid=NO_PETS, msgstr=GERMAN[PETS]).as_fuzzy().with_notes("Unreviewed draft by tiny.", f"{DOUBTFUL}No not.")
+    PoEntry(msgid=NO_PETS, msgstr=GERMAN[PETS]).as_fuzzy().with_notes("Unreviewed draft by tiny.", f"{DOUBTFUL}No not.")
 )
 
 

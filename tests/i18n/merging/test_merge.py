@@ -9,7 +9,7 @@ from apiglot.i18n.extraction.texts import Path
 from apiglot.i18n.merging.merge import Merged, merge_catalogs
 from apiglot.i18n.merging.proposals import PROPOSED
 from apiglot.i18n.po.entries import OUTDATED, WRITTEN_FOR
-from apiglot.i18n.po.files import Catalog, Entry
+from apiglot.i18n.po.files import Catalog, PoEntry
 from hypothesis import given, settings
 from hypothesis import strategies as st
 from msgspec.structs import replace
@@ -258,7 +258,7 @@ def test_a_fuzzy_text_that_changes_again_keeps_the_english_of_its_translation():
 
 def test_an_entry_that_an_editor_made_obsolete_goes_to_the_archive():
     state = translated(started(message("A volume."), message("Other.")), {"A volume.": "Том."})
-    old = Entry(msgid="Gone.", msgstr="Нема.", obsolete=True)
+    old = PoEntry(msgid="Gone.", msgstr="Нема.", obsolete=True)
     catalogs = tuple(
         Catalog(domain=found.domain, locale="uk", where=found.where, entries=(*found.entries, old))
         for found in state.catalogs
@@ -270,8 +270,8 @@ def test_an_entry_that_an_editor_made_obsolete_goes_to_the_archive():
 
 
 def test_two_translations_of_one_text_are_both_kept():
-    first = Catalog(domain="storage", locale="uk", entries=(Entry(msgid="A volume.", msgstr="Том."),))
-    second = Catalog(domain="common", locale="uk", entries=(Entry(msgid="A volume.", msgstr="Диск."),))
+    first = Catalog(domain="storage", locale="uk", entries=(PoEntry(msgid="A volume.", msgstr="Том."),))
+    second = Catalog(domain="common", locale="uk", entries=(PoEntry(msgid="A volume.", msgstr="Диск."),))
 
     found = entry(merge_catalogs((), (first, second), (message("A volume."),), LAYOUT), "A volume.")
 
@@ -279,20 +279,22 @@ def test_two_translations_of_one_text_are_both_kept():
 
 
 def test_a_translators_note_follows_its_text():
-    note = Catalog(domain="storage", locale="uk", entries=(Entry(msgid="A.", msgstr="А.", notes="See the glossary."),))
+    note = Catalog(
+        domain="storage", locale="uk", entries=(PoEntry(msgid="A.", msgstr="А.", notes="See the glossary."),)
+    )
     state = merge_catalogs(started(message("A.", "x.A:1")).pots, (note,), (message("B.", "x.A:1"),), LAYOUT)
 
     assert f"See the glossary.\n{OUTDATED}" == entry(state, "B.").without_notes(WRITTEN_FOR).notes
 
 
 def test_a_confirmed_proposal_loses_its_note():
-    found = Catalog(domain="storage", locale="uk", entries=(Entry(msgid="A.", msgstr="А.", notes=PROPOSED),))
+    found = Catalog(domain="storage", locale="uk", entries=(PoEntry(msgid="A.", msgstr="А.", notes=PROPOSED),))
 
     assert "" == entry(merge_catalogs((), (found,), (message("A."),), LAYOUT), "A.").notes
 
 
 def test_an_untouched_proposal_is_never_published_for_its_own_english():
-    proposal = Entry(msgid="A volume.", msgstr="Том", flags=("fuzzy",), previous="Volume.", notes=PROPOSED)
+    proposal = PoEntry(msgid="A volume.", msgstr="Том", flags=("fuzzy",), previous="Volume.", notes=PROPOSED)
     found = Catalog(domain="storage", locale="uk", entries=(proposal,))
     pots = started(message("A volume.", "x.A:1")).pots
 

@@ -3,7 +3,7 @@
 import pytest
 from apiglot.i18n.merging.merge import merge_catalogs
 from apiglot.i18n.merging.supplied import checksum_text, is_unedited_copy
-from apiglot.i18n.po.entries import AWAITS_REVIEW, DOUBTFUL, DRAFT, SENTENCE_DRAFT, Entry
+from apiglot.i18n.po.entries import AWAITS_REVIEW, DOUBTFUL, DRAFT, SENTENCE_DRAFT, PoEntry
 from apiglot.i18n.review.built_in_review import make_copy
 from msgspec.structs import replace
 
@@ -30,7 +30,7 @@ def put(state, *entries):
 
 
 def test_a_text_that_an_editor_commented_out_returns_to_its_message():
-    state = put(reviewed(), Entry(msgid=OPEN, msgstr=OPEN_UK, obsolete=True))
+    state = put(reviewed(), PoEntry(msgid=OPEN, msgstr=OPEN_UK, obsolete=True))
 
     assert updated(state, *door(OPEN)).report.locales[0].returned == (OPEN,)
 
@@ -39,7 +39,7 @@ def test_a_text_that_an_editor_commented_out_returns_to_its_message():
     ("msgstr", "expected"), [(OPEN_UK, "untranslated"), (FAN_UK, "translated")], ids=["other", "own"]
 )
 def test_a_removed_message_that_comes_back_with_the_text_of_another_is_not_reviewed(msgstr, expected):
-    resolved = put(updated(reviewed(), *door(LOCKED)), Entry(msgid=FAN, msgstr=msgstr))
+    resolved = put(updated(reviewed(), *door(LOCKED)), PoEntry(msgid=FAN, msgstr=msgstr))
 
     state = updated(updated(resolved, *door(LOCKED)), *door(LOCKED), message(FAN))
 
@@ -71,7 +71,7 @@ def test_the_archive_keeps_the_comment_above_its_header():
 
 def test_an_archived_translation_replaces_a_copy_of_the_built_in_one():
     archived = updated(reviewed(), message(FAN))
-    state = put(archived, make_copy(Entry(msgid=OPEN), "Вбудований переклад."))
+    state = put(archived, make_copy(PoEntry(msgid=OPEN), "Вбудований переклад."))
 
     found = entry(updated(state, *door(OPEN)), OPEN)
 
@@ -80,7 +80,7 @@ def test_an_archived_translation_replaces_a_copy_of_the_built_in_one():
 
 def test_a_translation_from_a_late_file_replaces_a_copy_of_the_built_in_one():
     longer = "The door stays open all day."
-    state = put(started(*door(longer)), make_copy(Entry(msgid=longer), "Вбудований."), entry(reviewed(), OPEN))
+    state = put(started(*door(longer)), make_copy(PoEntry(msgid=longer), "Вбудований."), entry(reviewed(), OPEN))
 
     found = entry(updated(state, *door(longer)), longer)
 
@@ -88,7 +88,7 @@ def test_a_translation_from_a_late_file_replaces_a_copy_of_the_built_in_one():
 
 
 def test_a_comment_on_an_empty_entry_survives_the_return_of_its_translation():
-    state = put(updated(reviewed(), message(FAN)), Entry(msgid=OPEN, notes="Ask the baker."))
+    state = put(updated(reviewed(), message(FAN)), PoEntry(msgid=OPEN, notes="Ask the baker."))
 
     found = entry(updated(state, *door(OPEN)), OPEN)
 
@@ -105,14 +105,14 @@ def test_an_emptied_entry_loses_its_status_and_keeps_the_comment():
 
 
 def test_the_flags_of_other_tools_stay_and_derived_ones_are_renewed():
-    state = put(reviewed(), Entry(msgid=OPEN, msgstr=OPEN_UK, flags=("max-length:80", "python-format")))
+    state = put(reviewed(), PoEntry(msgid=OPEN, msgstr=OPEN_UK, flags=("max-length:80", "python-format")))
 
     assert entry(updated(state, *door(OPEN)), OPEN).flags == ("max-length:80",)
 
 
 def test_messages_that_differ_only_in_context_keep_their_own_translations():
     messages = [replace(message("required"), msgctxt=context) for context in ("field", "parameter")]
-    entries = [Entry(msgid="required", msgctxt=each.msgctxt, msgstr=f"{each.msgctxt}!") for each in messages]
+    entries = [PoEntry(msgid="required", msgctxt=each.msgctxt, msgstr=f"{each.msgctxt}!") for each in messages]
 
     (po,) = updated(put(started(*messages), *entries), *messages).catalogs
 
@@ -121,7 +121,7 @@ def test_messages_that_differ_only_in_context_keep_their_own_translations():
 
 def test_a_plural_form_that_the_language_lacks_is_kept_as_a_comment():
     plural = replace(message("{count} door"), msgid_plural="{count} doors")
-    forms = Entry(msgid=plural.msgid, msgid_plural=plural.msgid_plural, msgstr="a", plurals=("b", "c", "d", "e"))
+    forms = PoEntry(msgid=plural.msgid, msgid_plural=plural.msgid_plural, msgstr="a", plurals=("b", "c", "d", "e"))
 
     found = entry(updated(put(started(plural), forms), plural), plural.msgid)
 
@@ -131,7 +131,7 @@ def test_a_plural_form_that_the_language_lacks_is_kept_as_a_comment():
 
 
 def test_joined_paragraphs_keep_the_comments_and_the_english_of_all_parts():
-    parts = Entry(msgid=OPEN, msgstr=OPEN_UK, notes="First."), Entry(msgid=FAN, msgstr=FAN_UK, notes="Second.")
+    parts = PoEntry(msgid=OPEN, msgstr=OPEN_UK, notes="First."), PoEntry(msgid=FAN, msgstr=FAN_UK, notes="Second.")
 
     found = entry(updated(put(started(*door(OPEN, FAN)), *parts), *door(f"{OPEN} {FAN}")), f"{OPEN} {FAN}")
 
@@ -140,7 +140,7 @@ def test_joined_paragraphs_keep_the_comments_and_the_english_of_all_parts():
 
 
 def test_a_copy_of_a_built_in_text_is_outdated_and_still_a_copy_after_a_change():
-    state = updated(put(started(*door(OPEN)), make_copy(Entry(msgid=OPEN), OPEN_UK)), *door(LOCKED))
+    state = updated(put(started(*door(OPEN)), make_copy(PoEntry(msgid=OPEN), OPEN_UK)), *door(LOCKED))
 
     found = entry(state, LOCKED)
 
@@ -170,7 +170,7 @@ def test_the_report_tells_a_replaced_translation_from_one_that_goes_out_of_use()
 
 
 def test_an_archived_comment_does_not_keep_a_message_from_the_translation_of_its_predecessor():
-    commented = put(started(*door(LOCKED)), Entry(msgid=LOCKED, notes="Ask the baker."))
+    commented = put(started(*door(LOCKED)), PoEntry(msgid=LOCKED, notes="Ask the baker."))
     state = translated(updated(commented, *door(OPEN)), {OPEN: OPEN_UK})
 
     found = entry(updated(state, *door(LOCKED)), LOCKED, "storage")
@@ -179,7 +179,7 @@ def test_an_archived_comment_does_not_keep_a_message_from_the_translation_of_its
 
 
 def test_an_unedited_draft_from_known_sentences_is_not_passed_on():
-    draft = Entry(msgid=OPEN, msgstr=OPEN_UK, flags=("fuzzy",), notes=SENTENCE_DRAFT + checksum_text(OPEN_UK))
+    draft = PoEntry(msgid=OPEN, msgstr=OPEN_UK, flags=("fuzzy",), notes=SENTENCE_DRAFT + checksum_text(OPEN_UK))
 
     assert not entry(updated(put(started(*door(OPEN)), draft), *door(LOCKED)), LOCKED).has_text
 

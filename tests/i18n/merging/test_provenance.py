@@ -13,7 +13,7 @@ from apiglot.i18n.merging.provenance import (
     record_model_written,
     restore_original,
 )
-from apiglot.i18n.po.entries import DRAFT, WRITTEN_FOR, Entry
+from apiglot.i18n.po.entries import DRAFT, WRITTEN_FOR, PoEntry
 from msgspec.structs import replace
 
 from tests.i18n.builders import entry, message, started, texts, translated, updated
@@ -47,7 +47,7 @@ def revised(outdated):
 
 
 def test_a_machine_draft_is_unedited_until_someone_changes_or_approves_it():
-    draft = record_machine_draft(Entry(msgid="The door.", msgstr="Die Tür.").as_fuzzy())
+    draft = record_machine_draft(PoEntry(msgid="The door.", msgstr="Die Tür.").as_fuzzy())
 
     assert is_unedited_machine_draft(draft)
     assert not is_unedited_machine_draft(replace(draft, msgstr="Die Klappe."))
@@ -129,7 +129,7 @@ def test_comments_and_alternatives_are_archived_and_return(msgstr):
 def test_accepting_a_harvested_text_keeps_the_alternatives_of_other_pages():
     notes = "Proposed from a.md; review it before use.\nProposed from b.md, alternative: Die Klappe bleibt offen."
 
-    accepted = Entry(msgid=OPEN, msgstr=GERMAN_OPEN, flags=("fuzzy",), notes=notes).as_reviewed()
+    accepted = PoEntry(msgid=OPEN, msgstr=GERMAN_OPEN, flags=("fuzzy",), notes=notes).as_reviewed()
 
     assert accepted.notes == "Also translated as: Die Klappe bleibt offen."
 
@@ -188,7 +188,7 @@ def test_a_file_that_returns_late_has_not_lost_its_flags(tmp_path):
 
 
 def test_a_persons_comment_that_starts_like_a_doubt_stays():
-    entry = Entry(msgid=OPEN, msgstr=GERMAN_OPEN, notes="Doubtful: is this the oven's door?")
+    entry = PoEntry(msgid=OPEN, msgstr=GERMAN_OPEN, notes="Doubtful: is this the oven's door?")
 
     assert entry.as_reviewed().notes == entry.notes
     assert entry.remarks == (entry.notes,)
@@ -237,7 +237,7 @@ def test_no_review_is_restored_if_an_editor_dropped_the_previous_english(outdate
 
 
 def test_an_entry_that_only_its_previous_english_shows_to_be_outdated_gets_the_note():
-    from_msgmerge = Entry(msgid=LOCKED, msgstr=GERMAN_OPEN, previous=OPEN, flags=("fuzzy",))
+    from_msgmerge = PoEntry(msgid=LOCKED, msgstr=GERMAN_OPEN, previous=OPEN, flags=("fuzzy",))
 
     assert replace(mark_outdated(from_msgmerge), previous="").state == "outdated"
 

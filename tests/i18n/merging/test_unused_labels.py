@@ -9,7 +9,7 @@ from apiglot import Project
 from apiglot.bundled import bundled_path
 from apiglot.commands.translating.draft_tasks import select_tasks
 from apiglot.i18n.migrations.ui_strings import load_rewordings
-from apiglot.i18n.po.entries import UNUSED_LABEL, Entry
+from apiglot.i18n.po.entries import UNUSED_LABEL, PoEntry
 from apiglot.i18n.po.files import format_po, read_po
 from apiglot.i18n.po.formats import FORMAT
 from apiglot.i18n.po.stored_entries import prepare_entries
@@ -200,7 +200,7 @@ def test_no_output_shows_a_label_that_was_set_aside(project, root, tmp_path, api
     file = po_file(project, "pl", "common" if api == "ferry" else "light")
     if file.exists():
         drafts = read_po(file.read_bytes(), "", "").mapped(lambda each: replace(each, msgstr=f"Szkic: {each.msgid}"))
-        file.write_bytes(format_po(drafts.mapped(Entry.as_fuzzy)).encode())
+        file.write_bytes(format_po(drafts.mapped(PoEntry.as_fuzzy)).encode())
 
     def flag_unused(entry):
         text = f"NIEUŻYWANE {entry.msgid}" if UNUSED_LABEL in entry.comment else entry.msgid

@@ -7,7 +7,7 @@ from apiglot.i18n.languages.grammar import PLACEHOLDER
 from apiglot.i18n.merging.merge import merge_catalogs
 from apiglot.i18n.migrations.msgids import ENGLISH_NOTE, migrate_catalogs
 from apiglot.i18n.migrations.ui_strings import Rewording, load_rewordings, migrate_ui_strings
-from apiglot.i18n.po.entries import Catalog, Entry
+from apiglot.i18n.po.entries import Catalog, PoEntry
 from apiglot.i18n.translations import Translations
 from apiglot.text.blocks import iter_texts
 from apiglot.text.description import parse_description
@@ -21,7 +21,7 @@ def api_with(description):
 
 
 def po(pairs, locale="de", domain="example", **attributes):
-    entries = tuple(Entry(msgid=msgid, msgstr=msgstr, **attributes) for msgid, msgstr in pairs.items())
+    entries = tuple(PoEntry(msgid=msgid, msgstr=msgstr, **attributes) for msgid, msgstr in pairs.items())
     return Catalog(domain=domain, locale=locale, entries=entries)
 
 
@@ -129,7 +129,7 @@ def test_a_changed_description_is_not_mistaken_for_an_upgrade():
 
 
 def test_a_po_file_that_arrives_after_the_upgrade_is_migrated():
-    old = Catalog(domain="example", entries=(Entry(msgid="A lamp."),))
+    old = Catalog(domain="example", entries=(PoEntry(msgid="A lamp."),))
     messages, layout = extract_api_messages(api_with("A lamp. Read-only.")), Layout(locales=("de",))
     upgraded = merge_catalogs(merge_catalogs((old,), (), messages, layout).pots, (), messages, layout)
 

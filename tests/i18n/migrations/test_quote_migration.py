@@ -2,7 +2,7 @@
 
 from apiglot.i18n.catalogs.folder import Catalogs
 from apiglot.i18n.migrations.msgids import ENGLISH_NOTE, migrate_catalogs
-from apiglot.i18n.po.entries import Catalog, Entry
+from apiglot.i18n.po.entries import Catalog, PoEntry
 from apiglot.i18n.po.formats import FORMAT_HEADER
 
 from tests.i18n.migrations.test_msgid_migration import api_with, po, published
@@ -13,7 +13,7 @@ LINES = {"> Switch it off": "> Schalte sie aus,", "> before you leave.": "> bevo
 
 
 def pot(number, *msgids):
-    entries = tuple(Entry(msgid=msgid) for msgid in msgids)
+    entries = tuple(PoEntry(msgid=msgid) for msgid in msgids)
     return Catalog(domain="example", header=((FORMAT_HEADER[0], number),), entries=entries)
 
 

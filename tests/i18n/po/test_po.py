@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import pytest
 from apiglot.errors import CatalogError
-from apiglot.i18n.po.files import MAX_BYTES, Catalog, Entry, format_po, read_po
+from apiglot.i18n.po.files import MAX_BYTES, Catalog, PoEntry, format_po, read_po
 from apiglot.i18n.po.headers import make_header
 from hypothesis import given
 from hypothesis import strategies as st
@@ -17,7 +17,7 @@ def read(text: str, locale: str = "uk") -> Catalog:
 
 
 def test_a_canonical_entry_has_this_form():
-    entry = Entry(
+    entry = PoEntry(
         msgid="A volume.\nTwo.",
         msgctxt="field",
         msgstr="Том.",
@@ -99,7 +99,7 @@ def test_an_escape_of_gettext_is_read_and_written():
 
 def test_a_line_separator_inside_a_text_breaks_nothing():
     found = Catalog(
-        domain="a", locale="uk", header=make_header("", "uk"), entries=(Entry(msgid="a\u2028b\x85c", msgstr="x"),)
+        domain="a", locale="uk", header=make_header("", "uk"), entries=(PoEntry(msgid="a\u2028b\x85c", msgstr="x"),)
     )
 
     assert found.entries[0].msgid == read(format_po(found)).entries[0].msgid
@@ -152,7 +152,7 @@ TEXT = st.text(
 )
 LINE = st.text(st.characters(exclude_categories=["Cs", "Cc", "Zl", "Zp", "Zs"]), min_size=1, max_size=10)
 ENTRY = st.builds(
-    Entry,
+    PoEntry,
     msgid=TEXT,
     msgctxt=st.sampled_from(["", "field"]),
     msgstr=TEXT,
@@ -164,7 +164,7 @@ ENTRY = st.builds(
 )
 
 
-def _without_lines(entries: tuple[Entry, ...]) -> list[tuple[object, ...]]:
+def _without_lines(entries: tuple[PoEntry, ...]) -> list[tuple[object, ...]]:
     return [
         (e.msgid, e.msgctxt, e.msgstr, e.flags, e.previous, e.comment, e.notes, e.references, e.obsolete)
         for e in entries
@@ -172,7 +172,7 @@ def _without_lines(entries: tuple[Entry, ...]) -> list[tuple[object, ...]]:
 
 
 @given(st.lists(ENTRY, max_size=4, unique_by=lambda entry: entry.key))
-def test_what_is_written_is_read_back(entries: list[Entry]):
+def test_what_is_written_is_read_back(entries: list[PoEntry]):
     found = Catalog(domain="a", locale="uk", header=make_header("T", "uk"), entries=tuple(entries))
 
     again = read(format_po(found))
@@ -182,7 +182,7 @@ def test_what_is_written_is_read_back(entries: list[Entry]):
 
 
 def test_a_carriage_return_in_a_name_does_not_end_its_comment():
-    entry = Entry(msgid="A lamp.", comment="Lamp\r.spec", references=("Lamp\r/spec",))
+    entry = PoEntry(msgid="A lamp.", comment="Lamp\r.spec", references=("Lamp\r/spec",))
 
     written = format_po(Catalog(domain="light", entries=(entry,)))
 

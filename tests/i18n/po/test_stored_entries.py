@@ -8,14 +8,14 @@ from apiglot.i18n.po.entries import (
     OUTDATED,
     STAND_IN,
     Catalog,
-    Entry,
+    PoEntry,
 )
 from apiglot.i18n.po.files import format_entry
 from apiglot.i18n.po.formats import FORMAT_HEADER
 from apiglot.i18n.po.stored_entries import interpret_entries, interpret_entry, prepare_entries
 from msgspec.structs import replace
 
-OPEN = Entry(msgid="The door stays open.", references=("model/oven.yaml",))
+OPEN = PoEntry(msgid="The door stays open.", references=("model/oven.yaml",))
 LOCKED = replace(OPEN, msgid="The door stays locked.")
 GERMAN = "Die Tür bleibt offen."
 REVIEWED = replace(OPEN, msgstr=GERMAN)

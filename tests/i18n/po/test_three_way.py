@@ -2,14 +2,14 @@
 
 import pytest
 from apiglot.i18n.merging.provenance import record_machine_draft
-from apiglot.i18n.po.entries import Catalog, Entry
+from apiglot.i18n.po.entries import Catalog, PoEntry
 from apiglot.i18n.po.three_way import is_disagreement, merge_versions
 from msgspec.structs import replace
 
-EMPTY = Entry(msgid="A lamp.")
-DRAFT = record_machine_draft(Entry(msgid="A lamp.", msgstr="Ein Licht.", flags=("fuzzy",)))
-REVIEWED = Entry(msgid="A lamp.", msgstr="Eine Lampe.")
-EDITED = Entry(msgid="A lamp.", msgstr="Eine Leuchte.", flags=("fuzzy",), notes=DRAFT.notes)
+EMPTY = PoEntry(msgid="A lamp.")
+DRAFT = record_machine_draft(PoEntry(msgid="A lamp.", msgstr="Ein Licht.", flags=("fuzzy",)))
+REVIEWED = PoEntry(msgid="A lamp.", msgstr="Eine Lampe.")
+EDITED = PoEntry(msgid="A lamp.", msgstr="Eine Leuchte.", flags=("fuzzy",), notes=DRAFT.notes)
 
 
 def merge(*versions):

@@ -1,6 +1,6 @@
 """New strings follow the wrapping of their file, and wrapping never changes a string."""
 
-from apiglot.i18n.po.files import Entry, format_entry, read_po
+from apiglot.i18n.po.files import PoEntry, format_entry, read_po
 from apiglot.i18n.po.updating import Wrapping
 from hypothesis import given, settings
 from hypothesis import strategies as st
@@ -20,7 +20,7 @@ def test_one_wrapped_string_among_long_ones_does_not_make_a_file_wrapped():
 @given(TEXTS.map("".join))
 @settings(max_examples=100, deadline=None, derandomize=True)
 def test_a_wrapped_string_reads_back_unchanged(text):
-    written = format_entry(Entry(msgid="A", msgstr=text, previous=text), Wrapping(WRAPPED).format_string)
+    written = format_entry(PoEntry(msgid="A", msgstr=text, previous=text), Wrapping(WRAPPED).format_string)
 
     (entry,) = read_po(written.encode(), "", "").entries
     assert (text, text) == (entry.msgstr, entry.previous)

@@ -7,7 +7,7 @@ from apiglot import Project
 from apiglot.harvest.results import Candidate
 from apiglot.harvest.storing import store_candidates
 from apiglot.i18n.merging.supplied import is_unedited_copy
-from apiglot.i18n.po.entries import Catalog, Entry
+from apiglot.i18n.po.entries import Catalog, PoEntry
 from apiglot.i18n.po.files import format_po
 from apiglot.i18n.po.formats import FORMAT_HEADER
 from apiglot.i18n.review.built_in_review import copy_built_in
@@ -76,7 +76,7 @@ def test_a_corrected_copy_is_never_overwritten(lamps):
 
 def test_an_unedited_copy_follows_the_built_in_translation():
     key = ("", "The lamp.")
-    empty = Catalog(domain="light", entries=(Entry(msgid=key[1]),))
+    empty = Catalog(domain="light", entries=(PoEntry(msgid=key[1]),))
     copied = copy_built_in(empty, {key: "Лампа."}, {key})
 
     (entry,) = copy_built_in(copied, {key: "Світильник."}, ()).entries
@@ -133,7 +133,7 @@ def test_a_proposal_of_the_same_text_leaves_a_copy_alone(lamps):
 @pytest.mark.parametrize(("previous", "wanted"), [("", "Світильник."), ("The old lamp.", "Лампа.")])
 def test_a_harvested_translation_of_the_current_english_replaces_an_unedited_copy(previous, wanted):
     key = ("", "The lamp.")
-    (copy,) = copy_built_in(Catalog(domain="light", entries=(Entry(msgid=key[1]),)), {key: "Лампа."}, {key}).entries
+    (copy,) = copy_built_in(Catalog(domain="light", entries=(PoEntry(msgid=key[1]),)), {key: "Лампа."}, {key}).entries
     candidate = Candidate(key=key, msgstr="Світильник.", page="lamp.md", verified=not previous, previous=previous)
 
     entry = store_candidates(copy, [candidate])
@@ -156,7 +156,7 @@ def test_a_translation_from_another_branch_wins_over_a_copy(lamps, domain):
     run(lamps, "update", "--review", "Lamp")
     # The reference tells the catalog of a former group from a user's copy.
     references = ("model/old/lamp-v1.yaml",) if domain == "old" else ()
-    own = Entry(msgid=LIST, msgstr="Перелік {kind}.", flags=("fuzzy",), references=references)
+    own = PoEntry(msgid=LIST, msgstr="Перелік {kind}.", flags=("fuzzy",), references=references)
     catalog = Catalog(domain=domain, header=(FORMAT_HEADER,), entries=(own,))
     po_file(lamps, "uk", domain).write_text(format_po(catalog), encoding="utf-8")
 

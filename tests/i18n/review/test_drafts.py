@@ -1,10 +1,10 @@
 """Drafts from any tool are checked, counted, accepted in bulk, and published only on request."""
 
 import pytest
-from apiglot.i18n.checks.finding import Context
+from apiglot.i18n.checks.finding import CheckContext
 from apiglot.i18n.merging.proposals import PROPOSED
 from apiglot.i18n.merging.provenance import mark_outdated, record_model_written
-from apiglot.i18n.po.entries import Catalog, Entry
+from apiglot.i18n.po.entries import Catalog, PoEntry
 from apiglot.i18n.review.drafts import accept_drafts
 from msgspec.structs import replace
 
@@ -148,12 +148,12 @@ def test_words_of_several_outdated_messages_keep_none(lamps):
 
 @pytest.mark.parametrize("by_model", [False, True])
 def test_keeping_a_translation_after_a_corrected_typo_is_not_a_review(by_model):
-    old = Entry(msgid="The dor.", msgstr="Die Tür.")
+    old = PoEntry(msgid="The dor.", msgstr="Die Tür.")
     outdated = replace(mark_outdated(record_model_written(old) if by_model else old), msgid="The door.")
     catalog = Catalog(domain="house", locale="de", entries=(outdated,))
 
     (accepted,), _ = accept_drafts(
-        [catalog], lambda *_: True, {"de": Context(locale="de")}, still_valid=[("de", outdated.key)]
+        [catalog], lambda *_: True, {"de": CheckContext(locale="de")}, still_valid=[("de", outdated.key)]
     )
 
     assert [(entry.translated, entry.is_published) for entry in accepted.entries] == [(not by_model, True)]

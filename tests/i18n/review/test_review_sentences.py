@@ -5,7 +5,7 @@ import shutil
 
 import pytest
 from apiglot import Project
-from apiglot.commands.translating.sentence_search import Passage, find_passages
+from apiglot.commands.translating.sentence_search import SearchableText, find_passages
 from apiglot.i18n.review.built_in_review import make_copy
 
 from tests.i18n.projects import edit_entry, make_project, read_entries, render_page, run
@@ -85,7 +85,8 @@ def test_a_sentence_without_spaces_is_no_path(project):
 
 def test_of_the_labels_with_placeholders_only_the_closest_is_found():
     passages = [
-        Passage("ko", (text,)) for text in ("{release}에서 추가됨", "{label} 추가됨", "{label} 추가됨: {revision}")
+        SearchableText("ko", (text,))
+        for text in ("{release}에서 추가됨", "{label} 추가됨", "{label} 추가됨: {revision}")
     ]
 
     assert find_passages("1.26에서 추가됨", passages, "--review") == passages[:1]

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from apiglot.i18n.extraction.messages import extract_api_messages
-from apiglot.i18n.po.files import Catalog, Entry
+from apiglot.i18n.po.files import Catalog, PoEntry
 from apiglot.i18n.review.coverage import Coverage, measure_locales
 from apiglot.i18n.translations import Translations
 from apiglot.model.api import Api, Definition, Resource
@@ -21,7 +21,7 @@ def test_words_are_counted_by_domain_and_kind():
         )
 
     api = Api(resources=(kind("a.b", "Disk", "A disk."), kind("c.d", "Tape", "A very long tape.")))
-    catalog = Catalog(domain="a", locale="uk", entries=(Entry(msgid="A disk.", msgstr="Диск."),))
+    catalog = Catalog(domain="a", locale="uk", entries=(PoEntry(msgid="A disk.", msgstr="Диск."),))
 
     (found,) = measure_locales(api, extract_api_messages(api), [Translations("uk", [catalog])])
 

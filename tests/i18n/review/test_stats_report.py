@@ -2,15 +2,15 @@
 
 from __future__ import annotations
 
-from apiglot.i18n.review.coverage import Coverage, LocaleStats, Part
+from apiglot.i18n.review.coverage import Coverage, CoveragePart, LocaleStats
 from apiglot.i18n.review.stats_report import format_stats
 
 
-def part(name: str, words: int, translated: int) -> Part:
-    return Part(name=name, coverage=Coverage(messages=1, words=words, translated_words=translated))
+def part(name: str, words: int, translated: int) -> CoveragePart:
+    return CoveragePart(name=name, coverage=Coverage(messages=1, words=words, translated_words=translated))
 
 
-def stats(*domains: Part) -> tuple[LocaleStats, ...]:
+def stats(*domains: CoveragePart) -> tuple[LocaleStats, ...]:
     total = Coverage(messages=1, words=1, translated_words=0)
     return (LocaleStats(locale="uk", total=total, domains=domains, kinds=(part("g/v1 Kind", 3, 0),)),)
 

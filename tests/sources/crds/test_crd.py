@@ -9,7 +9,7 @@ from apiglot.errors import SourceError, UnresolvedRefError
 from apiglot.model.api import Parameter, PrinterColumn, Resource, ScaleSubresource
 from apiglot.model.short_forms.implied import METADATA
 from apiglot.model.types import Json, Ref, Scalar, parse_type
-from apiglot.sources import Document
+from apiglot.sources import InputFile
 
 from tests.sources.build import api, crd, crd_data, crd_field, definition, document, left_out, result, spec, text, v2
 
@@ -294,13 +294,13 @@ def test_two_definitions_of_one_kind_are_an_error_where_they_differ():
 
 
 def test_a_definition_that_stands_in_two_files_is_taken_once():
-    bundle = Document(name="bundle.json", source="bundle", data=crd({}).data)
+    bundle = InputFile(name="bundle.json", source="bundle", data=crd({}).data)
 
     assert [("same-again", "example.org/v1 Widget")] == left_out(crd({}), bundle)
     assert api(crd({})).resources == api(crd({}), bundle).resources
 
 
-def served(spec_: dict[str, Any]) -> Document:
+def served(spec_: dict[str, Any]) -> InputFile:
     """What a server that has the CRD says of it: less of the schema, the operations as they are."""
     name = "org.example.v1.Widget"
     kind = {"group": "example.org", "version": "v1", "kind": "Widget"}

@@ -10,7 +10,7 @@ import msgspec
 import pytest
 from apiglot.model.api import Api, Definition, Facts
 from apiglot.model.types import parse_type
-from apiglot.sources import Document, import_documents
+from apiglot.sources import InputFile, import_documents
 from msgspec import UNSET
 
 from tests.data_folder import require_data
@@ -25,7 +25,7 @@ QUANTITY = "io.k8s.apimachinery.pkg.api.resource.Quantity"
 @cache
 def v3() -> Api:
     paths = sorted(require_data("openapi/kubernetes-1.35-v3").glob("*.json"))
-    return import_documents(Document(name=p.name, source="kubernetes", data=p.read_bytes()) for p in paths).api
+    return import_documents(InputFile(name=p.name, source="kubernetes", data=p.read_bytes()) for p in paths).api
 
 
 def bare(facts: Any) -> Any:

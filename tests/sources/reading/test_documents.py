@@ -7,7 +7,7 @@ from typing import Any
 
 import pytest
 from apiglot.errors import SourceError
-from apiglot.sources import Document, Limits, left_out_lines
+from apiglot.sources import InputFile, Limits, left_out_lines
 
 from tests.sources.build import api, crd_data, document, result, text, v2
 
@@ -20,7 +20,7 @@ def widget(kind: str) -> dict[str, Any]:
     return data
 
 
-def kinds(*documents: Document) -> list[str]:
+def kinds(*documents: InputFile) -> list[str]:
     return [resource.kind for resource in api(*documents).resources]
 
 
@@ -76,8 +76,8 @@ FOREIGN = {
 }
 
 
-def found_in_folder(name: str, content: str) -> Document:
-    return Document(name=name, source="folder", data=content.encode(), found=True)
+def found_in_folder(name: str, content: str) -> InputFile:
+    return InputFile(name=name, source="folder", data=content.encode(), found=True)
 
 
 @pytest.mark.parametrize("name", FOREIGN)

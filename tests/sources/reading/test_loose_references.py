@@ -5,7 +5,7 @@ import json
 import pytest
 from apiglot.errors import SourceError
 from apiglot.model.storage.limits import Limits
-from apiglot.sources import Document
+from apiglot.sources import InputFile
 
 from tests.sources.build import definition, result
 
@@ -37,7 +37,7 @@ def import_split(tmp_path):
         data = {"openapi": "3.0.3", "paths": {}, "components": {"schemas": {"Lamp": lamp}}, **(top or {})}
         path = tmp_path / "api.json"
         path.write_text(json.dumps(data))
-        return result(Document(name=str(path), source="test", data=path.read_bytes(), path=path), **options)
+        return result(InputFile(name=str(path), source="test", data=path.read_bytes(), path=path), **options)
 
     return run
 

@@ -1,7 +1,7 @@
 """Links follow their headings into another language, in the style of their renderer."""
 
 import pytest
-from apiglot.text.translated.heading_links import HeadingLinks
+from apiglot.text.translated.heading_links import HeadingCounterparts
 
 HEADINGS = [("# Rate limits", "# Ліміти запитів"), ("## Bursts", "## Größe (Spitzen)"), ("# OAuth", "# OAuth")]
 
@@ -17,7 +17,7 @@ HEADINGS = [("# Rate limits", "# Ліміти запитів"), ("## Bursts", "#
     ],
 )
 def test_a_link_gets_the_address_of_the_translated_heading_and_back(english, translated):
-    forward, back = HeadingLinks(), HeadingLinks()
+    forward, back = HeadingCounterparts(), HeadingCounterparts()
     for pairs, tag in ((HEADINGS, ""), ([("# Rate limits", "# 速率限制")], "Kilns")):
         forward.add(pairs, (tag, tag))
         back.add([(new, old) for old, new in pairs], (tag, tag))
@@ -31,7 +31,7 @@ def test_a_link_gets_the_address_of_the_translated_heading_and_back(english, tra
     ["[a](#section/oauth)", "[a](#tag/Rate-limits)", "`[a](#rate-limits)`", "[a](https://a.example/#rate-limits)"],
 )
 def test_other_links_stay(text):
-    links = HeadingLinks()
+    links = HeadingCounterparts()
     links.add(HEADINGS)
 
     assert links.translate(text) == text

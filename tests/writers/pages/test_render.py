@@ -8,7 +8,7 @@ import pytest
 from apiglot.document.localize import message_id
 from apiglot.document.structure.outline import build_outline
 from apiglot.errors import RenderError
-from apiglot.i18n.po.files import Catalog, Entry
+from apiglot.i18n.po.files import Catalog, PoEntry
 from apiglot.i18n.translations import Translations
 from apiglot.model.api import Body, Link, PrinterColumn, Resource, Validation
 from apiglot.model.types import parse_type
@@ -33,7 +33,7 @@ TREE = "reference/g/tree-v1.md"
 
 def page(of: Resource, msgstrs: dict[str, str] | None = None, **more: object) -> str:
     """The page of one kind, in Ukrainian where translations are given."""
-    entries = tuple(Entry(msgid=msgid, msgstr=msgstr) for msgid, msgstr in (msgstrs or {}).items())
+    entries = tuple(PoEntry(msgid=msgid, msgstr=msgstr) for msgid, msgstr in (msgstrs or {}).items())
     catalog = Catalog(domain="g", locale="uk", entries=entries)
     translations = Translations("uk", (catalog,)) if msgstrs is not None else Translations("en")
     return rendered(build_outline(api(of, **more)), locale=translations.locale, translations=translations)[TREE]

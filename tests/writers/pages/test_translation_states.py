@@ -5,7 +5,7 @@ from __future__ import annotations
 import pytest
 from apiglot.document.briefs import build_briefs
 from apiglot.document.localize import message_id
-from apiglot.i18n.po.entries import Catalog, Entry
+from apiglot.i18n.po.entries import Catalog, PoEntry
 from apiglot.i18n.translations import PseudoTranslations, Translations
 from apiglot.text.blocks import EnumValue, Item, Paragraph, iter_texts
 from apiglot.writers.pages.mkdocs import MkDocsWriter
@@ -20,7 +20,7 @@ def with_drafts(*, publish=True):
     english = document_of(outline())
     msgids = dict.fromkeys(text.text for text in english.iter_texts(english.pages))
     entries = tuple(
-        Entry(msgid=msgid, msgstr=f"Переклад {number}.", flags=("fuzzy",)) for number, msgid in enumerate(msgids)
+        PoEntry(msgid=msgid, msgstr=f"Переклад {number}.", flags=("fuzzy",)) for number, msgid in enumerate(msgids)
     )
     catalog = Catalog(domain="g", locale="uk", entries=entries)
     return document_of(outline(), Translations("uk", [catalog], drafts=catalog.by_key if publish else ()))
@@ -105,7 +105,7 @@ def test_explain_and_editors_label_a_draft():
 def test_no_break_spaces_and_joiners_in_translations_reach_every_output(form):
     translation = "Type\xa0: a\u202f; b\u200cc."
     english = document_of(outline())
-    entries = tuple(Entry(msgid=text.text, msgstr=translation) for text in english.iter_texts(english.pages))
+    entries = tuple(PoEntry(msgid=text.text, msgstr=translation) for text in english.iter_texts(english.pages))
     document = document_of(outline(), Translations("fr", [Catalog(domain="g", locale="fr", entries=entries)]))
 
     shown = to_html(render(document, form)[PAGE], form).text_content()

@@ -12,7 +12,7 @@ from typing import Any
 import pytest
 import yaml
 from apiglot.document.briefs import build_briefs
-from apiglot.document.localize import Locale, localize
+from apiglot.document.localize import LocaleTranslations, localize
 from apiglot.document.nodes import Outline, ResourcePage
 from apiglot.document.structure.outline import build_outline
 from apiglot.i18n.translations import PseudoTranslations, Translations
@@ -40,7 +40,7 @@ def schema_of(*definitions: Definition, translations: Translations = ENGLISH) ->
 
 
 def schemas(of: Api, laid_out: Outline, translations: Translations = ENGLISH) -> JsonSchemaWriter:
-    return JsonSchemaWriter(of, build_briefs(localize(laid_out, Locale(translations, "en")), SITE.__add__))
+    return JsonSchemaWriter(of, build_briefs(localize(laid_out, LocaleTranslations(translations, "en")), SITE.__add__))
 
 
 def errors(schema: dict[str, Any], **manifest: Any) -> list[str]:

@@ -11,7 +11,7 @@ from typing import Any, NamedTuple
 
 from msgspec import UNSET
 
-from apiglot.changes.schemas.nodes import Node
+from apiglot.changes.schemas.nodes import SchemaNode
 from apiglot.changes.schemas.strings import iter_strings
 from apiglot.changes.verdicts.effects import iter_subsets
 from apiglot.kubernetes.cel.named_formats import LENGTH_LIMITS, list_format_samples
@@ -81,7 +81,7 @@ def _list_urls(literals: list[str]) -> list[str]:
 
 
 @lru_cache(maxsize=256)
-def _extract_own_hints(node: Node) -> Hints:
+def _extract_own_hints(node: SchemaNode) -> Hints:
     facts = node.facts
     members = (name for choice in facts.required_sets for member in choice.members for name in member)
     return extract_hints(*(each.rule for each in facts.validations), *map(str, facts.other_rules), *members)
@@ -97,11 +97,11 @@ class Sampler:
 
     def __init__(self) -> None:
         self.budget = self.work = 0
-        self._examples: defaultdict[Node, list[Any]] = defaultdict(list)
-        self._simplest: dict[Node, Any] = {}
-        self._results: dict[tuple[Node, str], Result] = {}
+        self._examples: defaultdict[SchemaNode, list[Any]] = defaultdict(list)
+        self._simplest: dict[SchemaNode, Any] = {}
+        self._results: dict[tuple[SchemaNode, str], Result] = {}
 
-    def add_example(self, node: Node, value: Any) -> None:
+    def add_example(self, node: SchemaNode, value: Any) -> None:
         """Use a value and all its parts as candidates."""
         self._examples[node].append(value)
         if isinstance(value, dict):
@@ -111,7 +111,7 @@ class Sampler:
             for inner in value:
                 self.add_example(node.item, inner)
 
-    def charge(self, node: Node | None, value: Any) -> None:
+    def charge(self, node: SchemaNode | None, value: Any) -> None:
         """Spend the steps for validating a value, or for recalling a result if `node` is None.
 
         Raises:
@@ -123,7 +123,7 @@ class Sampler:
         if self.budget < 0 or self.work < 0:
             raise BudgetError
 
-    def validate(self, node: Node, value: Any, old: Any = UNSET) -> Result:
+    def validate(self, node: SchemaNode, value: Any, old: Any = UNSET) -> Result:
         """Validate a value against one schema."""
         key = (node, repr((value, old)))
         self.charge(None if key in self._results else node, value)
@@ -132,7 +132,7 @@ class Sampler:
             self._results[key] = validator.validate_value(node.declared_type, node.declared_facts, value, old)
         return self._results[key]
 
-    def iter_valid(self, node: Node, hints: Hints = NO_HINTS) -> Iterator[Any]:
+    def iter_valid(self, node: SchemaNode, hints: Hints = NO_HINTS) -> Iterator[Any]:
         """Yield distinct valid values, simplest first."""
         own = _extract_own_hints(node)
         hints = Hints(hints.numbers + own.numbers, hints.strings + own.strings, hints.words)
@@ -146,13 +146,13 @@ class Sampler:
                 if result.is_valid and not result.pruned:
                     yield value
 
-    def find_simplest(self, node: Node) -> Any:
+    def find_simplest(self, node: SchemaNode) -> Any:
         """Return a valid value, or UNSET."""
         if node not in self._simplest:
             self._simplest[node] = next(self.iter_valid(node), UNSET)
         return self._simplest[node]
 
-    def _iter_candidates(self, node: Node, hints: Hints) -> Iterator[Any]:
+    def _iter_candidates(self, node: SchemaNode, hints: Hints) -> Iterator[Any]:
         if node.facts.enum:
             yield from (each.value for each in node.facts.enum)
         elif node.scalar == "boolean":
@@ -172,7 +172,7 @@ class Sampler:
             if node.scalar == "string" or isinstance(node.type, AnyType | IntOrString):
                 yield from iter_strings(node, hints.strings, hints.sizes)
 
-    def _iter_collections(self, node: Node, hints: Hints) -> Iterator[Any]:
+    def _iter_collections(self, node: SchemaNode, hints: Hints) -> Iterator[Any]:
         low, high = node.size_range
         if not low:
             yield _collect(node, [])
@@ -187,7 +187,7 @@ class Sampler:
         for item in self.iter_valid(node.item, hints):
             yield from (self.wrap_item(node, item), _collect(node, [item, item]), _collect(node, [first, item]))
 
-    def _iter_distinct(self, collection: Node, first: Any) -> Iterator[Any]:
+    def _iter_distinct(self, collection: SchemaNode, first: Any) -> Iterator[Any]:
         """Yield `first`, then items that differ from it in their value or key."""
         yield first
         node = collection.item
@@ -200,21 +200,21 @@ class Sampler:
                     first | {name: each} for each in self._iter_other_values(node.get_child(name), first.get(name))
                 )
 
-    def _iter_other_values(self, node: Node, first: Any) -> Iterator[Any]:
+    def _iter_other_values(self, node: SchemaNode, first: Any) -> Iterator[Any]:
         if isinstance(first, str | int) and not node.facts.enum and node.scalar != "boolean":
             series = [f"{first}{step}" if isinstance(first, str) else first + step for step in range(1, _MAX_ITEMS)]
             if self.validate(node, series[0]).is_valid:
                 return iter(series)
         return (value for value in self.iter_valid(node) if value != first)
 
-    def wrap_item(self, node: Node, item: Any) -> Any:
+    def wrap_item(self, node: SchemaNode, item: Any) -> Any:
         """Return the smallest list or map that contains an item."""
         size = min(max(node.size_range[0], 1), _MAX_ITEMS)
         if node.facts.list_type in ("set", "map") or node.facts.validations:
             return _collect(node, list(islice(self._iter_distinct(node, item), size)))
         return _collect(node, [item] * size)
 
-    def _iter_objects(self, node: Node, hints: Hints) -> Iterator[Any]:
+    def _iter_objects(self, node: SchemaNode, hints: Hints) -> Iterator[Any]:
         yield self.complete_object(node, {})
         if not node.prunes:
             yield from (self.complete_object(node, {UNKNOWN_FIELD: value}) for value in ("a", 1))
@@ -232,7 +232,7 @@ class Sampler:
         for values in product(*options):
             yield self.complete_object(node, dict(zip(named, values, strict=True)))
 
-    def complete_object(self, node: Node, fixed: dict[str, Any], omit: Collection[str] = ()) -> Any:
+    def complete_object(self, node: SchemaNode, fixed: dict[str, Any], omit: Collection[str] = ()) -> Any:
         """Return a valid object that has the `fixed` values and lacks the fields in `omit`, or UNSET."""
         required = {
             name: self.find_simplest(node.get_child(name))
@@ -246,7 +246,7 @@ class Sampler:
                 return value
         return UNSET
 
-    def _repair(self, node: Node, value: dict[str, Any], frozen: set[str]) -> Any:
+    def _repair(self, node: SchemaNode, value: dict[str, Any], frozen: set[str]) -> Any:
         """Greedily set other fields until the object satisfies its own rules."""
 
         def count_errors(candidate: dict[str, Any]) -> int:
@@ -266,7 +266,7 @@ class Sampler:
             value = best
         return UNSET if errors else value
 
-    def _iter_edits(self, node: Node, frozen: set[str]) -> Iterator[dict[str, Any]]:
+    def _iter_edits(self, node: SchemaNode, frozen: set[str]) -> Iterator[dict[str, Any]]:
         hints, free = _extract_own_hints(node), node.fields.keys() - frozen
         names = sorted(free if node.facts.min_properties else free & hints.words)
         members = (sorted(free & set(member)) for choice in node.facts.required_sets for member in choice.members)
@@ -279,7 +279,7 @@ class Sampler:
         # A rule such as `self.source == 'Secret' && has(self.secretRef)` needs two edits at once.
         yield from islice(self._iter_paired_edits(node, names, hints), _MAX_ALTERNATIVES)
 
-    def _iter_paired_edits(self, node: Node, names: list[str], hints: Hints) -> Iterator[dict[str, Any]]:
+    def _iter_paired_edits(self, node: SchemaNode, names: list[str], hints: Hints) -> Iterator[dict[str, Any]]:
         """Yield each enum value that a rule names, together with each other field that the rules name."""
         for selector in names:
             choices = [each.value for each in node.get_child(selector).facts.enum if each.value in hints.strings]
@@ -288,7 +288,7 @@ class Sampler:
                     yield {selector: choice, member: self.find_simplest(node.get_child(member))}
 
 
-def _count_extra_steps(node: Node, value: Any) -> int:
+def _count_extra_steps(node: SchemaNode, value: Any) -> int:
     """Return what the long enums and lists of rules that apply to a value add to the cost of its validation."""
     steps = max(0, len(node.facts.validations) - _ORDINARY_RULES) + len(node.facts.enum) // _ENUM_VALUES_PER_STEP
     if isinstance(value, dict):
@@ -299,5 +299,5 @@ def _count_extra_steps(node: Node, value: Any) -> int:
     return steps
 
 
-def _collect(node: Node, items: list[Any]) -> Any:
+def _collect(node: SchemaNode, items: list[Any]) -> Any:
     return items if isinstance(node.type, Array) else {f"key{index or ''}": item for index, item in enumerate(items)}

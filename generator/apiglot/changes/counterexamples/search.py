@@ -21,7 +21,7 @@ from apiglot.changes.conversion import list_lost_fields
 from apiglot.changes.counterexamples.sampling import BudgetError, Sampler, extract_hints
 from apiglot.changes.models import ModelPair
 from apiglot.changes.rules import classify
-from apiglot.changes.schemas.nodes import Node, Route
+from apiglot.changes.schemas.nodes import Route, SchemaNode
 from apiglot.changes.verdicts.effects import list_removed_rules
 from apiglot.changes.verdicts.restatement import may_be_restated
 from apiglot.kubernetes.examples.object_names import DEFAULT_NAME, count_objections, derive_names, list_allowed_names
@@ -206,7 +206,7 @@ class _Search:
 
     def _iter_sampled_manifests(self) -> Iterator[tuple[Any, Any]]:
         change, route, sampler = self._change, self._route, self._sampler
-        old, new = self._root.follow(route) or Node(AnyType(), None, {}), self._new_root.follow(route)
+        old, new = self._root.follow(route) or SchemaNode(AnyType(), None, {}), self._new_root.follow(route)
         replaced = list_removed_rules(old, new)[:_MAX_HINT_RULES] if new else []
         hints = extract_hints(
             change.revision_expression or change.revision, change.base_expression or change.base, *replaced
@@ -333,11 +333,11 @@ class _Search:
         return found
 
 
-def _find_route(root: Node, change: Change) -> Route:
+def _find_route(root: SchemaNode, change: Change) -> Route:
     """Return the shortest route to the changed value."""
     owner = f"{change.type}.{change.field}" if change.field else change.type
     levels = change.path.removeprefix(owner).partition(" ")[0].count("[]")
-    queue: list[tuple[Route, Node]] = [((), root)]
+    queue: list[tuple[Route, SchemaNode]] = [((), root)]
     seen: set[str] = set()
     for route, node in queue:
         if change.type in node.names:

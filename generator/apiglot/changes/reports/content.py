@@ -11,7 +11,7 @@ from typing import Literal, NamedTuple
 from msgspec.structs import replace
 
 from apiglot.changes.change import LEVELS, Change, Level, severity_order
-from apiglot.changes.notices import Notice
+from apiglot.changes.notices import DiffNotice
 from apiglot.changes.pages import PageDiff
 from apiglot.changes.reports.page_summary import format_page_summary
 from apiglot.changes.rules import ADJUSTMENTS, TEXT_RULES, get_rule
@@ -126,7 +126,7 @@ class Report(Record, frozen=True, kw_only=True):
     """None if a side has no pages, or if only the API was compared."""
     fail_on: FailOn = "error"
     """The run's threshold. The report offers acknowledgements for the changes that reach it."""
-    notices: tuple[Notice, ...] = ()
+    notices: tuple[DiffNotice, ...] = ()
     """What limits the verdict, such as an empty base. Every format starts with them."""
     is_api_only: bool = False
     """Whether the user left out pages and translations."""

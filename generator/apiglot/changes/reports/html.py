@@ -11,7 +11,7 @@ from markupsafe import Markup, escape
 
 from apiglot.changes.change import LEVELS
 from apiglot.changes.notices import NOTICE_TITLES
-from apiglot.changes.pages import CAUSES, PageChange, PageDiff, Run, Runs
+from apiglot.changes.pages import CAUSES, PageChange, PageDiff, Runs, TextRun
 from apiglot.changes.reports import page_summary
 from apiglot.changes.reports.advice import advise_on_acknowledgements, format_acknowledgements, list_advice
 from apiglot.changes.reports.content import (
@@ -130,7 +130,7 @@ def _find_direction(html: Markup, locale: str) -> str:
     return "rtl" if RIGHT_TO_LEFT_LETTER.search(html) and is_right_to_left(locale) else "auto"
 
 
-def _format_runs(runs: Iterable[Run]) -> Markup:
+def _format_runs(runs: Iterable[TextRun]) -> Markup:
     return Markup().join(
         Markup("<code>%s</code>") % _escape_text(text) if is_code else _escape_text(text) for text, is_code in runs
     )

@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterator
 from typing import NamedTuple
 
-from apiglot.changes.pages import PageDiff, Problem, TranslationChange
+from apiglot.changes.pages import PageDiff, PageProblem, TranslationChange
 from apiglot.changes.reports.page_summary import PROBLEM_TITLES, list_problems, name_languages
 from apiglot.output import AnnotationLevel, format_annotation, format_count, sanitize_value, truncate_middle
 
@@ -64,7 +64,7 @@ def _locate(text: str, change: TranslationChange | None, diff: PageDiff) -> _Los
     return _Loss(text, diff.project_path + change.file, change.line) if change and change.file else _Loss(text)
 
 
-def _describe(problem: Problem) -> str:
+def _describe(problem: PageProblem) -> str:
     return f"{PROBLEM_TITLES[problem.rule]}: {_shorten(problem.path + name_languages(problem))}"
 
 

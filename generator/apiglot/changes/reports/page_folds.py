@@ -6,15 +6,23 @@ from collections import Counter, defaultdict
 from collections.abc import Iterable
 from typing import NamedTuple
 
-from apiglot.changes.pages import Cause, PageChange, PageDiff, PassageChange, Place, TranslationChange, sort_causes
+from apiglot.changes.pages import (
+    Cause,
+    PageChange,
+    PageDiff,
+    PassageChange,
+    PassagePosition,
+    TranslationChange,
+    sort_causes,
+)
 from apiglot.changes.reports.page_summary import list_edited_words, sort_pages, sort_translations
 
 
-class Edit(NamedTuple):
+class PassageEdit(NamedTuple):
     """The change of one passage, in each language in which it differs."""
 
     versions: tuple[PassageChange, ...]
-    place: Place
+    place: PassagePosition
     """The place in the first language."""
 
     @property
@@ -36,9 +44,9 @@ class Edit(NamedTuple):
 class RepeatedEdit(NamedTuple):
     """The same words changed on several pages, or in a shared partial."""
 
-    edits: tuple[Edit, ...]
+    edits: tuple[PassageEdit, ...]
     """One for each distinct text."""
-    places: tuple[Place, ...]
+    places: tuple[PassagePosition, ...]
     """The first place on each page."""
 
 
@@ -46,7 +54,7 @@ class PageFold(NamedTuple):
     """A page in each language in which it has the same state."""
 
     versions: tuple[PageChange, ...]
-    edits: tuple[Edit, ...]
+    edits: tuple[PassageEdit, ...]
     """Those that no other page has."""
     repeated: tuple[int, ...]
     """The positions of the repeated edits that it has too."""
@@ -91,11 +99,11 @@ def join_translations(changes: Iterable[TranslationChange]) -> list[list[Transla
     return list(messages.values())
 
 
-def _join_languages(passages: Iterable[PassageChange]) -> list[Edit]:
+def _join_languages(passages: Iterable[PassageChange]) -> list[PassageEdit]:
     """Return an edit for each place. Anchors and the names of partials are the same in every language."""
     seen: Counter[tuple[str, ...]] = Counter()
     versions: defaultdict[object, list[PassageChange]] = defaultdict(list)
-    places: dict[object, Place] = {}
+    places: dict[object, PassagePosition] = {}
     for passage in passages:
         for place in passage.places:
             position = (place.src_uri, place.anchor, passage.partial)
@@ -103,10 +111,10 @@ def _join_languages(passages: Iterable[PassageChange]) -> list[Edit]:
             key = (position, seen[passage.locale, *position])
             versions[key].append(passage)
             places.setdefault(key, place)
-    return [Edit(tuple(versions[key]), place) for key, place in places.items()]
+    return [PassageEdit(tuple(versions[key]), place) for key, place in places.items()]
 
 
-def _separate_repeats(edits: Iterable[Edit]) -> tuple[defaultdict[str, list[Edit]], list[RepeatedEdit]]:
+def _separate_repeats(edits: Iterable[PassageEdit]) -> tuple[defaultdict[str, list[PassageEdit]], list[RepeatedEdit]]:
     alike = defaultdict(list)
     signatures = {}
     for edit in edits:
@@ -118,11 +126,11 @@ def _separate_repeats(edits: Iterable[Edit]) -> tuple[defaultdict[str, list[Edit
             signature.append(signatures[id(version)])
         alike[tuple(signature)].append(edit)
 
-    own_edits: defaultdict[str, list[Edit]] = defaultdict(list)
+    own_edits: defaultdict[str, list[PassageEdit]] = defaultdict(list)
     repeated = []
     for group in alike.values():
-        first_places: dict[str, Place] = {}
-        distinct: dict[object, Edit] = {}
+        first_places: dict[str, PassagePosition] = {}
+        distinct: dict[object, PassageEdit] = {}
         for edit in group:
             first_places.setdefault(edit.place.src_uri, edit.place)
             distinct.setdefault(tuple(map(id, edit.versions)), edit)

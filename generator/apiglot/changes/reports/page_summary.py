@@ -13,10 +13,10 @@ from apiglot.changes.pages import (
     Cause,
     PageChange,
     PageDiff,
+    PageProblem,
     PassageChange,
-    Problem,
-    Run,
     Runs,
+    TextRun,
     TranslationChange,
     Wording,
     join_runs,
@@ -109,7 +109,7 @@ def format_page_summary(diff: PageDiff) -> str:
     return "; ".join(str(part) for part in parts if part)
 
 
-def list_problems(diff: PageDiff) -> list[Problem]:
+def list_problems(diff: PageDiff) -> list[PageProblem]:
     """Return the problems to show: the most severe first, and acknowledged ones last.
 
     A lost translation that cannot fail a run is left to the list of translations.
@@ -149,7 +149,7 @@ def list_edited_words(passage: PassageChange) -> tuple[str, ...]:
     return tuple(join_runs(side).strip() for segment in changed for side in segment)
 
 
-def name_languages(problem: Problem) -> str:
+def name_languages(problem: PageProblem) -> str:
     """Return ` in uk, ko` for a lost URL. The other problems have their language in their path."""
     is_whole_language = problem.path == f"{problem.locales[0]}/"
     return f" in {', '.join(problem.locales)}" if problem.rule == "url-removed" and not is_whole_language else ""
@@ -182,7 +182,7 @@ def _name_origin(wording: Wording | None) -> str:
 def to_runs(text: str | Wording | None) -> Runs:
     """Return a text of a catalog, with its markup as typed."""
     plain = text.text if isinstance(text, Wording) else text
-    return (Run(plain),) if plain else ()
+    return (TextRun(plain),) if plain else ()
 
 
 def excerpt_changes(before: Runs, after: Runs) -> Iterator[tuple[str, str]]:

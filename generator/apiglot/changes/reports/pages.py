@@ -13,8 +13,8 @@ from apiglot.changes.pages import (
     CAUSES,
     PageChange,
     PageDiff,
+    PageProblem,
     PassageChange,
-    Problem,
     Runs,
     TranslationChange,
     join_runs,
@@ -168,7 +168,7 @@ def list_page_details(diff: PageDiff) -> list[PageList]:
     ]
 
 
-def _render_problem(problem: Problem, diff: PageDiff) -> str:
+def _render_problem(problem: PageProblem, diff: PageDiff) -> str:
     level = f"accepted ({code_span(problem.reason)})" if problem.reason else f"**{problem.level}**"
     subject = code_span(truncate_middle(problem.path))
     if name_languages(problem):
@@ -267,13 +267,13 @@ def _convert_texts(before: Runs, after: Runs) -> dict[str, Any]:
     return {"before": join_runs(before), "after": join_runs(after), "words": words}
 
 
-def _limit_problems(problems: Sequence[Problem]) -> Sequence[Problem]:
+def _limit_problems(problems: Sequence[PageProblem]) -> Sequence[PageProblem]:
     """Return the first few problems, and more if they are errors."""
     errors = sum(problem.level == "error" and not problem.reason for problem in problems)
     return problems[: min(max(errors, _LISTED), 5 * _LISTED)]
 
 
-def _list_edits(problem: Problem, diff: PageDiff) -> list[tuple[Runs, Runs]]:
+def _list_edits(problem: PageProblem, diff: PageDiff) -> list[tuple[Runs, Runs]]:
     return [pair for page in diff.edited if page.file == problem.path for pair in page.passages[:3]]
 
 

@@ -7,7 +7,7 @@ from itertools import chain
 from typing import NamedTuple
 
 from apiglot.changes.change import Change
-from apiglot.changes.notices import NOTICE_TITLES, Notice
+from apiglot.changes.notices import NOTICE_TITLES, DiffNotice
 from apiglot.changes.pages import PageDiff
 from apiglot.changes.reports.advice import advise_on_acknowledgements, format_acknowledgements, list_advice
 from apiglot.changes.reports.content import (
@@ -79,7 +79,7 @@ def render_text(report: Report, where: Locator = locate_nothing) -> Iterator[Lin
     yield (Styled(names), Styled(format_summary(report), "heading"))
 
 
-def _render_notice(notice: Notice) -> Line:
+def _render_notice(notice: DiffNotice) -> Line:
     title = Styled(f"  {NOTICE_TITLES[notice.reason]}: ", "error" if notice.level == "error" else "warning")
     detail = f" ({truncate_middle(sanitize_value(notice.detail))})" if notice.detail else ""
     return (

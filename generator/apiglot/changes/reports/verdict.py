@@ -9,7 +9,7 @@ from itertools import groupby
 from msgspec.structs import replace
 
 from apiglot.changes.change import LEVELS, Change, Level
-from apiglot.changes.notices import Notice, NoticeReason
+from apiglot.changes.notices import DiffNotice, NoticeReason
 from apiglot.changes.reports.content import Report, count_levels, group_entries, list_failing_levels, reaches_threshold
 from apiglot.output import format_count
 
@@ -83,7 +83,7 @@ def _count_findings(report: Report, levels: Sequence[Level]) -> Iterator[str]:
         yield f"{format_count(unchecked, 'input')} not checked"
 
 
-def shorten_notices(notices: Sequence[Notice]) -> Iterator[Notice]:
+def shorten_notices(notices: Sequence[DiffNotice]) -> Iterator[DiffNotice]:
     """Yield the first few notices of each reason, and one that counts the rest."""
     for _, group in groupby(notices, lambda notice: notice.reason):
         same_reason = list(group)

@@ -9,7 +9,7 @@ from functools import lru_cache
 from itertools import groupby
 from typing import NamedTuple
 
-from apiglot.changes.pages import Run, Runs, join_runs
+from apiglot.changes.pages import Runs, TextRun, join_runs
 
 _UNSPACED = "\u0e00-\u0e7f\u3040-\u30ff\u3400-\u9fff"
 """Thai, kana and Han are written without spaces, so each character counts as a word. Korean has spaces."""
@@ -48,11 +48,11 @@ def compare_words(before: Runs, after: Runs) -> tuple[Segment, ...]:
 def merge_runs(runs: Runs) -> Runs:
     """Join neighbouring runs of the same style, and drop empty ones."""
     groups = groupby((run for run in runs if run.text), lambda run: run.is_code)
-    return tuple(Run("".join(run.text for run in group), is_code) for is_code, group in groups)
+    return tuple(TextRun("".join(run.text for run in group), is_code) for is_code, group in groups)
 
 
 def _split_words(runs: Runs) -> Runs:
-    return tuple(Run(word, run.is_code) for run in runs for word in _TOKEN.findall(run.text))
+    return tuple(TextRun(word, run.is_code) for run in runs for word in _TOKEN.findall(run.text))
 
 
 def _match_words(old: Runs, new: Runs) -> Iterator[Segment]:

@@ -15,7 +15,7 @@ from apiglot.changes.location import Location
 from apiglot.changes.models import Index, ModelPair
 from apiglot.changes.rest.media_types import find_successor, match_media_types
 from apiglot.changes.rest.xml_names import XmlComparer, iter_hints
-from apiglot.changes.schemas.nodes import Node
+from apiglot.changes.schemas.nodes import SchemaNode
 from apiglot.model.api import Body, Encoding, MediaType, Operation, Response, Source
 from apiglot.model.media_types import SERIALIZATION_KEYWORDS, find_syntax, is_form
 from apiglot.model.types import AnyType, Array, Map, Object, OneOf
@@ -27,7 +27,7 @@ _Payload = TypeVar("_Payload", Body, Response)
 
 
 class _FormField(NamedTuple):
-    node: Node
+    node: SchemaNode
     encoding: Encoding
 
 
@@ -125,18 +125,18 @@ def _add_content(payload: _Payload, media_types: tuple[str, ...]) -> _Payload:
     return replace(payload, content=tuple(MediaType(name=name) for name in media_types))
 
 
-def _resolve(payload: Body | Response, media: MediaType, index: Index) -> Node:
+def _resolve(payload: Body | Response, media: MediaType, index: Index) -> SchemaNode:
     owner = media if media.type else payload
-    return Node(owner.type or AnyType(), owner.facts, index.definitions)
+    return SchemaNode(owner.type or AnyType(), owner.facts, index.definitions)
 
 
-def _list_alternatives(node: Node) -> list[Node]:
+def _list_alternatives(node: SchemaNode) -> list[SchemaNode]:
     if isinstance(node.type, OneOf):
-        return [Node(option, None, node.definitions) for option in node.type.options]
+        return [SchemaNode(option, None, node.definitions) for option in node.type.options]
     return [node]
 
 
-def _read_form(body: Body, media: MediaType, source: Source, form: Node) -> dict[str, _FormField]:
+def _read_form(body: Body, media: MediaType, source: Source, form: SchemaNode) -> dict[str, _FormField]:
     """Return the fields of a form and of its alternatives, each with its encoding."""
     stated = {encoding.field: encoding for encoding in body.encoding if encoding.media_type in (media.name, "")}
     fields = {}
@@ -160,7 +160,7 @@ def _compare_encodings(old: Encoding, new: Encoding, location: Location) -> Iter
             yield change
 
 
-def _compare_value_encodings(old: Encoding, new: Encoding, value: Node, location: Location) -> Change | None:
+def _compare_value_encodings(old: Encoding, new: Encoding, value: SchemaNode, location: Location) -> Change | None:
     old_style, new_style = _format_style(old, value), _format_style(new, value)
     old_types, new_types = _list_content_types(old, value), _list_content_types(new, value)
     if old_style != new_style:
@@ -176,7 +176,7 @@ def _compare_value_encodings(old: Encoding, new: Encoding, value: Node, location
     return location.create_change(_RULE, ", ".join(old_types), ", ".join(new_types), adjustment="undecided")
 
 
-def _format_style(encoding: Encoding, node: Node) -> str:
+def _format_style(encoding: Encoding, node: SchemaNode) -> str:
     """Return the style of a form's field, or "" if it is sent as one value in its content type."""
     has_style = encoding.style or encoding.explode is not None or encoding.allow_reserved
     is_object = isinstance(node.type, Map | Object)
@@ -189,7 +189,7 @@ def _format_style(encoding: Encoding, node: Node) -> str:
     return _EXPLODED if is_exploded and style != "deepObject" else style
 
 
-def _list_content_types(encoding: Encoding, node: Node) -> list[str]:
+def _list_content_types(encoding: Encoding, node: SchemaNode) -> list[str]:
     """Return the content types of a form's field, or the one that OpenAPI assumes."""
     if encoding.content_type:
         return [name.strip() for name in encoding.content_type.split(",")]

@@ -24,7 +24,7 @@ from apiglot.changes.rest.operation_urls import PLACEHOLDER, match_operations
 from apiglot.changes.rest.unread_parts import drop_unread_parts
 from apiglot.changes.rules import classify
 from apiglot.changes.schemas.constraints import compare_descriptions
-from apiglot.changes.schemas.nodes import Node
+from apiglot.changes.schemas.nodes import SchemaNode
 from apiglot.changes.schemas.structure import FIELD, SchemaComparer
 from apiglot.changes.shared_changes import assign_operations
 from apiglot.changes.tables import Comparison, compare_records, flag_row, value_row
@@ -207,7 +207,7 @@ def _compare_presence(
     change = location.compare_optional(subject, base and base.type, revision and revision.type, variant=variant)
     if not isinstance(base, Facts):
         return change
-    resolved = Node(base.type, base, models.base.definitions)
+    resolved = SchemaNode(base.type, base, models.base.definitions)
     return replace(change, deprecated=base.deprecated, sunset=resolved.facts.sunset)
 
 
@@ -261,8 +261,8 @@ def _compare_schemas(base: Part, revision: Part, location: Location, models: Mod
             yield from compare_descriptions(old_facts, new_facts, location)
         return
 
-    old = Node(base.type, old_facts, models.base.definitions)
-    new = Node(revision.type, new_facts, models.revision.definitions)
+    old = SchemaNode(base.type, old_facts, models.base.definitions)
+    new = SchemaNode(revision.type, new_facts, models.revision.definitions)
     rows = FIELD if isinstance(base, Field) else PARAMETER
     is_widened = (
         isinstance(revision, Parameter) and location.direction == "request" and _accepts_old_text(revision, old, new)
@@ -282,7 +282,7 @@ def _collect_facts(part: Part) -> Facts:
     return facts
 
 
-def _accepts_old_text(parameter: Parameter, old: Node, new: Node) -> bool:
+def _accepts_old_text(parameter: Parameter, old: SchemaNode, new: SchemaNode) -> bool:
     """Return whether a parameter still accepts every old value. Numbers and booleans were always sent as text."""
     if isinstance(old.type, Array) and isinstance(new.type, Array) and not (old.names or new.names):
         old, new = old.item, new.item
@@ -298,9 +298,9 @@ def _accepts_old_text(parameter: Parameter, old: Node, new: Node) -> bool:
     return _is_single_value(old) and new.type == Scalar("string") and not is_restricted
 
 
-def _is_single_value(node: Node) -> bool:
+def _is_single_value(node: SchemaNode) -> bool:
     if isinstance(node.type, OneOf):
-        return all(Node(option, None, node.definitions).scalar for option in node.type.options)
+        return all(SchemaNode(option, None, node.definitions).scalar for option in node.type.options)
     return isinstance(node.type, Scalar | IntOrString)
 
 

@@ -13,7 +13,7 @@ from apiglot.changes.change import Change
 from apiglot.changes.location import Location
 from apiglot.changes.models import Index, ModelPair
 from apiglot.changes.schemas.discriminators import list_subtypes
-from apiglot.changes.schemas.nodes import Node
+from apiglot.changes.schemas.nodes import SchemaNode
 from apiglot.model.api import Definition, Facts, Xml
 from apiglot.model.resolution import merge_xml
 from apiglot.model.types import Array, Map, OneOf, Type
@@ -25,7 +25,7 @@ _UNKNOWN_NAME = "*"
 class _Element(NamedTuple):
     """An element or attribute, with the wrappers of the lists that it is in."""
 
-    node: Node
+    node: SchemaNode
     path: tuple[Xml, ...]
     """The wrappers, then the element itself. Each has a name."""
     depth: int
@@ -142,11 +142,11 @@ def _pair_elements(value: _Value) -> Iterator[tuple[_Element, _Element]]:
             yield old, next((new for new in candidates if new.path == old.path), candidates[0])
 
 
-def _has_same_shape(old: Node, new: Node) -> bool:
+def _has_same_shape(old: SchemaNode, new: SchemaNode) -> bool:
     return old.type == new.type and old.fields.keys() == new.fields.keys()
 
 
-def _iter_elements(node: Node, name: str, outer_types: set[Type]) -> Iterator[_Element]:
+def _iter_elements(node: SchemaNode, name: str, outer_types: set[Type]) -> Iterator[_Element]:
     """Yield the elements that a value can be, looking through lists and alternatives."""
     if node.type in outer_types:  # A list can be its own item.
         return
@@ -165,7 +165,7 @@ def _iter_elements(node: Node, name: str, outer_types: set[Type]) -> Iterator[_E
             yield _Element(node, wrappers, 1, is_named_by_type)
     elif isinstance(node.type, OneOf):
         for option in node.type.options:
-            alternative = Node(option, Facts(xml=hints), node.definitions)
+            alternative = SchemaNode(option, Facts(xml=hints), node.definitions)
             yield from _iter_elements(alternative, name, outer_types | {node.type})
         if node.fields:  # All alternatives have these.
             yield _Element(node, (step,), 0, is_named_by_type)
@@ -173,7 +173,7 @@ def _iter_elements(node: Node, name: str, outer_types: set[Type]) -> Iterator[_E
         yield _Element(node, (step,), 0, is_named_by_type)
 
 
-def _get_type_name(node: Node) -> str:
+def _get_type_name(node: SchemaNode) -> str:
     """Return the name that the document gives a type. An inline type has a heading instead."""
     is_named = node.names and not node.definitions[node.names[0]].heading
     return node.names[0] if is_named else _UNKNOWN_NAME
@@ -183,7 +183,7 @@ def _has_unknown_name(element: _Element) -> bool:
     return element.path[0].name == _UNKNOWN_NAME
 
 
-def _find_renaming_type(old: Node, new: Node) -> str:
+def _find_renaming_type(old: SchemaNode, new: SchemaNode) -> str:
     """Return the type whose `xml` changed, or "" if the cause is in the place that uses it."""
     if merge_xml([old.declared_facts]) == merge_xml([new.declared_facts]):
         for name in new.names:
@@ -192,7 +192,7 @@ def _find_renaming_type(old: Node, new: Node) -> str:
     return ""
 
 
-def _find_declaring_type(node: Node, field: str) -> str:
+def _find_declaring_type(node: SchemaNode, field: str) -> str:
     """Return the type that a field is inherited from, or the one that has it as its own."""
     parents = [parent for name in node.names for parent in node.definitions[name].bases if parent in node.definitions]
     owners = [name for name in (*node.names, *parents) if node.fields[field] in node.definitions[name].fields]

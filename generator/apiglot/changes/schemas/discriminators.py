@@ -7,7 +7,7 @@ from collections.abc import Iterator
 from apiglot.changes.change import Change
 from apiglot.changes.location import Location
 from apiglot.changes.rules import classify
-from apiglot.changes.schemas.nodes import Node
+from apiglot.changes.schemas.nodes import SchemaNode
 from apiglot.model.api import Discriminator
 from apiglot.model.types import Json, OneOf, Ref
 from apiglot.model.views.idioms import read_discriminator
@@ -33,7 +33,7 @@ def compare_discriminators(location: Location) -> Iterator[Change]:
         yield classify(change, "breaks-readers") if is_renamed and change.effect == "may-break" else change
 
 
-def map_values(node: Node) -> dict[str, str]:
+def map_values(node: SchemaNode) -> dict[str, str]:
     """Return the name of the type that each value selects.
 
     A member that the mapping leaves out is selected by the enum of its discriminating field, or else by its name.
@@ -50,7 +50,7 @@ def map_values(node: Node) -> dict[str, str]:
     return dict(sorted(values.items()))
 
 
-def list_subtypes(node: Node) -> set[str]:
+def list_subtypes(node: SchemaNode) -> set[str]:
     """Return the names of the types that can take the place of a type with a discriminator."""
     if not (node.names and node.definitions[node.names[0]].discriminator):
         return set()
@@ -58,32 +58,32 @@ def list_subtypes(node: Node) -> set[str]:
     return {name for name in node.definitions if name in mapped or _selects_subtype(name, node)}
 
 
-def _find_discriminator(node: Node) -> Discriminator | None:
+def _find_discriminator(node: SchemaNode) -> Discriminator | None:
     """On the page of a Kubernetes kind, a model of format 1 or 2 still has the discriminator as a raw rule."""
     rules = (each.value for each in node.facts.other_rules if each.text.startswith('{"discriminator":'))
     return node.facts.discriminator or next((read_discriminator(each["discriminator"]) for each in rules), None)
 
 
-def _list_members(node: Node) -> list[Node]:
+def _list_members(node: SchemaNode) -> list[SchemaNode]:
     options = node.type.options if isinstance(node.type, OneOf) else ()
-    members = (Node(each, None, node.definitions) for each in options if isinstance(each, Ref))
+    members = (SchemaNode(each, None, node.definitions) for each in options if isinstance(each, Ref))
     return [each for each in members if each.names]
 
 
-def _list_own_values(member: Node, field: str) -> list[str]:
+def _list_own_values(member: SchemaNode, field: str) -> list[str]:
     return [str(each.value) for each in member.get_child(field).facts.enum] if field in member.fields else []
 
 
-def _members_identify_themselves(node: Node) -> bool:
+def _members_identify_themselves(node: SchemaNode) -> bool:
     """Return whether a discriminator only repeats what the schemas of its members require."""
     field = found.field if (found := _find_discriminator(node)) else ""
     return all(_list_own_values(each, field) and each.fields[field].required for each in _list_members(node))
 
 
-def _selects_subtype(value: str, parent: Node) -> bool:
+def _selects_subtype(value: str, parent: SchemaNode) -> bool:
     """Return whether a value is the name of a type that extends the discriminator's own."""
     if isinstance(parent.type, OneOf) or not parent.names or value not in parent.definitions:
         return False
-    return parent.names[0] in Node(Ref(value), None, parent.definitions).names or (
+    return parent.names[0] in SchemaNode(Ref(value), None, parent.definitions).names or (
         parent.names[0] in map(str, parent.definitions[value].bases)
     )

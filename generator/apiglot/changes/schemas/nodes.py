@@ -24,7 +24,7 @@ _CUMULATIVE = ("validations", "unions", "required_sets", "other_rules")
 _MAX_LISTED_INTEGERS = 256
 
 
-class Node(ResolvedType):
+class SchemaNode(ResolvedType):
     """The schema of one value.
 
     Attributes:
@@ -37,7 +37,7 @@ class Node(ResolvedType):
         self.declared_type = type_
         self.declared_facts = facts or NO_FACTS
         super().__init__(type_, self.declared_facts, definitions)
-        self._children: dict[str, Node] = {}
+        self._children: dict[str, SchemaNode] = {}
         self._normalize_open_choice()
         if isinstance(self.type, OneOf | AnyType):
             self._normalize_enum()
@@ -84,20 +84,20 @@ class Node(ResolvedType):
         return Facts(**merged)
 
     @cached_property
-    def item(self) -> Node:
+    def item(self) -> SchemaNode:
         """The schema of list items or map values."""
         match self.type:
             case Array(inner) | Map(inner):
-                return Node(inner, self.facts.items, self.definitions)
-        return Node(AnyType(), self.facts.items, self.definitions)
+                return SchemaNode(inner, self.facts.items, self.definitions)
+        return SchemaNode(AnyType(), self.facts.items, self.definitions)
 
-    def get_child(self, name: str) -> Node:
+    def get_child(self, name: str) -> SchemaNode:
         """Return the schema of a field."""
         if name not in self._children:
-            self._children[name] = Node(self.fields[name].type, self.fields[name], self.definitions)
+            self._children[name] = SchemaNode(self.fields[name].type, self.fields[name], self.definitions)
         return self._children[name]
 
-    def follow(self, route: Route) -> Node | None:
+    def follow(self, route: Route) -> SchemaNode | None:
         """Return the schema at a route, or None if a field on the way does not exist."""
         node = self
         for step in route:

@@ -16,7 +16,7 @@ from apiglot.changes.counterexamples.json_values import ValueSampler, exceeds_sa
 from apiglot.changes.counterexamples.sampling import BudgetError
 from apiglot.changes.location import WRITE_ONLY, Location
 from apiglot.changes.rules import classify
-from apiglot.changes.schemas.nodes import Node
+from apiglot.changes.schemas.nodes import SchemaNode
 from apiglot.changes.verdicts.strictness import is_implied
 from apiglot.model.types import Array, Json
 from apiglot.schema.conversion import Converter, Subschema
@@ -83,7 +83,7 @@ def _select(witnesses: list[Witness], keywords: set[str]) -> Witness | None:
     return min(own, key=lambda each: (not each.breaks_guarantee, len(each.value.text)), default=None)
 
 
-def _find_witnesses(source: Node, target: Node, rules: list[Json]) -> list[Witness]:
+def _find_witnesses(source: SchemaNode, target: SchemaNode, rules: list[Json]) -> list[Witness]:
     """Return a few values that `source` accepts and `target` refuses, unless the changed `rules` allow none."""
     open_rules = (
         rule
@@ -100,13 +100,13 @@ def _exempts_values(rule: Json) -> bool:
     return rule.text.startswith(('{"prefixItems":', '{"patternProperties":', '{"if":', '{"contains":'))
 
 
-def _iter_witnesses(source: Node, target: Node, rules: list[Json]) -> Iterator[Witness]:
+def _iter_witnesses(source: SchemaNode, target: SchemaNode, rules: list[Json]) -> Iterator[Witness]:
     with suppress(RecursionError, UndecidedError):
         for value in _iter_valid_values(source, target, rules):
             yield from (_describe(violation, value) for violation in list_violations(_convert(target).json, value))
 
 
-def _iter_valid_values(source: Node, target: Node, rules: Iterable[Json]) -> Iterator[Any]:
+def _iter_valid_values(source: SchemaNode, target: SchemaNode, rules: Iterable[Json]) -> Iterator[Any]:
     """Yield distinct values that `source` accepts, drawn near the limits of `target` and the changed `rules`."""
     # A client of one schema does not know the fields that only the other has.
     sampler = ValueSampler(_STEPS, excluded=target.fields.keys() - source.fields.keys())
@@ -145,7 +145,7 @@ def _is_unproven(change: Change, location: Location) -> bool:
 
 
 @lru_cache(maxsize=16)
-def _accepts_all_samples(source: Node, target: Node) -> bool:
+def _accepts_all_samples(source: SchemaNode, target: SchemaNode) -> bool:
     changed = sorted(set(source.facts.other_rules) ^ set(target.facts.other_rules), key=str)
     has_samples = False
     try:
@@ -161,7 +161,7 @@ def _accepts_all_samples(source: Node, target: Node) -> bool:
 
 
 @lru_cache(maxsize=1024)
-def _convert(node: Node) -> Subschema:
+def _convert(node: SchemaNode) -> Subschema:
     return Converter(node.definitions).refer(node.declared_type, node.declared_facts)
 
 

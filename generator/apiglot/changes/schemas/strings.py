@@ -8,7 +8,7 @@ import warnings
 from collections.abc import Iterable, Iterator
 from typing import Any
 
-from apiglot.changes.schemas.nodes import Node
+from apiglot.changes.schemas.nodes import SchemaNode
 from apiglot.schema.patterns import OPCODES, parse_pattern, sample_string
 from apiglot.schema.scalars import SAMPLES, iter_resized
 
@@ -74,7 +74,7 @@ def _expand(tree: Any) -> list[str]:
     return texts
 
 
-def iter_strings(node: Node, literals: Iterable[str], lengths: Iterable[int]) -> Iterator[str]:
+def iter_strings(node: SchemaNode, literals: Iterable[str], lengths: Iterable[int]) -> Iterator[str]:
     """Yield candidate strings, simplest first. Many of them are invalid."""
     pattern = node.facts.pattern or ""
     seed = SAMPLES.get(node.format) or sample_string(pattern) or "a"

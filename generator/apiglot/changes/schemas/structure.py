@@ -14,7 +14,7 @@ from apiglot.changes.replacements import split_replacement
 from apiglot.changes.rules import TEXT_RULES, classify, format_change
 from apiglot.changes.schemas.constraints import FACTS
 from apiglot.changes.schemas.discriminators import compare_discriminators, map_values
-from apiglot.changes.schemas.nodes import INTEGER_LIMITS, Node
+from apiglot.changes.schemas.nodes import INTEGER_LIMITS, SchemaNode
 from apiglot.changes.schemas.raw_rules import doubt_unproven_breaks
 from apiglot.changes.tables import Comparison, compare_records, flag_row, normalize_type
 from apiglot.model.api import Definition, Facts, Field
@@ -156,8 +156,8 @@ class SchemaComparer:
             new_target = new_targets.get(value, old_target)
             if new_target == old_target:
                 continue
-            before = Node(Ref(old_target), None, old.definitions)
-            after = Node(Ref(new_target), None, new.definitions)
+            before = SchemaNode(Ref(old_target), None, old.definitions)
+            after = SchemaNode(Ref(new_target), None, new.definitions)
             selected = location.with_schemas(before, after).extend(f" ({value})")
             differences = self.compare_structure(selected)
             yield _summarize(selected, str(before.declared_type), str(after.declared_type), differences)
@@ -253,7 +253,7 @@ def _is_deprecated(field: Field, location: Location) -> bool:
     return field.deprecated or bool(is_kubernetes and infer_status(field.description).deprecated)
 
 
-def _get_written_type(record: Facts | None, node: Node) -> Type:
+def _get_written_type(record: Facts | None, node: SchemaNode) -> Type:
     """Return the type of a field or definition. Plain `Facts` have none, so their node supplies it."""
     return getattr(record, "type", node.declared_type)
 
@@ -267,16 +267,16 @@ def _becomes_choice(location: Location) -> bool:
     return isinstance(new.type, OneOf) and not isinstance(old.type, OneOf | IntOrString)
 
 
-def _list_alternatives(node: Node) -> list[Node]:
+def _list_alternatives(node: SchemaNode) -> list[SchemaNode]:
     match node.type:
         case OneOf(options):
-            return [Node(option, None, node.definitions) for option in options]
+            return [SchemaNode(option, None, node.definitions) for option in options]
         case IntOrString():
-            return [Node(Scalar(name), None, node.definitions) for name in ("integer", "string")]
-    return [Node(node.declared_type, None, node.definitions)]
+            return [SchemaNode(Scalar(name), None, node.definitions) for name in ("integer", "string")]
+    return [SchemaNode(node.declared_type, None, node.definitions)]
 
 
-def _includes(outer: Node, inner: Node, *, is_crd: bool) -> bool:
+def _includes(outer: SchemaNode, inner: SchemaNode, *, is_crd: bool) -> bool:
     """Return whether the type `outer` allows every value of the type `inner`."""
     if outer.type in (inner.type, AnyType()):
         return True
@@ -292,7 +292,7 @@ def _includes(outer: Node, inner: Node, *, is_crd: bool) -> bool:
     return _includes_format(outer.format, inner, is_crd=is_crd)
 
 
-def _includes_format(name: str, inner: Node, *, is_crd: bool) -> bool:
+def _includes_format(name: str, inner: SchemaNode, *, is_crd: bool) -> bool:
     """Return whether every value of a scalar schema has the format `name`."""
     if inner.scalar == "integer" and name in INTEGER_LIMITS:
         limit = INTEGER_LIMITS[name]

@@ -7,7 +7,7 @@ from collections.abc import Iterable, Iterator
 from msgspec.structs import replace
 
 from apiglot.changes.change import Change, change_order
-from apiglot.changes.models import Index, ModelPair, Side, parse_group_version
+from apiglot.changes.models import ComparisonHalf, Index, ModelPair, parse_group_version
 from apiglot.model.order import claim_reachable
 from apiglot.model.types import iter_references, parse_type
 
@@ -57,7 +57,7 @@ def _iter_nested_fields(change: Change, cause: Change, index: Index) -> Iterator
         yield hide_as_implied(found, cause)
 
 
-def _find_causes(found: list[Change], side: Side) -> dict[tuple[str, str], Change]:
+def _find_causes(found: list[Change], side: ComparisonHalf) -> dict[tuple[str, str], Change]:
     """Map each rule and its type, operation or GVK to the change that implies it."""
     verb, index, other = side
     kinds = [change for change in found if change.rule in _KIND_RULES[verb]]
@@ -92,7 +92,7 @@ def _operand_refs(change: Change, verb: str) -> Iterator[str]:
         yield from iter_references(parse_type(operand))
 
 
-def _version_causes(kinds: list[Change], side: Side) -> dict[tuple[str, str], Change]:
+def _version_causes(kinds: list[Change], side: ComparisonHalf) -> dict[tuple[str, str], Change]:
     """Find the discovery operations and type registrations that come or go with a group version."""
     verb, index, other = side
     others = {(gvk.group, gvk.version) for gvk in other.resources}

@@ -12,7 +12,7 @@ from bisect import bisect
 from functools import lru_cache
 from typing import Any, NamedTuple
 
-from apiglot.changes.schemas.nodes import Node
+from apiglot.changes.schemas.nodes import SchemaNode
 from apiglot.kubernetes.cel.syntax import COMPARISONS, parse_literal, parse_operation, tokenize, unescape_field
 from apiglot.model.api import Facts, Validation
 from apiglot.model.types import Array, Json, Map
@@ -35,7 +35,7 @@ class Expression(NamedTuple):
     """The variable of a macro, or the literal of a comparison."""
 
 
-def always_holds(rule: Validation, old: Node, new: Node) -> bool:
+def always_holds(rule: Validation, old: SchemaNode, new: SchemaNode) -> bool:
     """Return whether the old schema and its rules guarantee that `rule` passes."""
     tokens = tokenize(rule.rule)
     if len(tokens) > _MAX_TOKENS:
@@ -57,7 +57,7 @@ def always_holds(rule: Validation, old: Node, new: Node) -> bool:
         return False
 
 
-def _select_premises(node: Node, goal: str) -> list[Validation]:
+def _select_premises(node: SchemaNode, goal: str) -> list[Validation]:
     """Return a schema's rules or, if there are very many, those that sort next to the goal."""
     rules = _sort_rules(node)
     start = bisect(rules, goal, key=lambda each: each.rule) - _MAX_PREMISES // 2
@@ -66,7 +66,7 @@ def _select_premises(node: Node, goal: str) -> list[Validation]:
 
 
 @lru_cache(maxsize=8)
-def _sort_rules(node: Node) -> list[Validation]:
+def _sort_rules(node: SchemaNode) -> list[Validation]:
     return sorted(node.facts.validations, key=lambda each: each.rule)
 
 
@@ -128,7 +128,7 @@ def _is_within(inner: tuple[float, float] | None, outer: tuple[float, float] | N
 class _Scope(NamedTuple):
     """Evaluates expressions over all old values at once. None means "it depends", or "it may be an error"."""
 
-    variables: dict[str, tuple[Node, Node]]
+    variables: dict[str, tuple[SchemaNode, SchemaNode]]
     present: frozenset[str]
     """The paths that an enclosing `has` guards."""
 
@@ -184,7 +184,7 @@ class _Scope(NamedTuple):
             return new.get_child(name).has_default if old.prunes else None
         return path in self.present or (old.is_always_set(name) and not old.fields[name].nullable) or None
 
-    def _resolve(self, path: str) -> tuple[Node, Node] | None:
+    def _resolve(self, path: str) -> tuple[SchemaNode, SchemaNode] | None:
         """Return the old and new schema of a path, if its value is certain to be present."""
         parent, _, identifier = path.rpartition(" . ")
         if not parent:
@@ -197,7 +197,11 @@ class _Scope(NamedTuple):
             return nodes[0].get_child(name), new
         # In an old manifest, a new field can only have its default.
         default = new.facts.default
-        return (Node(new.type, Facts(enum=(default,)), {}), new) if new.scalar and isinstance(default, Json) else None
+        return (
+            (SchemaNode(new.type, Facts(enum=(default,)), {}), new)
+            if new.scalar and isinstance(default, Json)
+            else None
+        )
 
     def _decide_body(self, macro: Expression) -> bool | None:
         nodes = self._resolve(macro.text)

@@ -19,7 +19,7 @@ from msgspec import UNSET
 from msgspec.structs import replace
 
 from apiglot.changes.change import Change
-from apiglot.changes.schemas.nodes import Node
+from apiglot.changes.schemas.nodes import SchemaNode
 from apiglot.changes.schemas.strings import iter_strings, list_matches, measure_pattern
 from apiglot.changes.verdicts.cel_logic import always_holds
 from apiglot.changes.verdicts.strictness import is_stricter
@@ -49,20 +49,20 @@ _NO_DEFAULT = (UNSET, Json(None))
 _STRING_OR_ZERO_FRACTION = re.compile(r'("(?:\\.|[^"\\])*")|\.0\b')
 
 
-class Context(NamedTuple):
+class SurroundingSchemas(NamedTuple):
     """The schemas around a change. For an added or removed field, `old` and `new` are both that field."""
 
-    old: Node
-    new: Node
+    old: SchemaNode
+    new: SchemaNode
     is_crd: bool = False
     """The schema is exactly what the server enforces, prunes and defaults by."""
-    parent: Context | None = None
+    parent: SurroundingSchemas | None = None
     """The enclosing object, list or map."""
     name: str = ""
     """The field's name in the parent."""
 
 
-def judge_change(change: Change, context: Context) -> str:
+def judge_change(change: Change, context: SurroundingSchemas) -> str:
     """Return the id of the adjustment for a change, or an empty string if its rule's verdict stands."""
     judge = _JUDGES.get(change.rule)
     adjustment = judge(change, context) if judge else ""
@@ -74,7 +74,7 @@ def judge_change(change: Change, context: Context) -> str:
 
 
 @lru_cache(maxsize=8)
-def _accepts_all_old_values(old: Node, new: Node) -> bool:
+def _accepts_all_old_values(old: SchemaNode, new: SchemaNode) -> bool:
     """Try every old value against the new schema. Return False also if the values cannot be listed."""
     values = old.list_all_values()
     if not values and old.scalar == "string":
@@ -96,25 +96,25 @@ def _accepts_all_old_values(old: Node, new: Node) -> bool:
     return all(_validate_beside_enum(new, value).is_valid for value in valid_values)
 
 
-def _validate_beside_enum(node: Node, value: Any) -> Result:
+def _validate_beside_enum(node: SchemaNode, value: Any) -> Result:
     """Check all constraints but the enum, so that the cost does not depend on its length."""
     definitions = {} if node.scalar else node.definitions
     return Validator(definitions).validate_value(node.type, replace(node.facts, enum=()), value)
 
 
 @lru_cache(maxsize=8)
-def _normalize_enum(node: Node) -> frozenset[str]:
+def _normalize_enum(node: SchemaNode) -> frozenset[str]:
     return frozenset(map(normalize_json, node.facts.enum))
 
 
 @lru_cache(maxsize=8)
-def list_removed_rules(old: Node, new: Node) -> list[str]:
+def list_removed_rules(old: SchemaNode, new: SchemaNode) -> list[str]:
     """Return the CEL expressions that only the old schema has."""
     kept = {validation.rule for validation in new.facts.validations}
     return [validation.rule for validation in old.facts.validations if validation.rule not in kept]
 
 
-def _judge_added_field(change: Change, context: Context) -> str:
+def _judge_added_field(change: Change, context: SurroundingSchemas) -> str:
     """In a CRD, a default satisfies a required field, and a new schema can refuse data that was stored unchecked."""
     if not context.is_crd or context.parent is None:
         return ""
@@ -130,12 +130,12 @@ def _judge_added_field(change: Change, context: Context) -> str:
     return "defaulted" if is_required else ""
 
 
-def _accepts_anything(node: Node) -> bool:
+def _accepts_anything(node: SchemaNode) -> bool:
     facts = replace(node.facts, description="", title="", nullable=False, preserve_unknown_fields=False)
     return isinstance(node.type, AnyType) and facts == Facts()
 
 
-def _judge_removed_field(_change: Change, context: Context) -> str:
+def _judge_removed_field(_change: Change, context: SurroundingSchemas) -> str:
     if not context.is_crd or context.parent is None:
         return ""
     if context.parent.new.prunes or context.old.has_default:
@@ -143,7 +143,7 @@ def _judge_removed_field(_change: Change, context: Context) -> str:
     return "still-stored"
 
 
-def _judge_required(_change: Change, context: Context) -> str:
+def _judge_required(_change: Change, context: SurroundingSchemas) -> str:
     """In a CRD, requiring a field is harmless if it gets a default, or if every valid object had it already."""
     parent = context.parent
     if not context.is_crd or parent is None:
@@ -158,11 +158,11 @@ def _judge_required(_change: Change, context: Context) -> str:
     return "implied" if always_holds(is_set, parent.old, parent.new) else ""
 
 
-def _is_kind(node: Node) -> bool:
+def _is_kind(node: SchemaNode) -> bool:
     return bool(node.definitions[node.names[0]].kinds)
 
 
-def _judge_default(change: Change, context: Context) -> str:
+def _judge_default(change: Change, context: SurroundingSchemas) -> str:
     old, new = context.old.facts.default, context.new.facts.default
     if isinstance(old, Json) and isinstance(new, Json) and normalize_json(old) == normalize_json(new):
         return "equivalent"
@@ -185,12 +185,12 @@ def normalize_json(value: Json) -> str:
     return _STRING_OR_ZERO_FRACTION.sub(lambda match: match[1] or "", value.text)
 
 
-def _judge_added_enum_value(change: Change, context: Context) -> str:
+def _judge_added_enum_value(change: Change, context: SurroundingSchemas) -> str:
     is_respelled = normalize_json(Json(json.loads(change.revision))) in _normalize_enum(context.old)
     return "equivalent" if is_respelled else ""
 
 
-def _judge_removed_enum_value(change: Change, context: Context) -> str:
+def _judge_removed_enum_value(change: Change, context: SurroundingSchemas) -> str:
     value = json.loads(change.base)
     if normalize_json(Json(value)) in _normalize_enum(context.new):
         return "equivalent"
@@ -198,7 +198,7 @@ def _judge_removed_enum_value(change: Change, context: Context) -> str:
     return "implied" if was_refused else ""
 
 
-def _judge_null(_change: Change, context: Context) -> str:
+def _judge_null(_change: Change, context: SurroundingSchemas) -> str:
     """An API server drops a null field or replaces it with the default before it validates. Null items stay."""
     if not context.is_crd or context.parent is None:
         return ""
@@ -211,7 +211,7 @@ def _judge_null(_change: Change, context: Context) -> str:
     return "undecided" if may_need_field else "null-ignored"
 
 
-def _judge_nullable(change: Change, context: Context) -> str:
+def _judge_nullable(change: Change, context: SurroundingSchemas) -> str:
     """A null that used to be dropped now reaches validation: it must be in the enum, and its field counts as set."""
     if context.parent is None or not _judge_null(change, context):
         return ""
@@ -233,7 +233,7 @@ def _can_forbid_field(parent: Facts, name: str) -> bool:
     return False
 
 
-def _judge_bound(change: Change, context: Context) -> str:
+def _judge_bound(change: Change, context: SurroundingSchemas) -> str:
     old, new = context.old, context.new
     keyword = change.path.rpartition(" ")[2]  # The path ends with the keyword: `Lamp.watts maximum`.
     if change.direction and not (_is_limited_by(old, keyword) or _is_limited_by(new, keyword)):
@@ -261,7 +261,7 @@ def _express_in_cel(keyword: str, limit: float) -> Validation:
     return Validation(rule=f"{operand} {operator} {limit}")
 
 
-def _is_limited_by(node: Node, keyword: str) -> bool:
+def _is_limited_by(node: SchemaNode, keyword: str) -> bool:
     """Return whether a limit can apply to a value. `minimum` says nothing about a string."""
     if node.scalar in ("integer", "number"):
         return keyword in ("minimum", "maximum", "multipleOf")
@@ -270,7 +270,7 @@ def _is_limited_by(node: Node, keyword: str) -> bool:
     return True
 
 
-def _find_effective_bound(node: Node, keyword: str, *, is_crd: bool) -> float:
+def _find_effective_bound(node: SchemaNode, keyword: str, *, is_crd: bool) -> float:
     """Return the inclusive limit that a keyword and the rest of the schema impose together.
 
     With `maximum: 10` and `multipleOf: 4`, the effective maximum is 8.
@@ -290,7 +290,7 @@ def _find_effective_bound(node: Node, keyword: str, *, is_crd: bool) -> float:
     return high if stated is None else min(high, stated)
 
 
-def _find_number_range(node: Node) -> tuple[float, float]:
+def _find_number_range(node: SchemaNode) -> tuple[float, float]:
     """Return the lowest and highest allowed number, each rounded inward to a multiple of `multipleOf`."""
     low, high = node.value_range
     step = node.facts.multiple_of
@@ -303,7 +303,7 @@ def _round_down(number: float, step: int) -> float:
     return number if math.isinf(number) else number // step * step
 
 
-def _find_property_range(node: Node, *, is_crd: bool) -> tuple[float, float]:
+def _find_property_range(node: SchemaNode, *, is_crd: bool) -> tuple[float, float]:
     """Return the fewest and most properties that the fields of an object allow."""
     facts = node.facts
     if is_crd:
@@ -319,14 +319,14 @@ def _find_property_range(node: Node, *, is_crd: bool) -> tuple[float, float]:
     return fewest, len(node.fields) if has_only_known_fields else math.inf
 
 
-def _judge_pattern(_change: Change, context: Context) -> str:
+def _judge_pattern(_change: Change, context: SurroundingSchemas) -> str:
     pattern = context.new.facts.pattern or ""
     # Patterns are searched for, so one that can match an empty prefix or suffix accepts every string.
     is_anchored = ("^" in pattern and "$" in pattern) or re.search(r"\\[AzbB]", pattern)
     return "implied" if not is_anchored and matches(pattern, "") else ""
 
 
-def find_refused_string(context: Context) -> str | None:
+def find_refused_string(context: SurroundingSchemas) -> str | None:
     """Return a string that was valid and does not match the new pattern, or None if none is found."""
     old, pattern = context.old, context.new.facts.pattern or ""
     # A number in the pattern may be a count, as in `{3,8}`, so the lengths next to it are worth trying.
@@ -342,35 +342,35 @@ def find_refused_string(context: Context) -> str | None:
     return None
 
 
-def _judge_list_type(_change: Change, context: Context) -> str:
+def _judge_list_type(_change: Change, context: SurroundingSchemas) -> str:
     old, new = context.old.facts, context.new.facts
     if (old.list_type or "atomic") == (new.list_type or "atomic") and "merge" not in new.patch_strategy:
         return "equivalent"
     return "enforced" if context.is_crd and old.list_type is None else ""
 
 
-def _judge_pruning(_change: Change, context: Context) -> str:
+def _judge_pruning(_change: Change, context: SurroundingSchemas) -> str:
     has_no_unknown_fields = context.new.scalar or isinstance(context.new.type, Map)
     return "equivalent" if context.is_crd and has_no_unknown_fields else ""
 
 
-def _judge_embedding(_change: Change, context: Context) -> str:
+def _judge_embedding(_change: Change, context: SurroundingSchemas) -> str:
     declares_object_fields = {"apiVersion", "kind", "metadata"} <= context.new.fields.keys()
     return "enforced" if context.is_crd and context.new.prunes and not declares_object_fields else ""
 
 
-def _judge_type(change: Change, context: Context) -> str:
+def _judge_type(change: Change, context: SurroundingSchemas) -> str:
     """kube-apiserver 1.34 does not enforce the range of a numeric format, but a typed client may fail to decode it."""
     old, new = context.old, context.new
     is_format_only = old.scalar == new.scalar and old.scalar in ("integer", "number")
     return "undecided" if context.is_crd and change.variant == "narrowed" and is_format_only else ""
 
 
-def _judge_status(_change: Change, context: Context) -> str:
+def _judge_status(_change: Change, context: SurroundingSchemas) -> str:
     return "implied" if "status" not in context.old.fields and context.old.prunes else ""
 
 
-def judge_validation(rule: Validation, context: Context) -> str:
+def judge_validation(rule: Validation, context: SurroundingSchemas) -> str:
     """Return the adjustment for a new or rewritten CEL rule.
 
     It is `implied` if every old value passes, and `undecided` if it may replace another rule or concerns a new field.
@@ -384,7 +384,7 @@ def judge_validation(rule: Validation, context: Context) -> str:
     return ""
 
 
-def _mentions_new_field(words: set[str], old: Node, new: Node, depth: int = 8) -> bool:
+def _mentions_new_field(words: set[str], old: SchemaNode, new: SchemaNode, depth: int = 8) -> bool:
     """Return whether some of the words form a path to a field that only the new schema has."""
     if not depth:
         return False
@@ -396,7 +396,7 @@ def _mentions_new_field(words: set[str], old: Node, new: Node, depth: int = 8) -
     return False
 
 
-def judge_required_set(choice: RequiredSet, context: Context) -> str:
+def judge_required_set(choice: RequiredSet, context: SurroundingSchemas) -> str:
     """Return the adjustment for a new or changed `oneOf`, `anyOf` or `not` over required fields.
 
     It tries the combinations of fields that an old object could have. The result is `excludes` if the choice refuses
@@ -444,7 +444,7 @@ def _is_satisfied(choice: RequiredSet, present: set[str]) -> bool:
             return count == 0
 
 
-def _judge_schema_rule(change: Change, context: Context) -> str:
+def _judge_schema_rule(change: Change, context: SurroundingSchemas) -> str:
     """Judge a fragment of raw JSON Schema. An added one is compared with the removed ones that have its keywords."""
     rule = json.loads(change.revision or change.base)
     if not isinstance(rule, dict):
@@ -466,7 +466,7 @@ def _judge_schema_rule(change: Change, context: Context) -> str:
     return ""
 
 
-_JUDGES: dict[str, Callable[[Change, Context], str]] = {
+_JUDGES: dict[str, Callable[[Change, SurroundingSchemas], str]] = {
     "status-subresource-added": _judge_status,
     "type-changed": _judge_type,
     "field-added": _judge_added_field,

@@ -14,7 +14,7 @@ from apiglot.kubernetes.stages.tables import UNDATED
 from apiglot.model.api import Api
 
 
-class Embedding:
+class EmbeddedCopies:
     """The copies of Kubernetes types in one model, and what they show about the libraries that generated it."""
 
     def __init__(self, api: Api) -> None:
@@ -38,7 +38,7 @@ class Embedding:
         return max((first for fields in self.dated_fields.values() for first in fields.values()), default=UNDATED)
 
 
-def list_crossed_releases(base: Embedding, revision: Embedding) -> range:
+def list_crossed_releases(base: EmbeddedCopies, revision: EmbeddedCopies) -> range:
     """Return the releases that the revision's libraries have reached, and that the base's had not.
 
     Only a field that a copy gains shows that the base was older. A type that is newly embedded does not.

@@ -15,7 +15,7 @@ from msgspec.structs import replace
 from apiglot.changes.change import Change, fingerprint_changes
 from apiglot.changes.rules import TEXT_RULES
 from apiglot.changes.verdicts.copies import Copy
-from apiglot.changes.verdicts.marker_history import Embedding, list_crossed_releases
+from apiglot.changes.verdicts.marker_history import EmbeddedCopies, list_crossed_releases
 from apiglot.kubernetes.stages.tables import Marker, load_tables
 from apiglot.model.api import Api
 
@@ -41,7 +41,7 @@ def mark_embedded_changes(changes: Sequence[Change], base: Api, revision: Api) -
     """
     if not any(change.gvk and change.type for change in changes):
         return list(changes)
-    update = _Update(Embedding(base), Embedding(revision))
+    update = _Update(EmbeddedCopies(base), EmbeddedCopies(revision))
     groups: defaultdict[str, list[Change]] = defaultdict(list)
     for change in changes:
         if owner := update.find_owner(change):
@@ -59,7 +59,7 @@ def mark_embedded_changes(changes: Sequence[Change], base: Api, revision: Api) -
 class _Update:
     """The copies of Kubernetes types on both sides of a comparison."""
 
-    def __init__(self, base: Embedding, revision: Embedding) -> None:
+    def __init__(self, base: EmbeddedCopies, revision: EmbeddedCopies) -> None:
         self._base, self._revision = base, revision
         self._releases = list_crossed_releases(base, revision)
 

@@ -6,7 +6,7 @@ from collections.abc import Iterator
 from functools import lru_cache
 
 from apiglot.changes.change import Change
-from apiglot.changes.schemas.nodes import Node, Route
+from apiglot.changes.schemas.nodes import Route, SchemaNode
 from apiglot.kubernetes.cel.syntax import tokenize, unescape_field
 from apiglot.model.types import Array, Map
 
@@ -16,7 +16,7 @@ _SMALL_LIMIT = 2
 _KEYWORDS = ("bound-", "enum-", "one-of-", "list-type-stated", "field-became-required")
 
 
-def may_be_restated(change: Change, root: Node, route: Route, *, refuses_a_value: bool) -> bool:
+def may_be_restated(change: Change, root: SchemaNode, route: Route, *, refuses_a_value: bool) -> bool:
     """Return whether the old schema may already refuse everything that a change refuses.
 
     Args:
@@ -39,7 +39,7 @@ def may_be_restated(change: Change, root: Node, route: Route, *, refuses_a_value
     return is_narrowed or _has_indirect_limits(change, node)
 
 
-def _tightens_the_only_limit(change: Change, root: Node, route: Route) -> bool:
+def _tightens_the_only_limit(change: Change, root: SchemaNode, route: Route) -> bool:
     """Return whether an existing `maxItems` or `maxProperties` shrinks, and no old rule has a number that could be it.
 
     Lists that are long enough to show this are often too hard to build. Rules compare counts with 0 and 1 to say "none"
@@ -56,7 +56,7 @@ def _tightens_the_only_limit(change: Change, root: Node, route: Route) -> bool:
     return not any(number <= int(limit) + 1 and (number > 1 or int(limit) <= _SMALL_LIMIT) for number in numbers)
 
 
-def _iter_words_from_above(root: Node, route: Route) -> Iterator[frozenset[str]]:
+def _iter_words_from_above(root: SchemaNode, route: Route) -> Iterator[frozenset[str]]:
     """Yield the words of each enclosing schema whose rules can reach the value, by naming every field on the way."""
     for depth in range(len(route)):
         node, names = root.follow(route[:depth]), {step for step in route[depth:] if step is not None}
@@ -65,14 +65,14 @@ def _iter_words_from_above(root: Node, route: Route) -> Iterator[frozenset[str]]
 
 
 @lru_cache(maxsize=256)
-def _collect_words(node: Node) -> frozenset[str]:
+def _collect_words(node: SchemaNode) -> frozenset[str]:
     facts = node.facts
     texts = (*(each.rule for each in facts.validations), *(each.text for each in facts.other_rules))
     members = (name for choice in facts.required_sets for member in choice.members for name in member)
     return frozenset({unescape_field(token).strip('"') for text in texts for token in tokenize(text)}.union(members))
 
 
-def _has_indirect_limits(change: Change, node: Node) -> bool:
+def _has_indirect_limits(change: Change, node: SchemaNode) -> bool:
     """Return whether a keyword of another kind limits the value, as a format limits a length."""
     facts = node.facts
     if change.rule == "enum-value-removed":

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from typing import Any
 
-from apiglot.changes.schemas.nodes import Node
+from apiglot.changes.schemas.nodes import SchemaNode
 
 _TEXTS = frozenset({"description", "title", "example", "examples", "default", "deprecated", "$comment"})
 _NEEDS_EQUAL = {
@@ -21,7 +21,7 @@ _COVERED_BY = {"items": ("prefixItems",), "additionalProperties": ("properties",
 _SUBSCHEMAS = frozenset({"items", "additionalProperties", "propertyNames", "then", "else"})
 
 
-def is_implied(rule: Any, node: Node) -> bool:
+def is_implied(rule: Any, node: SchemaNode) -> bool:
     """Return whether the raw rules of a schema guarantee another rule."""
     own = (each.value for each in node.facts.other_rules)
     return any(is_stricter(each, rule) for each in (True, *own))

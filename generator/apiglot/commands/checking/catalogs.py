@@ -16,7 +16,7 @@ from apiglot.files.plan import read_tree
 from apiglot.i18n.catalogs.folder import message_flags
 from apiglot.i18n.catalogs.model_written import MODEL_WRITTEN_FILE
 from apiglot.i18n.catalogs.shared import read_shared_catalogs
-from apiglot.i18n.checks.finding import Context, Finding, create_finding
+from apiglot.i18n.checks.finding import CheckContext, Finding, create_finding
 from apiglot.i18n.checks.locale import (
     WrittenPage,
     check_locale_catalogs,
@@ -52,7 +52,7 @@ def check_catalogs(project: ProjectState) -> Iterator[Finding]:
         )
 
 
-def _check_locale(project: ProjectState, context: Context, recall: Recall) -> Iterator[Finding]:
+def _check_locale(project: ProjectState, context: CheckContext, recall: Recall) -> Iterator[Finding]:
     catalogs = project.languages.catalogs.of(context.locale)
     inherited = project.languages.inherited(context.locale)
     covered = {
@@ -77,7 +77,7 @@ def _check_locale(project: ProjectState, context: Context, recall: Recall) -> It
         yield from _check_user_pages(project, context, pages, recall)
 
 
-def _check_shared(project: ProjectState, context: Context) -> Iterator[Finding]:
+def _check_shared(project: ProjectState, context: CheckContext) -> Iterator[Finding]:
     """Report the errors of the shared translations in use. They are warnings, since another project has to fix them."""
     languages, locale = project.languages, context.locale
     own = {entry.key for catalog in languages.catalogs.of(locale) for entry in catalog.entries if entry.is_published}
@@ -94,7 +94,7 @@ def _check_shared(project: ProjectState, context: Context) -> Iterator[Finding]:
 
 
 def _check_user_pages(
-    project: ProjectState, context: Context, pages: Mapping[str, bytes], recall: Recall
+    project: ProjectState, context: CheckContext, pages: Mapping[str, bytes], recall: Recall
 ) -> Iterator[Finding]:
     """Check the translated pages that the project's authors wrote."""
     if context.locale == project.config.source_locale:

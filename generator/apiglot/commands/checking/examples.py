@@ -12,7 +12,7 @@ from apiglot.files.plan import relative_path
 from apiglot.i18n.checks.finding import Finding, create_finding
 from apiglot.kubernetes.examples.choosing import source_examples
 from apiglot.kubernetes.examples.manifest_yaml import parse_manifest
-from apiglot.kubernetes.examples.samples import Sample
+from apiglot.kubernetes.examples.samples import SampleManifest
 from apiglot.kubernetes.validation.validator import Problem, Validator
 from apiglot.model.api import Api, Page, Resource
 from apiglot.model.overlays.overlay import Overlay, index_types
@@ -136,7 +136,7 @@ def _check_sample_files(project: ProjectState, validator: _ExampleValidator) -> 
             yield create_finding("example-unused", sample.file, message, line=sample.line)
 
 
-def _find_similar_kind(sample: Sample, api: Api) -> Resource | None:
+def _find_similar_kind(sample: SampleManifest, api: Api) -> Resource | None:
     """Sample directories also hold kinds of other APIs, so only a typo or another version is worth a warning."""
     group = sample.api_version.rpartition("/")[0]
     kinds = {each.kind.lower(): each for each in reversed(api.resources) if each.group == group}

@@ -7,7 +7,7 @@ from typing import NamedTuple, get_args
 
 from msgspec.structs import replace
 
-from apiglot.changes.notices import Notice
+from apiglot.changes.notices import DiffNotice
 from apiglot.changes.pages import PAGE_RULES
 from apiglot.changes.reports.content import FailOn, Report
 from apiglot.changes.verdicts.acknowledgements import Ack
@@ -87,7 +87,7 @@ def run_comparison(
     policy = find_policy(after, project)
     check_policy(policy, where=FILE_NAME if project else _name_policy_file(request, after))
     report = _compare_apis(before, after, project, request, acks)
-    page_notices: list[Notice] = []
+    page_notices: list[DiffNotice] = []
     if not request.api_only:
         report = add_translations(report, before, after, project)
         report, page_notices = _add_page_diff(Comparison(report, before, after, project), acks)
@@ -152,7 +152,7 @@ def _may_accept_page(ack: Ack, policy: Diff) -> bool:
     return ack.rule in PAGE_RULES
 
 
-def _add_page_diff(comparison: Comparison, acks: tuple[Ack, ...]) -> tuple[Report, list[Notice]]:
+def _add_page_diff(comparison: Comparison, acks: tuple[Ack, ...]) -> tuple[Report, list[DiffNotice]]:
     report, before, after, project = comparison
     policy = find_policy(after, project)
     if not (before.inputs and after.inputs):

@@ -12,7 +12,7 @@ from typing import Any
 from urllib.parse import quote
 
 from apiglot.errors import SourceError
-from apiglot.sources import Document, Selector
+from apiglot.sources import InputFile, Selector
 
 _INDEX = "/openapi/v3"
 _CRDS = "/apis/apiextensions.k8s.io/v1/customresourcedefinitions"
@@ -22,7 +22,7 @@ _CRDS_PER_REQUEST = 100
 _REMOVAL_SECONDS = 5
 
 
-def read_cluster(context: str, source: str, only: Sequence[Selector]) -> Iterator[Document]:
+def read_cluster(context: str, source: str, only: Sequence[Selector]) -> Iterator[InputFile]:
     """Yield the CRDs of a cluster and the OpenAPI v3 document of each group version.
 
     A group version that is removed while the cluster is being read is skipped.
@@ -37,10 +37,10 @@ def read_cluster(context: str, source: str, only: Sequence[Selector]) -> Iterato
         SourceError: kubectl is missing or a request fails. A partial import would remove the missing kinds.
     """
 
-    def fetch(match: re.Match[str]) -> Document | None:
+    def fetch(match: re.Match[str]) -> InputFile | None:
         path = f"{_INDEX}/{match[0]}"
         try:
-            return Document(name=path, source=source, data=_get(path, context))
+            return InputFile(name=path, source=source, data=_get(path, context))
         except SourceError:
             if only and not any(each.matches_group(match["group"] or "") for each in only):
                 return None
@@ -64,13 +64,13 @@ def _wait_for_removal(group_version: str, context: str) -> bool:
     return True
 
 
-def _read_crds(context: str, source: str) -> Iterator[Document]:
+def _read_crds(context: str, source: str) -> Iterator[InputFile]:
     token = ""
     while True:
         page = _get_json(f"{_CRDS}?limit={_CRDS_PER_REQUEST}&continue={quote(token)}", context, "items")
         for item in page["items"] or ():
             data = json.dumps({"kind": "CustomResourceDefinition", "spec": item["spec"]}).encode()
-            yield Document(name=f"crd/{item['metadata']['name']}", source=source, data=data)
+            yield InputFile(name=f"crd/{item['metadata']['name']}", source=source, data=data)
         if not (token := page["metadata"].get("continue")):
             return
 

@@ -13,14 +13,14 @@ from apiglot.errors import ModelError
 from apiglot.model.merging import MergedModel
 from apiglot.model.overlays.baseline import (
     FILE,
-    Baseline,
+    ImportBaseline,
     digest_attributes,
     flatten_model,
     format_baseline,
     parse_baseline,
 )
 from apiglot.model.overlays.editor import OverlayEditor
-from apiglot.model.overlays.edits import Edit, EditFinder
+from apiglot.model.overlays.edits import EditFinder, ModelEdit
 from apiglot.model.overlays.overlay import EntryPath, apply_overlays, load_overlays
 from apiglot.model.storage.comments import find_comments
 from apiglot.model.storage.files import index_files, split_into_files
@@ -46,7 +46,7 @@ class EditedModelError(ModelError):
         super().__init__(f"the import would drop manual edits ({first}){more}; {ADVICE}", where=where)
 
 
-def read_baseline(project: ProjectState) -> Baseline:
+def read_baseline(project: ProjectState) -> ImportBaseline:
     """Return what earlier imports wrote.
 
     Raises:
@@ -55,7 +55,7 @@ def read_baseline(project: ProjectState) -> Baseline:
     return parse_baseline(project.model_files.get(FILE), where=f"{project.config.paths.model}/{FILE}")
 
 
-def create_edit_finder(project: ProjectState, baseline: Baseline) -> EditFinder:
+def create_edit_finder(project: ProjectState, baseline: ImportBaseline) -> EditFinder:
     """Read the model of a project together with its baseline."""
     model = project.imported
     implied: set[EntryPath] = set()
@@ -113,9 +113,9 @@ class EditGuard:
             if find_comments(self._project.model_texts[self._paths[stem]]):
                 yield stem, "comments in a file that the import removes"
 
-    def _keep(self, edits: Iterable[Edit]) -> list[Edit]:
+    def _keep(self, edits: Iterable[ModelEdit]) -> list[ModelEdit]:
         """Move edits to overlays, and return those that no overlay can express."""
-        by_overlay: defaultdict[str, list[Edit]] = defaultdict(list)
+        by_overlay: defaultdict[str, list[ModelEdit]] = defaultdict(list)
         for edit in edits:
             path = self._overlays.keep(edit, self._finder.entries, self._result)
             by_overlay[path].append(edit)
@@ -126,7 +126,7 @@ class EditGuard:
             self.notices += (f"kept in {self._folder}/{path}: {text}" for text in self._describe(kept, {}).values())
         return rest
 
-    def _rescue(self, differences: list[Edit], source_files: Sequence[Path]) -> None:
+    def _rescue(self, differences: list[ModelEdit], source_files: Sequence[Path]) -> None:
         """Handle entries without a baseline. Stopping for them would fail every first import after an upgrade."""
         if not differences:
             return
@@ -174,7 +174,7 @@ class EditGuard:
             only_edited = recorded.get("description") == digest_attributes(incoming).get("description")
         return None if only_edited else str(entry.attributes.get("description", ""))
 
-    def _next_baseline(self) -> Baseline:
+    def _next_baseline(self) -> ImportBaseline:
         finder, imported, replaced_sources = self._finder, self._merged.imported, self._merged.replaced_sources
         names = {source.name for source in self._merged.api.sources}
         # Digests of entries that a user deleted stay until their source is imported again.
@@ -196,9 +196,9 @@ class EditGuard:
             if not (borrowed and (location in digests or finder.is_handwritten(location))):
                 digests[location] = digest_attributes(entry)
         added = names - {source.name for source in self._project.imported.sources}
-        return Baseline(sources=(finder.baseline.sources | replaced_sources | added) & names, digests=digests)
+        return ImportBaseline(sources=(finder.baseline.sources | replaced_sources | added) & names, digests=digests)
 
-    def _describe(self, edits: Iterable[Edit], whole_files: Mapping[str, str]) -> dict[str, str]:
+    def _describe(self, edits: Iterable[ModelEdit], whole_files: Mapping[str, str]) -> dict[str, str]:
         """Return a list of the edits in each file, by stem."""
         short_names = {each.name: each.short_name for each in self._project.imported.definitions()}
         phrases = {stem: [text] for stem, text in whole_files.items()}

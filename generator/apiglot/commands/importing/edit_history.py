@@ -11,12 +11,14 @@ from pathlib import Path
 from apiglot.errors import ModelError
 from apiglot.git_process import run_git
 from apiglot.model.overlays.baseline import Entries, flatten_model
-from apiglot.model.overlays.edits import Edit
+from apiglot.model.overlays.edits import ModelEdit
 from apiglot.model.storage.files import load_model
 from apiglot.workspace.decoding import decode_yaml_files
 
 
-def confirm_edits(edits: Iterable[Edit], result: Entries, model: Path, source_files: Sequence[Path]) -> Iterator[Edit]:
+def confirm_edits(
+    edits: Iterable[ModelEdit], result: Entries, model: Path, source_files: Sequence[Path]
+) -> Iterator[ModelEdit]:
     """Yield the differences that were made by hand according to the git history.
 
     Take the last commit that changed the sources. If the model had the incoming value then and has another one now, the

@@ -16,17 +16,17 @@ from apiglot.errors import ConfigError
 from apiglot.model.api import Api
 from apiglot.model.merging import merge_import
 from apiglot.output import StatusLine
-from apiglot.sources import Document, ImportOptions, import_documents
+from apiglot.sources import ImportOptions, InputFile, import_documents
 from apiglot.workspace.source_files import read_sources
 from apiglot.workspace.state import ProjectState
 
 
-def read_given_sources(empty: ProjectState, sources: tuple[str, ...]) -> tuple[Document, ...]:
+def read_given_sources(empty: ProjectState, sources: tuple[str, ...]) -> tuple[InputFile, ...]:
     """Read the files that were given, or else those of the `sources` setting."""
     return tuple(read_sources(empty, sources, "") if sources else read_tracked_sources(empty, skip_missing=False))
 
 
-def import_in_memory(empty: ProjectState, documents: tuple[Document, ...]) -> tuple[Api, tuple[StatusLine, ...]]:
+def import_in_memory(empty: ProjectState, documents: tuple[InputFile, ...]) -> tuple[Api, tuple[StatusLine, ...]]:
     """Import documents into the project `empty`, which has no model yet. Return the model and the status lines."""
     config = empty.config
     options = ImportOptions(limits=config.limits, strict=config.strict, drop_internal=config.texts.drop_internal)

@@ -9,7 +9,7 @@ from pathlib import Path
 from string import punctuation
 
 from apiglot.errors import SourceError
-from apiglot.harvest.generators.go_matching import Match, match_go_types
+from apiglot.harvest.generators.go_matching import GoTypeMatch, match_go_types
 from apiglot.harvest.generators.go_types import GoPage, GoType, read_go_page
 from apiglot.harvest.generators.headings import iter_headings, parse_old_page
 from apiglot.harvest.generators.path_sections import PathSection, match_path, read_path_sections
@@ -20,7 +20,7 @@ from apiglot.model.overlays.adoption import ANCHOR, INDEX, AdoptedType
 from apiglot.model.types import GroupVersionKind, version_priority
 from apiglot.record import Record
 
-_Matches = Mapping[str, list[Match]]
+_Matches = Mapping[str, list[GoTypeMatch]]
 PAGE_SUFFIXES = frozenset({".md", ".markdown", ".mdx", ".rst", ".html", ".htm"})
 _NOT_A_PAGE = "names no kind, and is not Markdown, reStructuredText or HTML; pass the old page first"
 _WORD = re.compile(r"[A-Za-z0-9]+")

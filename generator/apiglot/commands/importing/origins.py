@@ -14,7 +14,7 @@ from apiglot.commands.importing.summary import list_removals
 from apiglot.errors import ModelError, SourceError
 from apiglot.model.api import Api, Source
 from apiglot.record import Record
-from apiglot.sources import Document, ImportResult
+from apiglot.sources import ImportResult, InputFile
 from apiglot.workspace.source_files import STDIN
 from apiglot.workspace.state import ProjectState
 
@@ -23,7 +23,7 @@ FORMAT = 1
 _ABOUT = "Written by `apiglot import` to recognize its sources. Commit this file, but do not edit it."
 
 
-class Origin(Record, frozen=True, kw_only=True):
+class LastImport(Record, frozen=True, kw_only=True):
     """The last import of a source."""
 
     location: str = ""
@@ -37,14 +37,14 @@ class Origin(Record, frozen=True, kw_only=True):
 class _OriginsFile(Record, frozen=True, kw_only=True):
     about: str
     format: int
-    sources: dict[str, Origin]
+    sources: dict[str, LastImport]
 
 
 class _Header(msgspec.Struct):
     format: int
 
 
-def read_origins(project: ProjectState) -> dict[str, Origin]:
+def read_origins(project: ProjectState) -> dict[str, LastImport]:
     """Return the origin of each source, by name. Releases before 0.3.0 recorded none.
 
     Raises:
@@ -63,8 +63,8 @@ def read_origins(project: ProjectState) -> dict[str, Origin]:
 
 
 def format_origins(
-    origins: Mapping[str, Origin],
-    documents: Sequence[Document],
+    origins: Mapping[str, LastImport],
+    documents: Sequence[InputFile],
     result: ImportResult,
     api: Api,
     paths: Mapping[str, tuple[str, ...]],
@@ -74,7 +74,7 @@ def format_origins(
     for name in {document.source for document in documents}:
         own = [document for document in documents if document.source == name]
         files = sorted({each.member for each in own if each.found and each.name not in result.skipped_files})
-        previous, location = origins.get(name, Origin()), _checksum(min(each.location for each in own))
+        previous, location = origins.get(name, LastImport()), _checksum(min(each.location for each in own))
         if not location and previous.paths and paths.get(name, previous.paths) == previous.paths:
             location, files = previous.location, files or list(previous.files)
         updated[name] = replace(previous, location=location, files=tuple(files))
@@ -88,13 +88,13 @@ def _checksum(location: str) -> str:
     return f"{zlib.crc32(location.encode(errors='replace')):08x}" if location else ""
 
 
-def find_source_at(location: str, origins: Mapping[str, Origin]) -> str:
+def find_source_at(location: str, origins: Mapping[str, LastImport]) -> str:
     """Return the source that was named after the file or folder at a path, or ""."""
     checksum = _checksum(location)
     return next((name for name, origin in origins.items() if origin.location == checksum), "")
 
 
-def assign_names(documents: Sequence[Document], origins: Mapping[str, Origin]) -> tuple[Document, ...]:
+def assign_names(documents: Sequence[InputFile], origins: Mapping[str, LastImport]) -> tuple[InputFile, ...]:
     """Give each file or folder the name that it had before, and distinct names to namesakes within one import."""
     defaults = {each.location: each.source for each in documents if each.location}
     known = {origin.location: name for name, origin in origins.items()}
@@ -107,7 +107,7 @@ def assign_names(documents: Sequence[Document], origins: Mapping[str, Origin]) -
 
 
 def rename_namesakes(
-    documents: Sequence[Document], origins: Mapping[str, Origin], project: ProjectState, result: ImportResult
+    documents: Sequence[InputFile], origins: Mapping[str, LastImport], project: ProjectState, result: ImportResult
 ) -> dict[str, str]:
     """Return new names for the imported sources that share only their name with a source of the model.
 
@@ -121,7 +121,7 @@ def rename_namesakes(
     renamed: dict[str, str] = {}
     readable = (each for each in documents if each.location and each.name not in result.skipped_files)
     for name, location in sorted({(each.source, each.location) for each in readable}):
-        has_moved = location == STDIN or origins.get(name, Origin()).location != _checksum(location)
+        has_moved = location == STDIN or origins.get(name, LastImport()).location != _checksum(location)
         if has_moved and not _is_next_version(name, current, result.api):
             if location == STDIN:
                 # Another name would not help then.
@@ -157,10 +157,15 @@ def _iter_longer_names(location: str, default: str) -> Iterator[str]:
     yield f"{default}-{_checksum(location)}"
 
 
-def refuse_failed_reads(documents: Sequence[Document], origins: Mapping[str, Origin], result: ImportResult) -> None:
+def refuse_failed_reads(
+    documents: Sequence[InputFile], origins: Mapping[str, LastImport], result: ImportResult
+) -> None:
     """Raise a SourceError if a file that was imported before has now been skipped."""
     for document in documents:
-        if document.name in result.skipped_files and document.member in origins.get(document.source, Origin()).files:
+        if (
+            document.name in result.skipped_files
+            and document.member in origins.get(document.source, LastImport()).files
+        ):
             error = result.skipped_files[document.name]
             raise _add_advice(
                 error or SourceError("no longer contains an API description", where=document.name),
@@ -168,7 +173,7 @@ def refuse_failed_reads(documents: Sequence[Document], origins: Mapping[str, Ori
             )
 
 
-def refuse_doubtful_removals(documents: Sequence[Document], result: ImportResult, current: Api, merged: Api) -> None:
+def refuse_doubtful_removals(documents: Sequence[InputFile], result: ImportResult, current: Api, merged: Api) -> None:
     """Raise a SourceError if a source loses content while one of its files has a new error.
 
     The file may have been renamed, or imported by a release that recorded no origins.
@@ -185,7 +190,7 @@ def _add_advice(error: SourceError, advice: str) -> SourceError:
     return SourceError(f"{error.message.rstrip('.')}. {advice}", where=error.where, pointer=error.pointer)
 
 
-def _is_new(error: SourceError, document: Document, source: Source) -> bool:
+def _is_new(error: SourceError, document: InputFile, source: Source) -> bool:
     """Return whether the previous import of a source did not leave a file out for the same reason."""
     name = PurePosixPath(document.member).name
     return not any(

@@ -13,11 +13,11 @@ from msgspec.structs import replace
 from apiglot.bundled import bundled_path
 from apiglot.files.plan import Plan, plan_files
 from apiglot.model.api import Api, Page, Resource
-from apiglot.model.overlays.baseline import Baseline
+from apiglot.model.overlays.baseline import ImportBaseline
 from apiglot.model.paths import Stems
 from apiglot.model.short_forms.expansion import names_operation_set
 from apiglot.model.storage.comments import copy_comments
-from apiglot.model.storage.entries import Entry
+from apiglot.model.storage.entries import WrittenEntry
 from apiglot.model.storage.files import ApiFile, format_file, index_files, split_into_files
 from apiglot.workspace.state import ProjectState
 
@@ -26,7 +26,7 @@ _MIN_SHARE_OF_BUILT_IN_TEXTS = 0.25
 """Each release of the site has over two thirds of these texts, and Kubernetes' own documents have none."""
 
 
-def mark_own_files(project: ProjectState, baseline: Baseline, imported: Api) -> dict[str, bytes]:
+def mark_own_files(project: ProjectState, baseline: ImportBaseline, imported: Api) -> dict[str, bytes]:
     """Return the new content of the hand-written files that still name a source, if an import overlaps with them."""
     current = project.imported
     imported_types = {definition.name for definition in imported.definitions()}
@@ -49,14 +49,14 @@ def mark_own_files(project: ProjectState, baseline: Baseline, imported: Api) -> 
     return files
 
 
-def _is_recorded(page: Page, baseline: Baseline) -> bool:
+def _is_recorded(page: Page, baseline: ImportBaseline) -> bool:
     return ("pages", page.definitions[0].name) in baseline.digests
 
 
 def _were_never_imported(project: ProjectState, pages: dict[str, Page]) -> bool:
     """Return whether the files of a source have a form or a wording that no import produces."""
     kind_paths = [path for path, page in pages.items() if isinstance(page, Resource)]
-    kind_files = (Entry.parse(project.model_texts[path], path) for path in kind_paths)
+    kind_files = (WrittenEntry.parse(project.model_texts[path], path) for path in kind_paths)
     if kind_paths and all(map(names_operation_set, kind_files)):
         return True
     texts = _index_descriptions(pages.values())
@@ -83,7 +83,7 @@ def _remove_sources(project: ProjectState, path: str, names: Collection[str]) ->
     return copy_comments(project.model_texts[path], text).encode()
 
 
-def forget_borrowed_parameters(baseline: Baseline, api: Api) -> Baseline:
+def forget_borrowed_parameters(baseline: ImportBaseline, api: Api) -> ImportBaseline:
     """Return the baseline without the parameters that only hand-written kinds and CRDs use.
 
     The import of a CRD records the parameters that it borrows, unless they are known to be hand-written.

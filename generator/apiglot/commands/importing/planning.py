@@ -29,7 +29,7 @@ from apiglot.model.overlays.baseline import FILE as BASELINE_FILE
 from apiglot.model.overlays.edits import EditFinder
 from apiglot.output import StatusLine
 from apiglot.record import Record
-from apiglot.sources import Document, ImportOptions, ImportResult, Selector, import_documents
+from apiglot.sources import ImportOptions, ImportResult, InputFile, Selector, import_documents
 from apiglot.workspace.model_writing import is_same_json, plan_model
 from apiglot.workspace.source_files import read_sources
 from apiglot.workspace.state import ProjectState
@@ -75,9 +75,9 @@ class Import(Record, frozen=True, kw_only=True):
 class _Sources(NamedTuple):
     """The imported documents, under their final names."""
 
-    documents: tuple[Document, ...]
+    documents: tuple[InputFile, ...]
     result: ImportResult
-    known: Mapping[str, origins.Origin]
+    known: Mapping[str, origins.LastImport]
     """The origins that earlier imports recorded."""
     continued: frozenset[str]
     """The sources of the model that a document of another name replaces."""
@@ -135,7 +135,7 @@ def plan_import(project: ProjectState, request: ImportRequest) -> Import:
     return _create_import(project, merged.api, plan, sources, lines)
 
 
-def _import_sources(project: ProjectState, request: ImportRequest, documents: tuple[Document, ...]) -> _Sources:
+def _import_sources(project: ProjectState, request: ImportRequest, documents: tuple[InputFile, ...]) -> _Sources:
     """Import the documents under the names that they have in the model, or under new ones."""
     config = project.config
     options = ImportOptions(
@@ -176,7 +176,7 @@ def _merge(project: ProjectState, request: ImportRequest, sources: _Sources, fin
     """Merge an import into the model, unless that would replace another API or remove content by mistake."""
     current, imported = project.imported, sources.result.api
     # Earlier releases let two APIs overwrite each other, and stopped tracking the loser. Such imports still work.
-    untracked = {each.name for each in current.sources if not sources.known.get(each.name, origins.Origin()).paths}
+    untracked = {each.name for each in current.sources if not sources.known.get(each.name, origins.LastImport()).paths}
     refuse_to_replace_other_apis(project, imported, sources.names - untracked, sources.names)
 
     replaced = sources.continued if request.only else sources.names
@@ -229,7 +229,7 @@ def _create_import(
     )
 
 
-def _read_documents(project: ProjectState, request: ImportRequest) -> tuple[Document, ...]:
+def _read_documents(project: ProjectState, request: ImportRequest) -> tuple[InputFile, ...]:
     if request.sources or request.cluster:
         cluster = read_cluster(request.context, request.source or "cluster", request.only) if request.cluster else ()
         return (*cluster, *read_sources(project, request.sources, request.source))
@@ -237,7 +237,7 @@ def _read_documents(project: ProjectState, request: ImportRequest) -> tuple[Docu
 
 
 def _choose_tracked_paths(
-    project: ProjectState, request: ImportRequest, documents: tuple[Document, ...], result: ImportResult
+    project: ProjectState, request: ImportRequest, documents: tuple[InputFile, ...], result: ImportResult
 ) -> dict[str, tuple[str, ...]]:
     """Return the paths that change in the record. Empty paths mean that the source is no longer tracked."""
     if not (request.sources or request.cluster):

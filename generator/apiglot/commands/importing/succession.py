@@ -11,12 +11,12 @@ from typing import NamedTuple
 
 from msgspec.structs import replace
 
-from apiglot.commands.importing.origins import Origin, read_origins
+from apiglot.commands.importing.origins import LastImport, read_origins
 from apiglot.commands.importing.other_apis import PROBE, RELEASE, describe_difference
 from apiglot.commands.importing.tracking import is_in_repository, list_tracked_sources, list_vanished_sources
 from apiglot.model.api import Api, Source
 from apiglot.output import StatusLine, create_warning
-from apiglot.sources import Document, Selector
+from apiglot.sources import InputFile, Selector
 from apiglot.workspace.state import ProjectState
 
 _NUMBER = re.compile(r"[-_. ]?\(?v?\d+\)?", re.IGNORECASE)
@@ -36,7 +36,7 @@ class _Content(NamedTuple):
 class Succession:
     """Finds the sources of the model that newly named documents replace."""
 
-    def __init__(self, project: ProjectState, documents: Sequence[Document], only: Sequence[Selector]) -> None:
+    def __init__(self, project: ProjectState, documents: Sequence[InputFile], only: Sequence[Selector]) -> None:
         self._project = project
         self._documents = documents
         self._tracked = list_tracked_sources(project)
@@ -79,7 +79,7 @@ class Succession:
                     pairs.append((new, old))
         return _keep_unambiguous(pairs)
 
-    def rename(self, names: dict[str, str]) -> tuple[Document, ...]:
+    def rename(self, names: dict[str, str]) -> tuple[InputFile, ...]:
         """Return the documents under their stored names."""
         return tuple(replace(each, source=names.get(each.source, each.source)) for each in self._documents)
 
@@ -98,8 +98,8 @@ class Succession:
         is_alike = _is_other_release(before.source, after.source) or self._has_like_name(new, old, _NUMBER)
         return is_alike and keeps_most and 2 * shared > len(after.items)
 
-    def _shares_a_file(self, documents: Sequence[Document], old: str) -> bool:
-        files = read_origins(self._project).get(old, Origin()).files
+    def _shares_a_file(self, documents: Sequence[InputFile], old: str) -> bool:
+        files = read_origins(self._project).get(old, LastImport()).files
         return any(document.member in files for document in documents)
 
     def _has_like_name(self, new: str, old: str, number: re.Pattern[str]) -> bool:

@@ -14,7 +14,7 @@ from apiglot.commands.importing.origins import find_source_at, read_origins
 from apiglot.config import FILE_NAME
 from apiglot.errors import ConfigError, SourceError
 from apiglot.files.plan import relative_path
-from apiglot.sources import Document
+from apiglot.sources import InputFile
 from apiglot.workspace.source_files import find_source_files, find_source_folders, read_documents
 from apiglot.workspace.state import ProjectState, path_in_repository
 
@@ -63,7 +63,7 @@ def iter_unchecked_sources(project: ProjectState) -> Iterator[tuple[str, str]]:
             yield source.name, f"its files are unknown; import all of it from the repository, or list it in {FILE_NAME}"
 
 
-def read_tracked_sources(project: ProjectState, *, skip_missing: bool) -> Iterator[Document]:
+def read_tracked_sources(project: ProjectState, *, skip_missing: bool) -> Iterator[InputFile]:
     """Read the tracked sources. A missing one is an error only if apiglot.yml lists it and `skip_missing` is false.
 
     Raises:
@@ -83,7 +83,7 @@ def read_tracked_sources(project: ProjectState, *, skip_missing: bool) -> Iterat
             yield from read_documents(str(root / path), config, root, "" if name in config.sources else name)
 
 
-def read_tracked_source(project: ProjectState, name: str) -> tuple[Document, ...]:
+def read_tracked_source(project: ProjectState, name: str) -> tuple[InputFile, ...]:
     """Read the files of one source of the model.
 
     Raises:
@@ -96,7 +96,7 @@ def read_tracked_source(project: ProjectState, name: str) -> tuple[Document, ...
     return tuple(each for each in documents if each.source == name)
 
 
-def keep_separate_sources(project: ProjectState, documents: Iterable[Document]) -> Iterator[Document]:
+def keep_separate_sources(project: ProjectState, documents: Iterable[InputFile]) -> Iterator[InputFile]:
     """Give the files of a listed glob the source names that the model already has for them."""
     separate = _find_separate_sources(project)
     for document in documents:
@@ -125,7 +125,7 @@ def _find_separate_sources(project: ProjectState) -> dict[Path, str]:
 
 
 def find_trackable_paths(
-    project: ProjectState, patterns: Sequence[str], documents: Sequence[Document]
+    project: ProjectState, patterns: Sequence[str], documents: Sequence[InputFile]
 ) -> Mapping[str, tuple[str, ...]]:
     """Return the paths to record for each imported source. They are empty unless all are in the repository."""
     folders = [folder.resolve() for pattern in patterns for folder in find_source_folders(pattern)]

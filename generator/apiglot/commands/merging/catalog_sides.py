@@ -10,7 +10,7 @@ from msgspec.structs import replace
 
 from apiglot.errors import CatalogError
 from apiglot.files.conflicts import Conflict, merge_lines, split_sides
-from apiglot.i18n.po.entries import Catalog, Entry, MessageKey
+from apiglot.i18n.po.entries import Catalog, MessageKey, PoEntry
 from apiglot.i18n.po.files import read_po_with_duplicates
 from apiglot.i18n.po.formats import require_known_format
 from apiglot.i18n.po.three_way import describe_work, join_duplicate_entries
@@ -30,9 +30,9 @@ class Sides(NamedTuple):
 class HandWork(NamedTuple):
     """A person's work in a file that still has markers."""
 
-    edited: dict[MessageKey, Entry]
+    edited: dict[MessageKey, PoEntry]
     """The entries that neither git nor one of the sides wrote."""
-    settled: dict[MessageKey, Entry]
+    settled: dict[MessageKey, PoEntry]
     """The entries that are outside the remaining conflicts, as one of the sides had them."""
 
 
@@ -119,8 +119,8 @@ class SideReader:
             raise CatalogError(message, where=self._conflict.path, lineno=self._conflict.marker_line) from None
 
 
-def _find_settled(halves: list[Catalog], sides: Sides) -> dict[MessageKey, Entry]:
-    versions: defaultdict[MessageKey, list[Entry]] = defaultdict(list)
+def _find_settled(halves: list[Catalog], sides: Sides) -> dict[MessageKey, PoEntry]:
+    versions: defaultdict[MessageKey, list[PoEntry]] = defaultdict(list)
     for half in halves:
         for entry in half.entries:
             versions[entry.key].append(entry)

@@ -20,7 +20,7 @@ from apiglot.files.plan import read_files, read_tree, relative_path
 from apiglot.i18n.catalogs.folder import Catalogs, Layout, restore_authors
 from apiglot.i18n.catalogs.round_trips import restore_review_states
 from apiglot.i18n.extraction.texts import ARCHIVE
-from apiglot.i18n.po.entries import Catalog, Entry
+from apiglot.i18n.po.entries import Catalog, PoEntry
 from apiglot.i18n.po.files import format_entry, format_po, read_po, read_po_with_duplicates
 from apiglot.i18n.po.stored_entries import interpret_entry, prepare_entries
 from apiglot.i18n.po.three_way import is_disagreement, join_duplicate_entries, merge_versions
@@ -101,8 +101,8 @@ def _merge_pot(conflict: Conflict) -> bytes:
     reader = SideReader(conflict, empty, lambda stored: stored)
     base, ours, theirs = reader.read_sides()
 
-    def merge_paths(entry: Entry) -> Entry:
-        old, first, second = (side.by_key.get(entry.key, Entry(msgid="")).references for side in (base, ours, theirs))
+    def merge_paths(entry: PoEntry) -> PoEntry:
+        old, first, second = (side.by_key.get(entry.key, PoEntry(msgid="")).references for side in (base, ours, theirs))
         removed = set(old) - set(first).intersection(second)
         return replace(
             entry, references=tuple(path for path in dict.fromkeys((*first, *second)) if path not in removed)
@@ -209,7 +209,7 @@ def _is_pending(conflict: Conflict) -> bool:
     return [side.splitlines() for side in conflict.sides] == [conflict.content.splitlines()]
 
 
-def _find_rivals(sides: Sides) -> Iterator[tuple[tuple[str, str], tuple[Entry, Entry]]]:
+def _find_rivals(sides: Sides) -> Iterator[tuple[tuple[str, str], tuple[PoEntry, PoEntry]]]:
     for key, ours in sides.ours.by_key.items():
         theirs = sides.theirs.by_key.get(key)
         if theirs is not None and is_disagreement(sides.base.by_key.get(key), ours, theirs):
@@ -235,7 +235,7 @@ def _format_catalog(catalog: Catalog, layout: bytes, rivals: Rivals) -> bytes:
     return "\n".join(texts).encode()
 
 
-def _format_stored_entry(catalog: Catalog, entry: Entry) -> str:
+def _format_stored_entry(catalog: Catalog, entry: PoEntry) -> str:
     (stored,) = prepare_entries(replace(catalog, entries=(entry,)), None).entries
     return format_entry(stored)
 

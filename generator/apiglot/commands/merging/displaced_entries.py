@@ -15,10 +15,10 @@ from apiglot.i18n.extraction.texts import ARCHIVE
 from apiglot.i18n.merging.cosmetic import carry_translation
 from apiglot.i18n.merging.late_files import identify_field
 from apiglot.i18n.merging.supplied import has_own_text
-from apiglot.i18n.po.entries import Catalog, Entry, MessageKey
+from apiglot.i18n.po.entries import Catalog, MessageKey, PoEntry
 from apiglot.i18n.po.three_way import describe_work, is_disagreement, merge_entry
 
-Rivals = dict[MessageKey, tuple[Entry, Entry]]
+Rivals = dict[MessageKey, tuple[PoEntry, PoEntry]]
 """Our and their version of each entry for which two people have different texts."""
 
 
@@ -48,7 +48,7 @@ def follow_displaced_entries(path: str, sides: Sides, catalogs: MutableMapping[s
     return rivals
 
 
-def replace_entries(catalog: Catalog, changes: dict[MessageKey, Entry | None]) -> Catalog:
+def replace_entries(catalog: Catalog, changes: dict[MessageKey, PoEntry | None]) -> Catalog:
     """Return a catalog with other versions of some entries. None removes one, and an unknown one comes last."""
     entries = [entry if entry.obsolete else changes.get(entry.key, entry) for entry in catalog.entries]
     entries += [entry for key, entry in changes.items() if key not in catalog.by_key]
@@ -60,7 +60,9 @@ def _find_new_home(key: MessageKey, path: str, catalogs: MutableMapping[str, Cat
     return next((catalog for catalog in others if key in catalog.by_key), None)
 
 
-def _remove_copies(base: Entry, stayed: Entry, path: str, sides: Sides, catalogs: MutableMapping[str, Catalog]) -> None:
+def _remove_copies(
+    base: PoEntry, stayed: PoEntry, path: str, sides: Sides, catalogs: MutableMapping[str, Catalog]
+) -> None:
     """Remove the copies of an entry's earlier text. The update then makes them anew, as for a late file."""
     if not has_own_text(stayed):
         return
@@ -73,7 +75,7 @@ def _remove_copies(base: Entry, stayed: Entry, path: str, sides: Sides, catalogs
     catalogs[path] = replace_entries(catalogs[path], dict.fromkeys(successors))
 
 
-def _iter_untouched_successors(base: Entry, sides: Sides, merged: Catalog) -> Iterator[MessageKey]:
+def _iter_untouched_successors(base: PoEntry, sides: Sides, merged: Catalog) -> Iterator[MessageKey]:
     """Yield the new messages of an entry's field that have only what an update gave them."""
     field = identify_field(base.comment)
     for key, entry in merged.by_key.items():

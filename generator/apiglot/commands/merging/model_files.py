@@ -18,7 +18,7 @@ from apiglot.errors import ModelError
 from apiglot.files.conflicts import Conflict
 from apiglot.files.plan import relative_path
 from apiglot.model.overlays import baseline
-from apiglot.model.overlays.baseline import Baseline, Entries, digest_attributes, flatten_model
+from apiglot.model.overlays.baseline import Entries, ImportBaseline, digest_attributes, flatten_model
 from apiglot.model.overlays.overlay import HARVESTED_CONTEXTS, EntryPath
 from apiglot.model.storage.comments import copy_comments, find_comments
 from apiglot.model.storage.files import format_file, split_into_files
@@ -75,7 +75,10 @@ def _is_imported(name: str, conflict: Conflict) -> bool:
 
 
 def _choose_files(
-    project: ProjectState, others: Mapping[str, bytes], conflicts: Mapping[str, Conflict], records: Sequence[Baseline]
+    project: ProjectState,
+    others: Mapping[str, bytes],
+    conflicts: Mapping[str, Conflict],
+    records: Sequence[ImportBaseline],
 ) -> dict[str, bytes]:
     """Merge each file once in favor of each side, and return the result that has all manual edits."""
     if not conflicts:
@@ -98,7 +101,9 @@ def _choose_files(
     return chosen
 
 
-def _find_needed_files(state: ProjectState, entries: Entries, others: Entries, records: Sequence[Baseline]) -> set[str]:
+def _find_needed_files(
+    state: ProjectState, entries: Entries, others: Entries, records: Sequence[ImportBaseline]
+) -> set[str]:
     """Return the stems of the files in which `entries` have something that `others` lack and no import brings back."""
     can_import = tracking.can_import(state)
     unreadable = dict(tracking.iter_unchecked_sources(state))
@@ -150,18 +155,18 @@ def _preview(project: ProjectState, files: Mapping[str, bytes]) -> ProjectState:
     return state
 
 
-def _read_baselines(project: ProjectState, conflict: Conflict | None) -> list[Baseline]:
+def _read_baselines(project: ProjectState, conflict: Conflict | None) -> list[ImportBaseline]:
     """Return the base's record, ours and theirs. If git merged the file, its result stands for all three."""
     where = f"{project.config.paths.model}/{baseline.FILE}"
     if conflict is None:
         return [baseline.parse_baseline(project.model_files[baseline.FILE], where=where)] * 3
-    base = Baseline()
+    base = ImportBaseline()
     with suppress(ModelError):
         base = baseline.parse_baseline(conflict.base, where=where)
     return [base, *(baseline.parse_baseline(side, where=where) for side in (conflict.ours, conflict.theirs))]
 
 
-def _merge_baselines(records: Sequence[Baseline], entries: Entries, conflicted_stems: set[str]) -> Baseline:
+def _merge_baselines(records: Sequence[ImportBaseline], entries: Entries, conflicted_stems: set[str]) -> ImportBaseline:
     """Return a record in which a value counts as imported if one of the two sides imported it."""
     base, ours, theirs = records
     digests = {}
@@ -174,7 +179,7 @@ def _merge_baselines(records: Sequence[Baseline], entries: Entries, conflicted_s
         if entry is not None and entry.stem in conflicted_stems:
             merged = _prefer_matching_digests(merged, sides, digest_attributes(entry))
         digests[location] = merged
-    return Baseline(sources=ours.sources | theirs.sources, digests=digests)
+    return ImportBaseline(sources=ours.sources | theirs.sources, digests=digests)
 
 
 def _prefer_matching_digests(

@@ -15,7 +15,7 @@ from apiglot.bundled import bundled_path
 from apiglot.commands.publishing.site_url import read_site_url
 from apiglot.config import ENGLISH, ConfigFile
 from apiglot.document.briefs import TypeBrief, build_briefs
-from apiglot.document.localize import Locale, localize
+from apiglot.document.localize import LocaleTranslations, localize
 from apiglot.document.structure.outline import build_outline
 from apiglot.i18n.translations import Translations
 from apiglot.kubernetes.linking import load_website_urls
@@ -51,7 +51,7 @@ def collect_briefs(project: ProjectState, locale: str) -> tuple[Api, dict[str, T
     languages = built_in.languages if project.config.translations.built_in else project.languages
     translations = Translations(ENGLISH) if shows_english else languages.translations(locale)
     outline = build_outline(Api(common=common), replace(built_in.config, texts=project.config.texts))
-    built_in_briefs = build_briefs(localize(outline, Locale(translations, locale)))
+    built_in_briefs = build_briefs(localize(outline, LocaleTranslations(translations, locale)))
     names = (each.definitions[0].name for each in common)
     return api, briefs | {name: _link_externally(built_in_briefs[name], links.get(name, "")) for name in names}
 
@@ -110,7 +110,7 @@ def _describe_types(project: ProjectState, locale: str, api: Api, config: Config
         return {}
     translations = project.languages.translations(locale, unshown=api)
     outline = build_outline(api, config, whole=project.whole, contexts=project.contexts)
-    return build_briefs(localize(outline, Locale(translations, locale, config.address_links)))
+    return build_briefs(localize(outline, LocaleTranslations(translations, locale, config.address_links)))
 
 
 def _keep_context(api: Api, names: Collection[str]) -> Api:

@@ -12,7 +12,7 @@ from apiglot.config import ENGLISH
 from apiglot.document import console_phrases
 from apiglot.document.briefs import build_briefs
 from apiglot.document.commonmark import find_unseen_texts
-from apiglot.document.localize import Locale, localize, translate_comments
+from apiglot.document.localize import LocaleTranslations, localize, translate_comments
 from apiglot.document.nodes import ResourcePage
 from apiglot.document.phrases import CONSOLE, CONSOLE_FAILED, DRAFT, DRAFT_ORIGINAL, DRAFT_SOURCE, TRY_IT
 from apiglot.fragments.theme_strings import ADAPTED_FROM, DRAFTS_IN_FILE, load_attributions
@@ -23,10 +23,10 @@ from apiglot.i18n.review.priorities import LabelRecorder, is_theme_string
 from apiglot.indexes.field_tree import TreeBuilder
 from apiglot.indexes.indexer import Indexer
 from apiglot.indexes.records import MessageLink
-from apiglot.workspace.languages import Languages
+from apiglot.workspace.languages import ProjectLanguages
 from apiglot.workspace.state import ProjectState
 
-_labels: WeakKeyDictionary[Languages, tuple[MessageKey, ...]] = WeakKeyDictionary()
+_labels: WeakKeyDictionary[ProjectLanguages, tuple[MessageKey, ...]] = WeakKeyDictionary()
 """The live preview measures coverage after each edit of a catalog, which does not change the labels in use."""
 
 
@@ -77,7 +77,7 @@ def _record_other_labels(project: ProjectState) -> set[MessageKey]:
     if project.config.exports_only_sources:
         return set()
     recorder = LabelRecorder()
-    document = localize(project.outline, Locale(recorder, ENGLISH))
+    document = localize(project.outline, LocaleTranslations(recorder, ENGLISH))
     Indexer(document, lambda _text, _context: MessageLink()).index_all()
     if project.api.resources:
         build_briefs(document)
@@ -111,7 +111,7 @@ def _find_source_labels(project: ProjectState) -> tuple[MessageKey, ...]:
 def _record_labels(project: ProjectState) -> list[MessageKey]:
     """Render every page, since the labels in use depend on the API and on template overrides."""
     recorder = LabelRecorder()
-    locale = Locale(recorder, ENGLISH)
+    locale = LocaleTranslations(recorder, ENGLISH)
     writer = create_writer(project, localize(project.outline, locale))
     for page in sorted(project.outline.pages, key=lambda page: not isinstance(page, ResourcePage)):
         writer.render_page(page.src_uri)

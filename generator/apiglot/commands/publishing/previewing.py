@@ -18,7 +18,7 @@ from apiglot.files.writing import apply_plan
 from apiglot.i18n.translations import Translations
 from apiglot.indexes.records import Indexes
 from apiglot.workspace.documents import build_document
-from apiglot.workspace.languages import Languages
+from apiglot.workspace.languages import ProjectLanguages
 from apiglot.workspace.samples import read_samples
 from apiglot.workspace.state import ProjectState
 
@@ -147,7 +147,7 @@ class Regeneration:
         if templates != self._templates:
             self._templates = templates
             self._pages = {locale: _LocalePages(self._project, locale) for locale in self._locales}
-            self._project.languages = Languages(self._project)
+            self._project.languages = ProjectLanguages(self._project)
         self._project.languages.reload_catalogs()
 
 

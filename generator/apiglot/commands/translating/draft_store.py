@@ -11,7 +11,7 @@ from apiglot.i18n.extraction.texts import ARCHIVE
 from apiglot.i18n.machine.batches import Task
 from apiglot.i18n.machine.drafting import may_be_persons_text
 from apiglot.i18n.merging.archive import add_to_archive
-from apiglot.i18n.po.entries import Catalog, Entry
+from apiglot.i18n.po.entries import Catalog, PoEntry
 from apiglot.i18n.po.files import read_po
 from apiglot.i18n.po.stored_entries import interpret_entries
 from apiglot.i18n.po.updating import update_po
@@ -24,15 +24,15 @@ class DraftStore:
     """Collects the drafts of one locale, and writes them to its PO files. The project is locked only meanwhile."""
 
     def __init__(self, project: ProjectState, locale: str) -> None:
-        self.saved: list[Entry] = []
+        self.saved: list[PoEntry] = []
         self.discarded = 0
         """The number of drafts whose entry someone changed during the run."""
         self._project = project
         self._locale = locale
-        self._unsaved: dict[str, list[tuple[Entry, Entry]]] = {}
+        self._unsaved: dict[str, list[tuple[PoEntry, PoEntry]]] = {}
         """(original entry, draft), by domain."""
 
-    def add(self, task: Task, draft: Entry) -> None:
+    def add(self, task: Task, draft: PoEntry) -> None:
         """Keep a draft for the next `save`."""
         self._unsaved.setdefault(task.catalog.domain, []).append((task.entry, draft))
 
@@ -43,7 +43,7 @@ class DraftStore:
                 retry_if_changed(partial(self._save_domain, domain, self._unsaved[domain]))
             del self._unsaved[domain]
 
-    def _save_domain(self, domain: str, answers: list[tuple[Entry, Entry]]) -> None:
+    def _save_domain(self, domain: str, answers: list[tuple[PoEntry, PoEntry]]) -> None:
         # Read the file again: a translator may have saved it since the run began.
         data, catalog = self._read(domain)
         current = {key: _translator_input(entry) for key, entry in catalog.by_key.items()}
@@ -73,5 +73,5 @@ class DraftStore:
         apply_plan(plan, self._project.root)
 
 
-def _translator_input(entry: Entry) -> tuple[object, ...]:
+def _translator_input(entry: PoEntry) -> tuple[object, ...]:
     return entry.forms, entry.notes, frozenset(entry.flags)

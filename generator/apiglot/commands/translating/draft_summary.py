@@ -6,7 +6,7 @@ from collections.abc import Iterator, Sequence
 
 from apiglot.commands.translating.drafting import TranslationReport
 from apiglot.i18n.extraction.texts import ARCHIVE
-from apiglot.i18n.po.entries import EARLIER_SOURCE, EARLIER_TRANSLATION, Catalog, Entry
+from apiglot.i18n.po.entries import EARLIER_SOURCE, EARLIER_TRANSLATION, Catalog, PoEntry
 from apiglot.output import html_code, truncate_middle
 from apiglot.workspace.state import ProjectState
 
@@ -47,14 +47,14 @@ def format_draft_summary(project: ProjectState, reports: Sequence[TranslationRep
     return "\n\n".join(blocks)
 
 
-def _iter_drafts(project: ProjectState, locale: str) -> Iterator[tuple[Catalog, Entry]]:
+def _iter_drafts(project: ProjectState, locale: str) -> Iterator[tuple[Catalog, PoEntry]]:
     for catalog in project.languages.catalogs.of(locale):
         for entry in catalog.by_key.values():
             if catalog.domain != ARCHIVE and entry.state in {"draft", "doubtful"} and not entry.is_published:
                 yield catalog, entry
 
 
-def _describe_doubt(catalog: Catalog, entry: Entry) -> str:
+def _describe_doubt(catalog: Catalog, entry: PoEntry) -> str:
     return (
         f"- {_quote(f'{catalog.where}:{entry.lineno}')}: {_quote('; '.join(entry.doubts))}\n"
         f"  - Source: {_quote(entry.msgid)}\n"
@@ -62,7 +62,7 @@ def _describe_doubt(catalog: Catalog, entry: Entry) -> str:
     )
 
 
-def _describe_replacement(catalog: Catalog, entry: Entry) -> str:
+def _describe_replacement(catalog: Catalog, entry: PoEntry) -> str:
     return (
         f"- {_quote(f'{catalog.where}:{entry.lineno}')}\n"
         f"  - Earlier source: {_quote(' '.join(entry.read_notes(EARLIER_SOURCE)))}\n"

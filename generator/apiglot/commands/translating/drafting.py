@@ -21,12 +21,12 @@ from apiglot.i18n.checks.locale import learn_length_limits
 from apiglot.i18n.extraction.texts import UI
 from apiglot.i18n.machine.answers import AnswerChecker, RejectedError
 from apiglot.i18n.machine.batches import Batch, BatchQueue, Task
-from apiglot.i18n.machine.client import ChatClient, EndpointError, RequestError, Usage
+from apiglot.i18n.machine.client import ChatClient, EndpointError, RequestError, TokenUsage
 from apiglot.i18n.machine.drafting import UnusableReplyError, mark_draft, request_batch, request_draft
 from apiglot.i18n.machine.endpoint import Endpoint
 from apiglot.i18n.machine.memory import TranslationMemory
 from apiglot.i18n.machine.prompt import Prompter
-from apiglot.i18n.po.entries import Entry
+from apiglot.i18n.po.entries import PoEntry
 from apiglot.text.inline import split_sentences
 from apiglot.workspace.decoding import decode_utf8
 from apiglot.workspace.state import ProjectState
@@ -56,7 +56,7 @@ class TranslationReport:
     locale: str = ""
     gave_up: bool = False
     """Whether messages were left unsent because one answer after another was rejected."""
-    usage: Usage = field(default_factory=Usage)
+    usage: TokenUsage = field(default_factory=TokenUsage)
 
 
 @dataclass(frozen=True)
@@ -123,7 +123,7 @@ def _collect_memory(project: ProjectState, locale: str, tasks: Sequence[Task]) -
     """Return the reviewed translations, the inherited descriptions, and the drafts that the run does not replace."""
     languages = project.languages
     replaced = {task.entry.key for task in tasks}
-    entries: list[Entry] = []
+    entries: list[PoEntry] = []
     for catalog in languages.catalogs.of(locale):
         entries += [entry for entry in catalog.entries if entry.key not in replaced]
 
@@ -263,7 +263,7 @@ class _LocaleRun:
         else:
             self._keep(task, answer)
 
-    def _keep(self, task: Task, answer: Entry) -> None:
+    def _keep(self, task: Task, answer: PoEntry) -> None:
         self._recent_failures.clear()
         draft = mark_draft(answer, task, self._endpoint.model)
         if draft.state == "draft":

@@ -21,8 +21,8 @@ from apiglot.harvest.documents import English
 from apiglot.harvest.results import Candidate
 from apiglot.i18n.po.entries import MessageKey
 from apiglot.sources.prose.files import FileSet
-from apiglot.sources.prose.places import Place, ProseDocument
-from apiglot.sources.reading.documents import Document
+from apiglot.sources.prose.places import ProseDocument, ProsePlace
+from apiglot.sources.reading.documents import InputFile
 from apiglot.sources.reading.gate import Gate
 from apiglot.workspace.document_outputs import iter_written_documents
 from apiglot.workspace.state import ProjectState
@@ -109,11 +109,11 @@ class EditedDocuments:
             path = folder / name
             if path.suffix.lower() in DATA_SUFFIXES and path.is_file():
                 data = Gate(folder).read(path, config.limits.size, name)
-                files.append(Document(name=name, source="", data=data, path=path, root=folder))
+                files.append(InputFile(name=name, source="", data=data, path=path, root=folder))
         file_set = FileSet(files, config.limits)
         return [ProseDocument(root, file_set, config.texts.prose_keys) for root in file_set.roots]
 
-    def read(self, place: Place) -> str:
+    def read(self, place: ProsePlace) -> str:
         """Return the text of a place without Apiglot's notices if it was edited, and otherwise ""."""
         if place.text.replace("\r", "") not in self._edited_values.get(place.file.path, ()):
             return ""

@@ -15,7 +15,7 @@ from apiglot.errors import ConfigError
 from apiglot.files.plan import Plan, merge_plans, plan_files, read_files
 from apiglot.harvest.api_index import ApiIndex
 from apiglot.harvest.documents import DocumentHarvester
-from apiglot.harvest.pages.files import Page, load_pages
+from apiglot.harvest.pages.files import HarvestedPage, load_pages
 from apiglot.harvest.readings import Readings
 from apiglot.harvest.record import plan_record, read_harvested
 from apiglot.harvest.results import Candidate, Harvest, Outcome, PageReport
@@ -27,10 +27,10 @@ from apiglot.i18n.catalogs.attribution import (
     find_license_url,
     read_attributions,
 )
-from apiglot.i18n.checks.finding import Context
+from apiglot.i18n.checks.finding import CheckContext
 from apiglot.i18n.extraction.texts import ARCHIVE
-from apiglot.i18n.po.entries import Catalog, Entry, MessageKey
-from apiglot.i18n.review.drafts import Skipped, accept_drafts, selector_names
+from apiglot.i18n.po.entries import Catalog, MessageKey, PoEntry
+from apiglot.i18n.review.drafts import SkippedDraft, accept_drafts, selector_names
 from apiglot.workspace.state import ProjectState
 
 
@@ -131,11 +131,11 @@ def plan_harvest(  # noqa: PLR0913 - the last three are options of the command
 
 
 def _apply_edits(
-    catalogs: Mapping[str, Catalog], edits: Mapping[MessageKey, Sequence[Candidate]], context: Context
+    catalogs: Mapping[str, Catalog], edits: Mapping[MessageKey, Sequence[Candidate]], context: CheckContext
 ) -> dict[str, Catalog]:
     """Let the edits of a generated document replace the texts that they correct, if they can be accepted."""
 
-    def correct(entry: Entry) -> Entry:
+    def correct(entry: PoEntry) -> PoEntry:
         candidates = edits.get(entry.key, ())
         if entry.obsolete or not candidates or entry.msgstr == candidates[0].msgstr:
             return entry
@@ -152,7 +152,7 @@ def _apply_edits(
     return dict(zip(catalogs, map(choose, catalogs.values(), corrected, accepted), strict=True))
 
 
-def _is_skipped(page: Page, project: ProjectState, locale: str, *, accept: bool) -> bool:
+def _is_skipped(page: HarvestedPage, project: ProjectState, locale: str, *, accept: bool) -> bool:
     """Return whether a page could pass off model-written text as a team's. An export does not mark such text."""
     if page.generated_file is None:
         return False
@@ -161,10 +161,10 @@ def _is_skipped(page: Page, project: ProjectState, locale: str, *, accept: bool)
 
 
 def _find_unused_edits(
-    pages: Iterable[tuple[Page, PageReport]],
+    pages: Iterable[tuple[HarvestedPage, PageReport]],
     recorded: Mapping[str, str],
     edited: Iterable[str],
-    entries: Mapping[MessageKey, Entry],
+    entries: Mapping[MessageKey, PoEntry],
 ) -> Iterator[str]:
     """Yield the descriptions that were edited on a page after an earlier harvest, and whose entries keep their text."""
     # A page has a shorter name if it is given by itself, instead of with its folder.
@@ -175,17 +175,17 @@ def _find_unused_edits(
 
 
 def _accept_pages(
-    catalogs: Mapping[str, Catalog], result: Harvest, context: Context
+    catalogs: Mapping[str, Catalog], result: Harvest, context: CheckContext
 ) -> tuple[dict[str, Catalog], Harvest]:
     """Accept the drafts that came from the pages of a harvest, and count them in its report."""
     pages = {page.page for page in result.pages}
 
-    def is_harvested(catalog: Catalog, entry: Entry) -> bool:
+    def is_harvested(catalog: Catalog, entry: PoEntry) -> bool:
         return not pages.isdisjoint(selector_names(catalog, entry))
 
     candidates = rank_candidates(result.pages)
 
-    def is_published(catalog: Catalog, entry: Entry) -> bool:
+    def is_published(catalog: Catalog, entry: PoEntry) -> bool:
         texts = [each.msgstr for each in candidates.get(entry.key, ()) if each.is_published and each.is_usable]
         return entry.msgstr in texts and is_harvested(catalog, entry)
 
@@ -200,7 +200,7 @@ def _accept_pages(
     return dict(zip(catalogs, accepted, strict=True)), result
 
 
-def _mark_skipped(outcome: Outcome, skipped: Mapping[MessageKey, Skipped]) -> Outcome:
+def _mark_skipped(outcome: Outcome, skipped: Mapping[MessageKey, SkippedDraft]) -> Outcome:
     """Report a description as doubtful if a part of it was not accepted, and so stays off the pages."""
     held = next((skipped[each.key] for each in outcome.found if each.key in skipped), None)
     if held is None or outcome.state != "taken":
@@ -212,7 +212,7 @@ def _count_fuzzy(catalogs: Iterable[Catalog]) -> int:
     return sum(entry.fuzzy for catalog in catalogs for entry in catalog.entries)
 
 
-def _explain_refusal(page: Page, report: PageReport) -> PageReport:
+def _explain_refusal(page: HarvestedPage, report: PageReport) -> PageReport:
     """Say why harvesting a document does not let `generate` replace it."""
     if not (report.is_document and report.texts) or _is_replaceable(page, report):
         return report
@@ -220,7 +220,7 @@ def _explain_refusal(page: Page, report: PageReport) -> PageReport:
     return replace(report, problem=f"most of its texts have no place in the API, so no export replaces it; {advice}")
 
 
-def _is_replaceable(page: Page, report: PageReport) -> bool:
+def _is_replaceable(page: HarvestedPage, report: PageReport) -> bool:
     """Return whether the catalogs took in a page. They have no place for most of a kind that the API lacks."""
     if not page.digest:
         return False

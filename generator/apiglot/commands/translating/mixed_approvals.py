@@ -15,7 +15,7 @@ from apiglot.errors import CatalogError
 from apiglot.files.conflicts import merge_lines
 from apiglot.git_process import find_incoming_commit, list_changed_files, read_blobs, read_git_output
 from apiglot.i18n.migrations.model_written import migrate_model_written
-from apiglot.i18n.po.entries import Catalog, Entry, MessageKey
+from apiglot.i18n.po.entries import Catalog, MessageKey, PoEntry
 from apiglot.i18n.po.files import read_po
 from apiglot.i18n.po.stored_entries import interpret_entry
 
@@ -36,7 +36,7 @@ def undo_mixed_approvals(root: Path, catalogs: Sequence[Catalog], contents: Mapp
 
     result = []
     for catalog in catalogs:
-        drafts: dict[MessageKey, Entry] = {}
+        drafts: dict[MessageKey, PoEntry] = {}
         if root / catalog.where in changed_by_both:
             names = [f"{commit}:./{catalog.where}" for commit in commits]
             blobs = read_blobs(root, names)
@@ -67,7 +67,7 @@ def _find_rebased_commits(root: Path) -> list[str]:
     return list(rebase.groups()) if rebase else []
 
 
-def _find_drafts(merged: Catalog, content: bytes, versions: Sequence[bytes]) -> dict[MessageKey, Entry]:
+def _find_drafts(merged: Catalog, content: bytes, versions: Sequence[bytes]) -> dict[MessageKey, PoEntry]:
     try:
         files = [read_po(version, merged.where, merged.domain) for version in versions[1:]]
     except CatalogError:

@@ -31,7 +31,7 @@ from apiglot.i18n.merging.addresses import pair_addresses
 from apiglot.i18n.merging.cosmetic import is_cosmetic_change
 from apiglot.i18n.merging.provenance import restore_original
 from apiglot.i18n.po.displacement import PADDING, read_padding
-from apiglot.i18n.po.entries import MAYBE_OUTDATED, WRITTEN_FOR, Catalog, Entry, MessageKey
+from apiglot.i18n.po.entries import MAYBE_OUTDATED, WRITTEN_FOR, Catalog, MessageKey, PoEntry
 from apiglot.i18n.po.files import read_po
 from apiglot.i18n.po.stored_entries import format_checksum, interpret_entry
 
@@ -61,7 +61,7 @@ def _mark_guarded_entries(root: Path, catalog: Catalog, stored: Catalogs) -> Cat
     versions = read_recent_versions(root, catalog.where, _RECENT_COMMITS)
     # A branch that has the messages has nothing to misplace.
     earlier = sorted(version for version in versions if not all(checksum in version for checksum in checksums))
-    originals: dict[_Pairing, Entry] = {}
+    originals: dict[_Pairing, PoEntry] = {}
     for version in earlier:
         with suppress(CatalogError):
             for entry in read_po(version, catalog.where, catalog.domain).by_key.values():
@@ -114,10 +114,10 @@ def _list_settled(catalog: Catalog) -> set[_Pairing]:
 
 
 def _mark_suspects(
-    catalog: Catalog, suspects: set[_Pairing], committed: Iterable[Entry], in_place: set[_Pairing]
+    catalog: Catalog, suspects: set[_Pairing], committed: Iterable[PoEntry], in_place: set[_Pairing]
 ) -> Catalog:
     """Mark the suspects whose text one of the `committed` entries has for other English, and has lost since."""
-    originals_by_text: defaultdict[tuple[str, ...], list[Entry]] = defaultdict(list)
+    originals_by_text: defaultdict[tuple[str, ...], list[PoEntry]] = defaultdict(list)
     for entry in committed:
         originals_by_text[entry.forms].append(restore_original(interpret_entry(entry)))
 
@@ -139,7 +139,7 @@ def _says_the_same(old: str, new: str) -> bool:
     return is_cosmetic_change(old, new) and pair_addresses(old, new) == {}
 
 
-def _read_entries(root: Path, trees: list[Tree], paths: Iterable[str]) -> Iterator[Entry]:
+def _read_entries(root: Path, trees: list[Tree], paths: Iterable[str]) -> Iterator[PoEntry]:
     """Yield the entries of some files in each commit. A file that is missing or broken has none."""
     for path in paths:
         for blob in dict.fromkeys(tree[path] for tree in trees if path in tree):
@@ -147,7 +147,7 @@ def _read_entries(root: Path, trees: list[Tree], paths: Iterable[str]) -> Iterat
                 yield from catalog.entries
 
 
-def _pair(entry: Entry) -> _Pairing:
+def _pair(entry: PoEntry) -> _Pairing:
     return entry.key, entry.forms
 
 

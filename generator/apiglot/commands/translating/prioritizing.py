@@ -14,21 +14,21 @@ from apiglot.commands.publishing.labels import (
 )
 from apiglot.i18n.extraction.messages import Message
 from apiglot.i18n.review.coverage import LocaleStats, measure_locales, needs_review
-from apiglot.i18n.review.priorities import Step, group_into_steps, is_outdated
+from apiglot.i18n.review.priorities import PriorityGroup, group_into_steps, is_outdated
 from apiglot.i18n.translations import Translations
 from apiglot.workspace.state import ProjectState
 
 
 class _StatsPair(NamedTuple):
     coverage: tuple[LocaleStats, ...]
-    steps: dict[str, tuple[Step, ...]]
+    steps: dict[str, tuple[PriorityGroup, ...]]
     """The messages that each locale has left to translate, most visible first."""
 
 
 class Stats(_StatsPair):
     """The result of `apiglot stats`. Released programs unpack it as `coverage, steps`, so it gains no third item."""
 
-    review_steps: Mapping[str, tuple[Step, ...]] = MappingProxyType({})
+    review_steps: Mapping[str, tuple[PriorityGroup, ...]] = MappingProxyType({})
     """The messages of each locale that are translated but wait for review, most visible first."""
 
 
@@ -66,7 +66,7 @@ def _order_work(
     locales: Iterable[str],
     messages: Sequence[Message],
     is_pending: Callable[[Message, Translations], bool],
-) -> dict[str, tuple[Step, ...]]:
+) -> dict[str, tuple[PriorityGroup, ...]]:
     languages = project.languages
     link_titles = {title.key for title in languages.titles} - {title.key for title in languages.group_titles}
     steps = {}

@@ -7,12 +7,12 @@ from collections.abc import Iterable, Iterator, Mapping
 from typing import Literal
 
 from apiglot.commands.translating.selectors import Selection
-from apiglot.commands.translating.sentence_search import Passage
+from apiglot.commands.translating.sentence_search import SearchableText
 from apiglot.i18n.built_in.labels import load_built_in_labels
 from apiglot.i18n.extraction.texts import ARCHIVE, UI
 from apiglot.i18n.merging.merge import Merged
 from apiglot.i18n.merging.provenance import read_provenance
-from apiglot.i18n.po.entries import MODEL_WRITTEN, Catalog, Entry, MessageKey
+from apiglot.i18n.po.entries import MODEL_WRITTEN, Catalog, MessageKey, PoEntry
 from apiglot.i18n.review.built_in_review import copy_built_in
 from apiglot.i18n.review.drafts import HeldDrafts
 from apiglot.record import Record
@@ -36,7 +36,7 @@ PlaceStatus = Literal[
 ]
 
 
-class Place(Record, frozen=True, kw_only=True):
+class ReviewItem(Record, frozen=True, kw_only=True):
     """An entry or a paragraph that the merge or `--review` points to, or an entry that `--accept` approved."""
 
     locale: str
@@ -64,14 +64,14 @@ def copy_for_review(project: ProjectState, catalogs: Iterable[Catalog], selectio
 
 
 def list_review_places(
-    project: ProjectState, catalogs: Iterable[Catalog], selection: Selection, passages: Iterable[Passage]
-) -> Iterator[Place]:
+    project: ProjectState, catalogs: Iterable[Catalog], selection: Selection, passages: Iterable[SearchableText]
+) -> Iterator[ReviewItem]:
     """Yield every selected draft, whichever run wrote it, and each other place that has a sentence under review."""
     sought = set()
     for passage in passages:
         if passage.page:
             text = ("", passage.texts[0])
-            yield Place(locale=passage.locale, status="page", file=passage.page, key=text, line=passage.line)
+            yield ReviewItem(locale=passage.locale, status="page", file=passage.page, key=text, line=passage.line)
         else:
             sought.add((passage.locale, passage.key))
 
@@ -79,10 +79,10 @@ def list_review_places(
         message = (catalog.locale, entry.key)
         if message in sought or (message in selection and entry.fuzzy):
             status = _classify(project, catalog.locale, entry)
-            yield Place(locale=catalog.locale, status=status, file=catalog.where, key=entry.key)
+            yield ReviewItem(locale=catalog.locale, status=status, file=catalog.where, key=entry.key)
 
 
-def _classify(project: ProjectState, locale: str, entry: Entry) -> PlaceStatus:
+def _classify(project: ProjectState, locale: str, entry: PoEntry) -> PlaceStatus:
     if entry.fuzzy:
         return "outdated" if entry.state == "outdated" else "draft"
     if entry.translated:
@@ -90,7 +90,7 @@ def _classify(project: ProjectState, locale: str, entry: Entry) -> PlaceStatus:
     return "shared" if entry.key in project.languages.shared(locale).texts else "untranslated"
 
 
-def list_affected_places(merged: Merged) -> Iterator[Place]:
+def list_affected_places(merged: Merged) -> Iterator[ReviewItem]:
     """Yield the entries whose address has changed, and the newly outdated ones that other fuzzy entries would hide."""
     for report in merged.report.locales:
         entries = list(_iter_entries(catalog for catalog in merged.catalogs if catalog.locale == report.locale))
@@ -103,14 +103,14 @@ def list_affected_places(merged: Merged) -> Iterator[Place]:
             is_outdated = entry.msgid in outdated and entry.state == "outdated"
             status: PlaceStatus | None = "outdated" if is_outdated else statuses.get(entry.msgid)
             if status and entry.has_text:
-                yield Place(locale=report.locale, status=status, file=catalog.where, key=entry.key)
+                yield ReviewItem(locale=report.locale, status=status, file=catalog.where, key=entry.key)
 
 
-def list_accepted_places(catalogs: Iterable[Catalog], accepted: Selection) -> Iterator[Place]:
+def list_accepted_places(catalogs: Iterable[Catalog], accepted: Selection) -> Iterator[ReviewItem]:
     """Yield the entries that were approved, in the order of the files."""
     for catalog, entry in _iter_entries(catalogs):
         if (catalog.locale, entry.key) in accepted:
-            yield Place(locale=catalog.locale, status="accepted", file=catalog.where, key=entry.key)
+            yield ReviewItem(locale=catalog.locale, status="accepted", file=catalog.where, key=entry.key)
 
 
 def find_held_drafts(project: ProjectState, catalogs: Iterable[Catalog], requested: Selection) -> HeldDrafts:
@@ -187,7 +187,7 @@ def warn_of_several_languages(selections: Mapping[str, Selection], accepted: Sel
             )
 
 
-def _iter_entries(catalogs: Iterable[Catalog]) -> Iterator[tuple[Catalog, Entry]]:
+def _iter_entries(catalogs: Iterable[Catalog]) -> Iterator[tuple[Catalog, PoEntry]]:
     for catalog in catalogs:
         if catalog.domain != ARCHIVE:
             yield from ((catalog, entry) for entry in catalog.by_key.values())

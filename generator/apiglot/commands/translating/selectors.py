@@ -11,12 +11,12 @@ from functools import cached_property
 from pathlib import Path
 
 from apiglot.commands.translating.page_selectors import NamedPages, PageFinder
-from apiglot.commands.translating.sentence_search import Passage, find_passages, iter_page_passages
+from apiglot.commands.translating.sentence_search import SearchableText, find_passages, iter_page_passages
 from apiglot.errors import ConfigError
 from apiglot.i18n.extraction.texts import ARCHIVE
 from apiglot.i18n.glossary.term_search import TermSearch
 from apiglot.i18n.merging.supplied import has_own_text
-from apiglot.i18n.po.entries import BUILT_IN_COPY, Catalog, Entry, MessageKey
+from apiglot.i18n.po.entries import BUILT_IN_COPY, Catalog, MessageKey, PoEntry
 from apiglot.i18n.review.coverage import kind_messages
 from apiglot.i18n.review.drafts import selector_names
 from apiglot.output import truncate_middle
@@ -45,7 +45,7 @@ class Selectors:
         self._catalogs = catalogs
         self._locales = locales
         self._pages = PageFinder(project)
-        self.found_passages: dict[Passage, None] = {}
+        self.found_passages: dict[SearchableText, None] = {}
         """The places of the values so far that were copied text, in order."""
         self.copied_texts: set[str] = set()
         """Those values."""
@@ -139,7 +139,7 @@ class Selectors:
         return sorted(names)
 
     @cached_property
-    def _passages(self) -> list[Passage]:
+    def _passages(self) -> list[SearchableText]:
         """Everything that the site can show in the selected locales."""
         languages = self._project.languages
         passages = []
@@ -151,10 +151,10 @@ class Selectors:
                 label = labels.pop(entry.key, None)
                 shown = label.forms if label else (inherited.get(entry.key, ""),)
                 texts = (entry.msgid, entry.msgid_plural, *entry.forms, *(() if entry.is_published else shown))
-                passages.append(Passage(locale, tuple(filter(None, texts)), entry.key))
+                passages.append(SearchableText(locale, tuple(filter(None, texts)), entry.key))
             for key, label in labels.items():
                 if key not in self._unused_labels:
-                    passages.append(Passage(locale, (label.msgid, label.msgid_plural, *label.forms), key))
+                    passages.append(SearchableText(locale, (label.msgid, label.msgid_plural, *label.forms), key))
             passages += iter_page_passages(self._project, locale)
         return passages
 
@@ -175,7 +175,7 @@ class Selectors:
             raise ConfigError(f"no message has the term {term!r}, in the source text or in translation", where=option)
         return selection
 
-    def _iter_entries(self, locale: str) -> Iterator[tuple[Catalog, Entry]]:
+    def _iter_entries(self, locale: str) -> Iterator[tuple[Catalog, PoEntry]]:
         for catalog in self._catalogs:
             if catalog.locale == locale and catalog.domain != ARCHIVE:
                 yield from ((catalog, entry) for entry in catalog.entries)
@@ -185,7 +185,7 @@ def _matches(names: Iterable[str], patterns: Sequence[str]) -> bool:
     return any(fnmatchcase(name, pattern) for name in names if name for pattern in patterns)
 
 
-def _list_translations(entry: Entry, inherited: str) -> tuple[str, ...]:
+def _list_translations(entry: PoEntry, inherited: str) -> tuple[str, ...]:
     """Return the texts in which to look for a term. A copy stays selected after the term was replaced in it."""
     if has_own_text(entry) and not entry.has_note(BUILT_IN_COPY):
         return entry.forms

@@ -26,7 +26,7 @@ _END_OF_PREFIX = re.compile(r": | ?\N{FULLWIDTH COLON}|\t| \(")
 _PARAGRAPH = re.compile(r"(?:^.*\S.*(?:\n|\Z))+", re.MULTILINE)
 
 
-class Passage(NamedTuple):
+class SearchableText(NamedTuple):
     """A message, or a paragraph of a hand-written page, in one locale."""
 
     locale: str
@@ -38,7 +38,7 @@ class Passage(NamedTuple):
     line: int = 0
 
 
-def find_passages(copied: str, passages: list[Passage], option: str) -> list[Passage]:
+def find_passages(copied: str, passages: list[SearchableText], option: str) -> list[SearchableText]:
     """Return the passages that match a copied text best. A copy of several paragraphs finds each of them.
 
     Raises:
@@ -57,7 +57,7 @@ def find_passages(copied: str, passages: list[Passage], option: str) -> list[Pas
     return list(dict.fromkeys(found))
 
 
-def _find_sentence(sentence: str, passages: list[Passage]) -> list[Passage]:
+def _find_sentence(sentence: str, passages: list[SearchableText]) -> list[SearchableText]:
     """Return the passages of one sentence of a copy, which can start with an enum value or a field's name and type."""
     endings = [sentence[match.end() :] for match in _END_OF_PREFIX.finditer(sentence)]
     for text in (sentence, *endings):
@@ -68,11 +68,11 @@ def _find_sentence(sentence: str, passages: list[Passage]) -> list[Passage]:
     return []
 
 
-def _find_best(copied: str, passages: list[Passage]) -> list[Passage]:
+def _find_best(copied: str, passages: list[SearchableText]) -> list[SearchableText]:
     search = TextSearch(copied)
     fits = [(max(map(search.measure, passage.texts)), passage) for passage in passages]
 
-    def select(minimum: Fit) -> list[Passage]:
+    def select(minimum: Fit) -> list[SearchableText]:
         return [passage for fit, passage in fits if fit >= minimum]
 
     if copied.isascii() and len(copied.split()) == 1:
@@ -85,18 +85,18 @@ def _find_best(copied: str, passages: list[Passage]) -> list[Passage]:
     return with_sentence or _drop_loose_fits(select(Fit.PART), search)
 
 
-def _drop_loose_fits(passages: list[Passage], search: TextSearch) -> list[Passage]:
+def _drop_loose_fits(passages: list[SearchableText], search: TextSearch) -> list[SearchableText]:
     """Of the passages that match through placeholders, keep those that leave the fewest letters to them."""
     counts = [max(map(search.count_letters_around_gaps, passage.texts)) for passage in passages]
     best = max(counts, default=0)
     return [passage for passage, count in zip(passages, counts, strict=True) if count in {0, best}]
 
 
-def _count_per_locale(passages: Iterable[Passage]) -> int:
+def _count_per_locale(passages: Iterable[SearchableText]) -> int:
     return max(Counter(passage.locale for passage in passages).values(), default=0)
 
 
-def iter_page_passages(project: ProjectState, locale: str) -> Iterator[Passage]:
+def iter_page_passages(project: ProjectState, locale: str) -> Iterator[SearchableText]:
     """Yield the paragraphs of a locale's hand-written pages.
 
     Each also has its source text, if the original of its page has equally many paragraphs.
@@ -112,7 +112,7 @@ def iter_page_passages(project: ProjectState, locale: str) -> Iterator[Passage]:
         if len(sources) != len(paragraphs):
             sources = paragraphs
         for (line, text), (_, source) in zip(paragraphs, sources, strict=True):
-            yield Passage(locale, (text, source), page=path, line=line)
+            yield SearchableText(locale, (text, source), page=path, line=line)
 
 
 def _list_generated_partials(docs: Path, locale: str) -> set[str]:

@@ -28,10 +28,10 @@ from apiglot.i18n.extraction.texts import ARCHIVE
 from apiglot.i18n.extraction.wholes import create_whole_key
 from apiglot.i18n.merging.merge import Merged, merge_catalogs
 from apiglot.i18n.merging.supplied import has_own_text
-from apiglot.i18n.po.entries import Catalog, Entry, MessageKey, is_whole
+from apiglot.i18n.po.entries import Catalog, MessageKey, PoEntry, is_whole
 from apiglot.model.overlays.overlay import HARVESTED_CONTEXTS
 from apiglot.text.contexts import read_contexts
-from apiglot.workspace.languages import Languages
+from apiglot.workspace.languages import ProjectLanguages
 from apiglot.workspace.state import ProjectState
 
 
@@ -92,7 +92,7 @@ class Separation:
         return Separated(project, self._merge(project.languages, divisions, reports), reports, plan, len(divisions))
 
     def _merge(
-        self, languages: Languages, divisions: Mapping[MessageKey, Division], reports: Sequence[PageReport]
+        self, languages: ProjectLanguages, divisions: Mapping[MessageKey, Division], reports: Sequence[PageReport]
     ) -> Merged:
         """Return the catalogs with an entry for each new context, and for each optional message that gets a text."""
         pots = [_add_entries(pot, divisions) for pot in self._merged.pots]
@@ -183,7 +183,7 @@ class Separation:
                     changes[spot] = ("", msgid)
         project = copy(self._project)
         project.contexts = self._project.contexts.reassign(changes)
-        project.languages = Languages(project)
+        project.languages = ProjectLanguages(project)
         project.languages.catalogs = self._project.languages.catalogs
         return project
 
@@ -203,8 +203,8 @@ class Separation:
         return plan_files({path: text}, existing, taken_in=existing)
 
 
-def _index_entries(catalogs: Iterable[Catalog], locale: str) -> dict[MessageKey, Entry]:
-    entries: dict[MessageKey, Entry] = {}
+def _index_entries(catalogs: Iterable[Catalog], locale: str) -> dict[MessageKey, PoEntry]:
+    entries: dict[MessageKey, PoEntry] = {}
     for catalog in catalogs:
         if catalog.locale == locale and catalog.domain != ARCHIVE:
             entries |= catalog.by_key
@@ -233,7 +233,7 @@ def _add_entries(catalog: Catalog, divisions: Mapping[MessageKey, Division], *, 
             if not is_harvested or context in inheriting or (context == entry.msgctxt and not has_own_text(entry)):
                 entries.append(replace(entry, msgctxt=context))
             else:
-                entries.append(Entry(msgctxt=context, msgid=entry.msgid))
+                entries.append(PoEntry(msgctxt=context, msgid=entry.msgid))
     return replace(catalog, entries=tuple(entries))
 
 

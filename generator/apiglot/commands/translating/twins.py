@@ -10,13 +10,13 @@ from apiglot.commands.translating.edited_documents import EditedDocuments
 from apiglot.errors import ConfigError, SourceError
 from apiglot.harvest.dividing import Occurrence
 from apiglot.harvest.documents import DocumentHarvester, English, choose_counterpart, load_documents, require_original
-from apiglot.harvest.pages.files import Page
+from apiglot.harvest.pages.files import HarvestedPage
 from apiglot.harvest.record import digest_page
 from apiglot.i18n.extraction.contexts import list_spots
 from apiglot.i18n.extraction.messages import list_msgids
 from apiglot.i18n.po.entries import MessageKey
 from apiglot.sources.prose.places import ProseDocument
-from apiglot.workspace.source_prose import Prose, SourceProse, name_document
+from apiglot.workspace.source_prose import EnglishProse, SourceProse, name_document
 from apiglot.workspace.state import ProjectState
 
 
@@ -53,7 +53,7 @@ class Twins:
         self.edited_names = {twin.root.file.document.name for twin in self._edited}
         read = {twin.root.file.path for twin in (*self._twins, *self._edited)}
         self.generated = [
-            Page(twin.root.file.document.name, [], "") for twin in found if twin.root.file.path not in read
+            HarvestedPage(twin.root.file.document.name, [], "") for twin in found if twin.root.file.path not in read
         ]
 
         self._read: dict[ProseDocument, SourceProse] = {}
@@ -83,7 +83,7 @@ class Twins:
                     label = _name_place(prose, document)
                     yield (context, msgids[index]), Occurrence(spot, label, tuple(each[index] for each in links))
 
-    def add_to(self, harvester: DocumentHarvester) -> list[Page]:
+    def add_to(self, harvester: DocumentHarvester) -> list[HarvestedPage]:
         """Give each translated document to a harvester, and return a page for each, in the same order.
 
         Raises:
@@ -101,10 +101,10 @@ class Twins:
                     for each in sources.list_prose(document)
                 }
                 harvester.add_document(twin, original, document, english, edits)
-                pages.append(Page(file.name, [], "", digest=digest_page(file.data), is_reference=True))
+                pages.append(HarvestedPage(file.name, [], "", digest=digest_page(file.data), is_reference=True))
             else:
                 harvester.add_page(file.name, [], "it has no operation or schema of this API")
-                pages.append(Page(file.name, [], ""))
+                pages.append(HarvestedPage(file.name, [], ""))
         return pages
 
     def _find_current(
@@ -137,11 +137,11 @@ class Twins:
         return names
 
 
-def _describe(prose: Prose, document: ProseDocument, sources: SourceProse) -> English:
+def _describe(prose: EnglishProse, document: ProseDocument, sources: SourceProse) -> English:
     return English(prose.english, prose.list_blocks(), sources.locate(prose, document))
 
 
-def _name_place(prose: Prose, document: ProseDocument) -> str:
+def _name_place(prose: EnglishProse, document: ProseDocument) -> str:
     """Return a short name for a place: `GET /pets summary`, `Pet.name` or `widgets v1 spec.size`."""
     label = prose.place.label.removesuffix(".description").removesuffix(" description")
     label = label.removeprefix("components.schemas.").replace(".properties.", ".")

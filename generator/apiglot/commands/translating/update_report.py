@@ -6,10 +6,10 @@ from collections import Counter
 from collections.abc import Iterator
 from textwrap import shorten
 
-from apiglot.commands.translating.reviewing import Place, PlaceStatus, TermUse
+from apiglot.commands.translating.reviewing import PlaceStatus, ReviewItem, TermUse
 from apiglot.commands.translating.updating import Update
 from apiglot.i18n.merging.merge import LocaleReport
-from apiglot.i18n.review.drafts import Skipped
+from apiglot.i18n.review.drafts import SkippedDraft
 from apiglot.output import format_count, sanitize_line
 
 _FILES_SHOWN = 3
@@ -45,9 +45,9 @@ def update_lines(update: Update) -> Iterator[str]:
         yield f"Apiglot can propose translations for more messages ({counts}); {advice}"
 
 
-def describe_places(places: tuple[Place, ...]) -> Iterator[str]:
+def describe_places(places: tuple[ReviewItem, ...]) -> Iterator[str]:
     """Yield a heading for each locale and status, followed by the files and lines."""
-    groups: dict[tuple[str, PlaceStatus], list[Place]] = {}
+    groups: dict[tuple[str, PlaceStatus], list[ReviewItem]] = {}
     for place in sorted(places, key=lambda place: place.status != "outdated"):
         groups.setdefault((place.locale, place.status), []).append(place)
 
@@ -64,7 +64,7 @@ def describe_places(places: tuple[Place, ...]) -> Iterator[str]:
             yield sanitize_line(f"  {file}:{numbers[0]}: {format_count(len(numbers), noun)}, to line {numbers[-1]}")
 
 
-def _describe_place(place: Place | TermUse) -> str:
+def _describe_place(place: ReviewItem | TermUse) -> str:
     text = " ".join(place.key[1].split())
     start = text if len(text) <= _MSGID_SHOWN else f"{text[: _MSGID_SHOWN - 1].rstrip()}…"
     return sanitize_line(f"  {place.file}:{place.line}: {start}")
@@ -83,9 +83,9 @@ def _describe_term_uses(uses: tuple[TermUse, ...]) -> Iterator[str]:
         yield from map(_describe_place, members)
 
 
-def _describe_skipped(skipped: tuple[Skipped, ...]) -> Iterator[str]:
+def _describe_skipped(skipped: tuple[SkippedDraft, ...]) -> Iterator[str]:
     """Yield a line for each locale and reason, followed by the entries that have a finding."""
-    groups: dict[tuple[str, str], list[Skipped]] = {}
+    groups: dict[tuple[str, str], list[SkippedDraft]] = {}
     for entry in skipped:
         groups.setdefault((entry.locale, entry.reason), []).append(entry)
 

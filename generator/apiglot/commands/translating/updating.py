@@ -14,7 +14,7 @@ from apiglot.commands.translating.catalog_history import find_last_versions
 from apiglot.commands.translating.mixed_approvals import undo_mixed_approvals
 from apiglot.commands.translating.mixed_entries import mark_mixed_entries
 from apiglot.commands.translating.reviewing import (
-    Place,
+    ReviewItem,
     TermUse,
     collect_drafts,
     copy_for_review,
@@ -35,7 +35,7 @@ from apiglot.i18n.built_in.descriptions import read_built_in_catalogs
 from apiglot.i18n.catalogs.folder import Layout, read_catalogs
 from apiglot.i18n.catalogs.model_written import format_model_written, read_model_written
 from apiglot.i18n.catalogs.round_trips import has_same_translations, is_rebuilt_by_tool
-from apiglot.i18n.checks.finding import Context
+from apiglot.i18n.checks.finding import CheckContext
 from apiglot.i18n.checks.formatting import apply_safe_fixes
 from apiglot.i18n.checks.unread_copies import check_unread_copies
 from apiglot.i18n.extraction.messages import Message
@@ -48,19 +48,19 @@ from apiglot.i18n.merging.sentence_drafts import add_sentence_drafts, annotate_k
 from apiglot.i18n.merging.supplied import has_own_text, is_supplied
 from apiglot.i18n.merging.unused_labels import read_unused_labels, set_aside_labels
 from apiglot.i18n.po.displacement import find_former_file
-from apiglot.i18n.po.files import Catalog, Entry, MessageKey, format_po, read_po
+from apiglot.i18n.po.files import Catalog, MessageKey, PoEntry, format_po, read_po
 from apiglot.i18n.po.formats import FORMAT, read_format
 from apiglot.i18n.po.updating import differ_only_in_hints, update_po
 from apiglot.i18n.review.built_in_review import annotate_inherited
-from apiglot.i18n.review.drafts import Skipped, accept_drafts
+from apiglot.i18n.review.drafts import SkippedDraft, accept_drafts
 from apiglot.i18n.review.lost_flags import check_lost_flags
 from apiglot.record import Record
-from apiglot.workspace.languages import Languages
+from apiglot.workspace.languages import ProjectLanguages
 from apiglot.workspace.state import ProjectState
 
 Arriving = Mapping[str, Collection[MessageKey]]
 """The messages that are about to get a text, by locale."""
-_Located = TypeVar("_Located", Place, TermUse)
+_Located = TypeVar("_Located", ReviewItem, TermUse)
 
 
 class UpdateOptions(Record, frozen=True, kw_only=True):
@@ -99,11 +99,11 @@ class Update(Record, frozen=True, kw_only=True):
     """(locale, number of untranslated messages for which Apiglot has a proposal)."""
     built_in: tuple[tuple[str, int], ...] = ()
     """(locale, number of messages that have a built-in translation)."""
-    skipped: tuple[Skipped, ...] = ()
+    skipped: tuple[SkippedDraft, ...] = ()
     """The fuzzy entries that `accept` selected but did not accept."""
     term_uses: tuple[TermUse, ...] = ()
     """The reviewed and shared translations that have a term in `review`."""
-    places: tuple[Place, ...] = ()
+    places: tuple[ReviewItem, ...] = ()
     """The entries that the merge points to, those that `review` selects, and those that `accept` approved."""
     warnings: tuple[str, ...] = ()
     """About unread copies, lost fuzzy flags, and values of `accept` that approved several languages unasked."""
@@ -171,7 +171,7 @@ class _Review(NamedTuple):
 
     result: Merged
     selection: Selection
-    places: list[Place]
+    places: list[ReviewItem]
     term_uses: list[TermUse]
 
 
@@ -206,7 +206,7 @@ def _collect_changes(before: Merged, after: Merged) -> Selection:
 
 def _accept(
     result: Merged, project: ProjectState, options: UpdateOptions, locales: Sequence[str], requested: Selection
-) -> tuple[Merged, tuple[Skipped, ...], tuple[str, ...]]:
+) -> tuple[Merged, tuple[SkippedDraft, ...], tuple[str, ...]]:
     """Return the merge after `--accept`, the entries that it skipped, and its warnings.
 
     Of the drafts that this run wrote, it accepts only those that another option `requested`.
@@ -259,11 +259,11 @@ def _choose_unused_labels(project: ProjectState, *, anew: bool) -> set[MessageKe
         return recorded
 
 
-def _read_marked_labels(languages: Languages) -> set[MessageKey]:
+def _read_marked_labels(languages: ProjectLanguages) -> set[MessageKey]:
     return read_unused_labels(languages.catalogs, languages.messages, languages.own_labels)
 
 
-def _read_recorded_labels(languages: Languages) -> set[MessageKey]:
+def _read_recorded_labels(languages: ProjectLanguages) -> set[MessageKey]:
     """Return the labels that the last update found unused, unless a text of the API has the same message by now."""
     recorded = _read_marked_labels(languages)
     if not recorded:
@@ -293,7 +293,7 @@ def merge_project(
 
 
 def list_catalog_messages(
-    languages: Languages,
+    languages: ProjectLanguages,
     catalogs: Sequence[Catalog],
     arriving: Arriving | None = None,
     unused_labels: set[MessageKey] | None = None,
@@ -377,7 +377,7 @@ def plan_catalogs(
 
 
 def _list_empty_archive(
-    languages: Languages, locale: str, catalogs: Sequence[Catalog], *, start: bool
+    languages: ProjectLanguages, locale: str, catalogs: Sequence[Catalog], *, start: bool
 ) -> list[Catalog]:
     """Return the archive of a locale that has nothing to put in it, if the file exists or is to be started."""
     if any(catalog.domain == ARCHIVE for catalog in catalogs):
@@ -389,7 +389,7 @@ def _list_empty_archive(
     return [archive] if existing or (start and is_free and has_translation) else []
 
 
-def _find_settled_files(languages: Languages, result: Merged) -> Iterator[str]:
+def _find_settled_files(languages: ProjectLanguages, result: Merged) -> Iterator[str]:
     """Yield the PO files that another tool wrote and that need no change. Its next export would undo a rewrite."""
     stored, contents = languages.catalogs, dict(languages.catalogs.contents)
     keys = {pot.domain: pot.by_key.keys() for pot in stored.pots if read_format(pot) == FORMAT}
@@ -447,7 +447,7 @@ def _add_sentence_drafts(result: Merged, project: ProjectState, locales: Sequenc
 
 
 def _apply_fixes(catalog: Catalog) -> Catalog:
-    def fix(entry: Entry) -> Entry:
+    def fix(entry: PoEntry) -> PoEntry:
         fixed = apply_safe_fixes(entry, catalog.locale)
         # A fix is not a person's edit, which would end the doubts about a draft.
         return entry if fixed == entry else carry_record(entry, fixed)
@@ -497,6 +497,6 @@ def _replace_catalogs(
     return replace(result, catalogs=catalogs, report=replace(result.report, locales=locales))
 
 
-def contexts(project: ProjectState) -> Iterator[Context]:
+def contexts(project: ProjectState) -> Iterator[CheckContext]:
     """Return the context of the translation checks for each locale."""
     return map(project.languages.check_context, project.languages.targets)

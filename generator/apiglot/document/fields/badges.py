@@ -9,9 +9,9 @@ from typing import Literal, NamedTuple
 from apiglot.document import phrases
 from apiglot.document.fields.constraints import format_default, format_value
 from apiglot.document.nodes import Badge, Phrase
-from apiglot.kubernetes.badges.deciding import Badge as ResolvedBadge
+from apiglot.kubernetes.badges.deciding import BadgeFact
 from apiglot.kubernetes.badges.record import BadgeName
-from apiglot.kubernetes.stages.maturity import History
+from apiglot.kubernetes.stages.maturity import StageHistory
 from apiglot.kubernetes.stages.tables import format_release
 from apiglot.model.types import Json
 
@@ -68,7 +68,7 @@ _HISTORIES = {
 }
 
 
-def label_badges(resolved: Iterable[ResolvedBadge], labels: Mapping[str, Phrase] = FIELD_LABELS) -> tuple[Badge, ...]:
+def label_badges(resolved: Iterable[BadgeFact], labels: Mapping[str, Phrase] = FIELD_LABELS) -> tuple[Badge, ...]:
     """Return the badges to show beside a name. Feature gates and schema defaults are shown as constraints instead."""
     return tuple(
         Badge(
@@ -91,7 +91,7 @@ def add_short_default(badges: tuple[Badge, ...], default_json: str) -> tuple[Bad
     return (Badge(id="default", label=label), *badges)
 
 
-def explain_missing_badges(stated: Iterable[ResolvedBadge], at_path: Iterable[ResolvedBadge]) -> Iterator[Phrase]:
+def explain_missing_badges(stated: Iterable[BadgeFact], at_path: Iterable[BadgeFact]) -> Iterator[Phrase]:
     """Yield a note for each statement of a shared description that does not hold at a path."""
     present = {each.name for each in at_path}
     for badge in stated:
@@ -103,12 +103,12 @@ def explain_missing_badges(stated: Iterable[ResolvedBadge], at_path: Iterable[Re
             yield phrases.UPDATES_OUTSIDE
 
 
-def is_schema_default(badge: ResolvedBadge) -> bool:
+def is_schema_default(badge: BadgeFact) -> bool:
     """Return whether a badge is the schema's own default, which can be too long to show beside a name."""
     return badge.name == "default" and badge.origin == "schema" and not badge.only_in
 
 
-def describe_feature_gate(resolved: tuple[ResolvedBadge, ...]) -> Iterator[Phrase]:
+def describe_feature_gate(resolved: tuple[BadgeFact, ...]) -> Iterator[Phrase]:
     """Yield the constraints that give the history and the feature gates among some badges."""
     badges = {badge.name: badge for badge in resolved}
     for badge in resolved:
@@ -132,7 +132,7 @@ def is_about_gate(constraint: Phrase) -> bool:
     return any(name == "gate" for name, _ in constraint.values)
 
 
-def _describe_needed_gates(badge: ResolvedBadge, gates: tuple[str, ...], stage: str) -> Phrase:
+def _describe_needed_gates(badge: BadgeFact, gates: tuple[str, ...], stage: str) -> Phrase:
     if badge.release:
         return phrases.FEATURE_GATE_ON.filled(gate=gates, release=badge.release)
     if badge.is_unconfirmed:
@@ -140,13 +140,13 @@ def _describe_needed_gates(badge: ResolvedBadge, gates: tuple[str, ...], stage: 
     return _GATES.get(stage, phrases.FEATURE_GATE).filled(gate=gates)
 
 
-def _describe_disabled_gate(badge: ResolvedBadge, gate: str) -> Phrase:
+def _describe_disabled_gate(badge: BadgeFact, gate: str) -> Phrase:
     if badge.history:  # The label of the badge has the release.
         return phrases.FEATURE_GATE.filled(gate=gate)
     return phrases.FEATURE_GATE_OFF.filled(gate=gate, release=badge.release)
 
 
-def _describe_history(history: History) -> Phrase:
+def _describe_history(history: StageHistory) -> Phrase:
     milestones = {
         "added": history.added,
         "on": history.on_from,
@@ -159,7 +159,7 @@ def _describe_history(history: History) -> Phrase:
     return _HISTORIES[tuple(releases)].filled(**releases)
 
 
-def _label(badge: ResolvedBadge, labels: Mapping[str, Phrase]) -> Phrase:
+def _label(badge: BadgeFact, labels: Mapping[str, Phrase]) -> Phrase:
     if badge.name == "since":
         return phrases.SINCE.filled(release=badge.release)
     if badge.name == "off-by-default":

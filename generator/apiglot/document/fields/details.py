@@ -24,7 +24,7 @@ from apiglot.document.fields.constraints import (
     split_values,
 )
 from apiglot.document.nodes import Badge, Details, Phrase
-from apiglot.kubernetes.badges.deciding import Badge as ResolvedBadge
+from apiglot.kubernetes.badges.deciding import BadgeFact
 from apiglot.model.api import Definition, DocumentedValue, Example, Facts, Field, Parameter
 from apiglot.model.types import Map
 from apiglot.text.blocks import Block, CodeBlock, EnumTable, EnumValue, Paragraph
@@ -35,7 +35,7 @@ from apiglot.text.lines import normalize_text
 
 
 @lru_cache(maxsize=16_384)
-def build_details(of: Field | Definition | Parameter, resolved: tuple[ResolvedBadge, ...]) -> Details:
+def build_details(of: Field | Definition | Parameter, resolved: tuple[BadgeFact, ...]) -> Details:
     """Return the details of a model element, given the badges that hold for it."""
     if of.default is not UNSET and not any(map(is_schema_default, resolved)):
         of = replace(of, default=UNSET)

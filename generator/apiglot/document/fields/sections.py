@@ -21,8 +21,7 @@ from apiglot.document.nodes import Badge, Details, Entry, Link, PathFacts, Phras
 from apiglot.document.rest.bodies.value_examples import ValueExamples
 from apiglot.document.structure.releases import find_changed_fields, find_removed_fields
 from apiglot.document.structure.sitemap import SiteMap
-from apiglot.kubernetes.badges.deciding import Badge as ResolvedBadge
-from apiglot.kubernetes.badges.deciding import BadgeResolver
+from apiglot.kubernetes.badges.deciding import BadgeFact, BadgeResolver
 from apiglot.kubernetes.crossplane import RequiredParameter, find_parameter_types
 from apiglot.kubernetes.examples.requirements import FieldRequirements, find_requirements, is_required
 from apiglot.model.api import Api, Definition, Field, Resource
@@ -59,7 +58,7 @@ class TypeSections:
         self._examples = ValueExamples(self._definitions)
         self._subtypes = Subtypes(self._definitions)
         self._sitemap = sitemap
-        self._path_details: dict[tuple[str, str, tuple[ResolvedBadge, ...]], Details] = {}
+        self._path_details: dict[tuple[str, str, tuple[BadgeFact, ...]], Details] = {}
         self._references = references
         self._paths = find_field_paths(api.resources, sitemap)
         self._uses = find_back_references(api, sitemap, references, self._paths)
@@ -171,7 +170,7 @@ class TypeSections:
         """Add a note for each example of a REST type or field that its schema refuses."""
         return self._examples.label(details, of) if owner.name in self._rest_types else details
 
-    def _field_details(self, field: Field, owner: Definition, badges: tuple[ResolvedBadge, ...]) -> Details:
+    def _field_details(self, field: Field, owner: Definition, badges: tuple[BadgeFact, ...]) -> Details:
         if field.since and self._badges.overrides_since(owner, field.name):
             field = replace(field, since="")
         details = build_details(replace(field, description=trim_field_description(field, owner)), badges)

@@ -26,7 +26,7 @@ _ELSEWHERE = frozenset(
 """Constraints that an operation does not repeat: it shows the inherited fields, and a sample of the body."""
 
 
-class Alternative(Record, frozen=True, kw_only=True):
+class AlternativeFields(Record, frozen=True, kw_only=True):
     """One of the types that a body can have."""
 
     number: int
@@ -128,7 +128,7 @@ class BodyFieldFinder:
         found = self._collect(self._follow(parameter.type, set())[0], side, f"{anchor}-fields", set())
         return (replace(found, title=phrases.VERBATIM.filled(text=parameter.name)),) if found.entries else ()
 
-    def list_alternatives(self, type_: Type, facts: Facts | None) -> tuple[Alternative, ...]:
+    def list_alternatives(self, type_: Type, facts: Facts | None) -> tuple[AlternativeFields, ...]:
         """Return the types with fields that a body can have: those of its `oneOf`, or else its subtypes."""
         owners, options = self._follow(type_, set())
         holders = (facts, *(self._definitions[name] for name in owners))
@@ -144,10 +144,10 @@ class BodyFieldFinder:
         alternatives = []
         for number, (type_name, (name, title)) in enumerate(zip(type_names, named, strict=True), 1):
             if names.count(name) == 1:
-                alternatives.append(Alternative(number=number, type_name=type_name, name=name, title=title))
+                alternatives.append(AlternativeFields(number=number, type_name=type_name, name=name, title=title))
             else:
                 distinct = self._sitemap.name_alternative(type_name)
-                alternatives.append(Alternative(number=number, type_name=type_name, name=distinct))
+                alternatives.append(AlternativeFields(number=number, type_name=type_name, name=distinct))
         return tuple(alternatives)
 
     def _name_alternative(self, type_name: str, discriminator: Discriminator | None) -> tuple[str, str]:
@@ -166,7 +166,7 @@ class BodyFieldFinder:
             return title, definition.title
         return self._sitemap.name_alternative(type_name), ""
 
-    def _summarize(self, alternative: Alternative, anchor: str, taken: set[str]) -> Entry:
+    def _summarize(self, alternative: AlternativeFields, anchor: str, taken: set[str]) -> Entry:
         type_name = alternative.type_name
         details = self._section(type_name).details
         # A discriminator value has taken the place of the title, unless that only repeats a name.

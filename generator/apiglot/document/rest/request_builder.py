@@ -26,7 +26,7 @@ from apiglot.document.requests import (
     RequestBody,
     Variable,
 )
-from apiglot.document.rest.bodies.choices import BodySample, Part
+from apiglot.document.rest.bodies.choices import BodySample, FormValue
 from apiglot.document.rest.bodies.forms import RESERVED, encode_name, format_plain
 from apiglot.document.rest.bodies.samples import BodySamples
 from apiglot.document.rest.receiving import find_common_response, list_expected_responses
@@ -278,11 +278,11 @@ class RequestBuilder:
             return None
         return _build_multipart(clean_header(sample.media_type), map(self._build_part, parts))
 
-    def _build_field(self, part: Part) -> Pair:
+    def _build_field(self, part: FormValue) -> Pair:
         value = self._variables.name("form", part.name) if part.is_placeholder else part.encoded or _encode(part.text)
         return encode_name(part.name), (value,)
 
-    def _build_part(self, part: Part) -> FormPart:
+    def _build_part(self, part: FormValue) -> FormPart:
         is_variable = part.is_file or (part.is_placeholder and not part.content_type)
         value = self._variables.name("form", part.name) if is_variable else part.text
         return FormPart(name=part.name, value=value, content_type=part.content_type, is_file=part.is_file)

@@ -14,7 +14,7 @@ from apiglot.document.nodes import Details, Entry, Link, Sample, TypeText
 from apiglot.document.requests import Request
 from apiglot.document.rest.bodies.choices import BodySample, Choices
 from apiglot.document.rest.bodies.labels import list_labels
-from apiglot.document.rest.body_fields import Alternative
+from apiglot.document.rest.body_fields import AlternativeFields
 from apiglot.document.rest.curl import format_command
 from apiglot.model.api import Example
 from apiglot.model.media_types import find_syntax
@@ -31,7 +31,7 @@ class ShownBody(Record, frozen=True, kw_only=True):
     """One schema of a body, as the page shows it."""
 
     media_types: tuple[str, ...]
-    alternatives: tuple[Alternative, ...]
+    alternatives: tuple[AlternativeFields, ...]
 
 
 def show_example(example: Example, anchor: str, number: int) -> Entry:

@@ -63,7 +63,7 @@ from apiglot.document.structure.sitemap import (
     list_external_urls,
     locate_subpage,
 )
-from apiglot.document.structure.splitting import MAX_PAGE_SIZE, Part
+from apiglot.document.structure.splitting import MAX_PAGE_SIZE, Subpage
 from apiglot.document.website.names import is_built_in_kind
 from apiglot.i18n.extraction.contexts import Contexts
 from apiglot.i18n.extraction.group_titles import group_title
@@ -222,7 +222,7 @@ class _OutlineBuilder:
             operations=self._operations.build(resource),
         )
 
-    def _add_subpages(self, page: ResourcePage | DefinitionPage, parts: tuple[Part, ...]) -> Iterator[Page]:
+    def _add_subpages(self, page: ResourcePage | DefinitionPage, parts: tuple[Subpage, ...]) -> Iterator[Page]:
         """Yield a page with links to the types of its parts, and then the subpage of each part."""
         yield replace(page, moved=tuple(self._link_moved_types(page, part) for part in parts))
         for part in parts:
@@ -238,7 +238,7 @@ class _OutlineBuilder:
                 moved=tuple(self._link_moved_types(page, inner) for inner in parts if inner.is_below(part)),
             )
 
-    def _link_moved_types(self, page: Page, part: Part) -> MovedTypes:
+    def _link_moved_types(self, page: Page, part: Subpage) -> MovedTypes:
         links = (self._sitemap.link(definition.name) for definition in part.definitions)
         above = f"{page.title}.{part.paths[0]}."
         return MovedTypes(
@@ -436,7 +436,7 @@ class _OutlineBuilder:
         )
 
 
-def _locate_part(page: Page, part: Part) -> str:
+def _locate_part(page: Page, part: Subpage) -> str:
     return locate_subpage(page.src_uri.removesuffix("/index.md"), part.slug)
 
 

@@ -16,7 +16,13 @@ from apiglot.document.anchors import anchor_id, claim_anchor
 from apiglot.document.nodes import WIDE_CHOICE, Link, Phrase, Shape, TypeText, TypeWord
 from apiglot.document.rest.inline_types import find_shared_pages
 from apiglot.document.structure.operation_titles import operation_anchors
-from apiglot.document.structure.splitting import MAX_PAGE_SIZE, Part, split_resource, split_shared_type, split_type_list
+from apiglot.document.structure.splitting import (
+    MAX_PAGE_SIZE,
+    Subpage,
+    split_resource,
+    split_shared_type,
+    split_type_list,
+)
 from apiglot.document.type_words import join_words, read_short_title, spell_count
 from apiglot.kubernetes.linking import load_website_urls
 from apiglot.model.api import Api, CommonDefinition, Definition, Operation, Page, Resource
@@ -132,7 +138,7 @@ class SiteMap:
         for common in api.common:
             self._assign_anchors(common, self._moved_types, ())
 
-    def _split_rest_types(self, api: Api, max_page_size: int) -> dict[str, tuple[Part, ...]]:
+    def _split_rest_types(self, api: Api, max_page_size: int) -> dict[str, tuple[Subpage, ...]]:
         pages: dict[str, list[CommonDefinition]] = {}
         for common in api.common:
             if common.definitions[0].name in self._rest:

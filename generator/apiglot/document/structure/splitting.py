@@ -30,7 +30,7 @@ _USES, _FACTS, _VALUE = 300, 100, 20
 _RESERVED_SLUGS = frozenset({"index", "readme", "print"})
 
 
-class Part(Record, frozen=True, kw_only=True):
+class Subpage(Record, frozen=True, kw_only=True):
     """A subpage."""
 
     paths: tuple[str, ...]
@@ -44,16 +44,16 @@ class Part(Record, frozen=True, kw_only=True):
         """`spec.template`, `spec.a … spec.k`."""
         return " … ".join(dict.fromkeys((self.paths[0], self.paths[-1])))
 
-    def is_below(self, other: Part) -> bool:
+    def is_below(self, other: Subpage) -> bool:
         """Return whether this subpage's fields are nested in those of another."""
         return any(self.paths[0].startswith(f"{path}.") for path in other.paths)
 
 
-class Split(Record, frozen=True, kw_only=True):
+class PageSplit(Record, frozen=True, kw_only=True):
     """How the types of a kind are spread over pages."""
 
     kept: tuple[Definition, ...]
-    parts: tuple[Part, ...] = ()
+    parts: tuple[Subpage, ...] = ()
     """In field order. Empty if the kind fits on one page."""
     former: tuple[tuple[str, str], ...] = ()
     """The slug and first type of each subpage that may have been published before."""
@@ -102,7 +102,7 @@ def _link_size(definition: Definition) -> int:
     return 3 * len(definition.short_name) + _LISTED
 
 
-def split_resource(resource: Resource, max_page_size: int = MAX_PAGE_SIZE) -> Split:
+def split_resource(resource: Resource, max_page_size: int = MAX_PAGE_SIZE) -> PageSplit:
     """Distribute a kind's types over as many pages as its size requires."""
     own = {definition.name: definition for definition in resource.definitions}
     kind = resource.definitions[0]
@@ -117,10 +117,10 @@ def split_resource(resource: Resource, max_page_size: int = MAX_PAGE_SIZE) -> Sp
     parts = splitter.name_parts()
     slugs = [part.slug for part in parts]
     former = tuple(_list_previous_subpages(heads, own, slugs)) if total_size > _PREVIOUS_MAX_PAGE_SIZE or parts else ()
-    return Split(kept=tuple(each for each in own.values() if each.name in kept), parts=parts, former=former)
+    return PageSplit(kept=tuple(each for each in own.values() if each.name in kept), parts=parts, former=former)
 
 
-def split_shared_type(page: CommonDefinition, max_page_size: int) -> tuple[Part, ...]:
+def split_shared_type(page: CommonDefinition, max_page_size: int) -> tuple[Subpage, ...]:
     """Return the subpages that a type of a REST API needs for its nested types."""
     total_size = FRAME_SIZE + sum(map(_rest_section_size, page.definitions))
     if total_size <= max_page_size:
@@ -131,7 +131,7 @@ def split_shared_type(page: CommonDefinition, max_page_size: int) -> tuple[Part,
     return splitter.name_parts()
 
 
-def split_type_list(pages: Sequence[CommonDefinition], max_page_size: int) -> tuple[Part, ...]:
+def split_type_list(pages: Sequence[CommonDefinition], max_page_size: int) -> tuple[Subpage, ...]:
     """Return the subpages for those of some unrelated REST types that do not fit on one page with the first."""
     batches: list[list[CommonDefinition]] = []
     # The first page also links to all the others' types.
@@ -144,11 +144,11 @@ def split_type_list(pages: Sequence[CommonDefinition], max_page_size: int) -> tu
             batches.append([])
         batches[-1].append(page)
         room -= size
-    parts: list[Part] = []
+    parts: list[Subpage] = []
     for batch in batches[1:]:
         names = tuple(page.definitions[0].short_name for page in batch)
         definitions = tuple(each for page in batch for each in page.definitions)
-        parts.append(Part(paths=names, slug=f"part-{len(parts) + 2}", definitions=definitions))
+        parts.append(Subpage(paths=names, slug=f"part-{len(parts) + 2}", definitions=definitions))
     return tuple(parts)
 
 
@@ -163,11 +163,11 @@ class _Splitter:
         self.parts: list[tuple[tuple[str, ...], frozenset[str]]] = []
         """(paths, names of the types), a part before those that it gave away."""
 
-    def name_parts(self) -> tuple[Part, ...]:
+    def name_parts(self) -> tuple[Subpage, ...]:
         """Return the parts with their URL segments."""
         slugs = make_slugs(paths[0] for paths, _ in self.parts)
         return tuple(
-            Part(paths=paths, slug=slug, definitions=self._order(names))
+            Subpage(paths=paths, slug=slug, definitions=self._order(names))
             for (paths, names), slug in zip(self.parts, slugs, strict=True)
         )
 

@@ -18,7 +18,7 @@ from apiglot.record import Record
 Role = Literal["own", "key", "part", "successor"]
 
 
-class Match(Record, frozen=True, kw_only=True):
+class GoTypeMatch(Record, frozen=True, kw_only=True):
     """One place at which the model has a Go type."""
 
     path: FieldPath
@@ -28,7 +28,7 @@ class Match(Record, frozen=True, kw_only=True):
     kind's preferred version."""
 
 
-def match_go_types(types: tuple[GoType, ...], api: Api) -> dict[str, list[Match]]:
+def match_go_types(types: tuple[GoType, ...], api: Api) -> dict[str, list[GoTypeMatch]]:
     """Return the places of each type that a kind reaches, by full name. The best target for a link is first."""
     return _Matcher(types, api).match_all()
 
@@ -45,22 +45,22 @@ class _Matcher:
                 if self._is_inlined(each, owner):
                     self._inlined[owner.full_name].append(each)
 
-    def match_all(self) -> dict[str, list[Match]]:
-        found: defaultdict[str, list[Match]] = defaultdict(list)
+    def match_all(self) -> dict[str, list[GoTypeMatch]]:
+        found: defaultdict[str, list[GoTypeMatch]] = defaultdict(list)
         for root in self._types:
             for go_type, match in self._walk_kind(root):
                 found[go_type.full_name].append(match)
         matched = (each for each in self._types if each.full_name in found)
         return {each.full_name: sorted(found[each.full_name], key=partial(_rank, each)) for each in matched}
 
-    def _walk_kind(self, root: GoType) -> Iterator[tuple[GoType, Match]]:
+    def _walk_kind(self, root: GoType) -> Iterator[tuple[GoType, GoTypeMatch]]:
         """Yield the types that a kind contains, or nothing if the type is not a kind."""
         group, _, version = root.package.partition("/")
         wanted = GroupVersionKind(group=group, version=version, kind=root.name)
         kind = self._resolver.find_kind(wanted)
         if kind is None:
             return
-        pending = deque([(root, Match(path=FieldPath(kind=kind), role="own"))])
+        pending = deque([(root, GoTypeMatch(path=FieldPath(kind=kind), role="own"))])
         seen: set[tuple[str, str, str]] = set()
         while pending:
             go_type, match = pending.popleft()
@@ -77,14 +77,14 @@ class _Matcher:
 
     def _iter_contained(
         self, owner: GoType, path: FieldPath, definition: Definition | None
-    ) -> Iterator[tuple[GoType, Match]]:
-        def mentioned(mentions: tuple[Mention, ...], at: FieldPath, role: Role) -> Iterator[tuple[GoType, Match]]:
+    ) -> Iterator[tuple[GoType, GoTypeMatch]]:
+        def mentioned(mentions: tuple[Mention, ...], at: FieldPath, role: Role) -> Iterator[tuple[GoType, GoTypeMatch]]:
             for mention in mentions:
                 if go_type := self._follow(mention, owner):
-                    yield go_type, Match(path=at, role="key" if mention.is_key else role)
+                    yield go_type, GoTypeMatch(path=at, role="key" if mention.is_key else role)
 
         yield from mentioned(owner.underlying, path, "own" if owner.is_collection else "part")
-        yield from ((each, Match(path=path, role="part")) for each in self._inlined[owner.full_name])
+        yield from ((each, GoTypeMatch(path=path, role="part")) for each in self._inlined[owner.full_name])
         names = {field.name for field in definition.fields} if definition else set()
         for name, mentions in owner.fields:
             if name in names:
@@ -113,7 +113,7 @@ def _has_same_shape(go_type: GoType, definition: Definition | None) -> bool:
     return bool(own & names) if own else not go_type.values
 
 
-def _rank(go_type: GoType, match: Match) -> tuple[bool, bool, bool, int, bool, int, str]:
+def _rank(go_type: GoType, match: GoTypeMatch) -> tuple[bool, bool, bool, int, bool, int, str]:
     """Prefer the type's own version and package, then a short path, then the kind that the type is named after."""
     kind = match.path.kind
     return (

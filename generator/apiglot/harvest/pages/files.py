@@ -23,7 +23,7 @@ _MAX_BYTES = 64 * 1024 * 1024
 _Place = MessagePath | tuple[str, ...]
 
 
-class Page(NamedTuple):
+class HarvestedPage(NamedTuple):
     """The descriptions in one file. A damaged file gives what can be read, and a problem."""
 
     name: str
@@ -39,7 +39,7 @@ class Page(NamedTuple):
 
 def load_pages(
     paths: Iterable[Path], source_paths: Sequence[Path], index: ApiIndex, *, documents: Collection[Path] = ()
-) -> Iterator[Page]:
+) -> Iterator[HarvestedPage]:
     """Read translated pages, and give each description its English from a comment or else from `source_paths`.
 
     `documents` are the resolved paths of the files that belong to OpenAPI documents, which are skipped.
@@ -69,7 +69,7 @@ def _locate(text: PageText) -> _Place:
     return text.path or text.trail
 
 
-def _identify(page: Page, file: Path) -> Page:
+def _identify(page: HarvestedPage, file: Path) -> HarvestedPage:
     # A `doc-ru-` file is only a part of a CRD, so no export takes its place.
     if file.suffix in (".yaml", ".yml") and page.texts and original_file_name(file.name) == file.name:
         if any(listing.writer == "source" for listing in Records().find_listings(file.resolve())):
@@ -101,13 +101,13 @@ def _find_files(paths: Iterable[Path]) -> Iterator[tuple[str, Path]]:
             yield path.name, path
 
 
-def _load(name: str, file: Path, index: ApiIndex) -> Page:
+def _load(name: str, file: Path, index: ApiIndex) -> HarvestedPage:
     content, file_problem = read_text(file)
     crd = file.with_name(original_file_name(file.name))
     original = read_text(crd)[0] if crd != file and crd.is_file() else ""
     texts, problem = read_page(content.replace("\r\n", "\n").replace("\r", "\n"), file.name, index, original=original)
     # A section index is not expected to describe anything.
-    return Page(name, texts, file_problem or ("" if file.name == "_index.md" else problem))
+    return HarvestedPage(name, texts, file_problem or ("" if file.name == "_index.md" else problem))
 
 
 def read_text(file: Path) -> tuple[str, str]:

@@ -12,7 +12,7 @@ from pathlib import Path
 
 import msgspec
 
-from apiglot.i18n.built_in.passages import Match, describe_case, digest_text
+from apiglot.i18n.built_in.passages import BuiltInMatch, describe_case, digest_text
 from apiglot.i18n.built_in.sentences import pair_sentences
 
 TITLES_FILE = "titles.yaml"
@@ -33,7 +33,7 @@ _SMALL_LETTERS = re.compile(r"a+")
 _COUNT = re.compile(r"\d+")
 _NO_LETTERS = "0"
 
-_Matches = dict[str, list[Match]]
+_Matches = dict[str, list[BuiltInMatch]]
 """The translations of each digest."""
 
 
@@ -57,19 +57,22 @@ def identify_passage(passage: Passage) -> tuple[str, str]:
     return digest, whole.case
 
 
-def _iter_openings(passage: Passage) -> Iterator[tuple[str, Match]]:
+def _iter_openings(passage: Passage) -> Iterator[tuple[str, BuiltInMatch]]:
     """Yield the digest and the translation of a passage's first sentence, its first two, and so on to the whole."""
     sentences: list[str] = []
     case = ""
     for key, translated in passage.items():
         sentences.append(translated)
         case += _read_case(key)
-        yield key.partition(" ")[0], Match(text=" ".join(sentences), is_whole=len(sentences) == len(passage), case=case)
+        yield (
+            key.partition(" ")[0],
+            BuiltInMatch(text=" ".join(sentences), is_whole=len(sentences) == len(passage), case=case),
+        )
 
 
-def _iter_sentences(passage: Passage) -> Iterator[tuple[str, Match]]:
+def _iter_sentences(passage: Passage) -> Iterator[tuple[str, BuiltInMatch]]:
     for key, translated in passage.items():
-        yield key.split()[-2], Match(text=translated, is_whole=len(passage) == 1, case=_read_case(key))
+        yield key.split()[-2], BuiltInMatch(text=translated, is_whole=len(passage) == 1, case=_read_case(key))
 
 
 def _read_case(key: str) -> str:
@@ -90,7 +93,7 @@ class PassageFolder:
                 _add_once(self._files_by_opening.setdefault(opening.decode(), []), file)
                 _add_once(self._files_by_sentence.setdefault((sentence or opening).decode(), []), file)
 
-    def find(self, digest: str) -> Sequence[Match]:
+    def find(self, digest: str) -> Sequence[BuiltInMatch]:
         """Return the passages that have a digest, and the starts of longer ones that have it."""
         matches = []
         for file in self._files_by_opening.get(digest, ()):
@@ -99,7 +102,7 @@ class PassageFolder:
             matches += self._openings[file][digest]
         return matches
 
-    def find_sentence(self, digest: str) -> Sequence[Match]:
+    def find_sentence(self, digest: str) -> Sequence[BuiltInMatch]:
         """Return the translations of a sentence, wherever it stands in a passage."""
         matches = []
         for file in self._files_by_sentence.get(digest, ()):
@@ -119,7 +122,7 @@ def _add_once(files: list[Path], file: Path) -> None:
         files.append(file)
 
 
-def _index_matches(passages: Iterator[Iterator[tuple[str, Match]]]) -> _Matches:
+def _index_matches(passages: Iterator[Iterator[tuple[str, BuiltInMatch]]]) -> _Matches:
     matches: _Matches = {}
     for passage in passages:
         for digest, match in passage:

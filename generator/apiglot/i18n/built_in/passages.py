@@ -28,7 +28,7 @@ _CASE_OF_LETTER = bytes.maketrans(string.ascii_letters.encode(), b"a" * 26 + b"A
 _NOT_LETTERS = bytes(set(range(256)) - set(string.ascii_letters.encode()))
 
 
-class Match(Record, frozen=True, kw_only=True, gc=False):
+class BuiltInMatch(Record, frozen=True, kw_only=True, gc=False):
     """The translation of a passage, or of some of its sentences."""
 
     text: str
@@ -37,7 +37,7 @@ class Match(Record, frozen=True, kw_only=True, gc=False):
     """The result of `describe_case` for the English that was translated."""
 
 
-Finder = Callable[[str], Sequence[Match] | None]
+Finder = Callable[[str], Sequence[BuiltInMatch] | None]
 """Returns the translations that are stored under a digest."""
 
 
@@ -61,7 +61,7 @@ def _normalize(english: str) -> str:
     return _FINAL_STOP.sub("", text) if text.endswith((".", ",", ";", ":")) else text
 
 
-def find_match(english: str, find: Finder) -> Match | None:
+def find_match(english: str, find: Finder) -> BuiltInMatch | None:
     """Return the stored translation of a text, or None. Names in it get the letter case that they have in `english`.
 
     The same spelling is preferred to another, and a whole passage to the start of a longer one.
@@ -73,11 +73,11 @@ def find_match(english: str, find: Finder) -> Match | None:
     for match in sorted(matches, key=lambda match: (match.case != case, not match.is_whole)):
         text = match.text if match.case == case else _respell_match(match, english)
         if text is not None:
-            return Match(text=text, is_whole=match.is_whole, case=case)
+            return BuiltInMatch(text=text, is_whole=match.is_whole, case=case)
     return None
 
 
-def _respell_match(match: Match, english: str) -> str | None:
+def _respell_match(match: BuiltInMatch, english: str) -> str | None:
     """Adapt a translation to another letter case of its English. Return None if that could change a value."""
     cases = iter(match.case)
     original = _LETTER.sub(lambda letter: letter[0].upper() if next(cases, "") == "A" else letter[0].lower(), english)

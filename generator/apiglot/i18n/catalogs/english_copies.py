@@ -17,7 +17,7 @@ from apiglot.i18n.built_in.labels import load_built_in_labels
 from apiglot.i18n.extraction.texts import ARCHIVE, UI
 from apiglot.i18n.languages.locale_matching import uses_latin_script
 from apiglot.i18n.languages.prose import is_prose, is_prose_of, list_plain_words
-from apiglot.i18n.po.entries import Catalog, Entry, MessageKey
+from apiglot.i18n.po.entries import Catalog, MessageKey, PoEntry
 from apiglot.i18n.po.formats import read_format
 
 _CHECK_NAMES = ("text-untranslated", "english-left")
@@ -43,7 +43,7 @@ def clear_english_copies(catalog: Catalog) -> Catalog:
     # Before there were marks, a person kept a label in English by copying it.
     keeps_labels = (read_format(catalog) or 0) < _FIRST_FORMAT_WITH_MARKS and len(prose) < _FILLED_FILE
 
-    def clear(entry: Entry) -> Entry:
+    def clear(entry: PoEntry) -> PoEntry:
         if entry.key in labels and keeps_labels:
             return entry.with_notes(_INTENDED)
         return _clear_copy(entry) if entry.key in prose or entry.key in labels else entry
@@ -69,11 +69,11 @@ def settle_copies(
     """
     patterns = [ignore.path for ignore in ignores if ignore.id in _CHECK_NAMES and ignore.reason.strip()]
 
-    def is_intended(entry: Entry) -> bool:
+    def is_intended(entry: PoEntry) -> bool:
         places = (catalog.where, *entry.references, *find_paths(entry.key)) if patterns else ()
         return any(fnmatchcase(place, pattern) for place in places for pattern in patterns)
 
-    def settle(entry: Entry) -> Entry:
+    def settle(entry: PoEntry) -> PoEntry:
         if entry.repeats_english:
             return entry.with_english() if is_intended(entry) else entry
         if catalog.domain in {UI, ARCHIVE} or not _is_unmarked_copy(entry):
@@ -89,18 +89,18 @@ def settle_copies(
     return catalog.mapped(settle) if has_copies else catalog
 
 
-def _is_unmarked_copy(entry: Entry) -> bool:
+def _is_unmarked_copy(entry: PoEntry) -> bool:
     """Return whether an entry would be published with its msgid as the translation, and nobody said so."""
     if not (entry.translated and entry.has_english):
         return False
     return _INTENDED_FLAGS.isdisjoint(entry.flags) and not _INTENDED_COMMENT.search(entry.notes)
 
 
-def _clear_copy(entry: Entry) -> Entry:
+def _clear_copy(entry: PoEntry) -> PoEntry:
     return replace(entry.without_text(), repeats_english=True)
 
 
-def _is_translatable(label: Entry, locale: str) -> bool:
+def _is_translatable(label: PoEntry, locale: str) -> bool:
     """Return whether a label has another text in a language, going by the built-in one or else by the script."""
     built_in = load_built_in_labels(locale).by_key.get(label.key)
     if built_in is not None and built_in.translated:

@@ -18,7 +18,7 @@ from apiglot.i18n.extraction.messages import FLAG, Message
 from apiglot.i18n.extraction.texts import ARCHIVE
 from apiglot.i18n.glossary.terms import Glossary, parse_glossary
 from apiglot.i18n.po.entries import Header
-from apiglot.i18n.po.files import Catalog, Entry
+from apiglot.i18n.po.files import Catalog, PoEntry
 from apiglot.i18n.po.headers import make_header, merge_header
 from apiglot.record import Record
 
@@ -171,7 +171,7 @@ class Layout(Record, frozen=True, kw_only=True):
     def pot(self, domain: str, messages: Iterable[Message], fields: Header = ()) -> Catalog:
         """Build the POT file of a domain, which lists every path of each message. `fields` extend its header."""
         entries = tuple(
-            Entry(
+            PoEntry(
                 msgid=message.msgid,
                 msgctxt=message.msgctxt,
                 msgid_plural=message.msgid_plural,
@@ -186,7 +186,7 @@ class Layout(Record, frozen=True, kw_only=True):
         header = (*make_header(self.title, source=self.source), *fields)
         return Catalog(domain=domain, where=where, header=header, entries=entries)
 
-    def po(self, locale: str, domain: str, entries: Iterable[Entry], existing: Catalog | None = None) -> Catalog:
+    def po(self, locale: str, domain: str, entries: Iterable[PoEntry], existing: Catalog | None = None) -> Catalog:
         """Build a PO file, keeping the header of the existing one."""
         if existing:
             header = merge_header(existing, self.title, self.source)

@@ -12,7 +12,7 @@ from pathlib import Path
 from apiglot.files.plan import read_files
 from apiglot.i18n.merging.provenance import record_model_written
 from apiglot.i18n.merging.supplied import checksum_text
-from apiglot.i18n.po.entries import MODEL_WRITTEN, WRITTEN_FOR, Catalog, Entry
+from apiglot.i18n.po.entries import MODEL_WRITTEN, WRITTEN_FOR, Catalog, PoEntry
 from apiglot.i18n.po.formats import predates_fuzzy_model_text
 
 MODEL_WRITTEN_FILE = "model-written.txt"
@@ -44,7 +44,7 @@ def restore_model_written(catalog: Catalog, listing: bytes, *, is_rebuilt: bool)
     is_earlier = not is_current or (predates_fuzzy_model_text(catalog) and not has_flags)
     lacks_flags = is_earlier and is_rebuilt and not has_records
 
-    def restore(entry: Entry) -> Entry:
+    def restore(entry: PoEntry) -> PoEntry:
         if entry.has_status or _checksum(entry) not in checksums:
             return entry
         if entry.state == "draft" and is_current:
@@ -55,5 +55,5 @@ def restore_model_written(catalog: Catalog, listing: bytes, *, is_rebuilt: bool)
     return catalog.mapped(restore)
 
 
-def _checksum(entry: Entry) -> str:
+def _checksum(entry: PoEntry) -> str:
     return checksum_text(*entry.key, *entry.forms)

@@ -13,7 +13,7 @@ from apiglot.i18n.extraction.texts import ARCHIVE
 from apiglot.i18n.merging.addresses import has_own_address, mask_addresses
 from apiglot.i18n.merging.cosmetic import carry_translation, normalize_wording
 from apiglot.i18n.migrations.model_written import migrate_model_written
-from apiglot.i18n.po.entries import AWAITS_REVIEW, COMMENTS_LOST, OUTDATED, Catalog, Entry, is_whole
+from apiglot.i18n.po.entries import AWAITS_REVIEW, COMMENTS_LOST, OUTDATED, Catalog, PoEntry, is_whole
 from apiglot.i18n.po.formats import FORMAT_HEADER, read_format, supports_round_trips
 from apiglot.i18n.po.headers import header_problems
 from apiglot.i18n.po.stored_entries import has_checksum, interpret_entries, interpret_entry
@@ -47,7 +47,7 @@ class _Archived:
         self._by_words = {(entry.msgctxt, mask_addresses(entry.msgid)): entry for entry in reviewed}
         self._by_wording = {(entry.msgctxt, normalize_wording(entry.msgid)): entry for entry in reviewed}
 
-    def carry_to(self, entry: Entry) -> str | None:
+    def carry_to(self, entry: PoEntry) -> str | None:
         """Return the translation that a message had before a cosmetic change, which is a new key to a platform."""
         old = self._by_wording.get((entry.msgctxt, normalize_wording(entry.msgid)))
         old = old or self._by_words.get((entry.msgctxt, mask_addresses(entry.msgid)))
@@ -58,7 +58,7 @@ class _Archived:
 
 
 def _restore(file: Catalog, pot: Catalog | None, archived: _Archived) -> Catalog:
-    def restore(stored: Entry) -> Entry:
+    def restore(stored: PoEntry) -> PoEntry:
         if stored.translated or stored.has_status:
             return stored
         # Early formats had no checksums.
@@ -81,7 +81,7 @@ def _restore_flags(file: Catalog, pot: Catalog | None) -> Catalog:
     """Give each entry the flags of its message. gettext and Poedit drop those that mark placeholders."""
     flags = {key: message.flags for key, message in pot.by_key.items() if message.flags} if pot else {}
 
-    def restore(entry: Entry) -> Entry:
+    def restore(entry: PoEntry) -> PoEntry:
         if entry.key not in flags:
             return entry
         return replace(entry, flags=tuple(dict.fromkeys((*entry.flags, *flags[entry.key]))))
@@ -109,5 +109,5 @@ def has_same_translations(old: Catalog, merged: Sequence[Catalog]) -> bool:
     return all(key in old.by_key and _describe(old.by_key[key]) == _describe(entry) for key, entry in new.items())
 
 
-def _describe(entry: Entry) -> tuple[object, ...]:
+def _describe(entry: PoEntry) -> tuple[object, ...]:
     return (entry.forms, entry.fuzzy, entry.notes) if entry.has_text else entry.remarks

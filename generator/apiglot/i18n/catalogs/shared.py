@@ -14,7 +14,7 @@ from msgspec.structs import replace
 
 from apiglot.config import FILE_NAME, load_config
 from apiglot.errors import CatalogError, ConfigError
-from apiglot.i18n.built_in.passages import Match, describe_case, digest_text, find_translation
+from apiglot.i18n.built_in.passages import BuiltInMatch, describe_case, digest_text, find_translation
 from apiglot.i18n.catalogs.attribution import Attribution, read_attributions
 from apiglot.i18n.catalogs.folder import Catalogs
 from apiglot.i18n.extraction.contexts import Splits
@@ -112,12 +112,12 @@ def read_shared_attributions(root: Path, sources: Sequence[str], locale: str) ->
 def match_shared(catalogs: Sequence[Catalog], messages: Iterable[Message]) -> SharedTranslations:
     """Find the messages in the shared catalogs: by context and msgid, or else as a CRD generator rewrites them."""
     by_key: dict[MessageKey, str] = {}
-    by_digest: dict[str, list[Match]] = {}
+    by_digest: dict[str, list[BuiltInMatch]] = {}
     for catalog in catalogs:
         for entry in (entry for entry in catalog.by_key.values() if entry.translated):
             by_key.setdefault(entry.key, entry.msgstr)
             if not entry.msgctxt and catalog.domain != UI:
-                match = Match(text=entry.msgstr, is_whole=True, case=describe_case(entry.msgid))
+                match = BuiltInMatch(text=entry.msgstr, is_whole=True, case=describe_case(entry.msgid))
                 by_digest.setdefault(digest_text(entry.msgid), []).append(match)
     labels = tuple(catalog for catalog in catalogs if catalog.domain == UI)
     label_keys = {key for catalog in labels for key, entry in catalog.by_key.items() if entry.translated}

@@ -10,7 +10,7 @@ from urllib.parse import unquote
 
 from babel import localedata
 
-from apiglot.i18n.checks.finding import Context, Hit, hit
+from apiglot.i18n.checks.finding import CheckContext, Hit, hit
 from apiglot.i18n.checks.pair import Pair, singular_candidates
 from apiglot.i18n.extraction.texts import parse_reference
 from apiglot.i18n.languages.grammar import PLACEHOLDER
@@ -35,7 +35,7 @@ _TYPO_SIMILARITY = 0.9
 _WIKIPEDIA = "wikipedia"
 
 
-def check_code(pair: Pair, context: Context) -> Iterator[Hit]:
+def check_code(pair: Pair, context: CheckContext) -> Iterator[Hit]:
     """Report code spans that were replaced, dropped or added."""
     if not pair.english.codes and not pair.translation.codes:
         return
@@ -140,7 +140,7 @@ def _report_difference(check: str, missing: list[str], added: list[str], pair: P
         yield hit(check, start, end, what=f"{', and '.join(problems)}; compare with the English").as_warning()
 
 
-def check_markup(pair: Pair, context: Context) -> Iterator[Hit]:
+def check_markup(pair: Pair, context: CheckContext) -> Iterator[Hit]:
     """Report different URLs and angle brackets, and markers left by translation tools."""
     if pair.english.urls != pair.translation.urls:
         yield from _check_urls(pair, context)
@@ -149,7 +149,7 @@ def check_markup(pair: Pair, context: Context) -> Iterator[Hit]:
     yield from _check_tool_markers(pair)
 
 
-def _check_urls(pair: Pair, context: Context) -> Iterator[Hit]:
+def _check_urls(pair: Pair, context: CheckContext) -> Iterator[Hit]:
     languages = _match_languages(pair.english.urls, context.language)
     english = {_normalize_url(url, languages): url for url in sorted(pair.english.urls)}
     translated = {_normalize_url(url, languages): url for url in sorted(pair.translation.urls)}
@@ -171,7 +171,7 @@ def _show_urls(urls: list[str]) -> list[str]:
     return [unquote("#".join(page)).removesuffix("#") if page else url for url, page in zip(urls, pages, strict=True)]
 
 
-def _check_angle_brackets(pair: Pair, context: Context) -> Iterator[Hit]:
+def _check_angle_brackets(pair: Pair, context: CheckContext) -> Iterator[Hit]:
     """Compare texts such as `<name>`. Without the house style they may be translated, so only their number counts."""
     english = set(_find_angle_brackets(pair.english.raw))
     translated = set(_find_angle_brackets(pair.translation.raw))
@@ -214,7 +214,7 @@ def _normalize_url(url: str, languages: str) -> str:
     return without_language.replace("/#", "#").rstrip("/")
 
 
-def check_identifiers(pair: Pair, context: Context) -> Iterator[Hit]:
+def check_identifiers(pair: Pair, context: CheckContext) -> Iterator[Hit]:
     """Report API names outside backticks that only one of the texts has. A translator may correct a misspelled one."""
     names, msgid = context.names, pair.entry.msgid
     in_english = names.find_in_english(msgid)
@@ -243,7 +243,7 @@ def _has_similar(name: str, candidates: Iterable[str]) -> bool:
     return bool(get_close_matches(name, candidates, n=1, cutoff=_TYPO_SIMILARITY))
 
 
-def must_keep_name(name: str, msgid: str, context: Context) -> bool:
+def must_keep_name(name: str, msgid: str, context: CheckContext) -> bool:
     """Return whether a name in an English text has to appear literally in its translation.
 
     Teams often translate kinds as ordinary nouns. So without the house style, only fields, feature gates, paths and
@@ -261,7 +261,7 @@ def must_keep_name(name: str, msgid: str, context: Context) -> bool:
     return name in names.kinds or as_field not in names.fields
 
 
-def _is_identified(name: str, pair: Pair, context: Context) -> bool:
+def _is_identified(name: str, pair: Pair, context: CheckContext) -> bool:
     """Return whether readers can tell which name is meant, even if the translation lacks part of it."""
     msgstr = pair.entry.msgstr
     if _is_mentioned(name, msgstr):

@@ -1,6 +1,6 @@
 """The input and the results of checks.
 
-A check of one translation receives a `Context` and yields `Hit`s. Adding the file and line makes a hit a `Finding`.
+A check of one translation receives a `CheckContext` and yields `Hit`s. With its file and line, a hit is a `Finding`.
 """
 
 from __future__ import annotations
@@ -19,7 +19,7 @@ from apiglot.i18n.extraction.texts import parse_reference
 from apiglot.i18n.glossary.kind_names import KindNames
 from apiglot.i18n.glossary.terms import Glossary
 from apiglot.i18n.languages.source_language import SourceLanguage
-from apiglot.i18n.po.entries import Entry, MessageKey
+from apiglot.i18n.po.entries import MessageKey, PoEntry
 from apiglot.record import Record
 
 _EXCERPT_MARGIN = 28
@@ -99,7 +99,7 @@ def format_excerpt(text: str, start: int, end: int) -> str:
     return f"{left}{before}⟦{text[start:end]}⟧{after}{right}".replace("\n", " ")
 
 
-class Context(Record, frozen=True, kw_only=True, dict=True):
+class CheckContext(Record, frozen=True, kw_only=True, dict=True):
     """The project data that checks need for one locale."""
 
     locale: str
@@ -130,7 +130,7 @@ class Context(Record, frozen=True, kw_only=True, dict=True):
         """The names that this locale's prose may use in place of the Latin ones."""
         return KindNames(self.locale, self.glossary)
 
-    def find_source_locale(self, entry: Entry) -> str:
+    def find_source_locale(self, entry: PoEntry) -> str:
         """Return the language that an entry's msgid was written in."""
         if self.source.is_english:
             return self.source.locale

@@ -9,13 +9,13 @@ from typing import Literal
 import msgspec
 
 from apiglot.config import ENGLISH, language_of
-from apiglot.i18n.checks.finding import Context, Hit, hit
+from apiglot.i18n.checks.finding import CheckContext, Hit, hit
 from apiglot.i18n.checks.pair import MaskedText, Pair, apply_edits, split_english_words
 from apiglot.i18n.checks.uk import fix_spelling
 from apiglot.i18n.languages.locale_matching import uses_latin_script
 from apiglot.i18n.languages.prose import FUNCTION_WORDS, HTTP_REASONS, PRODUCTS
 from apiglot.i18n.po.entries import is_example, is_whole
-from apiglot.i18n.po.files import Entry
+from apiglot.i18n.po.files import PoEntry
 from apiglot.text.inline import MASK, NEVER_FINAL, SELDOM_FINAL
 
 _RUN = re.compile(r"(?<![\w.-])[A-Za-z'’]++(?<=[a-z'’])(?:,? [A-Za-z'’]++(?<=[a-z'’]))+(?![\w-])")
@@ -40,7 +40,7 @@ _INVISIBLE = re.compile("[\u200b\u2060\ufeff\u00ad]")
 _DOUBLED = re.compile(r"(?<=\S)[ \u00a0]{2,}(?=\S)")
 
 
-def check_formatting(pair: Pair, context: Context) -> Iterator[Hit]:
+def check_formatting(pair: Pair, context: CheckContext) -> Iterator[Hit]:
     """Report untranslated text, different final punctuation and stray whitespace."""
     yield from _check_untranslated(pair, context)
     wanted, found = _describe_ending(pair.entry.msgid), _describe_ending(pair.entry.msgstr)
@@ -69,7 +69,7 @@ def _describe_ending(text: str) -> str:
     return _ENDINGS.get(bare[-1:], _NO_PUNCTUATION)
 
 
-def _check_untranslated(pair: Pair, context: Context) -> Iterator[Hit]:
+def _check_untranslated(pair: Pair, context: CheckContext) -> Iterator[Hit]:
     if context.language == ENGLISH:
         return
     if pair.entry.msgstr.strip() == pair.entry.msgid.strip():
@@ -101,7 +101,7 @@ def _check_untranslated(pair: Pair, context: Context) -> Iterator[Hit]:
             yield hit("english-left", *match.span(), words=match[0])
 
 
-def _is_literal(pair: Pair, context: Context) -> bool:
+def _is_literal(pair: Pair, context: CheckContext) -> bool:
     """Return whether a message is a type name, an HTTP reason phrase, a line of YAML, or a value in a list."""
     msgid = pair.entry.msgid
     block = context.path(pair.key).rpartition(":")[2]
@@ -127,13 +127,13 @@ _CJK = re.compile("[\u3040-\u30ff\u3400-\u9fff]")
 _ABBREVIATIONS = tuple(f"{word}." for word in NEVER_FINAL | SELDOM_FINAL)
 
 
-def apply_safe_fixes(entry: Entry, locale: str) -> Entry:
+def apply_safe_fixes(entry: PoEntry, locale: str) -> PoEntry:
     """Return an entry with the fixes of `apiglot update --fix`. A fuzzy entry stays fuzzy.
 
     The fixes repeat until nothing changes, because one fix can reveal the need for another.
     """
     if entry.plurals:
-        forms = (apply_safe_fixes(Entry(msgid=entry.msgid_plural, msgstr=form), locale) for form in entry.plurals)
+        forms = (apply_safe_fixes(PoEntry(msgid=entry.msgid_plural, msgstr=form), locale) for form in entry.plurals)
         entry = msgspec.structs.replace(entry, plurals=tuple(form.msgstr for form in forms))
     while entry.msgstr and not is_whole(entry.key) and not is_example(entry.key):
         msgstr = _fix_whitespace(entry.msgstr, entry.msgid)

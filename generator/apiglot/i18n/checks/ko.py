@@ -5,7 +5,7 @@ from __future__ import annotations
 import re
 from collections.abc import Iterator
 
-from apiglot.i18n.checks.finding import Context, Hit, hit
+from apiglot.i18n.checks.finding import CheckContext, Hit, hit
 from apiglot.i18n.checks.pair import Pair
 from apiglot.i18n.glossary.terms import Glossary
 from apiglot.i18n.languages import grammar
@@ -24,7 +24,7 @@ _LATIN_PARTICLE = re.compile(
 )
 
 
-def check_particles(pair: Pair, context: Context) -> Iterator[Hit]:
+def check_particles(pair: Pair, context: CheckContext) -> Iterator[Hit]:
     """Report double forms, detached particles and particles that do not agree with their word."""
     prose, raw = pair.translation.prose, pair.entry.msgstr
     if "(" in prose or "/" in prose:
@@ -45,8 +45,8 @@ def _is_detached(match: re.Match[str], prose: str, raw: str) -> bool:
     return not after_address and not (match[1] == "가" and prose[before].isdigit())
 
 
-def _check_agreement(prose: str, raw: str, context: Context) -> Iterator[Hit]:
-    readings = context.index(Readings)
+def _check_agreement(prose: str, raw: str, context: CheckContext) -> Iterator[Hit]:
+    readings = context.index(KoreanReadings)
     for match in _HANGUL.finditer(prose):
         word = match[0]
         particle = "으로" if word.endswith("으로") else word[-1]
@@ -90,7 +90,7 @@ _ACRONYM_ENDINGS = {
 _HANGUL_WORD = re.compile(r"[가-힣]+")
 
 
-class Readings:
+class KoreanReadings:
     """The known Korean nouns and the pronunciation of Latin names."""
 
     def __init__(self, glossary: Glossary) -> None:

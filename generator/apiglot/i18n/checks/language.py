@@ -10,7 +10,7 @@ from functools import cache
 
 from babel import Locale
 
-from apiglot.i18n.checks.finding import Context, Hit, hit
+from apiglot.i18n.checks.finding import CheckContext, Hit, hit
 from apiglot.i18n.checks.meaning.vocabulary import COMMENTARY, LANGUAGE_MARKERS
 from apiglot.i18n.checks.pair import Pair
 from apiglot.i18n.languages.locale_matching import find_script, uses_latin_script
@@ -31,7 +31,7 @@ _ENGLISH_LEAD_IN = re.compile(r"[^.]*:|(?:\S+ ){0,2}\S*[.,;)\]-] ")
 _ABOUT_ITSELF = re.compile(r"translat|sorry|apolog|language|\bI\b|перекла[дс]|번역|翻[訳译譯]", re.IGNORECASE)
 
 
-def check_language(pair: Pair, context: Context) -> Iterator[Hit]:
+def check_language(pair: Pair, context: CheckContext) -> Iterator[Hit]:
     """Report a translation that is in another language, or that talks about itself."""
     if other := _name_other_script(pair, context.locale) or _name_other_language(pair, context.language):
         yield hit("language-wrong", language=other)
@@ -42,7 +42,7 @@ def check_language(pair: Pair, context: Context) -> Iterator[Hit]:
         yield hit("commentary-added", *remark.span(), words=pair.translation.prose[slice(*remark.span())])
 
 
-def _is_reworded_english(pair: Pair, context: Context) -> bool:
+def _is_reworded_english(pair: Pair, context: CheckContext) -> bool:
     """Return whether English hides in a Latin-script catalog. `english-left` reports a copy, and other scripts."""
     if context.language == "en" or not uses_latin_script(context.locale):
         return False

@@ -16,7 +16,7 @@ from apiglot.config import ENGLISH, language_of
 from apiglot.errors import CatalogError, DuplicateMessageError
 from apiglot.i18n.checks.code import check_code, check_identifiers, check_markup
 from apiglot.i18n.checks.consistency import check_consistency
-from apiglot.i18n.checks.finding import Context, Finding, Hit, create_finding, format_excerpt, hit
+from apiglot.i18n.checks.finding import CheckContext, Finding, Hit, create_finding, format_excerpt, hit
 from apiglot.i18n.checks.formatting import check_formatting
 from apiglot.i18n.checks.ko import check_particles
 from apiglot.i18n.checks.language import check_language
@@ -37,14 +37,14 @@ from apiglot.i18n.extraction.texts import ARCHIVE, UI
 from apiglot.i18n.languages.grammar import MODIFIERS
 from apiglot.i18n.languages.source_language import reword_for_source
 from apiglot.i18n.merging.supplied import is_supplied
-from apiglot.i18n.po.entries import MAYBE_OUTDATED, Catalog, Entry, Header, is_example, is_whole
+from apiglot.i18n.po.entries import MAYBE_OUTDATED, Catalog, Header, PoEntry, is_example, is_whole
 from apiglot.i18n.po.headers import header_problems
 from apiglot.i18n.po.plurals import plural_rule
 from apiglot.record import Record
 from apiglot.text.inline import split_sentences
 from apiglot.text.literals import find_fenced_blocks, mask_literals
 
-_PairCheck = Callable[[Pair, Context], Iterator[Hit]]
+_PairCheck = Callable[[Pair, CheckContext], Iterator[Hit]]
 _COMMON_CHECKS: tuple[_PairCheck, ...] = (
     check_placeholders,
     check_meaning,
@@ -75,10 +75,10 @@ _COPY_ADVICE = (
 
 class _CatalogEntry(NamedTuple):
     catalog: Catalog
-    entry: Entry
+    entry: PoEntry
 
 
-def check_translation(entry: Entry, context: Context, limits: LengthLimits = _DEFAULT_LIMITS) -> list[Finding]:
+def check_translation(entry: PoEntry, context: CheckContext, limits: LengthLimits = _DEFAULT_LIMITS) -> list[Finding]:
     """Check every plural form of one translation, fuzzy or not. The findings have no file."""
     findings: list[Finding] = []
     for pair in _split_forms(entry, Catalog(domain="", locale=context.locale)):
@@ -109,7 +109,7 @@ def _iter_active_entries(catalogs: Iterable[Catalog]) -> Iterator[_CatalogEntry]
 
 
 def check_locale_catalogs(
-    catalogs: Iterable[Catalog], context: Context, recall: Recall = check_anew
+    catalogs: Iterable[Catalog], context: CheckContext, recall: Recall = check_anew
 ) -> Iterator[Finding]:
     """Check the headers, translations and drafts of one locale. Archived and obsolete entries are skipped."""
     catalogs = tuple(catalogs)
@@ -153,7 +153,7 @@ def _uses_modifier(pair: Pair, language: str) -> bool:
     return pair.has_placeholders and any(sign in pair.entry.msgstr for sign in MODIFIERS.get(language, {}))
 
 
-def _check_pairs(pairs: list[tuple[str, Pair]], context: Context, recall: Recall) -> Iterator[Finding]:
+def _check_pairs(pairs: list[tuple[str, Pair]], context: CheckContext, recall: Recall) -> Iterator[Finding]:
     """Check translations, each given with its file, one by one and then against each other."""
     limits = LengthLimits(pair for _, pair in pairs)
     for file, pair in pairs:
@@ -177,7 +177,7 @@ def _is_serious(problem: Hit) -> bool:
     return problem.check in _SERIOUS_CHECKS or problem.severity == "error"
 
 
-def _check_pair(pair: Pair, context: Context, limits: LengthLimits, recall: Recall) -> Iterator[Hit]:
+def _check_pair(pair: Pair, context: CheckContext, limits: LengthLimits, recall: Recall) -> Iterator[Hit]:
     if is_example(pair.entry.key):
         # It is data: another name, number or address is as good as the original.
         return
@@ -197,14 +197,16 @@ def _check_pair(pair: Pair, context: Context, limits: LengthLimits, recall: Reca
         yield from (hit for hit in hits if not CHECKS[hit.check].needs_english)
 
 
-def _run_checks(pair: Pair, shortened: Pair, context: Context, limits: LengthLimits, recall: Recall) -> Iterator[Hit]:
+def _run_checks(
+    pair: Pair, shortened: Pair, context: CheckContext, limits: LengthLimits, recall: Recall
+) -> Iterator[Hit]:
     # An edit of any other translation moves the limits a little, but rarely changes the alignment that they give.
     alignment = align_pair(shortened, limits)
     inputs = (list_pair_inputs(pair, context), alignment)
     yield from recall(inputs, lambda: tuple(_iter_hits(pair, shortened, context, alignment)))
 
 
-def _iter_hits(pair: Pair, shortened: Pair, context: Context, alignment: Alignment) -> Iterator[Hit]:
+def _iter_hits(pair: Pair, shortened: Pair, context: CheckContext, alignment: Alignment) -> Iterator[Hit]:
     for check in _COMMON_CHECKS:
         yield from check(shortened, context)
     for check in (*_WHOLE_TEXT_CHECKS, *_LANGUAGE_CHECKS.get(context.language, ())):
@@ -212,7 +214,7 @@ def _iter_hits(pair: Pair, shortened: Pair, context: Context, alignment: Alignme
     yield from check_claims(shortened, context, alignment)
 
 
-def _split_forms(entry: Entry, catalog: Catalog) -> Iterator[Pair]:
+def _split_forms(entry: PoEntry, catalog: Catalog) -> Iterator[Pair]:
     """Pair each plural form with the English that it translates."""
     if not entry.msgid_plural:
         yield Pair(entry, ui=catalog.domain == UI)
@@ -240,9 +242,9 @@ def _find_exact_forms(locale: str, header: Header) -> dict[int, int]:
     return exact_forms
 
 
-def _locate(hits: Iterable[Hit], file: str, entry: Entry | None, context: Context) -> Iterator[Finding]:
+def _locate(hits: Iterable[Hit], file: str, entry: PoEntry | None, context: CheckContext) -> Iterator[Finding]:
     """Turn the hits that are enabled and not dismissed into findings."""
-    entry = entry or Entry(msgid="")
+    entry = entry or PoEntry(msgid="")
     for problem in remove_dismissed(hits, entry):
         if context.is_enabled(problem.check):
             yield create_finding(
@@ -266,7 +268,7 @@ def report_catalog_error(error: CatalogError, locale: str = "") -> Finding:
     return create_finding("catalog-broken", file, error.message, locale=locale, line=error.lineno, cause=cause)
 
 
-def _check_msgids(entries: list[_CatalogEntry], context: Context) -> Iterator[Finding]:
+def _check_msgids(entries: list[_CatalogEntry], context: CheckContext) -> Iterator[Finding]:
     """Report translations of unknown messages, and suggest a similar message that the catalogs lack."""
     if not context.paths:
         return
@@ -281,7 +283,7 @@ def _check_msgids(entries: list[_CatalogEntry], context: Context) -> Iterator[Fi
 
 
 def check_published_fuzzy(
-    catalogs: Iterable[Catalog], pages: Iterable[str], context: Context, built_in: Iterable[str] = ()
+    catalogs: Iterable[Catalog], pages: Iterable[str], context: CheckContext, built_in: Iterable[str] = ()
 ) -> Iterator[Finding]:
     """Report fuzzy translations that are a whole line or table cell of a committed page.
 
@@ -358,7 +360,7 @@ class WrittenPage(Record, frozen=True, kw_only=True):
 
 
 def check_written_page(
-    page: WrittenPage, context: Context, translate: Callable[[str], str], recall: Recall = check_anew
+    page: WrittenPage, context: CheckContext, translate: Callable[[str], str], recall: Recall = check_anew
 ) -> Iterator[Finding]:
     """Check the spelling, forbidden terms and UI labels of a page; `translate` looks up a UI string.
 
@@ -374,11 +376,11 @@ def check_written_page(
             yield replace(finding, line=prose.count("\n", 0, start) + 1, text=excerpt)
 
 
-def _check_paragraphs(prose: str, english: str, context: Context) -> Iterator[Hit]:
+def _check_paragraphs(prose: str, english: str, context: CheckContext) -> Iterator[Hit]:
     """Yield hits whose positions count from the start of the page."""
     checks = (*_LANGUAGE_CHECKS.get(context.language, ()), check_forbidden_terms)
     for paragraph in _PARAGRAPH.finditer(prose):
-        pair = Pair(Entry(msgid=english, msgstr=paragraph[0]))
+        pair = Pair(PoEntry(msgid=english, msgstr=paragraph[0]))
         offset = paragraph.start()
         for check in checks:
             for problem in check(pair, context):

@@ -7,7 +7,7 @@ from __future__ import annotations
 
 import re
 
-from apiglot.i18n.checks.finding import Context
+from apiglot.i18n.checks.finding import CheckContext
 from apiglot.i18n.checks.pair import Pair
 from apiglot.i18n.extraction.texts import parse_reference
 
@@ -22,7 +22,7 @@ _EMBEDDED_FIELDS = {"ObjectMeta": "metadata", "ListMeta": "metadata"}
 """Go names an embedded field after its type."""
 
 
-def drop_unrepeated_opening(pair: Pair, context: Context) -> Pair:
+def drop_unrepeated_opening(pair: Pair, context: CheckContext) -> Pair:
     """Return the pair without the name that opens its English, if the translation leaves that name out."""
     msgid = pair.entry.msgid
     match = None if pair.ui else _OPENING.match(msgid)
@@ -39,7 +39,7 @@ def drop_unrepeated_opening(pair: Pair, context: Context) -> Pair:
     return pair.with_english(label + msgid[match.end("opening") :])
 
 
-def _is_own_name(opening: re.Match[str], pair: Pair, context: Context) -> bool:
+def _is_own_name(opening: re.Match[str], pair: Pair, context: CheckContext) -> bool:
     name = opening["name"]
     if name == "{kind}":
         return pair.has_placeholders
@@ -64,7 +64,7 @@ def _fold(name: str) -> str:
     return re.sub(r"[\W_]", "", name).casefold()
 
 
-def _keeps_opening(name: str, pair: Pair, context: Context) -> bool:
+def _keeps_opening(name: str, pair: Pair, context: CheckContext) -> bool:
     """Return whether the translation has the name as often as the English, which may repeat it later."""
     # A placeholder may have a modifier before its closing brace.
     word = rf"(?<![A-Za-z]){re.escape(name.rstrip('}'))}(?:e?s)?(?![A-Za-z])"

@@ -15,7 +15,7 @@ from typing import NamedTuple
 from msgspec.structs import replace
 
 from apiglot.i18n.extraction.messages import FLAG
-from apiglot.i18n.po.files import Entry
+from apiglot.i18n.po.files import PoEntry
 from apiglot.model.api import Api
 from apiglot.record import Record
 from apiglot.text.inline import MASK, iter_nested_spans
@@ -104,7 +104,7 @@ class Pair:
     __slots__ = ("english", "entry", "has_placeholders", "implies_count", "is_markdown", "key", "translation", "ui")
 
     def __init__(
-        self, entry: Entry, *, ui: bool = False, implies_count: bool = False, is_markdown: bool = False
+        self, entry: PoEntry, *, ui: bool = False, implies_count: bool = False, is_markdown: bool = False
     ) -> None:
         self.entry = entry
         self.key = entry.key

@@ -5,7 +5,7 @@ from __future__ import annotations
 import re
 from collections.abc import Iterator
 
-from apiglot.i18n.checks.finding import Context, Hit, hit
+from apiglot.i18n.checks.finding import CheckContext, Hit, hit
 from apiglot.i18n.checks.pair import Pair
 from apiglot.i18n.languages.grammar import MODIFIERS, PAIR_BY_PARTICLE, PLACEHOLDER, find_missing_forms
 from apiglot.output import format_list
@@ -17,7 +17,7 @@ _COUNT_NAMES = frozenset({"count", "num", "n"})
 _MAX_NAMES = 8
 
 
-def check_placeholders(pair: Pair, context: Context) -> Iterator[Hit]:
+def check_placeholders(pair: Pair, context: CheckContext) -> Iterator[Hit]:
     """Report missing and unknown placeholders, and wrong modifiers."""
     if not pair.has_placeholders:
         return
@@ -41,7 +41,7 @@ def _find_placeholders(text: str) -> dict[str, tuple[str, tuple[int, int]]]:
     return braces | {match[0]: (match[1], match.span()) for match in _PERCENT.finditer(text)}
 
 
-def _check_modifier(match: re.Match[str], context: Context) -> Iterator[Hit]:
+def _check_modifier(match: re.Match[str], context: CheckContext) -> Iterator[Hit]:
     name, sign, modifier = match.group(2, 3, 4)
     modifiers = MODIFIERS.get(context.language, {})
     if sign and modifier not in modifiers.get(sign, ()):
@@ -52,7 +52,7 @@ def _check_modifier(match: re.Match[str], context: Context) -> Iterator[Hit]:
         yield hit("modifier-missing", match.start(), particle.end(), name=f"{{{name}}}", better=better)
 
 
-def check_glossary_grammar(context: Context) -> Iterator[Hit]:
+def check_glossary_grammar(context: CheckContext) -> Iterator[Hit]:
     """Report, in one hit, the kinds whose reading or declension is not in the glossary."""
     if names := find_missing_forms(context.locale, context.glossary, context.fillers):
         yield hit("reading-missing", names=format_list(names, _MAX_NAMES))

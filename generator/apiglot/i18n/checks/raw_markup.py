@@ -5,7 +5,7 @@ from __future__ import annotations
 import re
 from collections.abc import Iterator
 
-from apiglot.i18n.checks.finding import Context, Hit, hit
+from apiglot.i18n.checks.finding import CheckContext, Hit, hit
 from apiglot.i18n.checks.pair import Pair
 from apiglot.text.inline import show_prose
 from apiglot.text.translated.emphasis import has_ambiguous_marks
@@ -22,7 +22,7 @@ _MARKS = (
 )
 
 
-def check_raw_markup(pair: Pair, _context: Context) -> Iterator[Hit]:
+def check_raw_markup(pair: Pair, _context: CheckContext) -> Iterator[Hit]:
     """Report the first kind of mark that the translation shows more often than the English."""
     if not _HINT.search(pair.entry.msgstr):
         return

@@ -10,7 +10,7 @@ from collections.abc import Callable
 
 from msgspec.structs import replace
 
-from apiglot.i18n.checks.finding import Context, Hit
+from apiglot.i18n.checks.finding import CheckContext, Hit
 from apiglot.i18n.checks.pair import Pair
 
 Hits = tuple[Hit, ...]
@@ -23,12 +23,12 @@ def check_anew(_inputs: object, check: Callable[[], Hits]) -> Hits:
     return check()
 
 
-def select_shared_inputs(context: Context) -> Context:
+def select_shared_inputs(context: CheckContext) -> CheckContext:
     """Return a context without its data about single messages, which changes with any edit of a description."""
     return replace(context, paths={}, schemas={}, commonmark=frozenset())
 
 
-def list_pair_inputs(pair: Pair, context: Context) -> tuple[object, ...]:
+def list_pair_inputs(pair: Pair, context: CheckContext) -> tuple[object, ...]:
     """Return the inputs of the checks of one translation, apart from those of `select_shared_inputs`."""
     entry = replace(pair.entry, lineno=0)
     paths = context.paths.get(pair.key)

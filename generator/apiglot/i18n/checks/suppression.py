@@ -11,26 +11,26 @@ from apiglot.compat.check_ids import MERGED_CHECKS, MOVED_PATHS
 from apiglot.config import FILE_NAME, Ignore
 from apiglot.i18n.checks.finding import Finding, Hit, create_finding, finding_sort_key, hit
 from apiglot.i18n.checks.registry import CHECKS, IDS_BY_NAME
-from apiglot.i18n.po.entries import Entry
+from apiglot.i18n.po.entries import PoEntry
 
 _COMMENT = re.compile(r"^[ \t]*apiglot-ignore:?[ \t]*([\w-]+(?:[ \t]*,[ \t]*[\w-]+)*)", re.MULTILINE | re.IGNORECASE)
 
 
-def remove_dismissed(hits: Iterable[Hit], entry: Entry) -> Iterator[Hit]:
+def remove_dismissed(hits: Iterable[Hit], entry: PoEntry) -> Iterator[Hit]:
     """Drop the hits that an entry dismisses with `# apiglot-ignore: ID` or the flag `ignore-ID`."""
     flags = [flag.removeprefix("ignore-") for flag in entry.flags if flag.startswith("ignore-")]
     dismissed = {id_ for name in flags + _read_comments(entry) for id_ in IDS_BY_NAME.get(name, ())}
     return (each for each in hits if each.check not in dismissed)
 
 
-def check_dismissals(entry: Entry) -> Iterator[Hit]:
+def check_dismissals(entry: PoEntry) -> Iterator[Hit]:
     """Report unknown ids in comments. Unknown flags are left alone: Weblate has its own `ignore-` flags."""
     for name in _read_comments(entry):
         if name not in IDS_BY_NAME:
             yield hit("ignore-wrong", what=_describe_unknown(name, "apiglot-ignore")).as_warning()
 
 
-def _read_comments(entry: Entry) -> list[str]:
+def _read_comments(entry: PoEntry) -> list[str]:
     return [name.strip().lower() for names in _COMMENT.findall(entry.notes) for name in names.split(",")]
 
 

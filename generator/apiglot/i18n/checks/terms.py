@@ -11,7 +11,7 @@ from collections.abc import Iterable, Iterator
 from itertools import chain
 from typing import NamedTuple
 
-from apiglot.i18n.checks.finding import Context, Hit, hit
+from apiglot.i18n.checks.finding import CheckContext, Hit, hit
 from apiglot.i18n.checks.pair import Pair, split_english_words
 from apiglot.i18n.glossary.terms import WORD_START, Glossary, Term, compile_stems
 
@@ -131,7 +131,7 @@ def _inflect_english(word: str) -> tuple[str, ...]:
     return (word, *plurals, f"{word}'s", f"{word}’s")
 
 
-def check_terms(pair: Pair, context: Context) -> Iterator[Hit]:
+def check_terms(pair: Pair, context: CheckContext) -> Iterator[Hit]:
     """Report forbidden phrases, and at most one problem per term."""
     yield from check_phrases(pair, context)
     index = context.index(TermIndex)
@@ -162,7 +162,7 @@ def _has_stem(text: str, patterns: Iterable[str]) -> bool:
     return any(compile_stems(stems).search(text) for stems in patterns)
 
 
-def _is_translated_as_kind(name: str, prose: str, context: Context) -> bool:
+def _is_translated_as_kind(name: str, prose: str, context: CheckContext) -> bool:
     """Return whether a term such as "persistent volume" became the name of a kind, which need not have its words."""
     joined_name = name.replace(" ", "")
     return any(joined_name in kind.lower() for kind, _ in context.kind_names.find(prose))
@@ -198,7 +198,7 @@ def _is_excused(row: Term, pair: Pair) -> bool:
     return any(re.search(rf"\b{re.escape(word)}\w*", pair.english.prose, re.IGNORECASE) for word in row.unless)
 
 
-def check_phrases(pair: Pair, context: Context) -> Iterator[Hit]:
+def check_phrases(pair: Pair, context: CheckContext) -> Iterator[Hit]:
     """Report phrases that the glossary forbids in every translation."""
     any_phrase, phrases = context.index(_compile_phrases)
     prose = pair.translation.prose
@@ -227,12 +227,12 @@ def _compile_phrases(glossary: Glossary) -> tuple[re.Pattern[str], list[_Phrase]
     return re.compile(f"{WORD_START}(?:{combined})", re.IGNORECASE), phrases
 
 
-def check_forbidden_terms(pair: Pair, context: Context) -> Iterator[Hit]:
+def check_forbidden_terms(pair: Pair, context: CheckContext) -> Iterator[Hit]:
     """Report only forbidden words, for a text that translates just part of the English."""
     return (problem for problem in check_terms(pair, context) if problem.check != "term-missing")
 
 
-def check_unlisted_terms(msgids: Iterable[str], context: Context) -> Iterator[Hit]:
+def check_unlisted_terms(msgids: Iterable[str], context: CheckContext) -> Iterator[Hit]:
     """Report, in one hit, the recurring terms that only other locales' glossaries have."""
     own_names = {normalize_term(row) for row in context.glossary.terms}
     foreign_rows: list[Term] = []
@@ -258,7 +258,7 @@ def check_unlisted_terms(msgids: Iterable[str], context: Context) -> Iterator[Hi
         yield hit("term-unlisted", terms=quoted, others=" and ".join(sorted(locales)))
 
 
-def find_glossary_terms(msgid: str, context: Context) -> list[Term]:
+def find_glossary_terms(msgid: str, context: CheckContext) -> list[Term]:
     """Return the glossary rows, built-in ones included, that say something about a term in an English text."""
     names = context.index(TermIndex).terms(msgid)
     words = split_english_words(msgid).written

@@ -5,7 +5,7 @@ from __future__ import annotations
 import re
 from collections.abc import Iterator, Mapping
 
-from apiglot.i18n.checks.finding import Context, Hit, hit
+from apiglot.i18n.checks.finding import CheckContext, Hit, hit
 from apiglot.i18n.checks.pair import MaskedText, Pair, apply_edits
 
 _CYRILLIC = "А-Яа-яҐґЄєІіЇїЁёЪъЫыЭэ"
@@ -34,7 +34,7 @@ _LETTER = re.compile(rf"[{_CYRILLIC}]")
 _GENDERED = re.compile(r"\A(\{[a-z_]+\}):? (?:\w+ )?(?:є|вважається|стає|стал[аои]|став) (\w+(?:им|ою|ий))\b")
 
 
-def check_spelling(pair: Pair, _context: Context) -> Iterator[Hit]:
+def check_spelling(pair: Pair, _context: CheckContext) -> Iterator[Hit]:
     """Report spelling mistakes, which do not depend on the English."""
     prose = _mask_prose(pair.translation)
     for match in _APOSTROPHE.finditer(prose):

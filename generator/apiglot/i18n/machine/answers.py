@@ -13,7 +13,7 @@ import msgspec
 from msgspec.structs import replace
 
 from apiglot.config import ENGLISH, language_of
-from apiglot.i18n.checks.finding import Context, Finding
+from apiglot.i18n.checks.finding import CheckContext, Finding
 from apiglot.i18n.checks.length import LengthLimits
 from apiglot.i18n.checks.locale import check_translation
 from apiglot.i18n.checks.pair import MaskedText, mask_english
@@ -31,7 +31,7 @@ from apiglot.i18n.machine.client import Chat
 from apiglot.i18n.machine.echoes import repeats_request
 from apiglot.i18n.machine.memory import TranslationMemory
 from apiglot.i18n.machine.refusals import is_refusal
-from apiglot.i18n.po.entries import Entry
+from apiglot.i18n.po.entries import PoEntry
 from apiglot.text.literals import find_fenced_blocks
 
 SAME_AS_ENGLISH = "the text is the same as the English, which is right only for a name or command"
@@ -60,10 +60,10 @@ class Doubt(NamedTuple):
     advice: str
 
 
-class Answer(NamedTuple):
+class MachineDraft(NamedTuple):
     """An entry with a model's text."""
 
-    entry: Entry
+    entry: PoEntry
     doubts: list[Doubt]
 
 
@@ -72,7 +72,7 @@ def describe_problems(problems: list[Doubt] | list[Finding]) -> str:
     return "; ".join(f"{problem.check}: {problem.advice}" for problem in problems)
 
 
-def parse_answer(text: str, entry: Entry) -> Any:
+def parse_answer(text: str, entry: PoEntry) -> Any:
     """Return the translation in a reply, without the code fence or the JSON that models like to wrap it in."""
     blocks = find_fenced_blocks(text)
     if blocks and blocks[0].text == text:
@@ -100,14 +100,14 @@ def say_the_same(english: str, other: str) -> bool:
 class AnswerChecker:
     """Judges the answers for one locale."""
 
-    def __init__(self, context: Context, limits: LengthLimits, memory: TranslationMemory) -> None:
+    def __init__(self, context: CheckContext, limits: LengthLimits, memory: TranslationMemory) -> None:
         self._context = context
         self._limits = limits
         self._memory = memory
         self._vocabulary = collect_vocabulary(mask_english(msgid).prose for _, msgid in context.paths)
         self._doubts = _DOUBTS - {"english-left"} if context.language == "en" else _DOUBTS
 
-    def check(self, value: Any, entry: Entry, chat: Chat) -> Answer:
+    def check(self, value: Any, entry: PoEntry, chat: Chat) -> MachineDraft:
         """Return the entry with the translation that answers `chat`, which is a string or a list of plural forms.
 
         Raises:
@@ -129,9 +129,9 @@ class AnswerChecker:
             raise RejectedError(describe_problems(errors))
 
         doubts = doubts or [Doubt(each.check, each.advice) for each in findings if each.check in self._doubts]
-        return Answer(answer, doubts + self._find_repetition(forms[0], entry))
+        return MachineDraft(answer, doubts + self._find_repetition(forms[0], entry))
 
-    def _judge_if_copy(self, form: str, entry: Entry) -> list[Doubt]:
+    def _judge_if_copy(self, form: str, entry: PoEntry) -> list[Doubt]:
         """Return the doubts about an answer that repeats its source text.
 
         Raises:
@@ -147,7 +147,7 @@ class AnswerChecker:
         has_words = len(_PLAIN_WORD.findall(entry.msgid)) > 1
         return [Doubt("english-left", reword_for_source(SAME_AS_ENGLISH, written_in))] if has_words else []
 
-    def _reject_other_text(self, form: str, entry: Entry, chat: Chat) -> None:
+    def _reject_other_text(self, form: str, entry: PoEntry, chat: Chat) -> None:
         """Raise a RejectedError for an echo of the request, a refusal and English prose."""
         quoted = f"(the reply starts with {form[:_MAX_QUOTED]!r})"
         repeats_keys = len(_REQUEST_FIELD.findall(form)) > len(_REQUEST_FIELD.findall(entry.msgid))
@@ -161,7 +161,7 @@ class AnswerChecker:
             is_source = language_of(self._context.find_source_locale(entry)) == ENGLISH
             raise RejectedError(f"the text is {'still' if is_source else 'in'} English {quoted}")
 
-    def _find_repetition(self, translation: str, entry: Entry) -> list[Doubt]:
+    def _find_repetition(self, translation: str, entry: PoEntry) -> list[Doubt]:
         """Doubt an answer that repeats one of the examples. Short labels often share a translation."""
         other = self._memory.find_source(translation)
         if not other or other == entry.previous or say_the_same(other, entry.msgid):
@@ -171,7 +171,7 @@ class AnswerChecker:
         return [Doubt("translation-repeated", f"this is also the translation of “{other[:_MAX_QUOTED]}”")]
 
 
-def _list_forms(value: Any, entry: Entry) -> list[str]:
+def _list_forms(value: Any, entry: PoEntry) -> list[str]:
     forms = value if isinstance(value, list) else [value]
     if len(forms) != len(entry.forms) or not all(isinstance(form, str) and form.strip() for form in forms):
         wanted = f"a JSON array of {len(entry.forms)} strings" if entry.msgid_plural else "plain text"

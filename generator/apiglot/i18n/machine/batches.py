@@ -9,7 +9,7 @@ from collections.abc import Callable, Iterable, Iterator, Sequence
 from typing import Any, NamedTuple
 
 from apiglot.i18n.languages.prose import count_words
-from apiglot.i18n.po.entries import Catalog, Entry
+from apiglot.i18n.po.entries import Catalog, PoEntry
 
 _MAX_MESSAGES = 20
 _MAX_WORDS = 400
@@ -22,7 +22,7 @@ class Task(NamedTuple):
     """An entry that needs a draft."""
 
     catalog: Catalog
-    entry: Entry
+    entry: PoEntry
 
 
 Batch = Sequence[Task]

@@ -32,7 +32,7 @@ class RequestError(Exception):
 
 
 @dataclass
-class Usage:
+class TokenUsage:
     """What a run has consumed."""
 
     requests: int = 0
@@ -84,7 +84,7 @@ class _Metered(msgspec.Struct):
 class ChatClient:
     """A connection pool for one endpoint. Call `close` after use."""
 
-    def __init__(self, endpoint: Endpoint, usage: Usage, on_pause: Callable[[float], None]) -> None:
+    def __init__(self, endpoint: Endpoint, usage: TokenUsage, on_pause: Callable[[float], None]) -> None:
         """Add each reply to `usage`, and call `on_pause` with the seconds of each wait for a rate limit."""
         try:
             import openai  # noqa: PLC0415 - optional, and slow to import

@@ -11,8 +11,8 @@ from msgspec.structs import replace
 from apiglot.i18n.catalogs.english_copies import clear_english_copies
 from apiglot.i18n.machine.answers import (
     SAME_AS_ENGLISH,
-    Answer,
     AnswerChecker,
+    MachineDraft,
     RejectedError,
     describe_problems,
     parse_answer,
@@ -31,7 +31,7 @@ from apiglot.i18n.po.entries import (
     REVISED,
     SENTENCE_DRAFT,
     WRITTEN_FOR,
-    Entry,
+    PoEntry,
     is_whole,
 )
 
@@ -42,7 +42,7 @@ class UnusableReplyError(RejectedError):
     """The server or its options spoiled a reply, as when it is cut off at the token limit."""
 
 
-def needs_draft(entry: Entry) -> bool:
+def needs_draft(entry: PoEntry) -> bool:
     """Return whether an entry has no text of its own, or only a translation of a known earlier English text.
 
     An outdated translation that someone has begun to revise needs none, nor does an entry whose draft someone deleted.
@@ -57,12 +57,12 @@ def needs_draft(entry: Entry) -> bool:
     return entry.state == "outdated" and bool(entry.previous) and not is_edited
 
 
-def may_be_persons_text(entry: Entry) -> bool:
+def may_be_persons_text(entry: PoEntry) -> bool:
     """Return whether an entry has a text that a person wrote or edited, as far as anything records."""
     return has_own_text(entry) and not is_unedited_machine_draft(entry)
 
 
-async def request_batch(client: ChatClient, chat: Chat, batch: Batch, checker: AnswerChecker) -> dict[int, Entry]:
+async def request_batch(client: ChatClient, chat: Chat, batch: Batch, checker: AnswerChecker) -> dict[int, PoEntry]:
     """Return the flawless answers, by position in the batch. One with a flaw may belong to another message.
 
     Raises:
@@ -74,7 +74,7 @@ async def request_batch(client: ChatClient, chat: Chat, batch: Batch, checker: A
     if not values:
         raise RejectedError("the reply does not follow the batch")
 
-    def accept(position: int, value: Any) -> Entry | None:
+    def accept(position: int, value: Any) -> PoEntry | None:
         with suppress(RejectedError):
             answer = checker.check(value, batch[position].entry, chat)
             return None if answer.doubts else answer.entry
@@ -100,7 +100,7 @@ async def request_batch(client: ChatClient, chat: Chat, batch: Batch, checker: A
     return {position: entry for position, entry in answers.items() if position not in suspects}
 
 
-async def request_draft(client: ChatClient, chat: Chat, entry: Entry, checker: AnswerChecker) -> Entry:
+async def request_draft(client: ChatClient, chat: Chat, entry: PoEntry, checker: AnswerChecker) -> PoEntry:
     """Return the entry with the better of up to two answers, and a note for each doubt about it.
 
     Raises:
@@ -130,7 +130,7 @@ async def request_draft(client: ChatClient, chat: Chat, entry: Entry, checker: A
     return best.entry.with_notes(*(DOUBTFUL + " ".join(doubt.advice.split()) for doubt in best.doubts))
 
 
-def _check_reply(reply: Reply, entry: Entry, chat: Chat, checker: AnswerChecker) -> Answer:
+def _check_reply(reply: Reply, entry: PoEntry, chat: Chat, checker: AnswerChecker) -> MachineDraft:
     if reply.blames_endpoint:
         raise UnusableReplyError(reply.defect)
     if reply.defect:
@@ -138,7 +138,7 @@ def _check_reply(reply: Reply, entry: Entry, chat: Chat, checker: AnswerChecker)
     return checker.check(parse_answer(reply.text, entry), entry, chat)
 
 
-def mark_draft(answer: Entry, task: Task, model: str) -> Entry:
+def mark_draft(answer: PoEntry, task: Task, model: str) -> PoEntry:
     """Flag an answer for review, naming the model and quoting the person's translation that it replaces."""
     catalog, original = task
     answer = answer.without_notes(_KEEP_ENGLISH)

@@ -15,7 +15,7 @@ _MATCHES = 3
 _MIN_SIMILARITY = 0.3
 
 
-class Match(NamedTuple):
+class MemoryMatch(NamedTuple):
     """A translated English text, with its similarity from 0 to 1."""
 
     similarity: float
@@ -49,7 +49,7 @@ class TranslationMemory:
         """Return the English that has this translation, or an empty string."""
         return self._sources.get(translation, "")
 
-    def find_similar(self, text: str) -> list[Match]:
+    def find_similar(self, text: str) -> list[MemoryMatch]:
         """Return up to three translated texts that share many words with a text, the most similar first."""
         words = _extract_words(text)
         shared = Counter(chain.from_iterable(self._by_word.get(word, ()) for word in words))
@@ -57,7 +57,7 @@ class TranslationMemory:
         for english, count in shared.items():
             similarity = 2 * count / (len(words) + len(self._words[english]))
             if similarity >= _MIN_SIMILARITY:
-                matches.append(Match(similarity, english))
+                matches.append(MemoryMatch(similarity, english))
         return heapq.nlargest(_MATCHES, matches)
 
 

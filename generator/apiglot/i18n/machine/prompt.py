@@ -10,7 +10,7 @@ from typing import Any
 
 from babel import Locale, UnknownLocaleError
 
-from apiglot.i18n.checks.finding import Context
+from apiglot.i18n.checks.finding import CheckContext
 from apiglot.i18n.checks.terms import find_glossary_terms
 from apiglot.i18n.extraction.messages import Message
 from apiglot.i18n.glossary.terms import Term
@@ -22,7 +22,7 @@ from apiglot.i18n.machine.client import Chat
 from apiglot.i18n.machine.memory import TranslationMemory
 from apiglot.i18n.merging.predecessors import index_blocks
 from apiglot.i18n.merging.sentence_drafts import SentenceMemory
-from apiglot.i18n.po.entries import Catalog, Entry, MessageKey
+from apiglot.i18n.po.entries import Catalog, MessageKey, PoEntry
 from apiglot.i18n.po.headers import language_code
 from apiglot.i18n.po.plurals import plural_rule
 
@@ -60,7 +60,7 @@ class Prompter:
 
     def __init__(  # noqa: PLR0913 - one argument for each kind of context
         self,
-        context: Context,
+        context: CheckContext,
         messages: Iterable[Message],
         memory: TranslationMemory,
         sentences: SentenceMemory,
@@ -166,7 +166,7 @@ class Prompter:
         return _drop_empty({"english": english, "translation": self._memory.get(english)})
 
 
-def describe_context(entry: Entry) -> str:
+def describe_context(entry: PoEntry) -> str:
     """Return where a message appears. A deep field path keeps only its kind and its last three fields."""
     return "; ".join(filter(None, (entry.msgctxt, _DEEP_PATH.sub(r"\1..\2", entry.comment))))
 

@@ -14,7 +14,7 @@ from apiglot.i18n.catalogs.folder import PLACEHOLDER_FLAG
 from apiglot.i18n.extraction.messages import FLAG
 from apiglot.i18n.merging.provenance import restore_original
 from apiglot.i18n.merging.supplied import clear_supplied, has_own_text
-from apiglot.i18n.po.entries import AWAITS_REVIEW, Catalog, Entry, MessageKey
+from apiglot.i18n.po.entries import AWAITS_REVIEW, Catalog, MessageKey, PoEntry
 
 MANAGED_FLAGS = frozenset({FLAG, PLACEHOLDER_FLAG, AWAITS_REVIEW, "python-format"})
 """The flags that Apiglot derives. All others belong to translators and their tools."""
@@ -24,9 +24,9 @@ class Archive:
     """The archived entries of one locale, by message."""
 
     def __init__(self) -> None:
-        self._entries: dict[MessageKey, Entry] = {}
+        self._entries: dict[MessageKey, PoEntry] = {}
 
-    def add(self, entry: Entry) -> None:
+    def add(self, entry: PoEntry) -> None:
         """File an entry's own text and its remarks. What Apiglot supplied can be supplied again, and is left out."""
         original = restore_original(clear_supplied(entry))
         if not original.has_text and not original.remarks:
@@ -40,21 +40,21 @@ class Archive:
         """Return whether the archive has a translation of a message."""
         return key in self._entries and self._entries[key].has_text
 
-    def has_only_elsewhere(self, entry: Entry) -> bool:
+    def has_only_elsewhere(self, entry: PoEntry) -> bool:
         """Return whether the archive has an entry's text, but only for other messages."""
         keys = [key for key, archived in self._entries.items() if archived.forms == entry.forms]
         return bool(keys) and entry.key not in keys
 
-    def take(self, key: MessageKey) -> Entry | None:
+    def take(self, key: MessageKey) -> PoEntry | None:
         """Remove the entry of a message, and return it."""
         return self._entries.pop(key, None)
 
-    def list_entries(self) -> list[Entry]:
+    def list_entries(self) -> list[PoEntry]:
         """Return the entries in the order of the file."""
         return sorted(self._entries.values(), key=lambda entry: (entry.msgid, entry.msgctxt))
 
 
-def add_to_archive(catalog: Catalog, entries: Iterable[Entry]) -> Catalog:
+def add_to_archive(catalog: Catalog, entries: Iterable[PoEntry]) -> Catalog:
     """Return an archive's catalog with more entries."""
     archive = Archive()
     for entry in catalog.entries:
@@ -67,7 +67,7 @@ def add_to_archive(catalog: Catalog, entries: Iterable[Entry]) -> Catalog:
     return replace(catalog, entries=tuple(mark_awaiting_review(archive.list_entries(), awaiting)))
 
 
-def mark_awaiting_review(archived: Iterable[Entry], awaiting: Iterable[Entry]) -> list[Entry]:
+def mark_awaiting_review(archived: Iterable[PoEntry], awaiting: Iterable[PoEntry]) -> list[PoEntry]:
     """Return the archived entries, with a flag on those that have the text of an entry that awaits review."""
     texts = {entry.forms for entry in awaiting}
     marked = []
@@ -77,24 +77,24 @@ def mark_awaiting_review(archived: Iterable[Entry], awaiting: Iterable[Entry]) -
     return marked
 
 
-def is_redundant(entry: Entry, stored: Container[tuple[str, ...]]) -> bool:
+def is_redundant(entry: PoEntry, stored: Container[tuple[str, ...]]) -> bool:
     """Return whether an outdated entry of unknown origin only repeats a text whose forms are `stored` elsewhere."""
     return entry.forms in stored and not entry.remarks and restore_original(entry).state == "outdated"
 
 
-def rank_entry(entry: Entry) -> tuple[bool, ...]:
+def rank_entry(entry: PoEntry) -> tuple[bool, ...]:
     """Return a key that orders two entries for one message by how complete they are."""
     return entry.has_text, has_own_text(entry), entry.translated, entry.is_published, entry.state != "outdated"
 
 
-def choose_entry(entry: Entry, other: Entry | None) -> Entry:
+def choose_entry(entry: PoEntry, other: PoEntry | None) -> PoEntry:
     """Return the more complete of two entries for one message, with the other's text and remarks in its notes."""
     if other is not None and rank_entry(other) > rank_entry(entry):
         return absorb_entry(other, entry)
     return absorb_entry(entry, other)
 
 
-def absorb_entry(entry: Entry, other: Entry | None) -> Entry:
+def absorb_entry(entry: PoEntry, other: PoEntry | None) -> PoEntry:
     """Return an entry whose notes also have the own text and the remarks of another."""
     if other is None or other is entry:
         return entry

@@ -13,7 +13,7 @@ from apiglot.i18n.extraction.messages import FLAG, Message
 from apiglot.i18n.extraction.texts import ARCHIVE, UI
 from apiglot.i18n.merging.predecessors import Predecessor, find_closest, pair_blocks
 from apiglot.i18n.merging.supplied import has_own_text
-from apiglot.i18n.po.entries import HINTS, Catalog, Entry, MessageKey
+from apiglot.i18n.po.entries import HINTS, Catalog, MessageKey, PoEntry
 
 _HINT = re.compile("|".join(re.escape("".join(hint.split())) for hint in HINTS))
 _BLOCK = re.compile(r",\s+(?:(?:paragraph|list\s+item|cell)\s+\d+|value\s+\S+)")
@@ -88,7 +88,7 @@ def _match_combined_file(
         yield key, Predecessor(old_key, fields[key])
 
 
-def _group_by_field(items: Iterable[Entry | Message]) -> dict[str, list[MessageKey]]:
+def _group_by_field(items: Iterable[PoEntry | Message]) -> dict[str, list[MessageKey]]:
     fields: dict[str, list[MessageKey]] = {}
     for item in items:
         if item.comment and FLAG not in item.flags:

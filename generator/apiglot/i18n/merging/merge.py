@@ -54,8 +54,8 @@ from apiglot.i18n.po.entries import (
     WHOLE,
     WRITTEN_FOR,
     Catalog,
-    Entry,
     MessageKey,
+    PoEntry,
     is_whole,
 )
 from apiglot.i18n.po.formats import describe_upgrade
@@ -70,7 +70,7 @@ EarlierText = Callable[[str, MessageKey, MessageKey], str]
 string if there is none or the new message needs none."""
 
 
-class TextChange(NamedTuple):
+class ReplacedMsgid(NamedTuple):
     """A msgid and the one that replaced it."""
 
     old: str
@@ -85,13 +85,13 @@ class LocaleReport(Record, frozen=True, kw_only=True):
     """Text and translation are unchanged. Includes the moved messages."""
     moved: tuple[str, ...] = ()
     """Now in another domain."""
-    carried: tuple[TextChange, ...] = ()
+    carried: tuple[ReplacedMsgid, ...] = ()
     """The change was cosmetic, so the translation stays in use."""
     relinked: tuple[str, ...] = ()
     """Those of the carried messages whose translation got their new address."""
     own_address: tuple[str, ...] = ()
     """Those whose address changed, but whose translation has an address of its own and kept that."""
-    fuzzy: tuple[TextChange, ...] = ()
+    fuzzy: tuple[ReplacedMsgid, ...] = ()
     """The translation is now outdated."""
     returned: tuple[str, ...] = ()
     """The translation was restored from the archive."""
@@ -205,9 +205,9 @@ class _LocaleMerge:
         self._succession = succession
         self._outcomes: defaultdict[str, list[Any]] = defaultdict(list)
         """The attributes of the LocaleReport."""
-        self._placed: dict[MessageKey, Entry] = {}
+        self._placed: dict[MessageKey, PoEntry] = {}
         self._archive = Archive()
-        self._old: dict[MessageKey, tuple[str, Entry]] = {}
+        self._old: dict[MessageKey, tuple[str, PoEntry]] = {}
         self._current = {message.key for message in self._messages}
         self._inherited: set[MessageKey] = set()
         """The old messages whose text another one now has."""
@@ -243,7 +243,7 @@ class _LocaleMerge:
             is_better = rank_entry(entry) > rank_entry(known)
             self._old[entry.key] = (catalog.domain if is_better else domain, choose_entry(known, entry))
 
-    def _may_be_misplaced(self, entry: Entry) -> bool:
+    def _may_be_misplaced(self, entry: PoEntry) -> bool:
         """Return whether a removed message is back in a file, with the text that the archive has for other English.
 
         Git takes the first line of a wrapped msgstr for the empty msgstr of a removed entry. A conflict then ends
@@ -252,7 +252,7 @@ class _LocaleMerge:
         is_removed = entry.key not in self._succession.known and entry.key not in self._current
         return is_removed and entry.is_published and self._archive.has_only_elsewhere(entry)
 
-    def _index_originals(self) -> dict[MessageKey, tuple[MessageKey, Entry]]:
+    def _index_originals(self) -> dict[MessageKey, tuple[MessageKey, PoEntry]]:
         """Return each outdated entry's key and its original, by the English that its record names."""
         originals = {}
         for key, (_, entry) in self._old.items():
@@ -274,7 +274,7 @@ class _LocaleMerge:
             # A message that the POT file already has can still be new to this locale.
             if message.key in self._succession.new or entry is None:
                 self._outcomes["untranslated"].append(message.msgid)
-            self._place(message, entry or Entry(msgid=message.msgid))
+            self._place(message, entry or PoEntry(msgid=message.msgid))
         else:
             self._placed[message.key] = absorb_entry(self._placed[message.key], entry)
 
@@ -325,13 +325,13 @@ class _LocaleMerge:
         if joined:
             # Each part returns from the archive if the paragraphs are split again.
             whole = _join_outdated([mark_outdated(part) for part in (entry, *joined)])
-            self._outcomes["fuzzy"].append(TextChange(whole.previous, message.msgid))
+            self._outcomes["fuzzy"].append(ReplacedMsgid(whole.previous, message.msgid))
             self._place(message, whole)
         else:
             self._inherit(message, entry.key, mark_outdated(entry), "fuzzy")
         return True
 
-    def _report_address(self, old: Entry, message: Message) -> None:
+    def _report_address(self, old: PoEntry, message: Message) -> None:
         if old.state != "outdated" and pair_addresses(old.msgid, message.msgid):
             is_own = has_own_address(old.msgstr, old.msgid, message.msgid)
             self._outcomes["own_address" if is_own else "relinked"].append(message.msgid)
@@ -343,27 +343,27 @@ class _LocaleMerge:
                 each: self._succession.find_earlier_text(self._locale, message.key, each) for each in (key, *others)
             }
             if english := "\n\n".join(msgid for (_, msgid), text in texts.items() if text):
-                copy = make_copy(Entry(msgid=english), " ".join(filter(None, texts.values())))
-                self._outcomes["fuzzy"].append(TextChange(english, message.msgid))
+                copy = make_copy(PoEntry(msgid=english), " ".join(filter(None, texts.values())))
+                self._outcomes["fuzzy"].append(ReplacedMsgid(english, message.msgid))
                 self._place(message, mark_outdated(copy))
                 return True
         return False
 
-    def _inherit(self, message: Message, origin: MessageKey, entry: Entry, outcome: str) -> None:
+    def _inherit(self, message: Message, origin: MessageKey, entry: PoEntry, outcome: str) -> None:
         self._inherited.add(origin)
-        self._outcomes[outcome].append(TextChange(origin[1], message.msgid))
+        self._outcomes[outcome].append(ReplacedMsgid(origin[1], message.msgid))
         if origin[0] != message.msgctxt:
             entry = forget_english(entry)
         self._place(message, entry)
 
-    def _place(self, message: Message, entry: Entry) -> None:
+    def _place(self, message: Message, entry: PoEntry) -> None:
         if entry.has_text and entry.msgid_plural and entry.msgid_plural != message.msgid_plural:
             entry = entry.as_fuzzy().with_notes(OUTDATED)
         fuzzy = entry.has_text and entry.fuzzy
         if entry.has_status:
             entry = _refresh_status(entry)
         foreign = (flag for flag in entry.flags if flag not in MANAGED_FLAGS and flag != "fuzzy")
-        self._placed[message.key] = Entry(
+        self._placed[message.key] = PoEntry(
             msgid=message.msgid,
             msgctxt=message.msgctxt,
             msgid_plural=message.msgid_plural,
@@ -390,7 +390,7 @@ class _LocaleMerge:
         for key, entry in self._placed.items():
             self._placed[key] = absorb_entry(entry, self._archive.take(key))
 
-    def _archive_entry(self, entry: Entry, stored: Container[tuple[str, ...]]) -> None:
+    def _archive_entry(self, entry: PoEntry, stored: Container[tuple[str, ...]]) -> None:
         is_inherited = entry.key in self._inherited
         if has_own_text(entry) and not is_inherited:
             self._outcomes["archived"].append(entry.msgid)
@@ -399,7 +399,7 @@ class _LocaleMerge:
             self._archive.add(entry)
 
 
-def _carry(entry: Entry, message: Message, field: str) -> str | None:
+def _carry(entry: PoEntry, message: Message, field: str) -> str | None:
     """Return an entry's text if it also translates its successor."""
     if is_whole(entry.key) or is_whole(message.key):
         addresses = pair_addresses(entry.msgid, message.msgid) if entry.msgctxt == message.msgctxt else None
@@ -410,7 +410,7 @@ def _carry(entry: Entry, message: Message, field: str) -> str | None:
     return carry_translation(entry.msgstr, entry.msgid, message.msgid, field)
 
 
-def _refresh_status(entry: Entry) -> Entry:
+def _refresh_status(entry: PoEntry) -> PoEntry:
     """Remove the status lines that no longer apply. Those of a model's deleted draft become one that says so."""
     if entry.has_text:
         return entry.without_notes(DELETED_DRAFT)
@@ -418,7 +418,7 @@ def _refresh_status(entry: Entry) -> Entry:
     return entry.without_notes(OUTDATED, DOUBTFUL, DRAFT, WRITTEN_FOR).with_notes(deletion)
 
 
-def _join_outdated(parts: list[Entry]) -> Entry:
+def _join_outdated(parts: list[PoEntry]) -> PoEntry:
     """Return one entry for the outdated translations of consecutive paragraphs."""
     whole = replace(
         parts[0],
@@ -434,7 +434,7 @@ def _fit_plural_forms(catalog: Catalog) -> Catalog:
     """Give each entry the number of forms that the header declares. Surplus forms are kept as notes."""
     size = plural_rule(catalog.locale, catalog.header).size
 
-    def fit(entry: Entry) -> Entry:
+    def fit(entry: PoEntry) -> PoEntry:
         wanted = size - 1 if entry.msgid_plural else 0
         if len(entry.plurals) == wanted:
             return entry

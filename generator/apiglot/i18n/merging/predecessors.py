@@ -9,7 +9,7 @@ from typing import NamedTuple
 
 from apiglot.i18n.extraction.messages import Message
 from apiglot.i18n.extraction.texts import parse_reference
-from apiglot.i18n.po.entries import Entry, MessageKey
+from apiglot.i18n.po.entries import MessageKey, PoEntry
 
 Blocks = Mapping[str, Mapping[int, MessageKey]]
 """The messages of each description, by its path and then by block number."""
@@ -26,7 +26,7 @@ def drop_version(place: str) -> str:
     return _VERSION.sub("", place, count=1)
 
 
-def index_blocks(messages: Iterable[Entry | Message]) -> Blocks:
+def index_blocks(messages: Iterable[PoEntry | Message]) -> Blocks:
     """Group messages, or the entries of POT files, by the description that they belong to."""
     places: dict[str, dict[int, MessageKey]] = {}
     for message in messages:
@@ -47,7 +47,7 @@ class Predecessor(NamedTuple):
     """The following paragraphs that the new message also replaced."""
 
 
-def find_predecessors(old: Iterable[Entry], messages: Iterable[Message]) -> dict[MessageKey, tuple[Predecessor, ...]]:
+def find_predecessors(old: Iterable[PoEntry], messages: Iterable[Message]) -> dict[MessageKey, tuple[Predecessor, ...]]:
     """Map each message that the old POT files lack to the messages that were at its paths, in model order.
 
     A description that is new in its API version continues the same description in the other versions, the most

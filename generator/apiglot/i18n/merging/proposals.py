@@ -16,7 +16,7 @@ from apiglot.i18n.extraction.texts import ARCHIVE, UI
 from apiglot.i18n.merging.predecessors import Blocks, index_blocks
 from apiglot.i18n.merging.provenance import record_text
 from apiglot.i18n.merging.supplied import clear_supplied, has_own_text, is_unedited_sentence_draft
-from apiglot.i18n.po.entries import PROPOSED_FROM, Catalog, Entry, MessageKey
+from apiglot.i18n.po.entries import PROPOSED_FROM, Catalog, MessageKey, PoEntry
 
 _REVIEW = "; review it before use."
 _SKIPPED_DOMAINS = frozenset({ARCHIVE, UI})
@@ -33,12 +33,12 @@ PROPOSED = proposal_note("another project")
 """The note of a translation that `update --proposals` entered."""
 
 
-def is_proposal(entry: Entry) -> bool:
+def is_proposal(entry: PoEntry) -> bool:
     """Return whether an entry has the note of a proposal."""
     return entry.has_note(PROPOSED_FROM)
 
 
-def proposal_origin(entry: Entry) -> str:
+def proposal_origin(entry: PoEntry) -> str:
     """Return the page or project that a proposal came from; empty for other entries."""
     for note in entry.notes.split("\n"):
         if note.startswith(PROPOSED_FROM) and note.endswith(_REVIEW):
@@ -46,7 +46,7 @@ def proposal_origin(entry: Entry) -> str:
     return ""
 
 
-def takes_proposal(entry: Entry, msgstr: str, previous: str) -> bool:
+def takes_proposal(entry: PoEntry, msgstr: str, previous: str) -> bool:
     """Return whether a proposal that was translated from the English `previous` may fill an entry.
 
     A translator's own text is never replaced. An unedited copy of a built-in translation gives way to a different
@@ -62,7 +62,7 @@ def takes_proposal(entry: Entry, msgstr: str, previous: str) -> bool:
     return not is_proposal_outdated or entry.state == "outdated"
 
 
-def add_proposal(entry: Entry, msgstr: str, previous: str, notes: Iterable[str]) -> Entry:
+def add_proposal(entry: PoEntry, msgstr: str, previous: str, notes: Iterable[str]) -> PoEntry:
     """Fill an untranslated entry with a proposal that was translated from the English `previous`."""
     entry = replace(clear_supplied(entry), msgstr=msgstr, previous=previous).with_notes(*notes)
     if not msgstr:
@@ -112,16 +112,16 @@ class _Paths(NamedTuple):
     their_blocks: Blocks
 
 
-def _list_entries(catalogs: Iterable[Catalog]) -> list[Entry]:
-    entries: list[Entry] = []
+def _list_entries(catalogs: Iterable[Catalog]) -> list[PoEntry]:
+    entries: list[PoEntry] = []
     for catalog in catalogs:
         entries += catalog.entries
     return entries
 
 
-def _index_translations(catalogs: Iterable[Catalog]) -> dict[str, dict[MessageKey, Entry]]:
+def _index_translations(catalogs: Iterable[Catalog]) -> dict[str, dict[MessageKey, PoEntry]]:
     """Return the translated API texts, by locale and message."""
-    translations: dict[str, dict[MessageKey, Entry]] = {}
+    translations: dict[str, dict[MessageKey, PoEntry]] = {}
     for catalog in catalogs:
         if catalog.domain not in _SKIPPED_DOMAINS:
             translated = {entry.key: entry for entry in catalog.entries if entry.is_published}
@@ -129,7 +129,7 @@ def _index_translations(catalogs: Iterable[Catalog]) -> dict[str, dict[MessageKe
     return translations
 
 
-def _fill_entry(entry: Entry, paths: _Paths, translations: Mapping[MessageKey, Entry]) -> Entry:
+def _fill_entry(entry: PoEntry, paths: _Paths, translations: Mapping[MessageKey, PoEntry]) -> PoEntry:
     if has_own_text(entry):
         return entry
     proposal = _find_proposal(entry.key, paths, translations)
@@ -141,7 +141,7 @@ def _fill_entry(entry: Entry, paths: _Paths, translations: Mapping[MessageKey, E
     return add_proposal(entry, proposal.msgstr, proposal.msgid, [PROPOSED])
 
 
-def _find_proposal(key: MessageKey, paths: _Paths, translations: Mapping[MessageKey, Entry]) -> Entry | None:
+def _find_proposal(key: MessageKey, paths: _Paths, translations: Mapping[MessageKey, PoEntry]) -> PoEntry | None:
     if key in translations:
         return translations[key]
     for reference in paths.references.get(key, ()):
@@ -151,7 +151,7 @@ def _find_proposal(key: MessageKey, paths: _Paths, translations: Mapping[Message
     return None
 
 
-def _find_by_path(reference: str, paths: _Paths, translations: Mapping[MessageKey, Entry]) -> Entry | None:
+def _find_by_path(reference: str, paths: _Paths, translations: Mapping[MessageKey, PoEntry]) -> PoEntry | None:
     """Return the other project's translation at the path of one of our blocks."""
     description, _, number = reference.rpartition(":")
     if description not in paths.their_blocks or not number.isdecimal():
@@ -170,4 +170,4 @@ def _find_by_path(reference: str, paths: _Paths, translations: Mapping[MessageKe
         if part is None or FLAG in part.flags:
             return None
         parts.append(part)
-    return Entry(msgid=" ".join(part.msgid for part in parts), msgstr=" ".join(part.msgstr for part in parts))
+    return PoEntry(msgid=" ".join(part.msgid for part in parts), msgstr=" ".join(part.msgstr for part in parts))

@@ -13,7 +13,7 @@ from typing import Literal, NamedTuple
 from msgspec.structs import replace
 
 from apiglot.i18n.merging.supplied import checksum_text, is_supplied
-from apiglot.i18n.po.entries import DOUBTFUL, MODEL_WRITTEN, OUTDATED, PROPOSED_FROM, WRITTEN_FOR, Entry
+from apiglot.i18n.po.entries import DOUBTFUL, MODEL_WRITTEN, OUTDATED, PROPOSED_FROM, WRITTEN_FOR, PoEntry
 
 Author = Literal["reviewer", "person", "model"]
 
@@ -36,13 +36,13 @@ class Provenance(NamedTuple):
     """`reviewer` if it was a reviewed translation of that English."""
 
 
-def record_text(entry: Entry, english: str, author: Author) -> Entry:
+def record_text(entry: PoEntry, english: str, author: Author) -> PoEntry:
     """Return an entry that records its present text as an author's translation of some English."""
     note = f"{WRITTEN_FOR}{checksum_text(english)}; text {checksum_text(*entry.forms)}, {_WORDING[author]}."
     return entry.without_notes(WRITTEN_FOR).with_notes(note)
 
 
-def read_provenance(entry: Entry) -> Provenance | None:
+def read_provenance(entry: PoEntry) -> Provenance | None:
     """Return an entry's recorded author and source text, or None if it has no record or was edited since."""
     for english_checksum, text_checksum, wording in _RECORD.findall(entry.notes):
         if wording in _AUTHORS and text_checksum == checksum_text(*entry.forms):
@@ -51,29 +51,29 @@ def read_provenance(entry: Entry) -> Provenance | None:
     return None
 
 
-def records_other_english(entry: Entry) -> bool:
+def records_other_english(entry: PoEntry) -> bool:
     """Return whether an entry's record names another source text than its msgid, even if its text was edited since."""
     record = _RECORD.search(entry.notes)
     return record is not None and record[1] != checksum_text(entry.msgid)
 
 
-def record_machine_draft(entry: Entry) -> Entry:
+def record_machine_draft(entry: PoEntry) -> PoEntry:
     """Return an entry that records its text as a model's translation of its msgid."""
     return record_text(entry, entry.msgid, "model")
 
 
-def is_unedited_machine_draft(entry: Entry) -> bool:
+def is_unedited_machine_draft(entry: PoEntry) -> bool:
     """Return whether a model wrote an entry's text, and nobody has edited or approved it since."""
     provenance = read_provenance(entry) if entry.fuzzy else None
     return provenance is not None and provenance.author == "model"
 
 
-def record_model_written(entry: Entry, author: Author = "model") -> Entry:
+def record_model_written(entry: PoEntry, author: Author = "model") -> PoEntry:
     """Return an entry as a draft that pages show. The `author` is a person if one has corrected the model's text."""
     return record_text(entry.as_reviewed().as_fuzzy().with_notes(MODEL_WRITTEN), entry.msgid, author)
 
 
-def end_doubts_if_edited(entry: Entry) -> Entry:
+def end_doubts_if_edited(entry: PoEntry) -> PoEntry:
     """Remove the notes that mark a draft as doubtful, if its text was edited after they were written.
 
     Apiglot's notes are above the provenance record. A doubt below it is a reviewer's own, and stays.
@@ -86,7 +86,7 @@ def end_doubts_if_edited(entry: Entry) -> Entry:
     return replace(entry, notes=kept + entry.notes[record.start() :])
 
 
-def mark_outdated(entry: Entry) -> Entry:
+def mark_outdated(entry: PoEntry) -> PoEntry:
     """Return an entry for the message that replaces it: fuzzy, and with a record of the English that it had."""
     if entry.state == "outdated":
         return entry.with_notes(OUTDATED)
@@ -99,7 +99,7 @@ def mark_outdated(entry: Entry) -> Entry:
     return record_text(outdated, entry.msgid, "reviewer" if entry.translated else "person")
 
 
-def carry_record(entry: Entry, carried: Entry) -> Entry:
+def carry_record(entry: PoEntry, carried: PoEntry) -> PoEntry:
     """Copy the provenance of `entry` to `carried`, the same entry after a cosmetic change of its msgid or text."""
     provenance = read_provenance(entry)
     if provenance is None or not provenance.english:
@@ -110,7 +110,7 @@ def carry_record(entry: Entry, carried: Entry) -> Entry:
     return carried
 
 
-def forget_english(entry: Entry) -> Entry:
+def forget_english(entry: PoEntry) -> PoEntry:
     """Return an outdated entry whose record names only its author, for a message with another msgctxt.
 
     The record has no msgctxt, so the text would be restored for other places than it was written for.
@@ -119,7 +119,7 @@ def forget_english(entry: Entry) -> Entry:
     return entry if provenance is None else record_text(entry, "", provenance.author)
 
 
-def restore_original(entry: Entry) -> Entry:
+def restore_original(entry: PoEntry) -> PoEntry:
     """Return an outdated entry as it was before its English changed, if its record proves that; else unchanged."""
     provenance = read_provenance(entry) if entry.state == "outdated" else None
     if provenance is None or not provenance.english:

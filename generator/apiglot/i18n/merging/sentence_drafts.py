@@ -11,7 +11,7 @@ from typing import NamedTuple
 
 from msgspec.structs import replace
 
-from apiglot.i18n.built_in.passages import Finder, Match, describe_case, digest_text, find_match
+from apiglot.i18n.built_in.passages import BuiltInMatch, Finder, describe_case, digest_text, find_match
 from apiglot.i18n.built_in.sentences import join_sentences, pair_sentences
 from apiglot.i18n.extraction.messages import FLAG
 from apiglot.i18n.extraction.texts import ARCHIVE, UI
@@ -22,8 +22,8 @@ from apiglot.i18n.po.entries import (
     KNOWN_SENTENCE,
     SENTENCE_DRAFT,
     Catalog,
-    Entry,
     MessageKey,
+    PoEntry,
 )
 from apiglot.text.inline import split_sentences
 
@@ -59,18 +59,18 @@ class SentenceMemory:
         return Sentence(english)
 
     @cached_property
-    def _own(self) -> dict[str, list[Match]]:
-        matches: dict[str, list[Match]] = {}
+    def _own(self) -> dict[str, list[BuiltInMatch]]:
+        matches: dict[str, list[BuiltInMatch]] = {}
         for catalog in self._catalogs:
             for entry in catalog.by_key.values():
                 if entry.is_published and _is_plain_description(entry, catalog):
                     for english, translation in pair_sentences(entry.msgid, entry.msgstr):
-                        match = Match(text=translation, is_whole=True, case=describe_case(english))
+                        match = BuiltInMatch(text=translation, is_whole=True, case=describe_case(english))
                         matches.setdefault(digest_text(english), []).append(match)
         return matches
 
 
-def _is_plain_description(entry: Entry, catalog: Catalog) -> bool:
+def _is_plain_description(entry: PoEntry, catalog: Catalog) -> bool:
     """Labels, templates and texts with a context of their own say nothing about the same words elsewhere."""
     return catalog.domain != UI and not (entry.msgctxt or entry.msgid_plural or FLAG in entry.flags)
 
@@ -82,7 +82,7 @@ def add_sentence_drafts(catalog: Catalog, memory: SentenceMemory, inherited: Con
     deleted stays empty until there is a different one, or for good if a model wrote it.
     """
 
-    def draft(entry: Entry) -> Entry:
+    def draft(entry: PoEntry) -> PoEntry:
         if entry.has_note(DELETED_DRAFT) or (entry.has_text and not is_unedited_sentence_draft(entry)):
             return entry
         empty = clear_supplied(entry).without_notes(SENTENCE_DRAFT)
@@ -95,7 +95,7 @@ def add_sentence_drafts(catalog: Catalog, memory: SentenceMemory, inherited: Con
     return catalog if catalog.domain == ARCHIVE else catalog.mapped(draft)
 
 
-def _compose_draft(entry: Entry, sentences: Sequence[Sentence]) -> Entry:
+def _compose_draft(entry: PoEntry, sentences: Sequence[Sentence]) -> PoEntry:
     known = [sentence for sentence in sentences if sentence.translation]
     is_complete = len(known) == len(sentences)
     if not known or (not is_complete and sum(len(sentence.english.split()) for sentence in known) < _MIN_KNOWN_WORDS):
@@ -120,7 +120,7 @@ def annotate_known_sentences(catalog: Catalog, memory: SentenceMemory, built_in:
     The `built_in` messages show their whole built-in translation instead.
     """
 
-    def annotate(entry: Entry) -> Entry:
+    def annotate(entry: PoEntry) -> PoEntry:
         if entry.state != "outdated" or entry.key in built_in or not _is_plain_description(entry, catalog):
             return entry
         earlier = set(map(digest_text, split_sentences(entry.previous)))

@@ -8,7 +8,7 @@ from __future__ import annotations
 
 import hashlib
 
-from apiglot.i18n.po.entries import BUILT_IN_COPY, SENTENCE_DRAFT, Entry
+from apiglot.i18n.po.entries import BUILT_IN_COPY, SENTENCE_DRAFT, PoEntry
 
 
 def checksum_text(*forms: str) -> str:
@@ -16,30 +16,30 @@ def checksum_text(*forms: str) -> str:
     return hashlib.sha256("\0".join(forms).encode(errors="surrogatepass")).hexdigest()[:8]
 
 
-def is_unedited_copy(entry: Entry) -> bool:
+def is_unedited_copy(entry: PoEntry) -> bool:
     """Return whether an entry is a copy of a built-in translation that nobody has edited or approved."""
     return _is_unedited(entry, BUILT_IN_COPY)
 
 
-def is_unedited_sentence_draft(entry: Entry) -> bool:
+def is_unedited_sentence_draft(entry: PoEntry) -> bool:
     """Return whether an entry is a draft from known sentences that nobody has edited or approved."""
     return _is_unedited(entry, SENTENCE_DRAFT)
 
 
-def _is_unedited(entry: Entry, prefix: str) -> bool:
+def _is_unedited(entry: PoEntry, prefix: str) -> bool:
     return entry.fuzzy and entry.has_note(prefix) and entry.has_note(prefix + checksum_text(*entry.forms))
 
 
-def is_supplied(entry: Entry) -> bool:
+def is_supplied(entry: PoEntry) -> bool:
     """Return whether an entry has only the text that Apiglot put there."""
     return is_unedited_copy(entry) or is_unedited_sentence_draft(entry)
 
 
-def has_own_text(entry: Entry) -> bool:
+def has_own_text(entry: PoEntry) -> bool:
     """Return whether an entry has a text that must not be overwritten."""
     return entry.has_text and not is_supplied(entry)
 
 
-def clear_supplied(entry: Entry) -> Entry:
+def clear_supplied(entry: PoEntry) -> PoEntry:
     """Return an entry without the text that Apiglot put there. The translators' comments and texts stay."""
     return entry.without_text() if is_supplied(entry) else entry

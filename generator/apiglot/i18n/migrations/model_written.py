@@ -7,12 +7,12 @@ import re
 from msgspec.structs import replace
 
 from apiglot.i18n.merging.provenance import read_provenance, record_model_written
-from apiglot.i18n.po.entries import MODEL_WRITTEN, WRITTEN_FOR, Entry
+from apiglot.i18n.po.entries import MODEL_WRITTEN, WRITTEN_FOR, PoEntry
 
 _RECORD = re.compile(rf"^({WRITTEN_FOR}\w{{8}}; text \w{{8}}), model-written\.[ \t]*$", re.MULTILINE)
 
 
-def migrate_model_written(entry: Entry) -> Entry:
+def migrate_model_written(entry: PoEntry) -> PoEntry:
     """Return an entry in the terms of format 8. No later format has this record, so the header does not matter.
 
     A corrected text stays approved, and one that a reviewer flagged stays an unpublished draft.

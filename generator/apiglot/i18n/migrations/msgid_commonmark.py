@@ -15,7 +15,7 @@ from msgspec.structs import replace
 
 from apiglot.i18n.extraction.contexts import Splits, find_context
 from apiglot.i18n.extraction.texts import iter_descriptions
-from apiglot.i18n.po.entries import Catalog, Entry, MessageKey
+from apiglot.i18n.po.entries import Catalog, MessageKey, PoEntry
 from apiglot.i18n.po.formats import read_format
 from apiglot.model.api import Api
 from apiglot.text.blocks import has_words, iter_texts
@@ -42,7 +42,7 @@ class ReparsedDescription(NamedTuple):
 class _Piece(NamedTuple):
     english: str
     translation: str
-    entry: Entry | None
+    entry: PoEntry | None
     """None if it has no translation."""
 
 
@@ -64,8 +64,8 @@ def find_reparsed_descriptions(api: Api, splits: Splits) -> Iterator[ReparsedDes
 
 
 def carry_translations(
-    description: ReparsedDescription, entries: Mapping[MessageKey, Entry], english_note: str
-) -> Iterator[tuple[Entry, MessageKey]]:
+    description: ReparsedDescription, entries: Mapping[MessageKey, PoEntry], english_note: str
+) -> Iterator[tuple[PoEntry, MessageKey]]:
     """Yield an entry for each new message of which something was translated, with the key of its first old message.
 
     It needs review if any of its pieces does. A piece without a translation stays English, and a comment that starts
@@ -80,7 +80,7 @@ def carry_translations(
             yield _compose(key, found, sources, english_note), sources[0].key
 
 
-def _cut(msgid: str, entry: Entry | None) -> Iterator[_Piece]:
+def _cut(msgid: str, entry: PoEntry | None) -> Iterator[_Piece]:
     """Yield the texts between the borders of an old message. A translation with other borders cannot be cut."""
     border = _CELL_BORDER if msgid.lstrip("> ").startswith("|") else _BORDER
     english, translated = border.split(msgid), border.split(entry.msgstr) if entry else []
@@ -132,7 +132,7 @@ def _has_prose(text: str) -> bool:
     return has_words(TAG.sub("", text))
 
 
-def _compose(key: MessageKey, found: Sequence[tuple[int, _Piece]], sources: Sequence[Entry], note: str) -> Entry:
+def _compose(key: MessageKey, found: Sequence[tuple[int, _Piece]], sources: Sequence[PoEntry], note: str) -> PoEntry:
     context, msgid = key
     parts: list[str] = []
     done = 0

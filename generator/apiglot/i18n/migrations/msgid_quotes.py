@@ -10,7 +10,7 @@ from msgspec.structs import replace
 
 from apiglot.i18n.extraction.contexts import Splits, find_context
 from apiglot.i18n.extraction.texts import ARCHIVE, UI, iter_descriptions
-from apiglot.i18n.po.entries import Catalog, Entry, MessageKey
+from apiglot.i18n.po.entries import Catalog, MessageKey, PoEntry
 from apiglot.i18n.po.formats import read_format
 from apiglot.model.api import Api
 from apiglot.text.blocks import iter_texts
@@ -81,7 +81,7 @@ def _find_lines(text: str, old_keys: Sequence[MessageKey], start: int) -> slice 
     return None
 
 
-def join_translations(quote: JoinedQuote, entries: Mapping[MessageKey, Entry], english_note: str) -> Entry | None:
+def join_translations(quote: JoinedQuote, entries: Mapping[MessageKey, PoEntry], english_note: str) -> PoEntry | None:
     """Return the entry of a quote, or None if no line has a translation.
 
     It needs review if any line does. A line without a translation stays English, and a comment that starts with

@@ -6,7 +6,7 @@ import re
 from collections.abc import Iterable, Mapping, Sequence
 
 from apiglot.i18n.languages.grammar import PLACEHOLDER
-from apiglot.i18n.po.entries import Entry, MessageKey
+from apiglot.i18n.po.entries import MessageKey, PoEntry
 from apiglot.text.inline import split_sentence, split_sentences
 
 BLOCK_MARKUP = r"(?i:<(?:br ?/?|/?[uo]l|/?li|/?p)>)"
@@ -38,7 +38,7 @@ _STOCK: Mapping[MessageKey, Mapping[str, str]] = {
 """The UI strings that replaced cut sentences in the second 0.1.0 release, with built-in translations as sentences."""
 
 
-def stock_wording(locale: str, entries: Mapping[MessageKey, Entry]) -> dict[str, str]:
+def stock_wording(locale: str, entries: Mapping[MessageKey, PoEntry]) -> dict[str, str]:
     """Return a locale's wording for cut sentences: built in, or the project's own translation of the badge."""
     own = {key[1]: entries[key].msgstr for key in _STOCK if key in entries and entries[key].is_published}
     return own | {msgid: texts[locale] for (_, msgid), texts in _STOCK.items() if locale in texts}

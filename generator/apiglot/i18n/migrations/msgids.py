@@ -45,7 +45,7 @@ from apiglot.i18n.migrations.msgid_rewrites import (
     stock_wording,
 )
 from apiglot.i18n.migrations.ui_strings import migrate_ui_strings
-from apiglot.i18n.po.entries import PROPOSED_FROM, Catalog, Entry, MessageKey
+from apiglot.i18n.po.entries import PROPOSED_FROM, Catalog, MessageKey, PoEntry
 from apiglot.i18n.po.formats import expects_first_format, read_format
 from apiglot.model.api import Api
 
@@ -108,7 +108,7 @@ def _has_unmigrated_translations(
     )
 
 
-def _rank(entry: Entry | None) -> int:
+def _rank(entry: PoEntry | None) -> int:
     return bool(entry.msgstr) + entry.is_published if entry else 0
 
 
@@ -121,9 +121,9 @@ class _LocaleMigration:
         self._glossary = glossary
         self._numbered = {catalog.domain for catalog in files if read_format(catalog)}
         """The domains whose files record a format, and so have no msgids of format 1."""
-        self._live: dict[MessageKey, Entry] = {}
+        self._live: dict[MessageKey, PoEntry] = {}
         self._domains: dict[MessageKey, str] = {}
-        self._retired: dict[MessageKey, Entry] = {}
+        self._retired: dict[MessageKey, PoEntry] = {}
         """Translations that the second 0.1.0 release archived or made fuzzy, by the msgid that they translate."""
         for catalog in files:
             for key, entry in catalog.by_key.items():
@@ -161,10 +161,10 @@ class _LocaleMigration:
                     candidates.append((entry, old, description.domain))
         return self._adopt(candidates) if candidates else list(self._files)
 
-    def _adopt(self, candidates: Iterable[tuple[Entry, MessageKey, str]]) -> list[Catalog]:
+    def _adopt(self, candidates: Iterable[tuple[PoEntry, MessageKey, str]]) -> list[Catalog]:
         """Add entries to the files. Each comes with its old key, and with the domain to use if no file has that key."""
         domains = [catalog.domain for catalog in self._files if catalog.domain not in {UI, ARCHIVE}]
-        added: dict[MessageKey, Entry] = {}
+        added: dict[MessageKey, PoEntry] = {}
         for entry, old, domain in candidates:
             existing = added.get(entry.key) or self._live.get(entry.key)
             if _rank(entry) > _rank(existing) and not (existing and existing.state == "draft"):
@@ -173,14 +173,14 @@ class _LocaleMigration:
                 self._domains.setdefault(entry.key, self._domains.get(old, fallback))
         return [self._add_entries(catalog, added) for catalog in self._files]
 
-    def _add_entries(self, catalog: Catalog, added: Mapping[MessageKey, Entry]) -> Catalog:
+    def _add_entries(self, catalog: Catalog, added: Mapping[MessageKey, PoEntry]) -> Catalog:
         own = {key: entry for key, entry in added.items() if self._domains[key] == catalog.domain}
         if not own:
             return catalog
         kept = (entry for entry in catalog.entries if entry.obsolete or entry.key not in own)
         return replace(catalog, entries=(*kept, *own.values()))
 
-    def _iter_candidates(self, change: MsgidChange) -> Iterator[Entry]:
+    def _iter_candidates(self, change: MsgidChange) -> Iterator[PoEntry]:
         """Yield entries for the new msgids, in order of preference."""
         old = self._find_old_entry(change)
         if old and old.is_published:
@@ -194,14 +194,14 @@ class _LocaleMigration:
             # The whole paragraph was cut. Without stock wording it stays untranslated, so the page marks it as English.
             text, english = append_cut_sentences("", change.cut, self._stock)
             if not english:
-                yield Entry(msgctxt=change.new[0][0], msgid=change.new[0][1], msgstr=text)
+                yield PoEntry(msgctxt=change.new[0][0], msgid=change.new[0][1], msgstr=text)
 
     def _is_translated(self, key: MessageKey) -> bool:
         pattern = match_pattern(key[1])
         entry = self._live.get((key[0], pattern[0]) if pattern else key)
         return entry is not None and entry.is_published
 
-    def _find_old_entry(self, change: MsgidChange) -> Entry | None:
+    def _find_old_entry(self, change: MsgidChange) -> PoEntry | None:
         context, text = change.old
         pattern = match_pattern(text)
         key = (context, pattern[0] if pattern else text)
@@ -217,7 +217,7 @@ class _LocaleMigration:
         )
         return replace(entry, msgstr=msgstr, flags=tuple(flag for flag in entry.flags if flag != FLAG))
 
-    def _rewrite(self, old: Entry, change: MsgidChange) -> Iterator[Entry]:
+    def _rewrite(self, old: PoEntry, change: MsgidChange) -> Iterator[PoEntry]:
         texts = [old.msgstr]
         if change.cut:
             texts[0], english = append_cut_sentences(old.msgstr, change.cut, self._stock)

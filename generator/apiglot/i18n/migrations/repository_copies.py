@@ -13,7 +13,7 @@ from apiglot.i18n.built_in.descriptions import read_built_in_catalogs
 from apiglot.i18n.built_in.passage_files import TITLES_FILE
 from apiglot.i18n.catalogs.folder import Catalogs
 from apiglot.i18n.merging.provenance import record_model_written
-from apiglot.i18n.po.entries import Catalog, Entry
+from apiglot.i18n.po.entries import Catalog, PoEntry
 from apiglot.i18n.po.formats import records_model_text
 
 BUILT_IN_FOLDER = "built-in"
@@ -37,7 +37,7 @@ def _record_authors(catalog: Catalog) -> Catalog:
     built_in = read_built_in_catalogs((catalog.locale,)).catalogs
     texts = {entry.forms for each in built_in for entry in each.entries}
 
-    def record(entry: Entry) -> Entry:
+    def record(entry: PoEntry) -> PoEntry:
         return record_model_written(entry) if entry.translated and entry.forms in texts else entry
 
     return catalog.mapped(record)

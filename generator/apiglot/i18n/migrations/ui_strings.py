@@ -24,7 +24,7 @@ from pathlib import Path
 import msgspec
 from msgspec.structs import replace
 
-from apiglot.i18n.po.entries import Catalog, Entry, MessageKey
+from apiglot.i18n.po.entries import Catalog, MessageKey, PoEntry
 from apiglot.i18n.po.formats import read_format
 from apiglot.i18n.po.plurals import plural_rule
 from apiglot.record import Record
@@ -63,7 +63,7 @@ def migrate_ui_strings(catalog: Catalog, rewordings: Sequence[Rewording] | None 
     number = read_format(catalog) or 0
     rewordings = load_rewordings() if rewordings is None else rewordings
     rewordings = [each for each in rewordings if each.last_format is None or number <= each.last_format]
-    added: dict[MessageKey, Entry] = {}
+    added: dict[MessageKey, PoEntry] = {}
     count = -1
     while count != len(added):
         count = len(added)
@@ -80,7 +80,7 @@ def migrate_ui_strings(catalog: Catalog, rewordings: Sequence[Rewording] | None 
     return replace(catalog, entries=(*kept, *added.values()))
 
 
-def _reword(entry: Entry, rewording: Rewording, catalog: Catalog) -> Entry:
+def _reword(entry: PoEntry, rewording: Rewording, catalog: Catalog) -> PoEntry:
     names = rewording.placeholders
     forms = [_PLACEHOLDER_NAME.sub(lambda match: names.get(match[0], match[0]), form) for form in entry.forms]
     forms = [form and form + rewording.suffix for form in forms]

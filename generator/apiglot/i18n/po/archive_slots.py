@@ -11,13 +11,13 @@ import zlib
 from collections import defaultdict
 from collections.abc import Iterable
 
-from apiglot.i18n.po.entries import Entry
+from apiglot.i18n.po.entries import PoEntry
 
 _SLOTS = 128
 _EXPLANATION = "#. The numbered lines keep new entries apart, so that git can merge two branches.\n"
 
 
-def join_in_slots(header: str, entries: Iterable[tuple[Entry, str]]) -> str:
+def join_in_slots(header: str, entries: Iterable[tuple[PoEntry, str]]) -> str:
     """Return the content of an archive, given the text of its header and each entry with its text."""
     slots: defaultdict[int, list[str]] = defaultdict(list)
     for entry, text in entries:

@@ -23,7 +23,7 @@ from itertools import groupby
 from typing import NamedTuple
 
 from apiglot.i18n.extraction.texts import UI
-from apiglot.i18n.po.entries import HINTS, STAND_IN, Catalog, Entry, MessageKey
+from apiglot.i18n.po.entries import HINTS, STAND_IN, Catalog, MessageKey, PoEntry
 
 ADDED = "added-later"
 """The reference of an entry that was added to an existing file."""
@@ -55,7 +55,7 @@ def is_mark(reference: str) -> bool:
     return _MARK.fullmatch(reference) is not None
 
 
-def read_padding(stored: Entry, prefix: str = PADDING) -> int:
+def read_padding(stored: PoEntry, prefix: str = PADDING) -> int:
     """Return the number of continuation lines that an entry's references record."""
     return next((number for number in _PADDINGS if f"{prefix}{number}" in stored.references), 0)
 
@@ -114,7 +114,7 @@ def _choose_padding(old: Catalog, new: Catalog) -> int:
     return min(in_turn, key=lambda number: (removed[number], recorded[number]))
 
 
-def _leaves_gap(removed: Entry) -> bool:
+def _leaves_gap(removed: PoEntry) -> bool:
     return not removed.has_text or removed.has_note(STAND_IN) or BESIDE_REMOVED in removed.references
 
 
@@ -138,14 +138,14 @@ def _find_other_texts(old: Catalog, new: Catalog) -> set[MessageKey]:
     for key, entry in old.by_key.items():
         keys_by_field.setdefault(_name_field(entry), set()).add(key)
 
-    def is_displacing(entry: Entry) -> bool:
+    def is_displacing(entry: PoEntry) -> bool:
         earlier = keys_by_field.get(_name_field(entry), set())
         return entry.key not in earlier and any(_leaves_gap(old.by_key[key]) for key in earlier)
 
     return {key for key, entry in new.by_key.items() if entry.comment and is_displacing(entry)}
 
 
-def _name_field(entry: Entry) -> str:
+def _name_field(entry: PoEntry) -> str:
     """Return an entry's extracted comment without its hints, and without white space, which editors change."""
     field = "".join(entry.comment.split())
     for hint in HINTS:

@@ -92,7 +92,7 @@ def is_example(key: MessageKey) -> bool:
     return key[0].startswith(EXAMPLE)
 
 
-class Entry(Record, frozen=True, kw_only=True, gc=False):
+class PoEntry(Record, frozen=True, kw_only=True, gc=False):
     """One message of a PO or POT file. It holds only strings, so the garbage collector can skip it."""
 
     msgid: str
@@ -201,13 +201,13 @@ class Entry(Record, frozen=True, kw_only=True, gc=False):
         """Return the rest of each comment line that starts with the prefix."""
         return [line.removeprefix(prefix) for line in self.notes.split("\n") if line.startswith(prefix)]
 
-    def with_notes(self, *lines: str) -> Entry:
+    def with_notes(self, *lines: str) -> PoEntry:
         """Return a copy whose translator's comment also has these lines."""
         existing = self.notes.split("\n") if self.notes else []
         added = [line for line in dict.fromkeys(lines) if line and line not in existing]
         return replace(self, notes="\n".join(existing + added)) if added else self
 
-    def with_remarks(self, *remarks: str) -> Entry:
+    def with_remarks(self, *remarks: str) -> PoEntry:
         """Return a copy whose translator's comment also has these remarks, however an editor wrapped them."""
         entry = self
         for remark in remarks:
@@ -215,26 +215,26 @@ class Entry(Record, frozen=True, kw_only=True, gc=False):
                 entry = replace(entry, notes=f"{entry.notes}\n{remark}" if entry.notes else remark)
         return entry
 
-    def with_alternatives(self, *texts: str) -> Entry:
+    def with_alternatives(self, *texts: str) -> PoEntry:
         """Return a copy that quotes other translations in its comment."""
         others = (text for text in texts if text and text not in self.forms)
         return self.with_remarks(*(ALTERNATIVE + " ".join(text.split()) for text in others))
 
-    def without_alternatives(self, *texts: str) -> Entry:
+    def without_alternatives(self, *texts: str) -> PoEntry:
         """Return a copy whose comment does not quote these translations, however an editor wrapped them."""
         quotes = {"".join((ALTERNATIVE + text).split()) for text in texts}
         parts = re.split(rf"\n(?={ALTERNATIVE.strip()})", self.notes)
         return replace(self, notes="\n".join(part for part in parts if "".join(part.split()) not in quotes))
 
-    def without_notes(self, *prefixes: str) -> Entry:
+    def without_notes(self, *prefixes: str) -> PoEntry:
         """Return a copy without the comment lines that start with one of the prefixes."""
         return replace(self, notes="\n".join(line for line in self.notes.split("\n") if not line.startswith(prefixes)))
 
-    def as_fuzzy(self) -> Entry:
+    def as_fuzzy(self) -> PoEntry:
         """Return a copy that needs review."""
         return self if self.fuzzy else replace(self, flags=("fuzzy", *self.flags))
 
-    def as_reviewed(self) -> Entry:
+    def as_reviewed(self) -> PoEntry:
         """Return a copy without the fuzzy flag, the previous msgid and the status lines. Alternatives stay."""
         if not (self.notes or self.previous or self.fuzzy):
             return self
@@ -243,11 +243,11 @@ class Entry(Record, frozen=True, kw_only=True, gc=False):
         entry = replace(self, notes=notes, flags=flags, previous="")
         return entry.without_notes(*STATUS_NOTES) if self.has_status else entry
 
-    def without_text(self) -> Entry:
+    def without_text(self) -> PoEntry:
         """Return an untranslated copy that keeps the remarks."""
         return replace(self.as_reviewed(), msgstr="", plurals=("",) * len(self.plurals))
 
-    def with_english(self) -> Entry:
+    def with_english(self) -> PoEntry:
         """Return a copy that has the English in every form."""
         return replace(self, msgstr=self.msgid, plurals=(self.msgid_plural,) * len(self.plurals), repeats_english=False)
 
@@ -271,17 +271,17 @@ class Catalog(Record, frozen=True, kw_only=True, dict=True):
     header: Header = ()
     notes: str = ""
     """The comment above the header, such as names and a licence."""
-    entries: tuple[Entry, ...] = ()
+    entries: tuple[PoEntry, ...] = ()
     """The messages, without the header."""
 
-    def mapped(self, change: Callable[[Entry], Entry]) -> Catalog:
+    def mapped(self, change: Callable[[PoEntry], PoEntry]) -> Catalog:
         """Return a copy with `change` applied to each entry."""
         return replace(self, entries=tuple(map(change, self.entries)))
 
     @cached_property
-    def by_key(self) -> dict[MessageKey, Entry]:
+    def by_key(self) -> dict[MessageKey, PoEntry]:
         """The entries that are not obsolete; the first of two with the same key wins."""
-        entries: dict[MessageKey, Entry] = {}
+        entries: dict[MessageKey, PoEntry] = {}
         for entry in self.entries:
             if not entry.obsolete:
                 entries.setdefault(entry.key, entry)

@@ -11,11 +11,24 @@ from collections.abc import Callable, Iterable
 from functools import lru_cache
 
 from apiglot.errors import CatalogError, DuplicateMessageError
-from apiglot.i18n.po.entries import DOUBTFUL, Catalog, Entry, Header, MessageKey
+from apiglot.i18n.po.entries import DOUBTFUL, Catalog, Header, MessageKey, PoEntry
 from apiglot.i18n.po.headers import language_code, names_other_language
 from apiglot.i18n.po.syntax import ESCAPES, parse_entries
 
-__all__ = ["DOUBTFUL", "MAX_BYTES", "Catalog", "Entry", "MessageKey", "format_po", "language_code", "read_po"]
+__all__ = [
+    "DOUBTFUL",
+    "MAX_BYTES",
+    "Catalog",
+    "Entry",
+    "MessageKey",
+    "PoEntry",
+    "format_po",
+    "language_code",
+    "read_po",
+]
+
+Entry = PoEntry
+"""The name in releases up to 0.7.0."""
 
 MAX_BYTES = 64 * 1024 * 1024
 """A larger PO file is a mistake: 30,000 messages take 10 MB."""
@@ -49,13 +62,13 @@ def read_po_with_duplicates(data: bytes, where: str, domain: str, locale: str = 
     return _build_catalog(_parse(data, where), where, domain, locale)
 
 
-def _parse(data: bytes, where: str) -> list[Entry]:
+def _parse(data: bytes, where: str) -> list[PoEntry]:
     text, encoding = _decode(data, where)
     return parse_entries(text, where, encoding)
 
 
-def _build_catalog(entries: list[Entry], where: str, domain: str, locale: str) -> Catalog:
-    head = next((entry for entry in entries if entry.key == ("", "") and not entry.obsolete), Entry(msgid=""))
+def _build_catalog(entries: list[PoEntry], where: str, domain: str, locale: str) -> Catalog:
+    head = next((entry for entry in entries if entry.key == ("", "") and not entry.obsolete), PoEntry(msgid=""))
     header = _parse_header(head.msgstr)
     language = dict(header).get("Language", "")
     if locale and names_other_language(language, locale):
@@ -101,8 +114,8 @@ def _declared_encoding(data: bytes) -> str:
         return "utf-8"
 
 
-def _reject_duplicates(entries: Iterable[Entry], where: str) -> None:
-    seen: dict[MessageKey, Entry] = {}
+def _reject_duplicates(entries: Iterable[PoEntry], where: str) -> None:
+    seen: dict[MessageKey, PoEntry] = {}
     for entry in entries:
         if not entry.obsolete and (first := seen.setdefault(entry.key, entry)) is not entry:
             message = f"duplicate of the message on line {first.lineno}; keep one of the two"
@@ -114,10 +127,10 @@ def format_po(catalog: Catalog) -> str:
     return "\n".join(map(format_entry, (header_entry(catalog), *catalog.entries)))
 
 
-def header_entry(catalog: Catalog) -> Entry:
+def header_entry(catalog: Catalog) -> PoEntry:
     """Return the entry with an empty msgid that stores a catalog's header."""
     fields = "".join(f"{name}: {value}\n" for name, value in catalog.header)
-    return Entry(msgid="", msgstr=fields, notes=catalog.notes)
+    return PoEntry(msgid="", msgstr=fields, notes=catalog.notes)
 
 
 def format_string(keyword: str, text: str) -> list[str]:
@@ -132,7 +145,7 @@ def quote(text: str) -> str:
     return '"' + _NEEDS_ESCAPE.sub(lambda match: _ESCAPED[match[0]], text) + '"'
 
 
-def format_entry(entry: Entry, format_string: Callable[[str, str], list[str]] = format_string) -> str:
+def format_entry(entry: PoEntry, format_string: Callable[[str, str], list[str]] = format_string) -> str:
     """Return the text of one entry, which is canonical unless another `format_string` is given."""
     lines = []
     if entry.notes:
@@ -153,7 +166,7 @@ def format_entry(entry: Entry, format_string: Callable[[str, str], list[str]] = 
     return "\n".join(lines) + "\n"
 
 
-def _format_body(entry: Entry, format_string: Callable[[str, str], list[str]]) -> list[str]:
+def _format_body(entry: PoEntry, format_string: Callable[[str, str], list[str]]) -> list[str]:
     body = format_string("msgctxt", entry.msgctxt) if entry.msgctxt else []
     body += format_string("msgid", entry.msgid)
     if not entry.msgid_plural:
@@ -164,7 +177,7 @@ def _format_body(entry: Entry, format_string: Callable[[str, str], list[str]]) -
     return body
 
 
-def _format_guarded(entry: Entry) -> list[str]:
+def _format_guarded(entry: PoEntry) -> list[str]:
     """Return the strings of an empty entry so that it shares no line with the one it displaced."""
     indented = " " * entry.padding + ' ""'
     body = _format_body(entry, format_string)

@@ -29,7 +29,7 @@ from apiglot.i18n.po.entries import (
     STAND_IN,
     WRITTEN_FOR,
     Catalog,
-    Entry,
+    PoEntry,
 )
 from apiglot.i18n.po.formats import supports_round_trips
 from apiglot.i18n.po.headers import primary_language, read_source_locale
@@ -53,7 +53,7 @@ def interpret_entries(stored: Catalog) -> Catalog:
     return clear_english_copies(stored.mapped(interpret_entry))
 
 
-def interpret_entry(stored: Entry) -> Entry:
+def interpret_entry(stored: PoEntry) -> PoEntry:
     """Return an entry without its merge guards. If its text may be misplaced, it is outdated."""
     checksums = [reference for reference in stored.references if reference.startswith(_CHECKSUM)]
     files = tuple(reference for reference in stored.references if reference not in checksums and not is_mark(reference))
@@ -90,7 +90,7 @@ def prepare_entries(catalog: Catalog, stored: Catalog | None) -> Catalog:
     return catalog.mapped(lambda entry: _reword_notes(entry, _NEUTRAL_NOTES))
 
 
-def _reword_notes(entry: Entry, wordings: dict[str, str]) -> Entry:
+def _reword_notes(entry: PoEntry, wordings: dict[str, str]) -> PoEntry:
     if not entry.notes:
         return entry
     notes = f"\n{entry.notes}"
@@ -108,7 +108,7 @@ def _add_merge_guards(catalog: Catalog, stored: Catalog | None) -> Catalog:
     displacement = trace_displacement(stored, catalog) if stored else Displacement({}, set())
     guarded |= displacement.displacing
 
-    def prepare(entry: Entry) -> Entry:
+    def prepare(entry: PoEntry) -> PoEntry:
         old, marks = before.get(entry.key, entry), sorted(displacement.marks.get(entry.key, ()))
         if not entry.has_text and old.translated and old.has_english:
             # The platform that wrote a copy of the English would only write it again.
@@ -122,21 +122,21 @@ def _add_merge_guards(catalog: Catalog, stored: Catalog | None) -> Catalog:
     return catalog.mapped(prepare)
 
 
-def has_checksum(stored: Entry) -> bool:
+def has_checksum(stored: PoEntry) -> bool:
     """Return whether an entry has Apiglot's reference. A tool that builds the file from its POT file drops it."""
     return any(reference.startswith(_CHECKSUM) for reference in stored.references)
 
 
-def _is_stand_in(entry: Entry) -> bool:
+def _is_stand_in(entry: PoEntry) -> bool:
     # Some tools drop comments.
     return entry.fuzzy and (entry.has_note(STAND_IN) or not entry.notes) and entry.has_english
 
 
-def _has_dots(entry: Entry) -> bool:
+def _has_dots(entry: PoEntry) -> bool:
     """Return whether an entry's text is the dots of a stand-in, even if a tool dropped its flag or its comment."""
     return entry.msgstr in _DOTS and entry.msgid not in _DOTS
 
 
-def format_checksum(entry: Entry) -> str:
+def format_checksum(entry: PoEntry) -> str:
     """Return the reference that has the checksum of an entry's msgid."""
     return _CHECKSUM + checksum_text(entry.msgid)

@@ -10,7 +10,7 @@ import re
 from dataclasses import dataclass, field
 
 from apiglot.errors import CatalogError
-from apiglot.i18n.po.entries import Entry
+from apiglot.i18n.po.entries import PoEntry
 
 _TOKEN = re.compile(
     r"""[ \t\f\v]*+(?:
@@ -58,7 +58,7 @@ class _PendingEntry:
         if keyword in {"msgctxt", "msgid"}:
             self.obsolete, self.lineno = obsolete, lineno
 
-    def build(self) -> Entry:
+    def build(self) -> PoEntry:
         notes, extracted, references, flags = [], [], [], []
         for comment in self.comments:
             match comment[:1]:
@@ -71,7 +71,7 @@ class _PendingEntry:
                 case _:
                     notes.append(comment.removeprefix(" "))
         forms = [text for keyword, text in self.strings.items() if keyword.startswith("msgstr")]
-        return Entry(
+        return PoEntry(
             msgid=self.strings["msgid"],
             msgctxt=self.strings.get("msgctxt", ""),
             msgid_plural=self.strings.get("msgid_plural", ""),
@@ -88,7 +88,7 @@ class _PendingEntry:
         )
 
 
-def parse_entries(text: str, where: str, encoding: str = "utf-8") -> list[Entry]:
+def parse_entries(text: str, where: str, encoding: str = "utf-8") -> list[PoEntry]:
     """Return the entries of a PO text, including the header.
 
     Args:

@@ -9,7 +9,7 @@ from msgspec.structs import replace
 from apiglot.i18n.catalogs.english_copies import clear_english_copies
 from apiglot.i18n.machine.drafting import may_be_persons_text, needs_draft
 from apiglot.i18n.merging.supplied import has_own_text
-from apiglot.i18n.po.entries import Catalog, Entry, MessageKey
+from apiglot.i18n.po.entries import Catalog, MessageKey, PoEntry
 
 
 def merge_versions(base: Catalog, ours: Catalog, theirs: Catalog) -> Catalog:
@@ -47,7 +47,7 @@ def _clear_rival_copies(catalog: Catalog, other: Catalog) -> Catalog:
     """
     cleared = clear_english_copies(catalog).by_key
 
-    def clear(entry: Entry) -> Entry:
+    def clear(entry: PoEntry) -> PoEntry:
         rival = other.by_key.get(entry.key)
         has_rival = rival is not None and rival.has_text and not rival.has_english
         return cleared[entry.key] if has_rival and not entry.obsolete else entry
@@ -55,9 +55,9 @@ def _clear_rival_copies(catalog: Catalog, other: Catalog) -> Catalog:
     return catalog.mapped(clear)
 
 
-def _find_additions(base: Catalog, ours: Catalog, theirs: Catalog) -> defaultdict[MessageKey | None, list[Entry]]:
+def _find_additions(base: Catalog, ours: Catalog, theirs: Catalog) -> defaultdict[MessageKey | None, list[PoEntry]]:
     """Return the entries to keep that only we have, by the shared entry that they follow; None at the start."""
-    additions: defaultdict[MessageKey | None, list[Entry]] = defaultdict(list)
+    additions: defaultdict[MessageKey | None, list[PoEntry]] = defaultdict(list)
     last_shared = None
     for key, entry in ours.by_key.items():
         if key in theirs.by_key:
@@ -67,12 +67,12 @@ def _find_additions(base: Catalog, ours: Catalog, theirs: Catalog) -> defaultdic
     return additions
 
 
-def _survives_alone(base: Entry | None, entry: Entry) -> bool:
+def _survives_alone(base: PoEntry | None, entry: PoEntry) -> bool:
     """Return whether to keep an entry that the other side lacks: it is new, or a person has worked on it."""
     return base is None or _is_persons_change(base, entry)
 
 
-def merge_entry(base: Entry | None, ours: Entry, theirs: Entry) -> Entry:
+def merge_entry(base: PoEntry | None, ours: PoEntry, theirs: PoEntry) -> PoEntry:
     """Merge the versions of one entry. A text and its review state always come from the same side.
 
     If both sides changed them, a reviewed text wins over an unreviewed one, then a person's work over a model's, then
@@ -94,7 +94,7 @@ def merge_entry(base: Entry | None, ours: Entry, theirs: Entry) -> Entry:
     return winner.with_remarks(*remarks).with_alternatives(*alternatives)
 
 
-def is_disagreement(base: Entry | None, ours: Entry, theirs: Entry) -> bool:
+def is_disagreement(base: PoEntry | None, ours: PoEntry, theirs: PoEntry) -> bool:
     """Return whether two people want different texts for an entry.
 
     They do if each wrote one, or if one approved a draft while the other rewrote it and left it for review. An approved
@@ -111,7 +111,7 @@ def is_disagreement(base: Entry | None, ours: Entry, theirs: Entry) -> bool:
 
 def join_duplicate_entries(catalog: Catalog, *, keep_rivals: bool) -> Catalog:
     """Merge the entries that have the same message into the first. `keep_rivals` leaves a disagreement as it is."""
-    entries: list[Entry] = []
+    entries: list[PoEntry] = []
     positions: dict[MessageKey, int] = {}
     for entry in catalog.entries:
         position = None if entry.obsolete else positions.setdefault(entry.key, len(entries))
@@ -124,13 +124,13 @@ def join_duplicate_entries(catalog: Catalog, *, keep_rivals: bool) -> Catalog:
     return replace(catalog, entries=tuple(entries))
 
 
-def _are_rivals(first: Entry, second: Entry) -> bool:
+def _are_rivals(first: PoEntry, second: PoEntry) -> bool:
     """Without a base, an approved text and a fuzzy copy of it are rivals too: either state can be the newer one."""
     has_other_state = first.has_text and first.forms == second.forms and first.fuzzy != second.fuzzy
     return has_other_state or is_disagreement(None, first, second)
 
 
-def _rank(base: Entry | None, entry: Entry) -> tuple[bool, ...]:
+def _rank(base: PoEntry | None, entry: PoEntry) -> tuple[bool, ...]:
     """Order the versions of an entry. An unrevised outdated text is there only because the English changed."""
     is_persons_work = entry.is_deleted_draft or (_is_persons_change(base, entry) and not needs_draft(entry))
     return (
@@ -144,29 +144,29 @@ def _rank(base: Entry | None, entry: Entry) -> tuple[bool, ...]:
     )
 
 
-def _has_new_wording(base: Entry | None, entry: Entry) -> bool:
+def _has_new_wording(base: PoEntry | None, entry: PoEntry) -> bool:
     """Return whether a person wrote an entry's text for this message, and after the base."""
     if not may_be_persons_text(entry) or needs_draft(entry) or entry.has_english:
         return False
     return base is None or entry.forms != base.forms
 
 
-def _is_new_approval(base: Entry | None, entry: Entry) -> bool:
+def _is_new_approval(base: PoEntry | None, entry: PoEntry) -> bool:
     return base is not None and base.fuzzy and entry.translated
 
 
-def _describe_text(entry: Entry | None) -> tuple[object, ...]:
+def _describe_text(entry: PoEntry | None) -> tuple[object, ...]:
     """Return an entry's text and review state. A side that changed neither has only commented on it."""
     if entry is None or not (entry.has_text or entry.is_deleted_draft):
         return ()
     return entry.forms, entry.state
 
 
-def _is_persons_change(base: Entry | None, entry: Entry) -> bool:
+def _is_persons_change(base: PoEntry | None, entry: PoEntry) -> bool:
     return may_be_persons_text(entry) and describe_work(entry) != describe_work(base)
 
 
-def describe_work(entry: Entry | None) -> tuple[object, ...]:
+def describe_work(entry: PoEntry | None) -> tuple[object, ...]:
     """Return the parts of an entry that translators and models write. An absent entry is like an empty one."""
     if entry is None or not (entry.has_text or entry.notes):
         return ()

@@ -15,7 +15,7 @@ from apiglot.errors import CatalogError
 from apiglot.i18n.extraction.texts import ARCHIVE
 from apiglot.i18n.merging.archive import MANAGED_FLAGS
 from apiglot.i18n.po.archive_slots import join_in_slots
-from apiglot.i18n.po.entries import Catalog, Entry
+from apiglot.i18n.po.entries import Catalog, PoEntry
 from apiglot.i18n.po.files import WIDTH, format_entry, format_po, format_string, header_entry, quote, read_po
 from apiglot.i18n.po.formats import read_format
 from apiglot.i18n.po.headers import header_problems
@@ -63,7 +63,7 @@ def _update_archive(existing: bytes | None, catalog: Catalog) -> bytes:
     return join_in_slots(header, zip(catalog.entries, texts, strict=True)).encode()
 
 
-def _drop_comment(entry: Entry) -> Entry:
+def _drop_comment(entry: PoEntry) -> PoEntry:
     return replace(entry, comment="")
 
 
@@ -97,7 +97,7 @@ def _learn_layout(
 def differ_only_in_hints(before: bytes, after: bytes) -> bool:
     """Return whether two versions of a PO file differ only in the header, hints for editors and status lines."""
 
-    def strip_hints(stored: Entry) -> tuple[object, ...]:
+    def strip_hints(stored: PoEntry) -> tuple[object, ...]:
         entry = interpret_entry(stored)
         bare = entry.as_reviewed()
         flags = tuple(flag for flag in bare.flags if flag not in MANAGED_FLAGS)
@@ -113,7 +113,7 @@ def _needs_new_header(catalog: Catalog) -> bool:
     return lacks_rule or "Content-Type" not in fields or any(header_problems(catalog))
 
 
-def _content(entry: Entry) -> tuple[object, ...]:
+def _content(entry: PoEntry) -> tuple[object, ...]:
     """Return an entry's content, ignoring line wrapping and the fuzzy flag of the header."""
     if not entry.msgid:
         entry = entry.as_reviewed()

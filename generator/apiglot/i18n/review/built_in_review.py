@@ -11,10 +11,10 @@ from msgspec.structs import replace
 
 from apiglot.i18n.extraction.texts import ARCHIVE
 from apiglot.i18n.merging.supplied import checksum_text, clear_supplied, has_own_text, is_unedited_copy
-from apiglot.i18n.po.entries import BUILT_IN_COPY, BUILT_IN_TEXT, HAS_BUILT_IN, HAS_SHARED, Catalog, Entry, MessageKey
+from apiglot.i18n.po.entries import BUILT_IN_COPY, BUILT_IN_TEXT, HAS_BUILT_IN, HAS_SHARED, Catalog, MessageKey, PoEntry
 
 
-def make_copy(entry: Entry, msgstr: str, plurals: Sequence[str] = ()) -> Entry:
+def make_copy(entry: PoEntry, msgstr: str, plurals: Sequence[str] = ()) -> PoEntry:
     """Return an entry with a copy of a built-in translation as its text. It keeps its number of plural forms."""
     # Tools disagree on the number of forms. The last one is what readers saw for the missing ones.
     last = plurals[-1] if plurals else msgstr
@@ -36,7 +36,7 @@ def copy_built_in(
     The built-in `labels` supply plural forms.
     """
 
-    def copy(entry: Entry) -> Entry:
+    def copy(entry: PoEntry) -> PoEntry:
         if entry.key in shared:
             return clear_supplied(entry)
         if entry.key not in built_in:
@@ -53,7 +53,7 @@ def copy_built_in(
 def annotate_inherited(catalog: Catalog, built_in: Mapping[MessageKey, str], shared: Container[MessageKey]) -> Catalog:
     """Tell translators which entries they can skip, and show the built-in text beside a fuzzy one of their own."""
 
-    def annotate(entry: Entry) -> Entry:
+    def annotate(entry: PoEntry) -> PoEntry:
         if entry.is_published:
             return entry
         if entry.key in shared:

@@ -76,7 +76,7 @@ class Coverage(Record, frozen=True, kw_only=True):
         return max(words * 100 // self.words, min(words, 1)) if self.words else 100
 
 
-class Part(Record, frozen=True, kw_only=True):
+class CoveragePart(Record, frozen=True, kw_only=True):
     """The coverage of one domain, or of one kind."""
 
     name: str
@@ -89,9 +89,9 @@ class LocaleStats(Record, frozen=True, kw_only=True):
 
     locale: str
     total: Coverage
-    domains: tuple[Part, ...] = ()
+    domains: tuple[CoveragePart, ...] = ()
     """Sorted by name."""
-    kinds: tuple[Part, ...] = ()
+    kinds: tuple[CoveragePart, ...] = ()
     """In the order of the API; a text that two kinds share counts for each."""
     built_in_labels: int = 0
     """The labels that the figures leave out. They would lift an untranslated language over its `min_coverage`."""
@@ -147,8 +147,8 @@ def _measure_locale(
     return LocaleStats(
         locale=translations.locale,
         total=measure(shown),
-        domains=tuple(Part(name=name, coverage=measure(domains[name])) for name in sorted(domains)),
-        kinds=tuple(Part(name=name, coverage=measure(members)) for name, members in kinds.items()),
+        domains=tuple(CoveragePart(name=name, coverage=measure(domains[name])) for name in sorted(domains)),
+        kinds=tuple(CoveragePart(name=name, coverage=measure(members)) for name, members in kinds.items()),
         built_in_labels=labels,
         built_in_descriptions=len(left_out) - labels,
         is_source=translations.locale == translations.source.locale,

@@ -6,14 +6,14 @@ from collections.abc import Callable, Container, Iterable, Iterator, Mapping
 from functools import partial
 from types import MappingProxyType
 
-from apiglot.i18n.checks.finding import Context, Finding
+from apiglot.i18n.checks.finding import CheckContext, Finding
 from apiglot.i18n.checks.length import LengthLimits
 from apiglot.i18n.checks.locale import check_translation, learn_length_limits
 from apiglot.i18n.checks.registry import CONTENT_CHECKS
 from apiglot.i18n.extraction.texts import ARCHIVE
 from apiglot.i18n.merging.proposals import proposal_origin
 from apiglot.i18n.merging.provenance import is_unedited_machine_draft, record_model_written
-from apiglot.i18n.po.entries import DOUBTFUL, MODEL_WRITTEN, Catalog, Entry, MessageKey
+from apiglot.i18n.po.entries import DOUBTFUL, MODEL_WRITTEN, Catalog, MessageKey, PoEntry
 from apiglot.record import Record
 
 _REASONS = {
@@ -28,7 +28,7 @@ HeldDrafts = Mapping[tuple[str, MessageKey], str]
 """The reason not to accept a draft, by locale and message."""
 
 
-class Skipped(Record, frozen=True, kw_only=True):
+class SkippedDraft(Record, frozen=True, kw_only=True):
     """A fuzzy entry that was selected, but not accepted."""
 
     locale: str
@@ -45,12 +45,12 @@ class Skipped(Record, frozen=True, kw_only=True):
         return (self.msgctxt, self.msgid)
 
 
-def find_errors(entry: Entry, context: Context) -> list[Finding]:
+def find_errors(entry: PoEntry, context: CheckContext) -> list[Finding]:
     """Return the errors that `check` would report if an entry were accepted."""
     return [finding for finding in check_translation(entry.as_reviewed(), context) if finding.severity == "error"]
 
 
-def publishable_drafts(catalogs: Iterable[Catalog], context: Context) -> Iterator[MessageKey]:
+def publishable_drafts(catalogs: Iterable[Catalog], context: CheckContext) -> Iterator[MessageKey]:
     """Yield the keys of the drafts that have no errors."""
     for catalog in catalogs:
         for key, entry in catalog.by_key.items():
@@ -59,7 +59,7 @@ def publishable_drafts(catalogs: Iterable[Catalog], context: Context) -> Iterato
                 yield key
 
 
-def selector_names(catalog: Catalog, entry: Entry) -> tuple[str, ...]:
+def selector_names(catalog: Catalog, entry: PoEntry) -> tuple[str, ...]:
     """Return the names that select an entry: its locale, domain and file, and the page that it was harvested from."""
     origin = proposal_origin(entry)
     return catalog.locale, catalog.domain, catalog.where, origin, origin.rpartition("/")[2]
@@ -67,14 +67,14 @@ def selector_names(catalog: Catalog, entry: Entry) -> tuple[str, ...]:
 
 def accept_drafts(  # noqa: PLR0913 - each keyword widens or narrows the selection
     catalogs: Iterable[Catalog],
-    is_selected: Callable[[Catalog, Entry], bool],
-    contexts: Mapping[str, Context],
+    is_selected: Callable[[Catalog, PoEntry], bool],
+    contexts: Mapping[str, CheckContext],
     *,
     unverified: bool = False,
     doubtful: bool = False,
     held: HeldDrafts = MappingProxyType({}),
     still_valid: Container[tuple[str, MessageKey]] = (),
-) -> tuple[tuple[Catalog, ...], tuple[Skipped, ...]]:
+) -> tuple[tuple[Catalog, ...], tuple[SkippedDraft, ...]]:
     """Mark the selected drafts as reviewed. A draft with an error is never accepted.
 
     Args:
@@ -93,7 +93,7 @@ def accept_drafts(  # noqa: PLR0913 - each keyword widens or narrows the selecti
     acceptable = {"draft", "unverified"} if unverified else {"draft"}
     limits = {code: learn_length_limits(each for each in catalogs if each.locale == code) for code in contexts}
 
-    def accept(catalog: Catalog, entry: Entry) -> Entry:
+    def accept(catalog: Catalog, entry: PoEntry) -> PoEntry:
         if not entry.fuzzy or catalog.domain == ARCHIVE or not is_selected(catalog, entry):
             return entry
         locale = catalog.locale
@@ -108,7 +108,7 @@ def accept_drafts(  # noqa: PLR0913 - each keyword widens or narrows the selecti
             return _publish_again(entry) if is_kept else entry.as_reviewed()
         context, msgid = entry.key
         skipped.append(
-            Skipped(locale=locale, file=catalog.where, msgid=msgid, msgctxt=context, reason=reason, detail=detail)
+            SkippedDraft(locale=locale, file=catalog.where, msgid=msgid, msgctxt=context, reason=reason, detail=detail)
         )
         return entry
 
@@ -116,15 +116,17 @@ def accept_drafts(  # noqa: PLR0913 - each keyword widens or narrows the selecti
     return accepted, tuple(skipped)
 
 
-def _publish_again(outdated: Entry) -> Entry:
+def _publish_again(outdated: PoEntry) -> PoEntry:
     """Return an outdated entry in the review state that it had before its source text was corrected."""
     if not outdated.has_note(MODEL_WRITTEN):
         return outdated.as_reviewed()
     return record_model_written(outdated, "model" if is_unedited_machine_draft(outdated) else "person")
 
 
-def _find_objection(entry: Entry, context: Context, limits: LengthLimits, *, allow_doubts: bool) -> tuple[str, str]:
-    """Return the reason and the detail of a `Skipped` for a draft, or two empty strings."""
+def _find_objection(
+    entry: PoEntry, context: CheckContext, limits: LengthLimits, *, allow_doubts: bool
+) -> tuple[str, str]:
+    """Return the reason and the detail of a `SkippedDraft` for a draft, or two empty strings."""
     findings = check_translation(entry.as_reviewed(), context, limits)
     if error := next((each for each in findings if each.severity == "error"), None):
         return f"failed the check {error.check}; see `apiglot check --only catalogs`", error.advice

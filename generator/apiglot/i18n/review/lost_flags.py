@@ -8,7 +8,7 @@ from apiglot.i18n.checks.finding import Finding, create_finding
 from apiglot.i18n.checks.registry import CHECKS
 from apiglot.i18n.extraction.texts import ARCHIVE
 from apiglot.i18n.merging.provenance import read_provenance
-from apiglot.i18n.po.entries import AWAITS_REVIEW, OUTDATED, WRITTEN_FOR, Catalog, Entry
+from apiglot.i18n.po.entries import AWAITS_REVIEW, OUTDATED, WRITTEN_FOR, Catalog, PoEntry
 
 CHECK = "flags-lost"
 _MANY = 3
@@ -24,7 +24,7 @@ def check_lost_flags(catalogs: Sequence[Catalog]) -> Finding | None:
     awaiting -= {entry.forms for catalog in catalogs for entry in catalog.entries if entry.state == "outdated"}
     # A file that returns late has the texts below the English that they were written for.
     originals = {(entry.key, entry.forms) for entry in archived}
-    unedited: list[tuple[Catalog, Entry]] = []
+    unedited: list[tuple[Catalog, PoEntry]] = []
     for catalog in catalogs:
         entries = catalog.by_key.values()
         approved = (entry for entry in entries if entry.translated and (entry.key, entry.forms) not in originals)
@@ -37,7 +37,7 @@ def check_lost_flags(catalogs: Sequence[Catalog]) -> Finding | None:
     return create_finding(CHECK, catalog.where, advice, locale=catalog.locale, line=first.lineno, msgid=first.msgid)
 
 
-def _is_unedited(entry: Entry, archived: set[tuple[str, ...]], awaiting: set[tuple[str, ...]]) -> bool:
+def _is_unedited(entry: PoEntry, archived: set[tuple[str, ...]], awaiting: set[tuple[str, ...]]) -> bool:
     if not entry.has_note(OUTDATED):
         # The export may have dropped the comments too.
         return entry.forms in awaiting

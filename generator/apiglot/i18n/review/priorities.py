@@ -38,7 +38,7 @@ class Pending(Record, frozen=True, kw_only=True):
     """0 until `update` has added the message to the file."""
 
 
-class Step(Record, frozen=True, kw_only=True):
+class PriorityGroup(Record, frozen=True, kw_only=True):
     """A group of equally visible messages: labels in reading order, other texts by their number of uses."""
 
     name: str
@@ -78,7 +78,7 @@ def group_into_steps(  # noqa: PLR0913 - `link_titles` is the one exception to t
     layout: Layout,
     *,
     link_titles: Container[MessageKey] = (),
-) -> tuple[Step, ...]:
+) -> tuple[PriorityGroup, ...]:
     """Group messages into steps, the most visible first. `labels` are the pages' UI strings, in reading order.
 
     The `link_titles` among them are no more visible than the descriptions that have the links.
@@ -99,7 +99,7 @@ def group_into_steps(  # noqa: PLR0913 - `link_titles` is the one exception to t
             groups["outdated"].append(pending)
         else:
             groups["labels" if message.key in positions else _choose_step(message, top, link_titles)].append(pending)
-    return tuple(Step(name=name, messages=tuple(members)) for name, members in groups.items() if members)
+    return tuple(PriorityGroup(name=name, messages=tuple(members)) for name, members in groups.items() if members)
 
 
 def is_outdated(message: Message, translations: Translations) -> bool:

@@ -10,8 +10,8 @@ from typing import Literal
 
 from msgspec.structs import asdict
 
-from apiglot.i18n.review.coverage import Coverage, LocaleStats, Part
-from apiglot.i18n.review.priorities import STEP_TITLES, Pending, Step
+from apiglot.i18n.review.coverage import Coverage, CoveragePart, LocaleStats
+from apiglot.i18n.review.priorities import STEP_TITLES, Pending, PriorityGroup
 from apiglot.output import format_count
 
 SCHEMA_VERSION = 1
@@ -22,7 +22,7 @@ _GROUP_SUFFIX = re.compile(r"(?<=\w)\.[\w.-]+(?=/)")
 _EXCERPT = 60
 _DRAFTED_COLUMN = 3
 
-Steps = Mapping[str, Sequence[Step]]
+Steps = Mapping[str, Sequence[PriorityGroup]]
 """The remaining work, by locale."""
 Job = Literal["Translate", "Review"]
 
@@ -55,7 +55,9 @@ def format_stats(
         yield ""
 
 
-def choose_work(steps: Sequence[Step], review_steps: Sequence[Step]) -> tuple[Job, Sequence[Step]]:
+def choose_work(
+    steps: Sequence[PriorityGroup], review_steps: Sequence[PriorityGroup]
+) -> tuple[Job, Sequence[PriorityGroup]]:
     """Return what a locale should do next. Review comes after everything that the site shows is translated."""
     if review_steps and all(step.name == "unused" for step in steps):
         return "Review", review_steps
@@ -82,7 +84,7 @@ def _format_table(locale: LocaleStats, *, verbose: bool) -> Iterator[str]:
             yield f"  ... and {format_count(hidden, f'more {noun}')}{remark}; --verbose shows all"
 
 
-def _keep_most_urgent(parts: Sequence[Part]) -> list[Part]:
+def _keep_most_urgent(parts: Sequence[CoveragePart]) -> list[CoveragePart]:
     return [part for part in parts if not part.coverage.is_finished][:_ROWS]
 
 
@@ -106,10 +108,10 @@ def _format_size(messages: int, words: int) -> str:
     return f"{format_count(messages, 'message')}, {format_count(words, 'word')}"
 
 
-def _rank(parts: Iterable[Part]) -> list[Part]:
+def _rank(parts: Iterable[CoveragePart]) -> list[CoveragePart]:
     """Sort by untranslated words, and then by unreviewed ones."""
 
-    def count_work(part: Part) -> tuple[int, int]:
+    def count_work(part: CoveragePart) -> tuple[int, int]:
         return part.coverage.words - part.coverage.translated_words, part.coverage.unreviewed_words
 
     return sorted(parts, key=count_work, reverse=True)
@@ -125,7 +127,7 @@ def _align(rows: Sequence[Sequence[str]]) -> Iterator[str]:
     return ("  ".join(map(str.ljust, row, widths)).rstrip() for row in rows)
 
 
-def format_next(locale: str, steps: Sequence[Step], limit: int) -> Iterator[str]:
+def format_next(locale: str, steps: Sequence[PriorityGroup], limit: int) -> Iterator[str]:
     """Yield `file:line: text` for the first messages of a locale's steps."""
     if not steps:
         yield f"{locale}: nothing left to translate or review"
@@ -134,7 +136,7 @@ def format_next(locale: str, steps: Sequence[Step], limit: int) -> Iterator[str]
         yield f"{message.file}:{message.line}: {excerpt}" if message.line else f"{message.file}: {excerpt}"
 
 
-def _list_first(steps: Sequence[Step], limit: int) -> list[Pending]:
+def _list_first(steps: Sequence[PriorityGroup], limit: int) -> list[Pending]:
     return list(islice(chain.from_iterable(step.messages for step in steps), limit))
 
 
@@ -160,5 +162,5 @@ def format_stats_json(stats: Iterable[LocaleStats], steps: Steps, review_steps: 
     )
 
 
-def _summarize_steps(steps: Sequence[Step]) -> list[dict[str, object]]:
+def _summarize_steps(steps: Sequence[PriorityGroup]) -> list[dict[str, object]]:
     return [{"name": step.name, "messages": len(step.messages), "words": step.words} for step in steps]

@@ -16,7 +16,7 @@ from typing import Literal, NamedTuple
 
 import msgspec
 
-from apiglot.kubernetes.badges.record import Badge, Origin
+from apiglot.kubernetes.badges.record import BadgeFact, Origin
 from apiglot.kubernetes.stages.release import BUILT_IN_PREFIXES
 from apiglot.model.api import BadgeOverrides, Definition, Field, Resource
 from apiglot.model.types import Json
@@ -59,7 +59,7 @@ class PathRules:
         node.corrections.setdefault(origin, []).append(overrides)
 
 
-class Context(NamedTuple):
+class BadgeContext(NamedTuple):
     """The place where a type is used."""
 
     custom: bool = False
@@ -67,21 +67,21 @@ class Context(NamedTuple):
     embedding: Embedding = Embedding.NONE
     rules: PathRules | None = None
     is_root: bool = False
-    disabled_by: Badge | None = None
+    disabled_by: BadgeFact | None = None
     """The `off-by-default` badge of the field above."""
 
     def rules_for(self, name: str) -> PathRules | None:
         """Return the rules at and below a field."""
         return self.rules.children.get(name) if self.rules else None
 
-    def enter(self, via: Field, target: Definition, disabled_by: Badge | None) -> Context:
+    def enter(self, via: Field, target: Definition, disabled_by: BadgeFact | None) -> BadgeContext:
         """Return the context of the type that a field leads to."""
         embedding = self.embedding
         if self.custom and embedding < Embedding.BORROWED and _is_built_in_type(via, target):
             embedding = Embedding.BORROWED
         elif not embedding and (_is_template(via, target) or (via.name == "metadata" and not self.is_root)):
             embedding = Embedding.TEMPLATE
-        return Context(self.custom, embedding, self.rules_for(via.name), disabled_by=disabled_by)
+        return BadgeContext(self.custom, embedding, self.rules_for(via.name), disabled_by=disabled_by)
 
 
 def _is_template(via: Field, target: Definition) -> bool:
@@ -122,7 +122,7 @@ def load_known_badges() -> KnownBadges:
     return msgspec.yaml.decode(Path(__file__).with_name("badges.yaml").read_bytes(), type=KnownBadges)
 
 
-def root_context(resource: Resource) -> Context:
+def root_context(resource: Resource) -> BadgeContext:
     """Return the context of a kind's top-level fields."""
     rules = PathRules()
     custom = not resource.definitions[0].name.startswith(BUILT_IN_PREFIXES)
@@ -135,4 +135,4 @@ def root_context(resource: Resource) -> Context:
                 rules.add(path, "built-in", overrides)
     for path, overrides in resource.path_badges:
         rules.add(path, "overlay", overrides)
-    return Context(custom, rules=rules, is_root=True)
+    return BadgeContext(custom, rules=rules, is_root=True)

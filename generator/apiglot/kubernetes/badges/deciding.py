@@ -16,9 +16,9 @@ from typing import NamedTuple, get_args
 from msgspec import UNSET
 from msgspec.structs import asdict, replace
 
-from apiglot.kubernetes.badges.context import CORRECTIONS, Context, Embedding, load_known_badges, root_context
+from apiglot.kubernetes.badges.context import CORRECTIONS, BadgeContext, Embedding, load_known_badges, root_context
 from apiglot.kubernetes.badges.defaults import Subject, infer_default
-from apiglot.kubernetes.badges.record import STAGES, Badge, BadgeName, Badges, Origin
+from apiglot.kubernetes.badges.record import STAGES, BadgeFact, BadgeName, Badges, Origin
 from apiglot.kubernetes.badges.stages import (
     apply_tables,
     drop_overridden_status,
@@ -36,7 +36,10 @@ from apiglot.model.views.boilerplate import trim_field_description
 from apiglot.text.defaults import find_stated_default
 from apiglot.text.inference import infer_status
 
-__all__ = ["Badge", "BadgeResolver", "FieldPath"]
+__all__ = ["Badge", "BadgeFact", "BadgeResolver", "FieldPath"]
+
+Badge = BadgeFact
+"""The name in releases up to 0.7.0."""
 
 FieldPath = tuple[str, ...]
 
@@ -62,7 +65,7 @@ class _Use(NamedTuple):
     """A type in one context."""
 
     type_name: str
-    context: Context
+    context: BadgeContext
 
 
 class _Step(NamedTuple):
@@ -92,11 +95,11 @@ class BadgeResolver:
         self._definitions = {definition.name: definition for definition in api.definitions()}
         self._root_contexts = {resource.gvk: root_context(resource) for resource in api.resources}
         self._stated_cache: dict[tuple[str, str], Badges] = {}
-        self._general_cache: dict[tuple[str, str], tuple[Badge, ...]] = {}
+        self._general_cache: dict[tuple[str, str], tuple[BadgeFact, ...]] = {}
         self._steps_cache: dict[_Use, list[_Step]] = {}
-        self._differences_cache: dict[_Use, dict[str, tuple[Badge, ...]]] = {}
+        self._differences_cache: dict[_Use, dict[str, tuple[BadgeFact, ...]]] = {}
 
-    def for_resource(self, resource: Resource) -> tuple[Badge, ...]:
+    def for_resource(self, resource: Resource) -> tuple[BadgeFact, ...]:
         """Return the deprecation and the stage of a kind, and whether it is off by default."""
         definition = resource.definitions[0]
         badges = self._from_definition(definition)
@@ -108,7 +111,7 @@ class BadgeResolver:
             _apply(badges, BadgeOverrides(stage="alpha" if is_alpha else "beta"), "schema")
         return tuple(badge for badge in _finish(badges, definition.badges) if badge.name in _BADGES_OF_KINDS)
 
-    def for_definition(self, definition: Definition) -> tuple[Badge, ...]:
+    def for_definition(self, definition: Definition) -> tuple[BadgeFact, ...]:
         """Return the badges of a type."""
         badges = self._from_definition(definition)
         if badges:
@@ -117,21 +120,21 @@ class BadgeResolver:
             _drop_inferred(badges, max(embeddings, default=Embedding.NONE))
         return _finish(badges, definition.badges)
 
-    def for_parameter(self, parameter: Parameter) -> tuple[Badge, ...]:
+    def for_parameter(self, parameter: Parameter) -> tuple[BadgeFact, ...]:
         """Return the badges of a parameter."""
         badges = self._from_source(parameter)
         if self._stages.describes_kubernetes:
             mark_unconfirmed(badges)
         return _finish(badges, parameter.badges)
 
-    def for_operation(self, operation: Operation) -> tuple[Badge, ...]:
+    def for_operation(self, operation: Operation) -> tuple[BadgeFact, ...]:
         """Return the deprecation and the stage of an operation."""
         badges = self._from_description(operation.description)
         _drop_inferred(badges, Embedding.TEMPLATE)
         _apply(badges, BadgeOverrides(deprecated=operation.deprecated or None), "schema")
         return _finish(badges, operation.badges)
 
-    def for_field(self, field: Field, owner: Definition) -> tuple[Badge, ...]:
+    def for_field(self, field: Field, owner: Definition) -> tuple[BadgeFact, ...]:
         """Return the badges of a field in its type's section.
 
         A badge that holds only at some paths says where, in `only_in` or `outside_templates`, or is left out.
@@ -157,18 +160,18 @@ class BadgeResolver:
             unusable.update(list_unusable_releases(kind.subject, ignore_gates=_corrects_gates(owner.badges)))
         return tuple(map(format_release, sorted(unusable)))
 
-    def stated_in_description(self, field: Field, owner: Definition) -> tuple[Badge, ...]:
+    def stated_in_description(self, field: Field, owner: Definition) -> tuple[BadgeFact, ...]:
         """Return the badges of `for_field` that the field's description states, even if another source does too."""
         stated = self._from_field(field, owner)
         inferred_names = {name for name, badge in stated.items() if badge.origin == "inferred"}
         return tuple(badge for badge in self.for_field(field, owner) if badge.name in inferred_names)
 
-    def path_overrides(self, resource: Resource) -> dict[FieldPath, tuple[Badge, ...]]:
+    def path_overrides(self, resource: Resource) -> dict[FieldPath, tuple[BadgeFact, ...]]:
         """Return the badges at each path of a kind where they differ from `for_field`.
 
         Recursive types are followed once. Beyond that, the qualified badges of `for_field` are still true.
         """
-        overrides: dict[FieldPath, tuple[Badge, ...]] = {}
+        overrides: dict[FieldPath, tuple[BadgeFact, ...]] = {}
         # Each item is a path, and the uses along it. The loop also visits the items that it appends.
         queue: list[tuple[FieldPath, tuple[_Use, ...]]] = [((), (self._get_root(resource),))]
         for path, trail in queue:
@@ -185,7 +188,7 @@ class BadgeResolver:
     def _get_root(self, resource: Resource) -> _Use:
         return _Use(resource.definitions[0].name, self._root_contexts[resource.gvk])
 
-    def _find_differences(self, use: _Use) -> dict[str, tuple[Badge, ...]]:
+    def _find_differences(self, use: _Use) -> dict[str, tuple[BadgeFact, ...]]:
         """Return, by field name, the badges in one use of a type that differ from `for_field`."""
         if use not in self._differences_cache:
             owner = self._definitions[use.type_name]
@@ -212,7 +215,7 @@ class BadgeResolver:
             self._steps_cache[use] = steps
         return self._steps_cache[use]
 
-    def _find_disabling(self, field: Field, owner: Definition, context: Context) -> Badge | None:
+    def _find_disabling(self, field: Field, owner: Definition, context: BadgeContext) -> BadgeFact | None:
         """Return the `off-by-default` badge of a field in a context."""
         if not context.disabled_by and "off-by-default" not in self._from_field(field, owner):
             return None
@@ -232,9 +235,9 @@ class BadgeResolver:
                     names.append(aliased)
 
     @cached_property
-    def _kinds_by_context(self) -> dict[str, dict[Context, set[str]]]:
+    def _kinds_by_context(self) -> dict[str, dict[BadgeContext, set[str]]]:
         """For each type, the contexts in which it is used, and for each context the kinds that lead to it."""
-        types: dict[str, dict[Context, set[str]]] = {}
+        types: dict[str, dict[BadgeContext, set[str]]] = {}
         for resource in self._api.resources:
             pending = [self._get_root(resource)]
             while pending:
@@ -246,9 +249,9 @@ class BadgeResolver:
                     pending += [step.target for step in self._list_steps(use)]
         return types
 
-    def _generalize(self, field: Field, owner: Definition) -> Iterator[Badge]:
+    def _generalize(self, field: Field, owner: Definition) -> Iterator[BadgeFact]:
         """Combine a field's badges in all contexts into badges that are true wherever its type is used."""
-        kinds_by_context = self._kinds_by_context.get(owner.name) or {Context(): set()}
+        kinds_by_context = self._kinds_by_context.get(owner.name) or {BadgeContext(): set()}
         badges_by_context = {context: self._in_context(field, owner, context) for context in kinds_by_context}
         if not any(badges_by_context.values()):
             return
@@ -262,7 +265,7 @@ class BadgeResolver:
             elif badge.name in _NOT_INFERRED[Embedding.BORROWED]:
                 yield from _qualify(badge, exceptions, kinds_by_context)
 
-    def _in_context(self, field: Field, owner: Definition, context: Context) -> tuple[Badge, ...]:
+    def _in_context(self, field: Field, owner: Definition, context: BadgeContext) -> tuple[BadgeFact, ...]:
         """Return the exact badges of a field in one context, from all sources."""
         stated = self._from_field(field, owner)
         rules = context.rules_for(field.name)
@@ -338,18 +341,18 @@ class BadgeResolver:
         """Return the badges that the description and the schema give."""
         badges = self._from_description(subject.description)
         if subject.default is not UNSET:
-            badges["default"] = Badge(name="default", origin="schema", value=subject.default)
+            badges["default"] = BadgeFact(name="default", origin="schema", value=subject.default)
         elif self._may_infer(subject.description) and find_stated_default(subject.description):
             sibling_names = [sibling.name for sibling in siblings]
             value = infer_default(subject, self._definitions, sibling_names)
             if value is not None:
-                badges["default"] = Badge(name="default", origin="inferred", value=value)
+                badges["default"] = BadgeFact(name="default", origin="inferred", value=value)
 
         if _has_immutability_rule(subject):
-            badges["immutable"] = Badge(name="immutable", origin="schema")
+            badges["immutable"] = BadgeFact(name="immutable", origin="schema")
         for name, flag in _FLAGS_OF_BADGES.items():
             if getattr(subject, flag):
-                badges[name] = Badge(name=name, origin="schema")
+                badges[name] = BadgeFact(name=name, origin="schema")
         return badges
 
     def _may_infer(self, description: str) -> bool:
@@ -370,7 +373,7 @@ class BadgeResolver:
         return badges
 
 
-def _choose_candidates(badges_by_context: Mapping[Context, tuple[Badge, ...]]) -> tuple[Badge, ...]:
+def _choose_candidates(badges_by_context: Mapping[BadgeContext, tuple[BadgeFact, ...]]) -> tuple[BadgeFact, ...]:
     """Return one badge of each name in display order, from a context that is not embedded if there is one."""
     direct = [context for context in badges_by_context if not context.embedding]
     candidates: Badges = {}
@@ -380,12 +383,14 @@ def _choose_candidates(badges_by_context: Mapping[Context, tuple[Badge, ...]]) -
     return _finish(candidates)
 
 
-def _has_badge(badges: tuple[Badge, ...], wanted: Badge) -> bool:
+def _has_badge(badges: tuple[BadgeFact, ...], wanted: BadgeFact) -> bool:
     """Return whether a badge is present with the same value, from whichever origin."""
     return any(badge.name == wanted.name and badge.value == wanted.value for badge in badges)
 
 
-def _qualify(badge: Badge, exceptions: list[Context], kinds_by_context: Mapping[Context, set[str]]) -> Iterator[Badge]:
+def _qualify(
+    badge: BadgeFact, exceptions: list[BadgeContext], kinds_by_context: Mapping[BadgeContext, set[str]]
+) -> Iterator[BadgeFact]:
     """Yield a badge with a qualifier that excludes the contexts where it is false, if there is such a qualifier."""
     direct = [context for context in kinds_by_context if not context.embedding]
     direct_kinds: set[str] = set()
@@ -427,7 +432,7 @@ def _apply(badges: Badges, overrides: BadgeOverrides, origin: Origin) -> None:
 
     def update(name: BadgeName, *, is_present: bool | None, value: Json | None = None) -> None:
         if is_present:
-            badges[name] = Badge(name=name, origin=origin, value=value)
+            badges[name] = BadgeFact(name=name, origin=origin, value=value)
         elif is_present is not None:
             badges.pop(name, None)
 
@@ -443,7 +448,7 @@ def _apply(badges: Badges, overrides: BadgeOverrides, origin: Origin) -> None:
         update("feature-gate", is_present=bool(overrides.feature_gate), value=Json(overrides.feature_gate))
 
 
-def _finish(badges: Badges, *overlays: BadgeOverrides | None) -> tuple[Badge, ...]:
+def _finish(badges: Badges, *overlays: BadgeOverrides | None) -> tuple[BadgeFact, ...]:
     """Apply the corrections of overlays and return the badges in display order."""
     for overrides in filter(None, overlays):
         drop_overridden_status(badges, overrides)

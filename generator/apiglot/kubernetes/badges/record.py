@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from typing import Literal
 
-from apiglot.kubernetes.stages.maturity import History
+from apiglot.kubernetes.stages.maturity import StageHistory
 from apiglot.model.types import Json
 from apiglot.record import Record
 
@@ -32,7 +32,7 @@ BadgeName = Literal[
 STAGES: tuple[BadgeName, ...] = ("alpha", "beta")
 
 
-class Badge(Record, frozen=True, kw_only=True):
+class BadgeFact(Record, frozen=True, kw_only=True):
     """A short fact that is shown beside a name."""
 
     name: BadgeName
@@ -45,7 +45,7 @@ class Badge(Record, frozen=True, kw_only=True):
     """Whether the badge is true in several kinds, but not below their templates."""
     release: str = ""
     """The Kubernetes release in which the badge is true, or since which."""
-    history: History | None = None
+    history: StageHistory | None = None
     """Set where the reader's release is unknown or newer than the tables, so that only dated statements are true."""
     is_unconfirmed: bool = False
     """Whether only a description states it, although it changes with Kubernetes' releases."""
@@ -56,4 +56,4 @@ class Badge(Record, frozen=True, kw_only=True):
         return tuple(self.value.value.split(", ")) if self.value else ()
 
 
-Badges = dict[BadgeName, Badge]
+Badges = dict[BadgeName, BadgeFact]

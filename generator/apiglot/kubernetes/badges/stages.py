@@ -7,11 +7,11 @@ from collections.abc import Collection, Iterable, Iterator
 
 from msgspec.structs import replace
 
-from apiglot.kubernetes.badges.record import STAGES, Badge, BadgeName, Badges
+from apiglot.kubernetes.badges.record import STAGES, BadgeFact, BadgeName, Badges
 from apiglot.kubernetes.stages.lookup import Placement, names_kubernetes_gate
 from apiglot.kubernetes.stages.maturity import (
-    History,
     Maturity,
+    StageHistory,
     Subject,
     find_history,
     find_maturity,
@@ -38,7 +38,7 @@ def apply_tables(badges: Badges, placement: Placement | None, description: str) 
         _apply_history(badges, subject, description)
         return
     if added := find_own_first_release(subject):
-        badges["since"] = Badge(name="since", origin="built-in", release=format_release(added))
+        badges["since"] = BadgeFact(name="since", origin="built-in", release=format_release(added))
     stable_from = find_history(subject).stable_from
     if placement.is_covered and (maturity := find_maturity(subject, release)):
         _replace_status(badges, _describe_maturity(subject, maturity, release, description))
@@ -50,7 +50,9 @@ def apply_tables(badges: Badges, placement: Placement | None, description: str) 
     else:
         mark_unconfirmed(badges)
         if stable_from:
-            badges["history"] = Badge(name="history", origin="built-in", history=History(stable_from=stable_from))
+            badges["history"] = BadgeFact(
+                name="history", origin="built-in", history=StageHistory(stable_from=stable_from)
+            )
 
 
 def mark_unconfirmed(badges: Badges) -> None:
@@ -60,28 +62,28 @@ def mark_unconfirmed(badges: Badges) -> None:
             badges[name] = replace(badges[name], is_unconfirmed=True)
 
 
-def _replace_status(badges: Badges, status: Iterable[Badge]) -> None:
+def _replace_status(badges: Badges, status: Iterable[BadgeFact]) -> None:
     for name in _STATED:
         badges.pop(name, None)
     badges.update((badge.name, badge) for badge in status)
 
 
-def _describe_maturity(subject: Subject, maturity: Maturity, release: int, description: str) -> Iterator[Badge]:
+def _describe_maturity(subject: Subject, maturity: Maturity, release: int, description: str) -> Iterator[BadgeFact]:
     if not maturity.gates:
         yield from _describe_stable(subject, description)
         return
     # A type is no more stable than its API version.
     stages = (maturity.stage, "" if subject.field else _find_version_stage(subject))
     if stage := next((name for name in STAGES if name in stages), None):
-        yield Badge(name=stage, origin="built-in")
+        yield BadgeFact(name=stage, origin="built-in")
     yield _create_gate_badge("feature-gate", maturity.gates, release)
     if maturity.disabled_gates:
         yield _create_gate_badge("off-by-default", maturity.disabled_gates, release)
     if _contradicts(description, subject, maturity):
-        yield Badge(name="outdated-status", origin="built-in")
+        yield BadgeFact(name="outdated-status", origin="built-in")
 
 
-def _describe_last_known(subject: Subject, maturity: Maturity, release: int, stated: Badges) -> list[Badge]:
+def _describe_last_known(subject: Subject, maturity: Maturity, release: int, stated: Badges) -> list[BadgeFact]:
     """Return the facts of the tables' last release with their date, for a model of a later one.
 
     A feature never goes back to an earlier stage. So the description is newer than the tables if it states a later
@@ -96,17 +98,17 @@ def _describe_last_known(subject: Subject, maturity: Maturity, release: int, sta
     if stages == ["alpha"] and "beta" in stated:
         return [stated["beta"], *(badge for badge in status if badge.name != "alpha")]
     if stages == ["beta"] and "alpha" in stated:
-        status.append(Badge(name="outdated-status", origin="built-in"))
+        status.append(BadgeFact(name="outdated-status", origin="built-in"))
     return status
 
 
-def _describe_stable(subject: Subject, description: str) -> Iterator[Badge]:
+def _describe_stable(subject: Subject, description: str) -> Iterator[BadgeFact]:
     """Yield nothing, unless the description still speaks of an earlier stage or of the gate."""
     stable_from = find_history(subject).stable_from
     if stable_from and _contradicts(description, subject, Maturity("stable", (), ())):
         name: BadgeName = "ungated" if _find_version_stage(subject) else "stable"
-        yield Badge(name=name, origin="built-in", release=format_release(stable_from))
-        yield Badge(name="outdated-status", origin="built-in")
+        yield BadgeFact(name=name, origin="built-in", release=format_release(stable_from))
+        yield BadgeFact(name="outdated-status", origin="built-in")
 
 
 def _apply_history(badges: Badges, subject: Subject, description: str) -> None:
@@ -117,25 +119,25 @@ def _apply_history(badges: Badges, subject: Subject, description: str) -> None:
         return
     mark_unconfirmed(badges)
     if history.added and subject.field:
-        badges["history"] = Badge(name="history", origin="built-in", history=history)
+        badges["history"] = BadgeFact(name="history", origin="built-in", history=history)
 
 
-def _describe_gated_history(subject: Subject, history: History, description: str) -> Iterator[Badge]:
-    if history != History():
-        yield Badge(name="history", origin="built-in", history=history)
+def _describe_gated_history(subject: Subject, history: StageHistory, description: str) -> Iterator[BadgeFact]:
+    if history != StageHistory():
+        yield BadgeFact(name="history", origin="built-in", history=history)
     latest = history.off_as_of or history.stable_from or history.on_from
     if (maturity := find_maturity(subject, latest)) is None:
         return
     if maturity.gates:
-        yield Badge(name="feature-gate", origin="built-in", value=Json(", ".join(maturity.gates)))
+        yield BadgeFact(name="feature-gate", origin="built-in", value=Json(", ".join(maturity.gates)))
     if maturity.disabled_gates:
         yield replace(_create_gate_badge("off-by-default", maturity.disabled_gates, latest), history=history)
     if _contradicts(description, subject, maturity):
-        yield Badge(name="outdated-status", origin="built-in")
+        yield BadgeFact(name="outdated-status", origin="built-in")
 
 
-def _create_gate_badge(name: BadgeName, gates: Iterable[str], release: int) -> Badge:
-    return Badge(name=name, origin="built-in", value=Json(", ".join(gates)), release=format_release(release))
+def _create_gate_badge(name: BadgeName, gates: Iterable[str], release: int) -> BadgeFact:
+    return BadgeFact(name=name, origin="built-in", value=Json(", ".join(gates)), release=format_release(release))
 
 
 def _find_version_stage(subject: Subject) -> str:
@@ -170,7 +172,7 @@ def _names_gate(description: str, gate: str) -> bool:
     return gate in description and re.search("|".join(uses), " ".join(description.split())) is not None
 
 
-def inherit_disabled_gates(badges: Badges, above: Badge | None) -> None:
+def inherit_disabled_gates(badges: Badges, above: BadgeFact | None) -> None:
     """Add the `off-by-default` badge of the field above, since a server drops that field with all its content."""
     if above is not None:
         own = badges.get("off-by-default", above)
@@ -178,7 +180,7 @@ def inherit_disabled_gates(badges: Badges, above: Badge | None) -> None:
         badges["off-by-default"] = replace(own, value=Json(", ".join(gates)))
 
 
-def generalize_disabled_gates(uses: Collection[tuple[Badge, ...]]) -> Iterator[Badge]:
+def generalize_disabled_gates(uses: Collection[tuple[BadgeFact, ...]]) -> Iterator[BadgeFact]:
     """Yield a badge if a field is off by default in all its uses. It names the gates that they have in common."""
     disabled = [badge for badges in uses for badge in badges if badge.name == "off-by-default"]
     if len(disabled) == len(uses):

@@ -21,7 +21,7 @@ _TOKEN = re.compile(
 _ESCAPES = {"dash": "-", "dot": ".", "slash": "/", "underscores": "__"}
 
 
-class Operation(NamedTuple):
+class CelOperation(NamedTuple):
     """The outermost operation of an expression."""
 
     operator: str
@@ -35,7 +35,7 @@ def tokenize(rule: str) -> list[str]:
     return [re.sub(r"""\A'([^'"\\]*)'\Z""", r'"\1"', token) for token in _TOKEN.findall(rule) if token]
 
 
-def parse_operation(tokens: list[str]) -> Operation:
+def parse_operation(tokens: list[str]) -> CelOperation:
     """Split an expression at the operator that binds most weakly. Malformed input gives some result, never an error."""
     outer = _list_outer_positions(tokens)
 
@@ -44,15 +44,15 @@ def parse_operation(tokens: list[str]) -> Operation:
 
     for operator, cuts in (("?", find("?")[:1] + find(":")[:1]), ("||", find("||")), ("&&", find("&&"))):
         if cuts:
-            return Operation(operator, _cut(tokens, cuts))
+            return CelOperation(operator, _cut(tokens, cuts))
     if cuts := find(*COMPARISONS):
-        return Operation(tokens[cuts[-1]], _cut(tokens, cuts[-1:]))
+        return CelOperation(tokens[cuts[-1]], _cut(tokens, cuts[-1:]))
     if tokens[:1] == ["!"]:
-        return Operation("!", (tokens[1:],))
+        return CelOperation("!", (tokens[1:],))
     if not outer or tokens[outer[-1]] != "(":
-        return Operation("")
+        return CelOperation("")
     function, inside = tokens[: outer[-1]], tokens[outer[-1] + 1 : -1]
-    return Operation("call", (function, inside)) if function else Operation("(", (inside,))
+    return CelOperation("call", (function, inside)) if function else CelOperation("(", (inside,))
 
 
 def parse_literal(text: str) -> Any:

@@ -17,7 +17,7 @@ from apiglot.record import Record
 _BOUNDARY = re.compile(r"(?:---|\.\.\.)(?:\s|$)")
 
 
-class Sample(Record, frozen=True, kw_only=True):
+class SampleManifest(Record, frozen=True, kw_only=True):
     """One manifest of a sample file."""
 
     api_version: str
@@ -30,7 +30,7 @@ class Sample(Record, frozen=True, kw_only=True):
     """Whether `text` is the author's own, with its comments and line numbers."""
 
 
-def parse_samples(text: str, file: str) -> list[Sample]:
+def parse_samples(text: str, file: str) -> list[SampleManifest]:
     """Return the manifests of a YAML or JSON file, including those in a List or in OLM's `alm-examples`.
 
     Raises:
@@ -43,7 +43,7 @@ def parse_samples(text: str, file: str) -> list[Sample]:
         for manifest in _unpack(document, file):
             verbatim = manifest is document and re.search(r"^kind:", source, re.MULTILINE) is not None
             samples.append(
-                Sample(
+                SampleManifest(
                     api_version=str(manifest["apiVersion"]),
                     kind=str(manifest["kind"]),
                     text=source if verbatim else format_manifest(manifest),
@@ -55,7 +55,7 @@ def parse_samples(text: str, file: str) -> list[Sample]:
     return samples
 
 
-def add_samples(api: Api, samples: Iterable[Sample]) -> Api:
+def add_samples(api: Api, samples: Iterable[SampleManifest]) -> Api:
     """Return the API with each sample added to its kind, ahead of those that were imported."""
     texts: dict[tuple[str, str], list[str]] = {}
     for sample in samples:

@@ -30,7 +30,7 @@ class Maturity(NamedTuple):
     """Those of them that are off by default."""
 
 
-class History(Record, frozen=True, kw_only=True):
+class StageHistory(Record, frozen=True, kw_only=True):
     """The milestones of a type or field. One that it has not reached, or that has no date, is 0."""
 
     added: int = 0
@@ -102,20 +102,20 @@ def _find_gate_state(gate: str, release: int) -> GateState | None:
 
 
 @cache
-def find_history(subject: Subject) -> History:
+def find_history(subject: Subject) -> StageHistory:
     """Return the milestones of a type or field, up to the newest release of the tables."""
     lifetime = find_lifetime(subject)
     if lifetime is None:
-        return History()
+        return StageHistory()
     if subject not in load_tables().conditions:
-        return History(added=find_own_first_release(subject))
+        return StageHistory(added=find_own_first_release(subject))
     on_from = stable_from = 0
     maturity = None
     for release in range(lifetime.first_at_path, lifetime.last + 1):
         maturity = find_maturity(subject, release)
         on_from = (on_from or release) if maturity and not maturity.disabled_gates else 0
         stable_from = (stable_from or release) if maturity and not maturity.gates else 0
-    return History(
+    return StageHistory(
         added=lifetime.first_at_path,
         on_from=on_from,
         stable_from=stable_from,

@@ -18,7 +18,7 @@ from msgspec.structs import replace
 
 from apiglot.errors import ModelError
 from apiglot.model.api import Api, CommonDefinition, Definition, DocumentedValue, Facts, Field, Resource
-from apiglot.model.field_paths import FieldPathResolver, Place, parse_field_path
+from apiglot.model.field_paths import FieldPathResolver, PathTarget, parse_field_path
 from apiglot.model.storage.files import read_format
 from apiglot.model.storage.yaml_reader import escape_pointer, parse_yaml
 from apiglot.model.storage.yaml_records import ConversionError, convert_data, locate_error
@@ -168,7 +168,7 @@ def apply_adoption(api: Api, adoption: Adoption) -> Api:
     return replace(api, resources=tuple(map(change_page, api.resources)), common=tuple(map(change_page, api.common)))
 
 
-def _resolve(text: str, resolver: FieldPathResolver) -> Place | None:
+def _resolve(text: str, resolver: FieldPathResolver) -> PathTarget | None:
     path = parse_field_path(text)
     return resolver.resolve(path) if path else None
 

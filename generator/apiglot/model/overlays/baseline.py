@@ -36,7 +36,7 @@ class ModelEntry(NamedTuple):
 Entries = Mapping[EntryPath, ModelEntry]
 
 
-class Baseline(Record, frozen=True, kw_only=True):
+class ImportBaseline(Record, frozen=True, kw_only=True):
     """What earlier imports wrote. A format 1 model has an empty baseline."""
 
     sources: frozenset[str] = frozenset()
@@ -83,14 +83,14 @@ def digest_attributes(entry: ModelEntry) -> dict[str, str]:
     }
 
 
-def parse_baseline(data: bytes | None, *, where: str) -> Baseline:
+def parse_baseline(data: bytes | None, *, where: str) -> ImportBaseline:
     """Parse the baseline file; None stands for a missing file.
 
     Raises:
         ModelError: The file is damaged.
     """
     if data is None:
-        return Baseline()
+        return ImportBaseline()
     try:
         file = msgspec.json.decode(data, type=_BaselineFile)
     except (msgspec.DecodeError, UnicodeError):
@@ -103,10 +103,10 @@ def parse_baseline(data: bytes | None, *, where: str) -> Baseline:
         for parent, lines in groups.items()
         for name, line in lines.items()
     }
-    return Baseline(sources=frozenset(file.sources), digests=digests)
+    return ImportBaseline(sources=frozenset(file.sources), digests=digests)
 
 
-def format_baseline(baseline: Baseline) -> str:
+def format_baseline(baseline: ImportBaseline) -> str:
     """Return the text of the baseline file: one line per entry, and a blank line between two entries.
 
     Git merges changes of two lines only if another line separates them.

@@ -11,7 +11,7 @@ from typing import Any
 from apiglot.errors import ModelError
 from apiglot.model.api import Api
 from apiglot.model.overlays.baseline import Entries
-from apiglot.model.overlays.edits import Edit
+from apiglot.model.overlays.edits import ModelEdit
 from apiglot.model.overlays.overlay import (
     FOLDER,
     EntryPath,
@@ -39,7 +39,7 @@ class OverlayEditor:
         self._data.update((path, read_sections(each.text, each.where)) for path, each in self._overlays.items())
         self._changed: set[str] = set()
 
-    def keep(self, edit: Edit, current: Entries, result: Entries) -> str:
+    def keep(self, edit: ModelEdit, current: Entries, result: Entries) -> str:
         """Express an edit in an overlay, and return the overlay's path.
 
         Returns "" if that is impossible: the source removed the edited entry, or an overlay sets the value already.
@@ -96,7 +96,7 @@ class OverlayEditor:
                 return appended
         return copy_comments(old, rewritten)
 
-    def _find_stem(self, edit: Edit, current: Entries, result: Entries) -> str:
+    def _find_stem(self, edit: ModelEdit, current: Entries, result: Entries) -> str:
         """Return the file that the edited entry belongs to after the import, or ""."""
         owner = edit.location[:2] if edit.action == "added" else edit.location
         if owner in result:

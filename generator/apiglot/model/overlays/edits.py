@@ -5,11 +5,11 @@ from __future__ import annotations
 from collections.abc import Collection, Iterator, Mapping
 from typing import Literal, NamedTuple
 
-from apiglot.model.overlays.baseline import Baseline, Entries, digest_attributes
+from apiglot.model.overlays.baseline import Entries, ImportBaseline, digest_attributes
 from apiglot.model.overlays.overlay import EntryPath
 
 
-class Edit(NamedTuple):
+class ModelEdit(NamedTuple):
     """One difference between the model and what was imported."""
 
     stem: str
@@ -33,7 +33,7 @@ class Edit(NamedTuple):
 class EditFinder:
     """Distinguishes imported entries of a model from those that a user wrote."""
 
-    def __init__(self, entries: Entries, baseline: Baseline, implied: Collection[EntryPath] = ()) -> None:
+    def __init__(self, entries: Entries, baseline: ImportBaseline, implied: Collection[EntryPath] = ()) -> None:
         """Take a model and its baseline. `implied` has the built-in parameters, which no file of the model defines."""
         self._implied = implied
         self.entries = entries
@@ -51,7 +51,7 @@ class EditFinder:
             return entry.page in self.baseline.digests or entry.source not in self._unrecorded
         return not self._unrecorded
 
-    def find_dropped_edits(self, result: Entries) -> Iterator[Edit]:
+    def find_dropped_edits(self, result: Entries) -> Iterator[ModelEdit]:
         """Yield each edit that is in the model but not in the result of an import."""
         for location, entry in self.entries.items():
             is_replaced = location not in result or result[location].attributes != entry.attributes
@@ -61,9 +61,9 @@ class EditFinder:
         for location in sorted((result.keys() & self.baseline.digests.keys()) - self.entries.keys()):
             # Deleting a whole file is a way to start again. The fields of a removed type need no edits of their own.
             if result[location].stem in stems and (location == location[:2] or location[:2] in self.entries):
-                yield Edit(result[location].stem, location, "removed")
+                yield ModelEdit(result[location].stem, location, "removed")
 
-    def _compare(self, location: EntryPath, result: Entries) -> Iterator[Edit]:
+    def _compare(self, location: EntryPath, result: Entries) -> Iterator[ModelEdit]:
         entry = self.entries[location]
         handwritten = self.is_handwritten(location)
         recorded = {} if handwritten else self.baseline.digests.get(location, {})
@@ -71,10 +71,10 @@ class EditFinder:
         if location[0] == "sources" and not certain:
             return  # Format 1 stored only a title and a version here, and no page showed them.
         if location not in result and (handwritten or not certain):
-            yield Edit(entry.stem, location, "added", certain=certain)
+            yield ModelEdit(entry.stem, location, "added", certain=certain)
             return
         current = digest_attributes(entry)
         incoming = digest_attributes(result[location]) if location in result else {}
         for attribute in sorted(current.keys() | recorded.keys()):
             if current.get(attribute) not in (recorded.get(attribute), incoming.get(attribute)):
-                yield Edit(entry.stem, location, "changed", attribute, certain)
+                yield ModelEdit(entry.stem, location, "changed", attribute, certain)

@@ -14,19 +14,19 @@ from apiglot.model.short_forms.implied import OBJECT_FIELDS, build_list_definiti
 from apiglot.model.short_forms.operation_sets import OperationSets, quote_status_codes
 from apiglot.model.short_forms.rest_api import expand_rest_file
 from apiglot.model.short_forms.type_names import TypeNames
-from apiglot.model.storage.entries import Entry
+from apiglot.model.storage.entries import WrittenEntry
 from apiglot.model.types import GroupVersionKind, custom_resource_name
 from apiglot.record import Record
 
 _File = TypeVar("_File", bound=Record)
 
 
-def names_operation_set(file: Entry) -> bool:
+def names_operation_set(file: WrittenEntry) -> bool:
     """Return whether a file is a short resource: its `operations` are a set, and not a list."""
     return isinstance(file.get("operations").value, str | dict)
 
 
-def read_definitions(file: Entry, type_: type[Record]) -> tuple[Definition, ...]:
+def read_definitions(file: WrittenEntry, type_: type[Record]) -> tuple[Definition, ...]:
     """Return the definitions of a file with their full names, before its references can be resolved."""
     if type_ is Resource and names_operation_set(file):
         return _read_short_resource(file, str).definitions
@@ -43,7 +43,7 @@ class Expander:
         self.used_parameters: dict[str, Parameter] = {}
         """The parameters of the sets that were expanded so far, by key. parameters.yaml need not have them."""
 
-    def expand(self, file: Entry, type_: type[_File], parameters: Mapping[str, Parameter]) -> _File | Resource:
+    def expand(self, file: WrittenEntry, type_: type[_File], parameters: Mapping[str, Parameter]) -> _File | Resource:
         """Return the record of a file. `parameters` has those of parameters.yaml, by key."""
         own = [definition.name for definition in read_definitions(file, type_)]
         resolve = partial(self._names.resolve, own=own, in_kubernetes=self._has_kinds)
@@ -58,21 +58,21 @@ class Expander:
         return replace(resource, operations=tuple(operations))
 
     def expand_discovery(
-        self, file: Entry, parameters: Mapping[str, Parameter]
+        self, file: WrittenEntry, parameters: Mapping[str, Parameter]
     ) -> tuple[tuple[Operation, ...], Source | None]:
         """Return the operations of discovery.yaml, and the REST API that its other keys describe."""
         resolve = partial(self._names.resolve, own=[], in_kubernetes=self._has_kinds)
         return expand_rest_file(file, self._sets, parameters, resolve)
 
 
-def _convert(file: Entry, type_: type[_File], resolve: Callable[[str], str]) -> _File:
+def _convert(file: WrittenEntry, type_: type[_File], resolve: Callable[[str], str]) -> _File:
     operations = file.get("operations").value
     for operation in operations if isinstance(operations, list) else ():
         quote_status_codes(operation)
     return file.convert(type_, resolve)
 
 
-def _read_short_resource(file: Entry, resolve: Callable[[str], str]) -> Resource:
+def _read_short_resource(file: WrittenEntry, resolve: Callable[[str], str]) -> Resource:
     """Return a resource with full names and its implied parts, but without operations.
 
     Implied entries follow the written ones, so that a position in the record is also one in the file.

@@ -15,7 +15,7 @@ from apiglot.model.operation_faults import ACTION_METHODS, find_operation_faults
 from apiglot.model.short_forms.implied import build_name_parameter, read_built_in_parameters
 from apiglot.model.short_forms.placeholders import Placeholders
 from apiglot.model.short_forms.wordings import has_own_wording, merge_wordings, require_parameters
-from apiglot.model.storage.entries import Entry
+from apiglot.model.storage.entries import WrittenEntry
 from apiglot.model.storage.yaml_records import ConversionError, convert_data
 from apiglot.model.suggestions import suggest_choice
 from apiglot.record import Record
@@ -70,20 +70,20 @@ class OperationsFile(Record, frozen=True, kw_only=True):
 class _Template(NamedTuple):
     """An operation whose keys may come from several sets and files."""
 
-    entry: Entry
+    entry: WrittenEntry
     """The last place that added or changed it."""
-    keys: dict[str, Entry]
-    replaced_parameters: tuple[Entry, ...] = ()
+    keys: dict[str, WrittenEntry]
+    replaced_parameters: tuple[WrittenEntry, ...] = ()
     """The earlier lists under `parameters`, which later ones changed, the oldest first."""
 
-    def change(self, place: Entry, keys: dict[str, Entry]) -> _Template:
+    def change(self, place: WrittenEntry, keys: dict[str, WrittenEntry]) -> _Template:
         replaced = (self.get("parameters"),) if "parameters" in keys else ()
         return _Template(place, self.keys | keys, self.replaced_parameters + replaced)
 
-    def get(self, key: str) -> Entry:
+    def get(self, key: str) -> WrittenEntry:
         return self.keys.get(key) or self.entry.get(key)
 
-    def find_changed(self, key: str) -> Entry:
+    def find_changed(self, key: str) -> WrittenEntry:
         """Return the place to report a mistake in a key: the last change, which is in the author's file."""
         return self.get(key) if self.get(key).where == self.entry.where else self.entry
 
@@ -92,7 +92,7 @@ class _FlatSet(NamedTuple):
     """A set together with all that it extends."""
 
     templates: dict[str, _Template]
-    values: dict[str, Entry]
+    values: dict[str, WrittenEntry]
     length: int = 0
     """The number of sets in its chain, itself included."""
 
@@ -100,9 +100,9 @@ class _FlatSet(NamedTuple):
 class OperationSets:
     """The sets and parameter groups of one operations.yaml, on top of the built-in ones."""
 
-    def __init__(self, file: Entry, built_in: OperationSets | None = None) -> None:
+    def __init__(self, file: WrittenEntry, built_in: OperationSets | None = None) -> None:
         file.without("parameter_groups", "sets").convert(OperationsFile)
-        self._groups: dict[str, list[Entry]] = dict(built_in._groups) if built_in else {}  # noqa: SLF001
+        self._groups: dict[str, list[WrittenEntry]] = dict(built_in._groups) if built_in else {}  # noqa: SLF001
         self._sets: dict[str, _FlatSet] = dict(built_in._sets) if built_in else {}  # noqa: SLF001
         for name, group in file.get("parameter_groups").as_mapping().items():
             members = [member for member in group.as_names() if member.value != _BUILT_IN_MEMBERS]
@@ -117,7 +117,7 @@ class OperationSets:
 
     def expand(
         self,
-        choice: Entry,
+        choice: WrittenEntry,
         resource: Resource,
         list_type: str,
         parameters: Mapping[str, Parameter],
@@ -152,7 +152,7 @@ class OperationSets:
                     raise template.find_changed(key).error(f"{identity} is also the operation {other!r}; change one")
             yield operation, tuple(used.values())
 
-    def _find_set(self, name: Entry, extenders: int = 0) -> _FlatSet:
+    def _find_set(self, name: WrittenEntry, extenders: int = 0) -> _FlatSet:
         """Return a set by its name. `extenders` counts the sets that are waiting for it, each extending the next."""
         if entry := self._unread.pop(name.value, None):
             self._sets[name.value] = self._flatten(entry, extenders)
@@ -162,13 +162,13 @@ class OperationSets:
             raise name.error(f"the set {name.value!r} extends itself; start from another, such as standard")
         raise name.error(f"unknown set of operations {name.value!r}{suggest_choice(name.value, self._names)}")
 
-    def find_group(self, name: Entry) -> list[Entry]:
+    def find_group(self, name: WrittenEntry) -> list[WrittenEntry]:
         """Return the keys in a group of parameters, or raise a `ModelError` at its unknown name."""
         if name.value not in self._groups:
             raise name.error(f"unknown parameter group {name.value!r}{suggest_choice(name.value, self._groups)}")
         return self._groups[name.value]
 
-    def _flatten(self, entry: Entry, extenders: int = 0) -> _FlatSet:
+    def _flatten(self, entry: WrittenEntry, extenders: int = 0) -> _FlatSet:
         stated = entry.without("all", "change", "add").convert(OperationSet)
         base = _FlatSet({}, {})
         if stated.extends and extenders < MAX_CHAIN:
@@ -201,7 +201,7 @@ class OperationSets:
         name_parameter = build_name_parameter(kind)
         known = {**read_built_in_parameters(), name_parameter.key: name_parameter, **own}
         places = zip(operation.parameters, template.get("parameters").as_names(), strict=True)
-        members: list[Entry] = []
+        members: list[WrittenEntry] = []
         for group in template.get("parameter_groups").as_names():
             members += self.find_group(group)
         require_parameters((*(place._replace(value=key) for key, place in places), *members), known)
@@ -239,13 +239,13 @@ def _keep_reworded_lists(
 def load_built_in_sets() -> OperationSets:
     """Return the sets `standard` and `none`."""
     path = Path(__file__).with_name("standard.yaml")
-    return OperationSets(Entry.parse(path.read_text(encoding="utf-8"), str(path)))
+    return OperationSets(WrittenEntry.parse(path.read_text(encoding="utf-8"), str(path)))
 
 
 def derive_standard_operations(resource: Resource, list_type: str) -> Iterator[tuple[Operation, tuple[Parameter, ...]]]:
     """Yield the operations that an API server offers for a custom resource, each with its built-in parameters."""
     # No author wrote this choice, so there is no place to report a mistake at.
-    return load_built_in_sets().expand(Entry("standard", text="", where=""), resource, list_type, {})
+    return load_built_in_sets().expand(WrittenEntry("standard", text="", where=""), resource, list_type, {})
 
 
 def quote_status_codes(operation: Any) -> None:
@@ -257,7 +257,7 @@ def quote_status_codes(operation: Any) -> None:
                     response["code"] = str(response["code"])
 
 
-def _applies(condition: Entry, resource: Resource) -> bool:
+def _applies(condition: WrittenEntry, resource: Resource) -> bool:
     match condition.value:
         case None | "always":
             return True

@@ -7,7 +7,7 @@ from collections.abc import Mapping
 from typing import Any
 
 from apiglot.model.api import Resource
-from apiglot.model.storage.entries import Entry
+from apiglot.model.storage.entries import WrittenEntry
 from apiglot.model.suggestions import suggest_choice
 from apiglot.model.types import Ref
 
@@ -36,13 +36,13 @@ def compute_built_in_values(resource: Resource, list_type: str) -> dict[str, str
 class Placeholders:
     """Fills in the placeholders for one resource, up to `MAX_EXPANDED_SIZE`."""
 
-    def __init__(self, resource: Resource, list_type: str, own: Mapping[str, Entry]) -> None:
+    def __init__(self, resource: Resource, list_type: str, own: Mapping[str, WrittenEntry]) -> None:
         """Take a resource, the full name of its list type, and the `values` of its set."""
         self._size = 0
         self._values = compute_built_in_values(resource, list_type)
         self._values |= {name: self.fill(entry) for name, entry in own.items()}
 
-    def fill(self, entry: Entry) -> Any:
+    def fill(self, entry: WrittenEntry) -> Any:
         """Return a copy of an entry's data with its placeholders replaced.
 
         Raises:
@@ -50,7 +50,7 @@ class Placeholders:
         """
         return self._fill(entry.value, entry)
 
-    def _fill(self, value: Any, place: Entry) -> Any:
+    def _fill(self, value: Any, place: WrittenEntry) -> Any:
         self._count(len(value) if isinstance(value, str) else 1, place)
         if isinstance(value, dict):
             return {key: self._fill(item, place) for key, item in value.items()}
@@ -60,13 +60,13 @@ class Placeholders:
             return _PLACEHOLDER.sub(lambda match: self._look_up(match[1], place), value)
         return value
 
-    def _look_up(self, name: str, place: Entry) -> str:
+    def _look_up(self, name: str, place: WrittenEntry) -> str:
         if name not in self._values:
             raise place.error(f"unknown placeholder <<{name}>>{suggest_choice(name, self._values)}")
         self._count(len(self._values[name]), place)
         return self._values[name]
 
-    def _count(self, size: int, place: Entry) -> None:
+    def _count(self, size: int, place: WrittenEntry) -> None:
         self._size += size
         if self._size > MAX_EXPANDED_SIZE:
             limit = f"{MAX_EXPANDED_SIZE:,} characters"

@@ -10,7 +10,7 @@ from msgspec.structs import replace
 from apiglot.model.api import Credential, Operation, Parameter, Response, SecurityScheme, Server, Source, Tag
 from apiglot.model.short_forms.operation_sets import OperationSets, quote_status_codes
 from apiglot.model.short_forms.wordings import merge_wordings, require_parameters
-from apiglot.model.storage.entries import Entry
+from apiglot.model.storage.entries import WrittenEntry
 from apiglot.model.suggestions import suggest_choice
 from apiglot.record import Record
 
@@ -72,7 +72,7 @@ class RestFile(Record, frozen=True, kw_only=True):
 
 
 def expand_rest_file(
-    file: Entry, sets: OperationSets, parameters: Mapping[str, Parameter], resolve: Callable[[str], str]
+    file: WrittenEntry, sets: OperationSets, parameters: Mapping[str, Parameter], resolve: Callable[[str], str]
 ) -> tuple[tuple[Operation, ...], Source | None]:
     """Return the operations of discovery.yaml, and the API that the other keys describe, if there are any.
 
@@ -121,14 +121,14 @@ class _OperationExpander:
     """Gives the operations of one file what they share."""
 
     def __init__(
-        self, file: RestFile, defaults: Entry, sets: OperationSets, parameters: Mapping[str, Parameter]
+        self, file: RestFile, defaults: WrittenEntry, sets: OperationSets, parameters: Mapping[str, Parameter]
     ) -> None:
         self._file = file
         self._sets = sets
         self._parameters = parameters
         self._common_keys = self._list_keys(defaults)
 
-    def expand(self, written: RestOperation, entry: Entry) -> Operation:
+    def expand(self, written: RestOperation, entry: WrittenEntry) -> Operation:
         """Return an operation in the long form, given its record and its place in the file."""
         operation = Operation(**{name: getattr(written, name) for name in Operation.__struct_fields__})
         # An import gives the same id to an operation without one.
@@ -153,7 +153,7 @@ class _OperationExpander:
         operation = replace(operation, parameters=tuple(keys), responses=tuple(responses))
         return self._fill_in_defaults(operation, entry) if is_sharing else operation
 
-    def _fill_in_defaults(self, operation: Operation, entry: Entry) -> Operation:
+    def _fill_in_defaults(self, operation: Operation, entry: WrittenEntry) -> Operation:
         defaults = self._file.all
         returns_body = any(response.type for response in operation.responses)
         shared = {
@@ -165,12 +165,12 @@ class _OperationExpander:
         }
         return replace(operation, **{key: value for key, value in shared.items() if key not in entry.value})
 
-    def _list_keys(self, owner: Entry) -> list[str]:
+    def _list_keys(self, owner: WrittenEntry) -> list[str]:
         listed = owner.get("parameters").as_names()
         require_parameters(listed, self._parameters)
         return [key.value for key in listed] + self._list_members(owner)
 
-    def _list_members(self, owner: Entry) -> list[str]:
+    def _list_members(self, owner: WrittenEntry) -> list[str]:
         keys: list[str] = []
         for group in owner.get("parameter_groups").as_names():
             members = self._sets.find_group(group)
@@ -180,7 +180,7 @@ class _OperationExpander:
         return merge_wordings(keys, self._parameters)
 
 
-def _read_dropped(drop: Entry, shared: list[str]) -> set[str]:
+def _read_dropped(drop: WrittenEntry, shared: list[str]) -> set[str]:
     dropped = {str(item.value): item for item in drop.as_items()}
     for name, item in dropped.items():
         if name not in shared:
@@ -189,7 +189,7 @@ def _read_dropped(drop: Entry, shared: list[str]) -> set[str]:
     return set(dropped)
 
 
-def _check_schemes(file: Entry, schemes: Iterable[SecurityScheme]) -> None:
+def _check_schemes(file: WrittenEntry, schemes: Iterable[SecurityScheme]) -> None:
     """Refuse a scheme for which the samples would send nothing, or the wrong credential."""
     names = set()
     for scheme, entry in zip(schemes, file.get("security_schemes").as_items(), strict=True):

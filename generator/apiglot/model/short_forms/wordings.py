@@ -5,11 +5,11 @@ from __future__ import annotations
 from collections.abc import Iterable, Mapping, Sequence
 
 from apiglot.model.api import Parameter
-from apiglot.model.storage.entries import Entry
+from apiglot.model.storage.entries import WrittenEntry
 from apiglot.model.suggestions import suggest_name
 
 
-def require_parameters(keys: Iterable[Entry], known: Mapping[str, Parameter]) -> None:
+def require_parameters(keys: Iterable[WrittenEntry], known: Mapping[str, Parameter]) -> None:
     """Raise a `ModelError` at the first key that is not that of a known parameter."""
     for key in keys:
         if key.value not in known:

@@ -34,7 +34,7 @@ from apiglot.model.short_forms.expansion import Expander, names_operation_set, r
 from apiglot.model.short_forms.operation_sets import OperationSets, OperationsFile, load_built_in_sets
 from apiglot.model.short_forms.rest_api import add_tags, is_handwritten_rest
 from apiglot.model.short_forms.type_names import TypeNames
-from apiglot.model.storage.entries import Entry
+from apiglot.model.storage.entries import WrittenEntry
 from apiglot.model.storage.type_chains import MAX_CHAIN, find_long_chain
 from apiglot.model.storage.yaml_reader import parse_yaml
 from apiglot.model.storage.yaml_records import convert_if_valid, locate_error
@@ -250,8 +250,8 @@ class _ModelLoader:
         path = self._paths.get(stem, f"{stem}.yaml")
         return f"{self._folder}/{path}" if self._folder else path
 
-    def _parse(self, stem: str) -> Entry:
-        return Entry.parse(self._texts.get(stem, ""), self._where(stem))
+    def _parse(self, stem: str) -> WrittenEntry:
+        return WrittenEntry.parse(self._texts.get(stem, ""), self._where(stem))
 
     def _choose_record(self, stem: str) -> type[Record]:
         if stem in _SHARED:
@@ -265,7 +265,7 @@ class _ModelLoader:
         """Return the record of each file but api.yaml and operations.yaml, and collect the parameters."""
         types = {stem: self._choose_record(stem) for stem in self._texts if stem not in ("api", OPERATION_SETS)}
         files: dict[str, Any] = {}
-        short: dict[str, Entry] = {}
+        short: dict[str, WrittenEntry] = {}
         names: list[str] = []
         handwritten_names: list[str] = []
         for stem, type_ in types.items():

@@ -23,7 +23,7 @@ class Limits(Record, frozen=True, kw_only=True):
 
 
 @dataclass
-class Usage:
+class LimitUsage:
     """How much of the limits a document and its referenced files have used."""
 
     nodes: int = 0

@@ -19,7 +19,7 @@ from typing import Any, NamedTuple
 import yaml
 
 from apiglot.errors import ApiglotError, ModelError, SourceError
-from apiglot.model.storage.limits import Limits, Usage, suggest_limit
+from apiglot.model.storage.limits import Limits, LimitUsage, suggest_limit
 
 MAX_DEPTH = 100
 """The nesting limit for project files."""
@@ -102,7 +102,7 @@ class _Dialect(NamedTuple):
     limits: Limits
     extras: bool
     """Whether it may have anchors, aliases, merge keys, and tags that JSON has types for."""
-    usage: Usage
+    usage: LimitUsage
 
 
 def parse_yaml(text: str, *, where: str, error: type[ApiglotError] = ModelError) -> Any:
@@ -111,7 +111,7 @@ def parse_yaml(text: str, *, where: str, error: type[ApiglotError] = ModelError)
     Raises:
         ApiglotError: Of the class `error`, with the line.
     """
-    rules = _Dialect(error, parse_scalar_1_2, Limits(depth=MAX_DEPTH), extras=False, usage=Usage())
+    rules = _Dialect(error, parse_scalar_1_2, Limits(depth=MAX_DEPTH), extras=False, usage=LimitUsage())
     result, line = None, 0
     for value, begin in _parse_documents(text, where, rules):
         if line:
@@ -121,7 +121,7 @@ def parse_yaml(text: str, *, where: str, error: type[ApiglotError] = ModelError)
 
 
 def parse_source_yaml(
-    text: str, where: str, limits: Limits, usage: Usage | None = None, *, yaml_1_2: bool = False
+    text: str, where: str, limits: Limits, usage: LimitUsage | None = None, *, yaml_1_2: bool = False
 ) -> Iterator[tuple[Any, int]]:
     """Yield each document of a source file with its first line, counted from 1.
 
@@ -129,7 +129,9 @@ def parse_source_yaml(
         SourceError: The text is invalid, has no JSON equivalent, or exceeds a limit.
     """
     scalar = _parse_json_scalar if yaml_1_2 else parse_scalar_1_1
-    return _parse_documents(text, where, _Dialect(SourceError, scalar, limits, extras=True, usage=usage or Usage()))
+    return _parse_documents(
+        text, where, _Dialect(SourceError, scalar, limits, extras=True, usage=usage or LimitUsage())
+    )
 
 
 def _parse_json_scalar(text: str) -> Any:

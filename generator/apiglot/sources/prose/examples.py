@@ -6,7 +6,7 @@ from collections.abc import Iterator
 from typing import Any
 
 from apiglot.sources.prose.files import Pointer
-from apiglot.sources.prose.places import REF, Node, Place
+from apiglot.sources.prose.places import REF, ProsePlace, SourceNode
 
 _KEYS = {
     "schema": ("example", "examples"),
@@ -18,7 +18,7 @@ _KEYS = {
 """The keys that hold example values, by the kind of their object."""
 
 
-def list_example_strings(node: Node) -> list[Place]:
+def list_example_strings(node: SourceNode) -> list[ProsePlace]:
     """Return a place for each string in a node's own examples, except the values of its enum."""
     if not isinstance(node.value, dict):
         return []
@@ -28,7 +28,7 @@ def list_example_strings(node: Node) -> list[Place]:
     for key in _KEYS.get(node.kind, ()):
         for steps, text in _iter_strings(node.value.get(key), (key,)):
             if text.strip() and text not in constants:
-                places.append(Place(node, ".".join(map(str, steps)), text, node.file, (*node.pointer, *steps)))
+                places.append(ProsePlace(node, ".".join(map(str, steps)), text, node.file, (*node.pointer, *steps)))
     return places
 
 

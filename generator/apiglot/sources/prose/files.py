@@ -15,9 +15,9 @@ from msgspec.structs import replace
 
 from apiglot.errors import SourceError
 from apiglot.model.storage.encoding import decode_unicode
-from apiglot.model.storage.limits import Limits, Usage
+from apiglot.model.storage.limits import Limits, LimitUsage
 from apiglot.sources.crds.xrd import is_xrd
-from apiglot.sources.reading.documents import Document, parse_values
+from apiglot.sources.reading.documents import InputFile, parse_values
 from apiglot.sources.reading.gate import Gate
 from apiglot.sources.reading.references import unescape_segment
 from apiglot.text import origins
@@ -38,7 +38,7 @@ class SourceFile:
         yaml_1_2: The YAML version of the document that references it. None if its own content decides.
     """
 
-    def __init__(self, document: Document, limits: Limits, *, yaml_1_2: bool | None = None) -> None:
+    def __init__(self, document: InputFile, limits: Limits, *, yaml_1_2: bool | None = None) -> None:
         self.document = document
         self.path = document.origin.file
         self.yaml_1_2 = yaml_1_2
@@ -70,7 +70,7 @@ class SourceFile:
         Raises:
             SourceError: The content is malformed or exceeds a limit.
         """
-        parsed = parse_values(replace(self.document, data=content), self._limits, Usage(), yaml_1_2=self.yaml_1_2)
+        parsed = parse_values(replace(self.document, data=content), self._limits, LimitUsage(), yaml_1_2=self.yaml_1_2)
         return [value for value, _ in parsed]
 
 
@@ -89,7 +89,7 @@ class FileSet:
         roots: The OpenAPI documents, CRDs and XRDs.
     """
 
-    def __init__(self, documents: Iterable[Document], limits: Limits) -> None:
+    def __init__(self, documents: Iterable[InputFile], limits: Limits) -> None:
         """Parse the documents. As in an import, a faulty file is skipped if it was only found in a folder.
 
         Raises:

@@ -19,9 +19,9 @@ from apiglot.sources.prose.places import (
     METHODS,
     REF,
     TEXTS,
-    Node,
-    Place,
     ProseDocument,
+    ProsePlace,
+    SourceNode,
     Trail,
     format_trail,
     list_operation_tags,
@@ -61,20 +61,20 @@ class Pairing:
     """
 
     def __init__(self, first: ProseDocument, second: ProseDocument) -> None:
-        self.places: list[tuple[Place, Place]] = []
+        self.places: list[tuple[ProsePlace, ProsePlace]] = []
         self.differences: list[Difference] = []
-        self.examples: list[tuple[Place, Difference]] = []
+        self.examples: list[tuple[ProsePlace, Difference]] = []
         self._first, self._second = first, second
-        self._operations: list[tuple[Node, Node]] = []
+        self._operations: list[tuple[SourceNode, SourceNode]] = []
         self.tag_names: dict[str, str] = {}
         self._shared_ids = _list_unique_ids(first) & _list_unique_ids(second)
-        self._strays: tuple[list[Node], list[Node]] = [], []
+        self._strays: tuple[list[SourceNode], list[SourceNode]] = [], []
         """The operations of each document that the other lacks at that path and method."""
         self._operations_are_settled = False
         self._seen: set[tuple[SourceFile, Pointer, SourceFile, Pointer]] = set()
 
         # Tags are known only by their operations, so they wait for those.
-        postponed: list[tuple[Node, Node]] = []
+        postponed: list[tuple[SourceNode, SourceNode]] = []
         self._walk([(first.root, second.root)], postponed)
         self._walk(self._match_strays(), postponed)
         self._match_tags()
@@ -84,7 +84,9 @@ class Pairing:
         self.places = list(distinct.values())
         self.differences.sort(key=lambda difference: difference.label)
 
-    def _walk(self, pairs: Sequence[tuple[Node, Node]], postponed: list[tuple[Node, Node]] | None) -> None:
+    def _walk(
+        self, pairs: Sequence[tuple[SourceNode, SourceNode]], postponed: list[tuple[SourceNode, SourceNode]] | None
+    ) -> None:
         waiting = deque(pairs)
         while waiting:
             one, other = pair = waiting.popleft()
@@ -98,12 +100,12 @@ class Pairing:
                 self._seen.add(identity)
                 waiting += self._compare(one, other)
 
-    def _are_other_operations(self, one: Node, other: Node) -> bool:
+    def _are_other_operations(self, one: SourceNode, other: SourceNode) -> bool:
         """Return whether two operations have the same request, but an `operationId` of theirs is elsewhere."""
         ids = {_find_operation_id(one), _find_operation_id(other)} if one.kind == "operation" else set()
         return len(ids) > 1 and not ids.isdisjoint(self._shared_ids)
 
-    def _compare(self, one: Node, other: Node) -> Iterator[tuple[Node, Node]]:
+    def _compare(self, one: SourceNode, other: SourceNode) -> Iterator[tuple[SourceNode, SourceNode]]:
         """Record the places and differences of two nodes, and yield the pairs below them."""
         own_places, other_places = self._first.list_places(one), self._second.list_places(other)
         self._match_places(own_places, other_places)
@@ -129,7 +131,7 @@ class Pairing:
             if own_child.kind != TEXTS or _has_same_order(one, other, own_child):
                 yield own_child, other_child
 
-    def _refers_elsewhere(self, one: Node, other: Node, target: Node) -> bool:
+    def _refers_elsewhere(self, one: SourceNode, other: SourceNode, target: SourceNode) -> bool:
         """Return whether the second document has the target of the first one's reference, but uses another."""
         expected = self._second.follow(other._replace(value=one.value))
         if expected is None:
@@ -137,14 +139,14 @@ class Pairing:
         ends = [self._second.resolve(node) for node in (expected, target)]
         return len({(end.file, end.pointer) for end in ends}) > 1
 
-    def _match_places(self, own: list[Place], others: list[Place]) -> None:
+    def _match_places(self, own: list[ProsePlace], others: list[ProsePlace]) -> None:
         by_key = {place.key: place for place in others if place.text}
         for place in own:
             # The items of a list in an extension have nothing but their position to go by.
             if place.text and place.key in by_key and _count_siblings(place, own) == _count_siblings(place, others):
                 self.places.append((place, by_key[place.key]))
 
-    def _compare_values(self, node: Node, own: dict[str, Any], other: dict[str, Any]) -> None:
+    def _compare_values(self, node: SourceNode, own: dict[str, Any], other: dict[str, Any]) -> None:
         if node.kind in ("operation", "tag"):
             key = "tags" if node.kind == "operation" else "name"
             own.pop(key, None)
@@ -157,7 +159,7 @@ class Pairing:
         self._note_differences(node.trail, own, other)
         self._find_translated_examples(node, self.differences[known:])
 
-    def _find_translated_examples(self, node: Node, differences: Sequence[Difference]) -> None:
+    def _find_translated_examples(self, node: SourceNode, differences: Sequence[Difference]) -> None:
         places = {place.label: place for place in list_example_strings(node)} if differences else {}
         for difference in differences:
             place, translation = places.get(difference.label), difference.second
@@ -186,7 +188,9 @@ class Pairing:
     def _note(self, trail: Trail, own: Any, other: Any) -> None:
         self.differences.append(Difference(format_trail(trail), own, other))
 
-    def _match_children(self, parent: Node, own: list[Node], others: list[Node]) -> Iterator[tuple[Node, Node]]:
+    def _match_children(
+        self, parent: SourceNode, own: list[SourceNode], others: list[SourceNode]
+    ) -> Iterator[tuple[SourceNode, SourceNode]]:
         own_keys = _number_repeats([self._identify(child, self._first) for child in own])
         other_keys = _number_repeats([self._identify(child, self._second) for child in others])
         unmatched = dict(zip(other_keys, others, strict=True))
@@ -217,7 +221,7 @@ class Pairing:
         for child in extra:
             self._note_unmatched(child, self._second)
 
-    def _note_unmatched(self, node: Node, document: ProseDocument) -> None:
+    def _note_unmatched(self, node: SourceNode, document: ProseDocument) -> None:
         # Tags need no declaration, and a document in several files may need no `components`.
         if node.trail[0] == "tags" or _is_shared_section(node.trail):
             return
@@ -228,11 +232,11 @@ class Pairing:
             else:
                 self._note_absence(member, document)
 
-    def _note_absence(self, node: Node, document: ProseDocument) -> None:
+    def _note_absence(self, node: SourceNode, document: ProseDocument) -> None:
         values = (node.value, _ABSENT) if document is self._first else (_ABSENT, node.value)
         self._note(node.trail, *values)
 
-    def _match_strays(self) -> list[tuple[Node, Node]]:
+    def _match_strays(self) -> list[tuple[SourceNode, SourceNode]]:
         """Return the operations that have the same `operationId` at another path or method."""
         self._operations_are_settled = True
         pairs = _take_unique_pairs(*self._strays, _find_operation_id)
@@ -243,7 +247,7 @@ class Pairing:
                 self._note_absence(node, document)
         return pairs
 
-    def _identify(self, node: Node, document: ProseDocument) -> Hashable:
+    def _identify(self, node: SourceNode, document: ProseDocument) -> Hashable:
         """Return what tells a node from its siblings, in any language."""
         name = node.trail[-1]
         if node.kind == "path":
@@ -260,7 +264,7 @@ class Pairing:
             return frozenset(rename.get(str(tag), str(tag)) for tag in value.get("tags") or ())
         return rename.get(name, name) if node.kind == "tag" else name
 
-    def _is_variant(self, one: Node, other: Node) -> bool:
+    def _is_variant(self, one: SourceNode, other: SourceNode) -> bool:
         if one.pointer[-1] != other.pointer[-1] or one.kind not in ("schema", "server"):
             return False
         own, others = _as_mapping(self._first.resolve(one).value), _as_mapping(self._second.resolve(other).value)
@@ -320,10 +324,10 @@ def _list_parts(document: ProseDocument) -> set[str]:
 
 
 def _take_unique_pairs(
-    own: list[Node], others: list[Node], identify: Callable[[Node], Hashable]
-) -> list[tuple[Node, Node]]:
+    own: list[SourceNode], others: list[SourceNode], identify: Callable[[SourceNode], Hashable]
+) -> list[tuple[SourceNode, SourceNode]]:
     """Remove the nodes that have an identity which occurs once in each list, and return them in pairs."""
-    groups: dict[Hashable, tuple[list[Node], list[Node]]] = {}
+    groups: dict[Hashable, tuple[list[SourceNode], list[SourceNode]]] = {}
     for side, nodes in enumerate((own, others)):
         for node in nodes:
             groups.setdefault(identify(node), ([], []))[side].append(node)
@@ -335,11 +339,11 @@ def _take_unique_pairs(
     return pairs
 
 
-def _identify_without_slash(path: Node) -> str:
+def _identify_without_slash(path: SourceNode) -> str:
     return _VARIABLE.sub("{}", path.trail[-1]).rstrip("/")
 
 
-def _locate_variable(parameter: Node) -> tuple[int, int] | None:
+def _locate_variable(parameter: SourceNode) -> tuple[int, int] | None:
     """Return the position of a path parameter among the variables of its path, and their number."""
     location, _, name = parameter.trail[-1].partition(" ")
     variables = _VARIABLE.findall(parameter.trail[1]) if parameter.trail[0] == "paths" and location == "path" else []
@@ -351,18 +355,18 @@ def _list_unique_ids(document: ProseDocument) -> set[str]:
     return {operation_id for operation_id, count in counts.items() if operation_id and count == 1}
 
 
-def _list_operation_ids(path: Node) -> frozenset[tuple[str, str]]:
+def _list_operation_ids(path: SourceNode) -> frozenset[tuple[str, str]]:
     """Return the method and the `operationId` of each operation of a path, or nothing unless all have one."""
     operations = {method: value for method, value in _as_mapping(path.value).items() if method in METHODS}
     ids = {method: str(_as_mapping(value).get("operationId", "")) for method, value in operations.items()}
     return frozenset(ids.items() if all(ids.values()) else ())
 
 
-def _find_operation_id(operation: Node) -> str:
+def _find_operation_id(operation: SourceNode) -> str:
     return str(_as_mapping(operation.value).get("operationId") or "")
 
 
-def _find_parent(tags: dict[str, Place], name: str) -> str:
+def _find_parent(tags: dict[str, ProsePlace], name: str) -> str:
     """Return the declared tag that a tag is nested under, or ""."""
     parent = tags[name].owner.value.get("parent")
     return parent if isinstance(parent, str) and parent in tags else ""
@@ -375,7 +379,7 @@ def _is_shared_section(trail: Trail) -> bool:
     return False
 
 
-def _identify_schema(node: Node, schema: dict[str, Any]) -> Hashable:
+def _identify_schema(node: SourceNode, schema: dict[str, Any]) -> Hashable:
     """Tell the alternatives of `oneOf` and the like apart by their fields and constants."""
     properties = _as_mapping(schema.get("properties"))
     if not properties and isinstance(ref := _as_mapping(node.value).get(REF), str):
@@ -398,17 +402,19 @@ def _number_repeats(keys: Sequence[Hashable]) -> list[Hashable]:
     return numbered
 
 
-def _has_same_order(one: Node, other: Node, texts: Node) -> bool:
+def _has_same_order(one: SourceNode, other: SourceNode, texts: SourceNode) -> bool:
     """Return whether the meanings of enum values can be matched. In a list, they follow the order of the values."""
     return isinstance(texts.value, dict) or one.value.get("enum") == other.value.get("enum")
 
 
-def _count_siblings(place: Place, places: Sequence[Place]) -> int:
+def _count_siblings(place: ProsePlace, places: Sequence[ProsePlace]) -> int:
     pattern = re.sub(r"\.\d+", "", place.key)
     return sum(re.sub(r"\.\d+", "", other.key) == pattern for other in places) if pattern != place.key else 1
 
 
-def _strip(node: Node, places: Sequence[Place], children: Sequence[Node], *, is_followed: bool) -> dict[str, Any]:
+def _strip(
+    node: SourceNode, places: Sequence[ProsePlace], children: Sequence[SourceNode], *, is_followed: bool
+) -> dict[str, Any]:
     """Return the value of a node without its prose, and without the parts that are compared as nodes."""
     skipped = {child.pointer[-1] for child in children} | ({REF} if is_followed else set())
     keys = {place.key for place in places}

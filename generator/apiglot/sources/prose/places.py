@@ -134,7 +134,7 @@ Trail = tuple[str, ...]
 """The way to an object by meaning. A parameter is `query limit`, not its position in a list."""
 
 
-class Node(NamedTuple):
+class SourceNode(NamedTuple):
     """An object or collection in a document."""
 
     kind: str
@@ -149,10 +149,10 @@ class Node(NamedTuple):
         return Origin(self.file.path, self.pointer)
 
 
-class Place(NamedTuple):
+class ProsePlace(NamedTuple):
     """A key of a source document that holds prose, or could hold a description."""
 
-    owner: Node
+    owner: SourceNode
     key: str
     """The key in the owner, such as `summary` or `x-mint.metadata.title`."""
     text: str
@@ -197,7 +197,7 @@ class ProseDocument:
 
     def __init__(self, root: Located, files: FileSet, prose_keys: Sequence[str] = ()) -> None:
         """Wrap one of the roots of `files`. `prose_keys` is the setting of that name."""
-        self.root = Node("document" if is_openapi(root.value) else "crd", *root, trail=())
+        self.root = SourceNode("document" if is_openapi(root.value) else "crd", *root, trail=())
         self._located = root
         self._files = files
         self._prose_keys = [key.split(".") for key in prose_keys]
@@ -221,7 +221,7 @@ class ProseDocument:
         is_hidden = any(part.startswith(".") and part != ".." for part in PurePath(unquote(ref)).parts)
         return None if is_hidden else self._files.open(ref, start)
 
-    def iter_nodes(self) -> Iterator[Node]:
+    def iter_nodes(self) -> Iterator[SourceNode]:
         """Yield each object and collection once, however often it is referenced."""
         waiting = deque([self.root])
         seen: set[tuple[SourceFile, Pointer]] = set()
@@ -235,7 +235,7 @@ class ProseDocument:
             if target := self.follow(node):
                 waiting.append(target)
 
-    def follow(self, node: Node) -> Node | None:
+    def follow(self, node: SourceNode) -> SourceNode | None:
         """Return the target of a node's `$ref`, if it has one that can be resolved."""
         ref = node.value.get(REF) if isinstance(node.value, dict) else None
         target = self._files.resolve(ref, node.file) if isinstance(ref, str) else None
@@ -243,9 +243,9 @@ class ProseDocument:
             return None
         steps = tuple(map(str, target.pointer[1:]))
         is_named = target.file is self.root.file and bool(steps) and steps[0] in _SECTIONS
-        return Node(node.kind, *target, trail=steps if is_named else (*node.trail, REF))
+        return SourceNode(node.kind, *target, trail=steps if is_named else (*node.trail, REF))
 
-    def resolve(self, node: Node) -> Node:
+    def resolve(self, node: SourceNode) -> SourceNode:
         """Return the end of a chain of references."""
         seen = set()
         while (target := self.follow(node)) and (target.file, target.pointer) not in seen:
@@ -253,20 +253,22 @@ class ProseDocument:
             node = target
         return node
 
-    def list_children(self, node: Node) -> list[Node]:
+    def list_children(self, node: SourceNode) -> list[SourceNode]:
         """Return the objects and collections directly inside a node that can have prose."""
         children = []
         for key, kind in _iter_child_kinds(node):
             value = node.value[key]
             if isinstance(value, list) and kind == "schema":
-                children.append(Node(LIST + kind, value, node.file, (*node.pointer, key), (*node.trail, str(key))))
+                children.append(
+                    SourceNode(LIST + kind, value, node.file, (*node.pointer, key), (*node.trail, str(key)))
+                )
             elif isinstance(value, dict) or (isinstance(value, list) and kind.startswith((LIST, TEXTS))):
-                child = Node(kind, value, node.file, (*node.pointer, key), (*node.trail, str(key)))
+                child = SourceNode(kind, value, node.file, (*node.pointer, key), (*node.trail, str(key)))
                 name = self._name_item(child) if isinstance(key, int) else ""
                 children.append(child._replace(trail=(*node.trail, name)) if name else child)
         return children
 
-    def _name_item(self, item: Node) -> str:
+    def _name_item(self, item: SourceNode) -> str:
         if item.kind != "parameter" and item.kind not in _NAMING_KEYS:
             return ""
         value = self.resolve(item).value
@@ -276,7 +278,7 @@ class ProseDocument:
             return f"{value.get('in')} {value['name']}" if "name" in value else ""
         return str(value.get(_NAMING_KEYS[item.kind], ""))
 
-    def list_places(self, node: Node) -> list[Place]:
+    def list_places(self, node: SourceNode) -> list[ProsePlace]:
         """Return the places for prose that belong to a node itself."""
         found: list[tuple[Pointer, Any]] = []
         if node.kind == TEXTS:
@@ -296,10 +298,10 @@ class ProseDocument:
             if isinstance(value, dict) and isinstance(value.get(REF), str):
                 text = self._files.resolve(value[REF], node.file) or text
             if isinstance(text.value, str):
-                places.append(Place(node, ".".join(map(str, keys)), *text))
+                places.append(ProsePlace(node, ".".join(map(str, keys)), *text))
         return places
 
-    def find_syntax(self, place: Place) -> Syntax:
+    def find_syntax(self, place: ProsePlace) -> Syntax:
         """Return how renderers read the text of a place."""
         kind, key = place.owner.kind, place.key
         if self.root.kind == "crd" or key.endswith(DISPLAY_NAME):
@@ -311,7 +313,7 @@ class ProseDocument:
             return "commonmark"
         return "plain" if kind in _SHAPES and key in _SHAPES[kind].prose else "either"
 
-    def list_tags(self, nodes: Sequence[Node]) -> dict[str, Place]:
+    def list_tags(self, nodes: Sequence[SourceNode]) -> dict[str, ProsePlace]:
         """Return the place for the display name of each tag: the declared ones, then those that operations add.
 
         The text of a place is the tag's name if it has no display name yet. The place of a tag that is not declared has
@@ -320,7 +322,7 @@ class ProseDocument:
         Args:
             nodes: The result of `iter_nodes`.
         """
-        tags: dict[str, Place] = {}
+        tags: dict[str, ProsePlace] = {}
         for node in nodes:
             name = node.value.get("name") if node.kind == "tag" and isinstance(node.value, dict) else None
             if isinstance(name, str):
@@ -328,17 +330,19 @@ class ProseDocument:
                 key = "summary" if "summary" in node.value and DISPLAY_NAME not in node.value else DISPLAY_NAME
                 text = node.value.get(key)
                 shown = text if isinstance(text, str) and text else name
-                tags.setdefault(name, Place(node, key, shown, node.file, (*node.pointer, key)))
+                tags.setdefault(name, ProsePlace(node, key, shown, node.file, (*node.pointer, key)))
         for node in nodes:
             for name in list_operation_tags(node):
                 pointer = (*self.root.pointer, "tags", name)
-                tags.setdefault(name, Place(self.root, f"tags.{name}.{DISPLAY_NAME}", name, self.root.file, pointer))
+                tags.setdefault(
+                    name, ProsePlace(self.root, f"tags.{name}.{DISPLAY_NAME}", name, self.root.file, pointer)
+                )
         return tags
 
-    def collect_places(self, is_removed: Callable[[SourceFile, Pointer], bool] | None = None) -> list[Place]:
+    def collect_places(self, is_removed: Callable[[SourceFile, Pointer], bool] | None = None) -> list[ProsePlace]:
         """Return every place for prose, each once, except in removed parts."""
         nodes = [node for node in self.iter_nodes() if not (is_removed and is_removed(node.file, node.pointer))]
-        places: dict[tuple[SourceFile, Pointer], Place] = {}
+        places: dict[tuple[SourceFile, Pointer], ProsePlace] = {}
         for node in nodes:
             for place in self.list_places(node):
                 places.setdefault((place.file, place.pointer), place)
@@ -347,13 +351,13 @@ class ProseDocument:
         return list(places.values())
 
 
-def list_operation_tags(node: Node) -> list[str]:
+def list_operation_tags(node: SourceNode) -> list[str]:
     """Return the tags of a node that is an operation."""
     tags = node.value.get("tags") if node.kind == "operation" and isinstance(node.value, dict) else None
     return [tag for tag in tags if isinstance(tag, str)] if isinstance(tags, list) else []
 
 
-def find_heading_scope(place: Place) -> str | None:
+def find_heading_scope(place: ProsePlace) -> str | None:
     """Return the tag's name if a place is a tag's description, "" if it is the API's, and otherwise None.
 
     Only the headings in those descriptions have URL fragments.
@@ -363,7 +367,7 @@ def find_heading_scope(place: Place) -> str | None:
     return str(place.owner.value.get("name", "")) if place.owner.kind == "tag" else ""
 
 
-def is_localized_path(place: Place, source: str) -> bool:
+def is_localized_path(place: ProsePlace, source: str) -> bool:
     """Return whether a place has the path of a page in the source locale, as `x-mint.href` does, instead of words."""
     text = place.text
     return place.key.startswith("x-") and text.startswith("/") and f"/{source}/" in text and " " not in text
@@ -388,7 +392,7 @@ def list_prose_keys(kind: str) -> tuple[str, ...]:
     return _SHAPES[kind].prose if kind in _SHAPES else ()
 
 
-def _iter_child_kinds(node: Node) -> Iterator[tuple[str | int, str]]:
+def _iter_child_kinds(node: SourceNode) -> Iterator[tuple[str | int, str]]:
     if isinstance(node.value, list):
         if node.kind.startswith(LIST):
             yield from ((index, node.kind.removeprefix(LIST)) for index in range(len(node.value)))

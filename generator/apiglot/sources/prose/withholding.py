@@ -17,7 +17,7 @@ from apiglot.model.types import Json
 from apiglot.model.views.withholding import Withheld
 from apiglot.sources.positions import Positions
 from apiglot.sources.prose.files import Located, Pointer, SourceFile, is_openapi
-from apiglot.sources.prose.places import LIST, MAP, METHODS, REF, Node, ProseDocument, list_operation_tags
+from apiglot.sources.prose.places import LIST, MAP, METHODS, REF, ProseDocument, SourceNode, list_operation_tags
 from apiglot.sources.schemas.keywords import INTERNAL, read_mark
 from apiglot.text.origins import Origin, get_origins
 
@@ -136,7 +136,7 @@ class InternalParts:
         prefixes = (pointer[: end + 1] for end in range(len(pointer)))
         return not any(prefix in changes or (file, prefix) in self.unused for prefix in prefixes)
 
-    def remove(self, node: Node) -> None:
+    def remove(self, node: SourceNode) -> None:
         """Leave out one more value, but not what refers to it."""
         self.changes[node.file][node.pointer] = UNSET
 
@@ -145,7 +145,7 @@ class InternalParts:
         kept = self._values.get(Json(value))
         return kept.value if isinstance(kept, Json) else value if kept is None else UNSET
 
-    def _name_parameters(self, nodes: list[Node]) -> set[str]:
+    def _name_parameters(self, nodes: list[SourceNode]) -> set[str]:
         """Return the parameters among some nodes as a link names them: `id` and `path.id`."""
         names: set[str] = set()
         for node in (each for each in nodes if each.kind == "parameter"):
@@ -154,18 +154,18 @@ class InternalParts:
                     names |= {name, f"{location}.{name}"}
         return names
 
-    def _is_marked(self, node: Node) -> bool:
+    def _is_marked(self, node: SourceNode) -> bool:
         is_marked = isinstance(node.value, dict) and read_mark(node.value.get(INTERNAL))
         return is_marked and self._unpublished.obeys_marks and node.origin not in self._unpublished.exempt
 
-    def _is_internal(self, node: Node) -> bool:
+    def _is_internal(self, node: SourceNode) -> bool:
         key = _identify(node)
         if key not in self._verdicts:
             self._verdicts[key] = False  # This ends a cycle.
             self._verdicts[key] = node.kind in _MARKABLE and isinstance(node.value, dict) and self._judge(node)
         return self._verdicts[key]
 
-    def _judge(self, node: Node) -> bool:
+    def _judge(self, node: SourceNode) -> bool:
         target = self._document.follow(node)
         if self._is_marked(node) or node.origin in self._unpublished.parts or (target and self._is_internal(target)):
             return True
@@ -191,9 +191,11 @@ class InternalParts:
                 groups += [typed, [part for part in parts if self._is_marked(part) and part not in typed]]
         return any(group and all(map(self._is_internal, group)) for group in groups)
 
-    def _reach(self, starts: Iterable[Node], entries: Mapping[_Key, Node], *, skips_internal: bool) -> list[Node]:
+    def _reach(
+        self, starts: Iterable[SourceNode], entries: Mapping[_Key, SourceNode], *, skips_internal: bool
+    ) -> list[SourceNode]:
         """Return the nodes in some others and behind their references. A component counts only if it is used."""
-        reached: dict[_Key, Node] = {}
+        reached: dict[_Key, SourceNode] = {}
         waiting = list(starts)
         for node in waiting:
             if _identify(node) not in reached and not (skips_internal and self._is_internal(node)):
@@ -202,7 +204,7 @@ class InternalParts:
                 waiting += filter(None, (self._document.follow(node), *dict(self._iter_subtypes(node)).values()))
         return list(reached.values())
 
-    def _iter_subtypes(self, node: Node) -> Iterator[tuple[str, Node | None]]:
+    def _iter_subtypes(self, node: SourceNode) -> Iterator[tuple[str, SourceNode | None]]:
         match node.kind, node.value:
             case "schema", {"discriminator": {"mapping": dict(mapping)}}:
                 for value, ref in mapping.items():
@@ -210,7 +212,7 @@ class InternalParts:
                     full = ref if is_reference else f"#/components/schemas/{ref}"
                     yield value, self._document.follow(node._replace(value={REF: full}))
 
-    def _remove_unused_tags(self, nodes: list[Node], public: list[Node]) -> None:
+    def _remove_unused_tags(self, nodes: list[SourceNode], public: list[SourceNode]) -> None:
         old, new = ({tag for node in group for tag in list_operation_tags(node)} for group in (nodes, public))
         unused = (old - new) | self._marked_tags
         for node in (each for each in public if isinstance(each.value, dict)):
@@ -223,7 +225,7 @@ class InternalParts:
                 if node.value.get("tags") and (*node.pointer, "tags") in self.changes[node.file]:
                     self.changes[node.file][node.pointer] = UNSET
 
-    def _remove_schemes(self, public: list[Node]) -> None:
+    def _remove_schemes(self, public: list[SourceNode]) -> None:
         """Remove the security schemes that are marked or serve only unpublished operations, and their requirements."""
         names = set()
         for node in (each for each in public if each.kind == "security scheme" and each.trail[-1] != REF):
@@ -236,7 +238,7 @@ class InternalParts:
                 if not names.isdisjoint(requirement):
                     self.changes[owner.file][*owner.pointer, "security", index] = UNSET
 
-    def _remove_names(self, node: Node, key: str, names: set[Any]) -> None:
+    def _remove_names(self, node: SourceNode, key: str, names: set[Any]) -> None:
         listed = node.value.get(key)
         if isinstance(listed, list):
             pointers = [(*node.pointer, key, index) for index, name in enumerate(listed) if str(name) in names]
@@ -244,7 +246,7 @@ class InternalParts:
                 pointers = [(*node.pointer, key)]
             self.changes[node.file].update(dict.fromkeys(pointers, UNSET))
 
-    def _remove_mentions(self, node: Node) -> None:
+    def _remove_mentions(self, node: SourceNode) -> None:
         if node.kind == "link":
             self._filter_link(node)
         elif node.kind == "operation":
@@ -259,14 +261,14 @@ class InternalParts:
                 _, hidden = self._find_internal_fields(schema)
                 self.changes[node.file].update({(*node.pointer, "encoding", name): UNSET for name in hidden})
 
-    def _filter_link(self, link: Node) -> None:
+    def _filter_link(self, link: SourceNode) -> None:
         if self._is_marked(link) or str(link.value.get("operationId")) in self._operation_ids:
             self.remove(link)
         elif isinstance(link.value.get("parameters"), dict):
             for name in self._parameter_names.intersection(link.value["parameters"]):
                 self.changes[link.file][*link.pointer, "parameters", name] = UNSET
 
-    def _remove_empty_callbacks(self, operation: Node) -> None:
+    def _remove_empty_callbacks(self, operation: SourceNode) -> None:
         """Remove the callbacks that would have nothing left but their names."""
         for callbacks in (each for each in self._document.list_children(operation) if each.pointer[-1] == "callbacks"):
             for callback in self._document.list_children(callbacks):
@@ -274,7 +276,7 @@ class InternalParts:
                 if paths and all(map(self._is_internal, paths)):
                     self.remove(callback)
 
-    def _remove_field_names(self, node: Node) -> None:
+    def _remove_field_names(self, node: SourceNode) -> None:
         """Remove the internal fields of a schema from its `required` lists, and the other rules that name them."""
         parts, hidden = self._find_internal_fields(node)
         for part in parts if hidden else ():
@@ -286,7 +288,7 @@ class InternalParts:
                     if _names_any([part.value.get(key) for key in keys], hidden):
                         self.changes[part.file].update({(*part.pointer, key): UNSET for key in keys})
 
-    def _find_internal_fields(self, node: Node) -> tuple[list[Node], set[str | int]]:
+    def _find_internal_fields(self, node: SourceNode) -> tuple[list[SourceNode], set[str | int]]:
         """Return a schema with those that it inherits from, and the names of the internal fields in all of them."""
         parts, hidden = {_identify(node): node}, set()
         waiting = [node]
@@ -302,7 +304,7 @@ class InternalParts:
             waiting += (each for each in inner if each and parts.setdefault(_identify(each), each) is each)
         return waiting, hidden
 
-    def _replace_values(self, node: Node) -> None:
+    def _replace_values(self, node: SourceNode) -> None:
         keys = ("value", "dataValue") if node.kind == "example" else ("example", "default", "const")
         stated: dict[Pointer, Any] = {(key,): node.value[key] for key in keys if key in node.value}
         examples = node.value.get("examples")
@@ -321,7 +323,7 @@ class InternalParts:
             if any(Json(each) in self._values for each in spellings):
                 self.changes[node.file][*node.pointer, "serializedValue"] = UNSET
 
-    def _inline_moved_target(self, node: Node) -> None:
+    def _inline_moved_target(self, node: SourceNode) -> None:
         """Replace a reference to a list item that a removal would shift, such as `#/paths/~1a/get/parameters/2`."""
         target = self._document.follow(node)
         if target is None or not any(isinstance(step, int) for step in target.pointer[1:]):
@@ -390,11 +392,11 @@ def apply_changes(value: Any, changes: Mapping[Pointer, Any], pointer: Pointer =
     return value
 
 
-def _identify(node: Node) -> _Key:
+def _identify(node: SourceNode) -> _Key:
     return node.file, node.pointer
 
 
-def _list_requirements(owner: Node) -> list[list[str]]:
+def _list_requirements(owner: SourceNode) -> list[list[str]]:
     """Return the schemes of each alternative in the `security` of a document or an operation."""
     stated = owner.value.get("security")
     return [list(each) if isinstance(each, dict) else [] for each in stated] if isinstance(stated, list) else []
@@ -420,7 +422,7 @@ def _name_fields(schema: dict[str, Any]) -> set[str]:
     return set(fields) if isinstance(fields, dict) else set()
 
 
-def _is_entry(node: Node) -> bool:
+def _is_entry(node: SourceNode) -> bool:
     """Return whether a node is a named component, which other parts use by reference."""
     if node.trail[-1:] == (REF,) or node.kind == "security scheme" or node.kind.startswith(MAP):
         return False

@@ -15,7 +15,7 @@ from typing import Any, Literal, NamedTuple, NoReturn
 
 from apiglot.errors import SourceError
 from apiglot.model.storage.encoding import decode_unicode
-from apiglot.model.storage.limits import Limits, Usage, suggest_limit
+from apiglot.model.storage.limits import Limits, LimitUsage, suggest_limit
 from apiglot.model.storage.yaml_reader import HAS_CONFLICT, find_conflict_line, parse_source_yaml
 from apiglot.record import Record
 from apiglot.sources.crds.olm import find_alm_examples
@@ -46,7 +46,7 @@ class _RefusedNumberError(ValueError):
     """A number that JSON does not have."""
 
 
-class Document(Record, frozen=True, kw_only=True):
+class InputFile(Record, frozen=True, kw_only=True):
     """One file as it was read."""
 
     name: str
@@ -88,8 +88,8 @@ class ParsedDocument(NamedTuple):
     """JSON Pointer to the document inside its file; empty except in a List."""
     source: str
     found: bool
-    file: Document
-    usage: Usage
+    file: InputFile
+    usage: LimitUsage
 
     @property
     def at(self) -> Position:
@@ -111,7 +111,7 @@ def named_schemas(document: ParsedDocument) -> dict[str, Any]:
 
 
 def parse_documents(
-    document: Document, limits: Limits, notes: Notes, *, trace: bool = False
+    document: InputFile, limits: Limits, notes: Notes, *, trace: bool = False
 ) -> tuple[ParsedDocument, ...]:
     """Return the importable documents of a file, in order. With `trace`, their strings have positions.
 
@@ -119,7 +119,7 @@ def parse_documents(
         SourceError: The file is malformed, exceeds a limit, or contains nothing to import.
     """
     where = document.name
-    usage = Usage()
+    usage = LimitUsage()
     values = parse_values(document, limits, usage)
     if trace:
         values = [(trace_value(value, document.origin.child(n)), line) for n, (value, line) in enumerate(values)]
@@ -169,7 +169,7 @@ def _explain_rejection(others: list[tuple[str, Any]], where: str) -> SourceError
 
 
 def parse_values(
-    document: Document, limits: Limits, usage: Usage, *, yaml_1_2: bool | None = None
+    document: InputFile, limits: Limits, usage: LimitUsage, *, yaml_1_2: bool | None = None
 ) -> list[tuple[Any, int]]:
     """Return each document of a file as plain data, with its first line.
 
@@ -197,7 +197,9 @@ def parse_values(
         raise
 
 
-def _parse_text(text: str, where: str, limits: Limits, usage: Usage, *, yaml_1_2: bool | None) -> list[tuple[Any, int]]:
+def _parse_text(
+    text: str, where: str, limits: Limits, usage: LimitUsage, *, yaml_1_2: bool | None
+) -> list[tuple[Any, int]]:
     if text.lstrip()[:1] in ("{", "["):
         try:
             return _parse_json(text, where)

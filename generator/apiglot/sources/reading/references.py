@@ -18,9 +18,9 @@ from urllib.parse import unquote
 from msgspec.structs import replace
 
 from apiglot.files.plan import relative_path
-from apiglot.model.storage.limits import Usage, suggest_limit
+from apiglot.model.storage.limits import LimitUsage, suggest_limit
 from apiglot.sources.options import ReadContext
-from apiglot.sources.reading.documents import Document, ParsedDocument, named_schemas, parse_values
+from apiglot.sources.reading.documents import InputFile, ParsedDocument, named_schemas, parse_values
 from apiglot.sources.reading.gate import Gate, OutsideRootError
 from apiglot.sources.reading.loose_references import LooseReferences
 from apiglot.sources.reading.position import Position
@@ -61,7 +61,7 @@ def unescape_segment(segment: str) -> str:
 class Registry:
     """The files and type names of one import."""
 
-    def __init__(self, documents: Iterable[Document], apis: Iterable[ParsedDocument]) -> None:
+    def __init__(self, documents: Iterable[InputFile], apis: Iterable[ParsedDocument]) -> None:
         self.documents = {os.path.normpath(each.name): each for each in documents if not each.error}
         self.declared: set[str] = set()
         """The names under `definitions` or `components/schemas` of any document."""
@@ -70,7 +70,7 @@ class Registry:
             self.declared.update(named_schemas(api))
             self.api_files.add(os.path.normpath(api.file.name))
         self.referenced_files: set[str] = set()
-        self.traced_files: list[Document] = []
+        self.traced_files: list[InputFile] = []
         self._owners: dict[str, object] = {}
 
     def claim_name(self, owner: object, *candidates: str) -> str:
@@ -96,7 +96,7 @@ class Resolver:
         self._names: dict[Position, str] = {}
         self._identifiers: dict[str, dict[str, Target]] = {}
         self._size = len(document.file.data)
-        self._usage = Usage(document.usage.nodes, document.usage.aliases)
+        self._usage = LimitUsage(document.usage.nodes, document.usage.aliases)
         self._loose = LooseReferences(self._fetch_value, self._report_loose, self._count_copy)
 
     def inline_loose_references(self) -> None:
@@ -272,7 +272,7 @@ class Resolver:
         if self._document.file.is_redirected:
             raise _UnresolvedError("the source is a link to another folder; name that one, or set `source_root`")
         limits = self._context.limits
-        document = self.registry.documents.get(file) or Document(name=file, source="", data=self._read(file))
+        document = self.registry.documents.get(file) or InputFile(name=file, source="", data=self._read(file))
         self._size += len(document.data)
         if self._size > limits.size:
             message = f"larger than {limits.size:,} bytes with the files that it references; split the API"
@@ -294,7 +294,7 @@ class Resolver:
         self._loose.inline(*target)
         return target
 
-    def _parse(self, document: Document, at: Position) -> Any:
+    def _parse(self, document: InputFile, at: Position) -> Any:
         if at.where.lower().endswith(_TEXT_FILES):
             try:
                 return document.data.decode("utf-8-sig")

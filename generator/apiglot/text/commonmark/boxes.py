@@ -12,7 +12,7 @@ MAX_COLUMNS = 64
 Position = tuple[int, int]
 
 
-class Positions:
+class TextRanges:
     """The range in the source of each text. Equal texts can be in several places, so they go by identity."""
 
     def __init__(self) -> None:
@@ -48,7 +48,7 @@ class Box:
         return min(int(value[:10]), limit) if value.isascii() and value.isdecimal() else default
 
 
-def convert_box(box: Box, positions: Positions) -> list[Block]:
+def convert_box(box: Box, positions: TextRanges) -> list[Block]:
     """Return the blocks of a closed container. Text that is outside its items or cells comes first."""
     match box.kind:
         case "list":
@@ -62,7 +62,7 @@ def convert_box(box: Box, positions: Positions) -> list[Block]:
     return box.blocks
 
 
-def _convert_list(box: Box, positions: Positions) -> list[Block]:
+def _convert_list(box: Box, positions: TextRanges) -> list[Block]:
     items = []
     for part in box.parts:
         match part.blocks:

@@ -14,7 +14,7 @@ from urllib.parse import quote
 
 import pyromark
 
-from apiglot.text.commonmark.tags import BLOCK_ELEMENTS, Tag, list_closed_elements, parse_tag, read_code
+from apiglot.text.commonmark.tags import BLOCK_ELEMENTS, HtmlTag, list_closed_elements, parse_tag, read_code
 from apiglot.text.html_tags import strip_harmless_tags
 from apiglot.text.inline import IMAGE_URL, PAGE_SCHEME, iter_nested_spans, mail_link, page_target
 from apiglot.text.lines import normalize_text
@@ -164,7 +164,7 @@ class _Reader:
         elif tag.name not in _WRAPPERS and not _COMPONENT.match(markup):
             self._pending.append(markup)
 
-    def _opens_formatting(self, tag: Tag, start: int, end: int) -> bool:
+    def _opens_formatting(self, tag: HtmlTag, start: int, end: int) -> bool:
         """Return whether a text starts with bold or emphasis that a later paragraph closes: `<b>Note`, not `<b> is`."""
         return (
             tag.name in _KINDS
@@ -172,7 +172,7 @@ class _Reader:
             and self._source[end : end + 4].decode(errors="ignore")[:1].isalpha()
         )
 
-    def _read_code(self, tag: Tag, start: int) -> None:
+    def _read_code(self, tag: HtmlTag, start: int) -> None:
         closing = re.compile(rf"</{tag.name}\s*>".encode(), re.IGNORECASE).search(self._source, start)
         if closing and not tag.is_closing:
             code = read_code(self._source[start : closing.start()].decode()).strip("`")
@@ -180,7 +180,7 @@ class _Reader:
             self._write(_write_code(code if "\\" in code.replace("\\\\", "") else code.replace("\\\\", "\\")))
             self._done = closing.end()
 
-    def _write_block_tag(self, tag: Tag) -> str:
+    def _write_block_tag(self, tag: HtmlTag) -> str:
         """A cell has only lines, so an item in it is a line with a marker."""
         if tag.name in ("ul", "ol"):
             numbers = self._list_numbers

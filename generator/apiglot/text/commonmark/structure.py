@@ -12,14 +12,14 @@ from typing import Any
 from msgspec.structs import replace
 
 from apiglot.text.blocks import Block, CodeBlock, Divider, ListBlock, Paragraph, iter_translatable
-from apiglot.text.commonmark.boxes import Box, Kind, Position, Positions, convert_box
+from apiglot.text.commonmark.boxes import Box, Kind, Position, TextRanges, convert_box
 from apiglot.text.commonmark.events import iter_events
 from apiglot.text.commonmark.repairs import Repaired, looks_like_prose, repair, restore_protected
 from apiglot.text.commonmark.tags import (
     BLOCK_ELEMENTS,
     HEADINGS,
     TAG,
-    Tag,
+    HtmlTag,
     list_closed_elements,
     parse_tag,
     read_code,
@@ -54,7 +54,7 @@ _QUOTE_MARKERS = re.compile(r"(?:> ?)+\Z")
 
 def parse_commonmark(description: str) -> tuple[tuple[Block, ...], tuple[Position, ...]]:
     """Return the blocks of a description, and the range in it of each text that `iter_texts` yields."""
-    positions = Positions()
+    positions = TextRanges()
     blocks = tuple(_Reader(repair(description), positions).read())
     return blocks, tuple(positions[node] for _, node in iter_translatable(blocks))
 
@@ -72,7 +72,7 @@ def _parse_after_break(lines: str) -> tuple[Block, ...]:
 class _Reader:
     """Reads one repaired text."""
 
-    def __init__(self, source: Repaired, positions: Positions, depth: int = 0) -> None:
+    def __init__(self, source: Repaired, positions: TextRanges, depth: int = 0) -> None:
         self._source = source
         self._text = source.text
         self._positions = positions
@@ -205,7 +205,7 @@ class _Reader:
         elif tag.name in _HTML_BOXES:
             self._open(tag, start, end)
 
-    def _ends_text(self, tag: Tag, start: int, end: int) -> bool:
+    def _ends_text(self, tag: HtmlTag, start: int, end: int) -> bool:
         if tag.name not in BLOCK_ELEMENTS or self._is_in_line():
             return False
         before = self._text[max(self._run[0], start - 40) : start] if self._run else ""
@@ -231,14 +231,14 @@ class _Reader:
         if code := join_code_lines(read_code(markup).split("\n")):
             self._boxes[-1].blocks.append(CodeBlock(text=code, language=language[1] if language else ""))
 
-    def _open(self, tag: Tag, start: int, end: int) -> None:
+    def _open(self, tag: HtmlTag, start: int, end: int) -> None:
         """Open an element. As in HTML, it ends the previous item, row or cell, and implies a missing parent."""
         kind = _HTML_BOXES[tag.name]
         if parent := _PARENTS.get(kind):
             if index := self._find_open(parent):
                 self._close_down_to(index + 1, start)
             elif parent != "fold":
-                self._open(Tag({"list": "ul", "table": "table", "row": "tr"}[parent], False, {}), start, end)
+                self._open(HtmlTag({"list": "ul", "table": "table", "row": "tr"}[parent], False, {}), start, end)
         self._boxes.append(Box(kind, end, tag.name, tag.attributes))
 
     def _find_open(self, kind: Kind) -> int:

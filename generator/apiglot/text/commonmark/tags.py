@@ -20,7 +20,7 @@ BLOCK_ELEMENTS = SEPARATORS | CONTAINERS | {"br", "hr", "pre"}
 _NEVER_PLACEHOLDERS = frozenset({"br", "hr", "li", "ol", "td", "th", "tr", "ul", "wbr"})
 
 
-class Tag(NamedTuple):
+class HtmlTag(NamedTuple):
     """An opening or closing tag."""
 
     name: str
@@ -34,14 +34,14 @@ class Tag(NamedTuple):
         return self.is_closing or has_values or self.name in closed or self.name in _NEVER_PLACEHOLDERS
 
 
-def parse_tag(text: str) -> Tag | None:
+def parse_tag(text: str) -> HtmlTag | None:
     """Return the tag that is the whole of a text, if it is one."""
     match = TAG.fullmatch(text)
     if match is None:
         return None
     found = re.findall(_ATTRIBUTE, match["attributes"])
     attributes = {name.lower(): html.unescape("".join(values)) for name, *values in found}
-    return Tag(match["name"].lower(), bool(match["slash"]), attributes)
+    return HtmlTag(match["name"].lower(), bool(match["slash"]), attributes)
 
 
 def list_closed_elements(text: str) -> frozenset[str]:

@@ -33,7 +33,7 @@ class _Target(NamedTuple):
     titles: tuple[str, ...]
 
 
-class HeadingLinks:
+class HeadingCounterparts:
     """The headings of one version of a document, each with its counterpart in another version."""
 
     def __init__(self, tags: Mapping[str, str] = MappingProxyType({})) -> None:

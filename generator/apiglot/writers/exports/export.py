@@ -8,7 +8,7 @@ from collections.abc import Callable, Iterable, Mapping, Sequence
 from jinja2 import Environment
 
 from apiglot.config import By, FormatName
-from apiglot.document.localize import Document, Locale
+from apiglot.document.localize import Document, LocaleTranslations
 from apiglot.document.nodes import DefinitionsPage, GroupPage, Outline, Page, ReferencePage
 from apiglot.document.structure.shared_parameters import omit_parameters_page
 from apiglot.document.structure.sitemap import ROOT
@@ -129,6 +129,6 @@ def _number_files(files: Iterable[str]) -> dict[str, int]:
     return weights
 
 
-def _file_title(pages: list[Page], locale: Locale) -> str:
+def _file_title(pages: list[Page], locale: LocaleTranslations) -> str:
     folders = {page.src_uri.split("/")[1] for page in pages}
     return folders.pop().capitalize() if len(folders) == 1 else locale.translations.ui("API reference")

@@ -116,7 +116,7 @@ class PageMarkdown(ReleasedLayouts):
         self._reused: dict[tuple[object, ...], str] = {}
         self._shown_notes: set[SchemeNote] = set()
         self._marks = TemplateMarks(self, jinja)
-        self._unlinked = markdown.Prose(marks=self._marks, punctuation=self.punctuation)
+        self._unlinked = markdown.ProseOptions(marks=self._marks, punctuation=self.punctuation)
 
     # Descriptions
 
@@ -217,9 +217,9 @@ class PageMarkdown(ReleasedLayouts):
         values = {"title": unescaped(title), "description": describe_page(blocks), "generated_by": "apiglot", **more}
         return markdown.front_matter({name: value for name, value in values.items() if value})
 
-    def _prose(self) -> markdown.Prose:
+    def _prose(self) -> markdown.ProseOptions:
         mentions = self._document.mentions(self.src_uri)
-        return markdown.Prose(mentions, self.uri, self._link_to_page, self._marks, self.punctuation)
+        return markdown.ProseOptions(mentions, self.uri, self._link_to_page, self._marks, self.punctuation)
 
     def _link_to_page(self, src_uri: str, anchor: str) -> str:
         """Return the URL of a link in a description. A partial has no folder of its own, and so no such links."""

@@ -9,7 +9,7 @@ from typing import Any
 from apiglot.document import phrases
 from apiglot.document.briefs import Brief
 from apiglot.document.phrases import SEPARATOR
-from apiglot.document.query import Answer, FieldTree, Reference, list_fields
+from apiglot.document.query import Answer, NestedField, Reference, list_fields
 from apiglot.document.texts import first_sentence
 from apiglot.output import sanitize_value
 from apiglot.text.blocks import Block, EnumValue, Paragraph
@@ -36,7 +36,7 @@ def answer_sections(reference: Reference, answer: Answer) -> Iterator[tuple[Bloc
     return filter(None, (_notices(reference, answer), brief.text, values, constraints, _properties(answer)))
 
 
-def flatten_fields(fields: Iterable[FieldTree], depth: int = 0) -> Iterator[tuple[int, Brief]]:
+def flatten_fields(fields: Iterable[NestedField], depth: int = 0) -> Iterator[tuple[int, Brief]]:
     """Yield the fields of a tree in reading order, each with its depth."""
     for field in fields:
         yield depth, field.brief
@@ -50,7 +50,7 @@ def format_markdown(reference: Reference, answer: Answer, *, recursive: bool = F
     parts = [
         markdown.heading(answer_title(answer), 1),
         _format_term(answer.kind.api_version if answer.kind else "", brief),
-        markdown.blocks(described, markdown.Prose(punctuation=reference.punctuation)),
+        markdown.blocks(described, markdown.ProseOptions(punctuation=reference.punctuation)),
     ]
     lines = []
     for depth, field in flatten_fields(list_fields(reference, answer, recursive=recursive)):
@@ -71,7 +71,7 @@ def format_json(reference: Reference, answer: Answer, *, recursive: bool = False
         "api_version": answer.kind.api_version if answer.kind else None,
         "kind": answer.kind.kind if answer.kind else None,
         "path": ".".join(answer.path),
-        **_to_json(FieldTree(answer.brief, list_fields(reference, answer, recursive=recursive))),
+        **_to_json(NestedField(answer.brief, list_fields(reference, answer, recursive=recursive))),
         "used_in": [as_typed(line) for line in answer.type.uses] if answer.type else [],
         "type_facts": _to_lines(_type_constraints(reference, answer)),
         "notices": _to_lines(_notices(reference, answer)),
@@ -110,7 +110,7 @@ def _describe_value(value: EnumValue) -> str:
     return "\n".join(filter(None, (as_typed(value.text), *plain_lines(value.blocks))))
 
 
-def _to_json(field: FieldTree) -> dict[str, Any]:
+def _to_json(field: NestedField) -> dict[str, Any]:
     brief = field.brief
     values = brief.values.values if brief.values else ()
     return {

@@ -14,8 +14,8 @@ from apiglot import Project
 from apiglot.changes.rules import TEXT_RULES
 from apiglot.commands.comparing.request import DiffRequest
 from apiglot.config import Output
-from apiglot.model.storage.limits import Limits, Usage
-from apiglot.sources.reading.documents import Document, parse_values
+from apiglot.model.storage.limits import Limits, LimitUsage
+from apiglot.sources.reading.documents import InputFile, parse_values
 
 PROSE = {"description", "summary", "title", "label", "x-displayName"}
 PROSE_CONTAINERS = {"scopes", "x-enumDescriptions", "x-enum-descriptions", "x-tagGroups"}
@@ -29,8 +29,8 @@ texts: {prose_keys: [x-mint.metadata.*, x-mint.href]}
 
 
 def parse(file: Path) -> list[Any]:
-    document = Document(name=file.name, source="", data=file.read_bytes())
-    return [value for value, _ in parse_values(document, Limits(), Usage())]
+    document = InputFile(name=file.name, source="", data=file.read_bytes())
+    return [value for value, _ in parse_values(document, Limits(), LimitUsage())]
 
 
 def iter_differences(old: Any, new: Any, path: tuple[Any, ...] = ()) -> Iterator[tuple[tuple[Any, ...], Any, Any]]:

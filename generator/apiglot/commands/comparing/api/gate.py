@@ -8,7 +8,7 @@ from msgspec.structs import replace
 
 from apiglot.changes.change import LEVELS, Level
 from apiglot.changes.models import get_stage, parse_group_version
-from apiglot.changes.notices import API_RULES, NOTICE_TITLES, Notice, report_unread_submodule
+from apiglot.changes.notices import API_RULES, NOTICE_TITLES, DiffNotice, report_unread_submodule
 from apiglot.changes.pages import PAGE_RULES
 from apiglot.changes.reports.content import FailOn, Report, list_failing_levels
 from apiglot.changes.rules import get_rule
@@ -20,7 +20,7 @@ from apiglot.model.api import Api
 _DEFAULT = "its default"
 
 
-def list_notices(base: Side, revision: Side, policy: Diff, others: Iterable[Notice]) -> tuple[Notice, ...]:
+def list_notices(base: Side, revision: Side, policy: Diff, others: Iterable[DiffNotice]) -> tuple[DiffNotice, ...]:
     """Return the notices of both sides and `others` in the order of the report, each with its level."""
     notices = [*base.notices, *(each for each in revision.notices if each.reason != "base-empty"), *others]
     notices += _report_submodules(base, revision)
@@ -31,17 +31,17 @@ def list_notices(base: Side, revision: Side, policy: Diff, others: Iterable[Noti
     return tuple(sorted(judged, key=lambda notice: (order.index(notice.reason), LEVELS.index(notice.level))))
 
 
-def report_missing_pages(base: Side, revision: Side, policy: Diff) -> list[Notice]:
+def report_missing_pages(base: Side, revision: Side, policy: Diff) -> list[DiffNotice]:
     """Return a notice if the project enforces rules of the page diff, but a side cannot have pages."""
     rules = tuple(rule for rule in PAGE_RULES if _find_level([rule], policy) not in ("note", "hidden"))
     if not rules or any(notice.reason == "base-empty" for notice in base.notices):
         return []
     explanation = "this side is not a project, so pages were not compared; compare two revisions, or pass --api-only"
     name = revision.name if base.inputs else base.name
-    return [Notice(reason="not-checked", what=name, explanation=explanation, rules=rules)]
+    return [DiffNotice(reason="not-checked", what=name, explanation=explanation, rules=rules)]
 
 
-def report_broad_entries(report: Report) -> Iterator[Notice]:
+def report_broad_entries(report: Report) -> Iterator[DiffNotice]:
     """Yield a notice for each change whose acknowledgement is broad enough to match other changes too."""
     for accepted in report.acknowledged:
         if accepted.broad_entry:
@@ -49,17 +49,17 @@ def report_broad_entries(report: Report) -> Iterator[Notice]:
                 "this entry also fits other changes, and stops counting once the base's commit has it; "
                 f"to accept only this change, use the fingerprint `{accepted.change.fingerprint}`"
             )
-            yield Notice(reason="broad-acknowledgement", what=accepted.broad_entry, explanation=explanation)
+            yield DiffNotice(reason="broad-acknowledgement", what=accepted.broad_entry, explanation=explanation)
 
 
-def report_other_edits(report: Report, fail_on: FailOn) -> Iterator[Notice]:
+def report_other_edits(report: Report, fail_on: FailOn) -> Iterator[DiffNotice]:
     """Yield a notice for each subtree acknowledgement whose fingerprint does not match the failing changes there."""
     failing = list_failing_levels(fail_on)
     for ack in report.unused:
         if ack.subtree and any(change.level in failing for change in list_subtree(ack.subtree, report.changes)):
             fingerprint = fingerprint_subtree(ack.subtree, report.all_changes)
             explanation = f"to accept the changes that this subtree has now, give it the fingerprint `{fingerprint}`"
-            yield Notice(reason="other-edit", what=ack.subtree, explanation=explanation)
+            yield DiffNotice(reason="other-edit", what=ack.subtree, explanation=explanation)
 
 
 def lacks_stable_version(apis: Iterable[Api], policy: Diff, fail_on: FailOn) -> bool:
@@ -73,7 +73,7 @@ def lacks_stable_version(apis: Iterable[Api], policy: Diff, fail_on: FailOn) -> 
     return get_rule("field-removed").get_level(min(stages)) not in list_failing_levels(fail_on)
 
 
-def keep_api_notices(notices: Iterable[Notice]) -> tuple[Notice, ...]:
+def keep_api_notices(notices: Iterable[DiffNotice]) -> tuple[DiffNotice, ...]:
     """Return the notices that matter to a run without the page diff."""
     return tuple(notice for notice in notices if not notice.rules or API_RULES in notice.rules)
 
@@ -83,7 +83,7 @@ def _find_level(rules: Iterable[str], policy: Diff) -> Level:
     return min([*levels, "note"], key=LEVELS.index)
 
 
-def _report_submodules(base: Side, revision: Side) -> Iterator[Notice]:
+def _report_submodules(base: Side, revision: Side) -> Iterator[DiffNotice]:
     """Yield the unread submodules that rules need. One with the same commit on both sides cannot hide a change."""
     if not (base.inputs and revision.inputs):
         return
@@ -95,7 +95,7 @@ def _report_submodules(base: Side, revision: Side) -> Iterator[Notice]:
             yield report_unread_submodule(folder, tuple(sorted({rule for gap in gaps for rule in gap.rules})))
 
 
-def _report_policy(old: Diff, new: Diff) -> Iterator[Notice]:
+def _report_policy(old: Diff, new: Diff) -> Iterator[DiffNotice]:
     """Yield each changed setting. The values are ours, because the settings admit only a few words."""
     values: dict[str, tuple[str, str]] = {
         "diff.stability": (old.stability, new.stability),
@@ -108,8 +108,8 @@ def _report_policy(old: Diff, new: Diff) -> Iterator[Notice]:
     for setting, (before, after) in values.items():
         if before != after:
             explanation = f"changed from {before} to {after}; this run uses the new value"
-            yield Notice(reason="policy-changed", what=setting, explanation=explanation)
+            yield DiffNotice(reason="policy-changed", what=setting, explanation=explanation)
     if changed_tags := set(old.unstable_tags) ^ set(new.unstable_tags):
         explanation = "gained or lost tags; this run uses the new ones"
         detail = ", ".join(sorted(changed_tags))
-        yield Notice(reason="policy-changed", what="diff.unstable_tags", explanation=explanation, detail=detail)
+        yield DiffNotice(reason="policy-changed", what="diff.unstable_tags", explanation=explanation, detail=detail)

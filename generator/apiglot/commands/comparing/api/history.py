@@ -27,7 +27,7 @@ from apiglot.workspace.state import ProjectState
 _VERSION_IN_NAME = re.compile(r"\d+(?:\.\d+)+|(?<=\bv)\d+\b")
 
 
-class History(Record, frozen=True, kw_only=True):
+class ReleaseHistory(Record, frozen=True, kw_only=True):
     """The releases found in git or in documents."""
 
     api: Api
@@ -40,7 +40,7 @@ class History(Record, frozen=True, kw_only=True):
     """The releases in which a breaking change may look harmless, because the CEL library is missing."""
 
 
-def collect_history(project: ProjectState, tags: Sequence[str], match: str) -> History:
+def collect_history(project: ProjectState, tags: Sequence[str], match: str) -> ReleaseHistory:
     """Compare each tag, or each document, with the one before it. Recorded releases with other names are kept.
 
     Without `tags`, the version tags that match the glob `match` are used.
@@ -81,7 +81,7 @@ def collect_history(project: ProjectState, tags: Sequence[str], match: str) -> H
             where="history",
         )
     merged = _merge_releases(project.imported.releases, releases[::-1])
-    return History(
+    return ReleaseHistory(
         api=replace(api, releases=merged), releases=tuple(releases), skipped=tuple(skipped), unchecked=tuple(unchecked)
     )
 
@@ -95,7 +95,7 @@ def _is_document(project: ProjectState, name: str) -> bool:
     return True
 
 
-def _collect_from_documents(project: ProjectState, paths: Sequence[str]) -> History:
+def _collect_from_documents(project: ProjectState, paths: Sequence[str]) -> ReleaseHistory:
     for path in paths:
         if not Path(path).exists():
             raise ConfigError("No such file or directory. Give either documents or tags, not both.", where=path)
@@ -118,7 +118,9 @@ def _collect_from_documents(project: ProjectState, paths: Sequence[str]) -> Hist
         if _is_unchecked(report):
             unchecked.append(name)
     merged = _merge_releases(project.imported.releases, releases[::-1])
-    return History(api=replace(api, releases=merged), releases=tuple(releases), skipped=(), unchecked=tuple(unchecked))
+    return ReleaseHistory(
+        api=replace(api, releases=merged), releases=tuple(releases), skipped=(), unchecked=tuple(unchecked)
+    )
 
 
 def _is_unchecked(report: Report) -> bool:

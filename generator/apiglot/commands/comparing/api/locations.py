@@ -18,7 +18,7 @@ from apiglot.model.api import Api, Page, Resource
 from apiglot.model.overlays.overlay import FOLDER as OVERLAYS
 from apiglot.model.paths import Stems
 from apiglot.model.storage.comments import index_entries
-from apiglot.sources import Document, Limits
+from apiglot.sources import InputFile, Limits
 from apiglot.sources.importing import trace_documents
 from apiglot.sources.positions import Positions
 from apiglot.text.origins import Origin, get_origins
@@ -65,7 +65,7 @@ def _create_source_locator(revision: Side, base: Side, *, from_top: bool) -> Loc
     return locate
 
 
-def _name_file(side: Side, document: Document, *, from_top: bool) -> str:
+def _name_file(side: Side, document: InputFile, *, from_top: bool) -> str:
     tree = side.inputs.tree if side.inputs else None
     if from_top and tree and document.path and tree.contains(document.path):
         return tree.describe(document.path)
@@ -87,7 +87,7 @@ class SourceLines:
         except SourceError:
             return Positions(Api(), {}, self._side.documents)
 
-    def locate(self, change: Change, *, is_base: bool = False) -> tuple[Document, int] | None:
+    def locate(self, change: Change, *, is_base: bool = False) -> tuple[InputFile, int] | None:
         """Return the place of a change. For a part that this side lacks, return that of its nearest owner."""
         if change.rule == "operation-removed" and not is_base and change.path in self.positions.operations:
             return None  # The same path on another server is another operation.

@@ -15,13 +15,13 @@ from apiglot.i18n.extraction.messages import Message
 from apiglot.i18n.languages.prose import count_words
 from apiglot.i18n.merging.merge import merge_catalogs
 from apiglot.i18n.po.files import Catalog, MessageKey
-from apiglot.workspace.languages import Languages
+from apiglot.workspace.languages import ProjectLanguages
 from apiglot.workspace.source_prose import iter_recorded_messages
 
 _MAX_LISTED_MESSAGES = 20
 
 
-def find_side_impacts(base: Side, revision: Side, languages: Languages) -> Iterator[TranslationImpact]:
+def find_side_impacts(base: Side, revision: Side, languages: ProjectLanguages) -> Iterator[TranslationImpact]:
     """Yield the impact on the base's catalogs, or on the project's if the base has none."""
     current = languages.catalogs.readable()
     catalogs = [each for each in (base.catalogs or current).catalogs if each.locale in languages.targets]
@@ -45,7 +45,9 @@ def find_side_impacts(base: Side, revision: Side, languages: Languages) -> Itera
     yield from find_translation_impacts(before, after, catalogs, languages.layout, covered)
 
 
-def _list_source_messages(base: Side, revision: Side, languages: Languages) -> tuple[list[Message], list[Message]]:
+def _list_source_messages(
+    base: Side, revision: Side, languages: ProjectLanguages
+) -> tuple[list[Message], list[Message]]:
     """Return the messages that only a `source` output has. Those of a git revision are in its POT files."""
     if base.catalogs is None or not languages.source_messages:
         return [], []

@@ -7,7 +7,7 @@ from collections.abc import Iterator
 from msgspec.structs import replace
 
 from apiglot.changes.change import Change
-from apiglot.changes.notices import Notice, report_unchecked_api
+from apiglot.changes.notices import DiffNotice, report_unchecked_api
 from apiglot.changes.reports.content import FailOn, Report, list_failing_levels
 from apiglot.changes.rules import classify
 from apiglot.changes.verdicts.policy import apply_policy
@@ -15,7 +15,7 @@ from apiglot.config import Diff
 from apiglot.schema.cel_support import explain_library_fault
 
 
-def report_untried_changes(report: Report, policy: Diff, fail_on: FailOn, *, lacks_cel: bool) -> Iterator[Notice]:
+def report_untried_changes(report: Report, policy: Diff, fail_on: FailOn, *, lacks_cel: bool) -> Iterator[DiffNotice]:
     """Yield notices for the changes that got no search for a counterexample.
 
     Each change that passes, but would fail with a counterexample, gets a notice that fails the run. Acknowledged
@@ -46,7 +46,7 @@ def _select_undecided(changes: list[Change], policy: Diff, fail_on: FailOn) -> l
     ]
 
 
-def _report_missing_library(report: Report, policy: Diff, fail_on: FailOn) -> Iterator[Notice]:
+def _report_missing_library(report: Report, policy: Diff, fail_on: FailOn) -> Iterator[DiffNotice]:
     """If no change is undecided, one notice says that no values were tried, and fails nothing."""
     untried = [change for change in report.changes if _is_judged_by_values(change)]
     undecided = _select_undecided(untried, policy, fail_on)
@@ -55,7 +55,7 @@ def _report_missing_library(report: Report, policy: Diff, fail_on: FailOn) -> It
         yield report_unchecked_api(change.label or change.path, explanation)
     if untried and not undecided:
         explanation = f"no values were tried against them, because {explain_library_fault()}"
-        yield Notice(reason="not-checked", what="CEL rules and patterns", explanation=explanation)
+        yield DiffNotice(reason="not-checked", what="CEL rules and patterns", explanation=explanation)
 
 
 def _is_judged_by_values(change: Change) -> bool:

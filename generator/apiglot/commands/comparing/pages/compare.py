@@ -7,17 +7,17 @@ from functools import cache, partial
 
 from msgspec.structs import replace
 
-from apiglot.changes.notices import Notice, report_base_fault
-from apiglot.changes.pages import PAGE_RULES, EditedPage, PageChange, PageDiff, PageState, Skipped, sort_causes
+from apiglot.changes.notices import DiffNotice, report_base_fault
+from apiglot.changes.pages import PAGE_RULES, EditedPage, PageChange, PageDiff, PageState, SkippedInput, sort_causes
 from apiglot.commands.comparing.pages.committed_edits import review_edits
-from apiglot.commands.comparing.pages.editions import Edition, Step, plan_steps
+from apiglot.commands.comparing.pages.editions import Edition, EditionStep, plan_steps
 from apiglot.commands.comparing.pages.hand_edits import find_edited_pages
 from apiglot.commands.comparing.pages.host_site import HostSite
 from apiglot.commands.comparing.pages.locales import LocaleComparison, describe_page
 from apiglot.commands.comparing.pages.mixed_pages import compare_mixed_pages
 from apiglot.commands.comparing.pages.problems import find_lost_urls, list_other_problems
 from apiglot.commands.comparing.pages.reading import PageReader
-from apiglot.commands.comparing.pages.sites import IncludingPage, Location, OwnSite, Site
+from apiglot.commands.comparing.pages.sites import ComparedSite, IncludingPage, OwnSite, PageLocation
 from apiglot.commands.comparing.pages.skipped import list_skipped
 from apiglot.commands.comparing.pages.snapshots import Snapshot
 from apiglot.commands.comparing.pages.translations import compare_translations, count_unpublished_drafts
@@ -27,7 +27,7 @@ from apiglot.output import format_count
 from apiglot.workspace.state import ProjectState, path_in_repository
 
 
-def compare_pages(base: Side, revision: Side, project: ProjectState | None) -> tuple[PageDiff, list[Notice]]:
+def compare_pages(base: Side, revision: Side, project: ProjectState | None) -> tuple[PageDiff, list[DiffNotice]]:
     """Return the page diff of two sides that have `inputs`, and notices about the rules that could not run.
 
     A side whose pages cannot be rendered does not stop the API diff.
@@ -43,7 +43,7 @@ def compare_pages(base: Side, revision: Side, project: ProjectState | None) -> t
         comparison = _Comparison(old, new)
         diff = comparison.compare()
     except ApiglotError as error:
-        skipped = Skipped(reason="pages", what="all pages", explanation=f"a side cannot be rendered: {error}")
+        skipped = SkippedInput(reason="pages", what="all pages", explanation=f"a side cannot be rendered: {error}")
         return PageDiff(not_compared=(skipped,)), [_blame_failure(error, revision)]
     try:
         edited = comparison.find_edited_pages()
@@ -54,13 +54,15 @@ def compare_pages(base: Side, revision: Side, project: ProjectState | None) -> t
         explanation = "the changed pages cannot be generated; fix the template"
         what = f"{new.config.paths.docs}/"
         notices.append(
-            Notice(reason="not-checked", what=what, explanation=explanation, detail=str(error), rules=("page-edited",))
+            DiffNotice(
+                reason="not-checked", what=what, explanation=explanation, detail=str(error), rules=("page-edited",)
+            )
         )
     problems = (*diff.problems, *list_other_problems(diff))
     return replace(diff, problems=problems, project_path=path_in_repository(project.root) if project else ""), notices
 
 
-def _blame_failure(error: ApiglotError, revision: Side) -> Notice:
+def _blame_failure(error: ApiglotError, revision: Side) -> DiffNotice:
     """Return a notice that can fail the run, unless the revision can be rendered on its own."""
     try:
         side = Snapshot(revision)
@@ -69,7 +71,7 @@ def _blame_failure(error: ApiglotError, revision: Side) -> Notice:
             PageReader(edition, locale, use_overrides=False)
     except ApiglotError as own_error:
         explanation = "the revision cannot be rendered; fix this error"
-        return Notice(
+        return DiffNotice(
             reason="not-checked", what="all pages", explanation=explanation, detail=str(own_error), rules=PAGE_RULES
         )
     return report_base_fault("all pages", str(error))
@@ -100,7 +102,7 @@ class _Comparison:
         except RenderError as error:
             explanation = f"both sides were rendered with the built-in templates, because an override fails: {error}"
             what = f"{self._revision.config.paths.templates}/"
-            skipped = Skipped(reason="templates", what=what, explanation=explanation)
+            skipped = SkippedInput(reason="templates", what=what, explanation=explanation)
             return self._compare_locales(replace(diff, not_compared=(skipped, *diff.not_compared)), use_overrides=False)
 
     def find_edited_pages(self) -> tuple[EditedPage, ...]:
@@ -157,7 +159,7 @@ class _Comparison:
         for page in self._new_site.list_including_pages(locale):
             yield page._replace(includes=page.includes.intersection(old.get(page.location, ())))
 
-    def _list_all_pages(self, step: Step, locale: str, state: PageState) -> Iterator[PageChange]:
+    def _list_all_pages(self, step: EditionStep, locale: str, state: PageState) -> Iterator[PageChange]:
         reader = self._open_reader(step.edition, locale, use_overrides=False)
         pages = step.edition.outline.pages if self._new_site.has_reference else ()
         return (describe_page(reader, page.src_uri, state, ("setting",)) for page in pages)
@@ -167,7 +169,7 @@ class _Comparison:
         if not self._revision.inputs.host:
             return part
 
-        def locate(locale: str, src_uri: str) -> Location:
+        def locate(locale: str, src_uri: str) -> PageLocation:
             return (self._new_site if locale in self._new_site.locales else self._old_site).locate(locale, src_uri)
 
         # A host has no redirects for removed pages.
@@ -201,16 +203,16 @@ def _open_reader(edition: Edition, locale: str, *, use_overrides: bool) -> PageR
     return PageReader(edition, locale, use_overrides=use_overrides)
 
 
-def _add_translations(diff: PageDiff, steps: Sequence[Step], readers: Sequence[PageReader]) -> PageDiff:
+def _add_translations(diff: PageDiff, steps: Sequence[EditionStep], readers: Sequence[PageReader]) -> PageDiff:
     base, revision = readers[0], readers[-1]
     diff = replace(diff, translations=tuple(compare_translations(steps, readers)))
     if drafts := count_unpublished_drafts(base, revision):
         what = f"{format_count(drafts, 'draft')} in {revision.document.locale.folder}"
-        skipped = Skipped(reason="drafts", what=what, explanation="new or changed, but not shown to readers")
+        skipped = SkippedInput(reason="drafts", what=what, explanation="new or changed, but not shown to readers")
         return replace(diff, not_compared=(skipped,))
     return diff
 
 
-def _open_site(side: Snapshot) -> Site:
+def _open_site(side: Snapshot) -> ComparedSite:
     """Return the site that embeds a side's reference, or else the one that Apiglot builds for it."""
     return HostSite(side.inputs.host, side.config) if side.inputs.host else OwnSite(side)

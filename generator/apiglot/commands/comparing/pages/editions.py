@@ -21,7 +21,7 @@ from apiglot.errors import ApiglotError
 from apiglot.i18n.extraction.messages import Message
 from apiglot.i18n.extraction.wholes import iter_recorded_wholes
 from apiglot.i18n.po.entries import MessageKey
-from apiglot.workspace.languages import Languages
+from apiglot.workspace.languages import ProjectLanguages
 from apiglot.workspace.state import ProjectState
 
 _ORDER: tuple[Cause, ...] = ("setting", "api", "overlay", "example", "translation", "template")
@@ -46,7 +46,7 @@ class Edition(ProjectState):
         self.imported = sources["api"].imported
         self.model_texts = sources["overlay"].model_texts
         self.samples = sources["example"].samples
-        self.languages = Languages(self)
+        self.languages = ProjectLanguages(self)
         self.languages.catalogs = catalogs.catalogs
         self._same_outline = self
 
@@ -94,29 +94,29 @@ class Edition(ProjectState):
         return (side.root.resolve() / side.config.paths.templates, bundled_path("templates").resolve())
 
 
-class Step(NamedTuple):
+class EditionStep(NamedTuple):
     """An edition, and the inputs in which it differs from the previous one."""
 
     causes: tuple[Cause, ...]
     edition: Edition
 
 
-def plan_steps(base: Snapshot, revision: Snapshot) -> list[Step]:
+def plan_steps(base: Snapshot, revision: Snapshot) -> list[EditionStep]:
     """Return the base, followed by one step for each kind of input that differs. The last equals the revision.
 
     Raises:
         ApiglotError: An input of either side is invalid.
     """
     pending = [cause for cause in _ORDER if base.read_input(cause) != revision.read_input(cause)]
-    steps = [Step((), Edition(dict.fromkeys(CAUSES, base)))]
+    steps = [EditionStep((), Edition(dict.fromkeys(CAUSES, base)))]
     while pending:
         step = next(_iter_valid_steps(steps[-1].edition, pending, revision), None)
-        steps.append(step or Step(tuple(pending), Edition(dict.fromkeys(CAUSES, revision))))
+        steps.append(step or EditionStep(tuple(pending), Edition(dict.fromkeys(CAUSES, revision))))
         pending = [cause for cause in pending if cause not in steps[-1].causes]
     return steps
 
 
-def blame_steps(steps: Sequence[Step], values: Sequence[object]) -> tuple[Cause, ...]:
+def blame_steps(steps: Sequence[EditionStep], values: Sequence[object]) -> tuple[Cause, ...]:
     """Return the causes of the steps that changed a value, given what it is at each. None, if it ends as it began."""
     if values[0] == values[-1]:
         return ()
@@ -124,7 +124,7 @@ def blame_steps(steps: Sequence[Step], values: Sequence[object]) -> tuple[Cause,
     return sort_causes(cause for step, (old, new) in changes if old != new for cause in step.causes)
 
 
-def _iter_valid_steps(current: Edition, pending: list[Cause], revision: Snapshot) -> Iterator[Step]:
+def _iter_valid_steps(current: Edition, pending: list[Cause], revision: Snapshot) -> Iterator[EditionStep]:
     """Yield the possible next steps. The new model may lack a field that the old overlays describe, for example."""
     for cause in pending:
         try:
@@ -132,4 +132,4 @@ def _iter_valid_steps(current: Edition, pending: list[Cause], revision: Snapshot
             _ = edition.outline
         except ApiglotError:
             continue
-        yield Step((cause,), edition)
+        yield EditionStep((cause,), edition)

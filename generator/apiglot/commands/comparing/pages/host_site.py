@@ -15,7 +15,7 @@ from mkdocs.structure.files import File
 
 from apiglot.commands.comparing.pages.editions import Edition
 from apiglot.commands.comparing.pages.reading import PageReader
-from apiglot.commands.comparing.pages.sites import PAGE_SUFFIXES, Location, MixedPage, read_title, select_published
+from apiglot.commands.comparing.pages.sites import PAGE_SUFFIXES, MixedPage, PageLocation, read_title, select_published
 from apiglot.commands.comparing.sides.hosts import Host
 from apiglot.commands.comparing.sides.site_config import (
     find_options,
@@ -37,7 +37,7 @@ _NESTED_DIRECTIVE = re.compile(r"^( +)::: *apiglot.*(?:\n\1 +\S.*)*", re.MULTILI
 
 
 class HostSite:
-    """The pages of a host on one side. It is the `Site` of the page diff."""
+    """The pages of a host on one side. It is the `ComparedSite` of the page diff."""
 
     def __init__(self, host: Host, config: ConfigFile) -> None:
         self._host = host
@@ -57,7 +57,7 @@ class HostSite:
         has_plugin = find_options(host.values.get("plugins"), "apiglot") is not None
         self.has_reference = host.guest.pages and (has_plugin or host.guest.host_uri(INDEX) in self._docs)
 
-    def locate(self, locale: str, src_uri: str) -> Location:
+    def locate(self, locale: str, src_uri: str) -> PageLocation:
         """Return the place of a page of the reference."""
         return self._locate_file(self._languages[locale], self._host.guest.host_uri(src_uri))
 
@@ -154,8 +154,8 @@ class HostSite:
                 return language, f"{stem}.{extension}"
         return "", path
 
-    def _locate_file(self, language: str, path: str) -> Location:
-        return Location(path, self._prefixes[language] + self._format_url(path))
+    def _locate_file(self, language: str, path: str) -> PageLocation:
+        return PageLocation(path, self._prefixes[language] + self._format_url(path))
 
     def _format_url(self, path: str) -> str:
         has_directory_urls = self._host.values.get("use_directory_urls") is not False

@@ -15,11 +15,11 @@ from apiglot.changes.pages import (
     PageChange,
     PageState,
     PassageChange,
-    Place,
+    PassagePosition,
     Runs,
     sort_causes,
 )
-from apiglot.commands.comparing.pages.editions import Step, blame_steps
+from apiglot.commands.comparing.pages.editions import EditionStep, blame_steps
 from apiglot.commands.comparing.pages.passages import Hunk, Passage, find_hunks, split_passages, split_versions
 from apiglot.commands.comparing.pages.reading import PageReader, list_includes, read_partial
 from apiglot.commands.comparing.pages.sites import IncludingPage
@@ -43,13 +43,13 @@ class _Edit(NamedTuple):
 class LocaleComparison:
     """Compares the pages of one locale that both sides have, given a reader for each step."""
 
-    def __init__(self, steps: Sequence[Step], readers: Sequence[PageReader]) -> None:
+    def __init__(self, steps: Sequence[EditionStep], readers: Sequence[PageReader]) -> None:
         self.readers = readers
         self._has_same_layout = self.readers[0].layout == self.readers[-1].layout
         self._steps = steps
         self._locale = readers[-1].document.locale.folder
         self._src_uris = [{page.src_uri for page in step.edition.outline.pages} for step in steps]
-        self._places: defaultdict[_Edit, list[Place]] = defaultdict(list)
+        self._places: defaultdict[_Edit, list[PassagePosition]] = defaultdict(list)
         self._partial_edits: dict[str, _Edit | None] = {}
 
     def compare(self, handwritten: Iterable[IncludingPage] = ()) -> tuple[list[PageChange], list[PassageChange]]:
@@ -136,7 +136,7 @@ class LocaleComparison:
         found: list[Cause] = []
         for hunk, causes in blame_hunks(self._steps, versions):
             first = (hunk.after or hunk.before)[0]
-            place = Place(src_uri=src_uri, anchor=first.anchor, label=first.label)
+            place = PassagePosition(src_uri=src_uri, anchor=first.anchor, label=first.label)
             self._places[_Edit(*hunk.texts, causes, is_back_reference=hunk.is_back_reference)].append(place)
             found += causes
         return found
@@ -148,7 +148,7 @@ class LocaleComparison:
             # The file with the first sentence repeats the change of the whole one, unless its template changed.
             is_repeat = f"/{FIRST}/" in path and path.replace(f"/{FIRST}/", "/") in edits
             if not is_repeat or "template" in edit.causes:
-                self._places[edit].append(Place(src_uri=src_uri, label=edit.partial))
+                self._places[edit].append(PassagePosition(src_uri=src_uri, label=edit.partial))
         return [cause for edit in edits.values() for cause in edit.causes]
 
     def _compare_partial(self, path: str) -> _Edit | None:
@@ -183,7 +183,7 @@ def _has_same_source(first: PageReader, second: PageReader, src_uri: str) -> boo
 
 
 def blame_hunks(
-    steps: Sequence[Step], versions: Sequence[Sequence[Passage]]
+    steps: Sequence[EditionStep], versions: Sequence[Sequence[Passage]]
 ) -> Iterator[tuple[Hunk, tuple[Cause, ...]]]:
     """Yield the changed passages of a page with their causes, given its passages at each step."""
     counts = [Counter(passage.key for passage in version) for version in versions]

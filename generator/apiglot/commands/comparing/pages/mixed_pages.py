@@ -4,8 +4,8 @@ from __future__ import annotations
 
 from collections.abc import Callable, Iterable, Sequence
 
-from apiglot.changes.pages import PageChange, PassageChange, Place, sort_causes
-from apiglot.commands.comparing.pages.editions import Step
+from apiglot.changes.pages import PageChange, PassageChange, PassagePosition, sort_causes
+from apiglot.commands.comparing.pages.editions import EditionStep
 from apiglot.commands.comparing.pages.locales import blame_hunks
 from apiglot.commands.comparing.pages.passages import split_versions
 from apiglot.commands.comparing.pages.reading import PageReader
@@ -13,7 +13,10 @@ from apiglot.commands.comparing.pages.sites import MixedPage
 
 
 def compare_mixed_pages(
-    pages: Iterable[MixedPage], locale: str, steps: Sequence[Step], finders: Sequence[Callable[[str], PageReader]]
+    pages: Iterable[MixedPage],
+    locale: str,
+    steps: Sequence[EditionStep],
+    finders: Sequence[Callable[[str], PageReader]],
 ) -> tuple[list[PageChange], list[PassageChange]]:
     """Return the pages whose generated part differs, and its changed passages.
 
@@ -30,7 +33,7 @@ def compare_mixed_pages(
         hunks = list(blame_hunks(steps, versions))
         for hunk, causes in hunks:
             first = (hunk.after or hunk.before)[0]
-            place = Place(src_uri=src_uri, anchor=first.anchor, label=first.label)
+            place = PassagePosition(src_uri=src_uri, anchor=first.anchor, label=first.label)
             before, after = hunk.texts
             passages.append(PassageChange(locale=locale, before=before, after=after, causes=causes, places=(place,)))
         if hunks:

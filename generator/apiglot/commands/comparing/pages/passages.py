@@ -12,7 +12,7 @@ from typing import Any, NamedTuple
 
 import lxml.html
 
-from apiglot.changes.pages import Role, Run, Runs, join_runs
+from apiglot.changes.pages import Role, Runs, TextRun, join_runs
 from apiglot.changes.reports.words import merge_runs
 
 _HEADINGS = frozenset({"h1", "h2", "h3", "h4", "h5", "h6"})
@@ -98,7 +98,7 @@ def split_versions(versions: Sequence[str]) -> list[list[Passage]]:
 
 def join_passages(passages: Sequence[Passage]) -> Runs:
     """Return passages as one text, each on its own line."""
-    return merge_runs(tuple(run for passage in passages for run in (Run("\n"), *passage.runs))[1:])
+    return merge_runs(tuple(run for passage in passages for run in (TextRun("\n"), *passage.runs))[1:])
 
 
 def find_hunks(before: Sequence[Passage], after: Sequence[Passage]) -> Iterator[Hunk]:
@@ -131,7 +131,7 @@ class _Reader:
 
     def __init__(self) -> None:
         self.passages: list[Passage] = []
-        self._runs: list[Run] = []
+        self._runs: list[TextRun] = []
         self._anchor = self._heading = self._term = ""
         self._in_back_reference = False
 
@@ -143,7 +143,7 @@ class _Reader:
             self._end_passage()
         self._anchor = element.get("id") or self._anchor
         if tag == "pre":
-            self._add_passage((Run(element.text_content().strip("\n"), is_code=True),), "code")
+            self._add_passage((TextRun(element.text_content().strip("\n"), is_code=True),), "code")
             return
         was_in_back_reference = self._in_back_reference
         self._in_back_reference |= not _BACK_REFERENCE_CLASSES.isdisjoint(element.get("class", "").split())
@@ -172,12 +172,12 @@ class _Reader:
         if not self._runs or self._runs[-1].text.endswith(" "):
             text = text.lstrip(" ")
         if text:
-            self._runs.append(Run(text, is_code))
+            self._runs.append(TextRun(text, is_code))
 
     def _end_passage(self, role: Role = "text") -> None:
         if self._runs:
             last = self._runs.pop()
-            self._add_passage(merge_runs((*self._runs, Run(last.text.rstrip(" "), last.is_code))), role)
+            self._add_passage(merge_runs((*self._runs, TextRun(last.text.rstrip(" "), last.is_code))), role)
             self._runs = []
 
     def _add_passage(self, runs: Runs, role: Role) -> None:

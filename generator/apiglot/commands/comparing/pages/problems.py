@@ -6,32 +6,32 @@ from collections.abc import Iterator, Mapping
 
 from msgspec.structs import replace
 
-from apiglot.changes.notices import Notice
-from apiglot.changes.pages import PageDiff, Problem
+from apiglot.changes.notices import DiffNotice
+from apiglot.changes.pages import PageDiff, PageProblem
 from apiglot.changes.verdicts.acknowledgements import Ack
 from apiglot.config import Diff
 
 
-def find_lost_urls(base: Mapping[str, set[str]], revision: Mapping[str, set[str]]) -> Iterator[Problem]:
+def find_lost_urls(base: Mapping[str, set[str]], revision: Mapping[str, set[str]]) -> Iterator[PageProblem]:
     """Yield the URLs that lead nowhere in the revision, given those of each language. A lost language is one URL."""
     lost: dict[str, list[str]] = {}
     for language, urls in base.items():
         if language not in revision:
-            yield Problem(rule="url-removed", path=f"{language}/", locales=(language,))
+            yield PageProblem(rule="url-removed", path=f"{language}/", locales=(language,))
             continue
         for url in urls - revision[language]:
             lost.setdefault(url or "/", []).append(language)
     for url, languages in sorted(lost.items()):
-        yield Problem(rule="url-removed", path=url, locales=tuple(languages))
+        yield PageProblem(rule="url-removed", path=url, locales=tuple(languages))
 
 
-def list_other_problems(diff: PageDiff) -> Iterator[Problem]:
+def list_other_problems(diff: PageDiff) -> Iterator[PageProblem]:
     """Yield a problem for each lost translation and each edited page."""
     for each in diff.translations:
         if each.state == "lost":
-            yield Problem(rule="translation-lost", path=each.problem_path, locales=(each.locale,))
+            yield PageProblem(rule="translation-lost", path=each.problem_path, locales=(each.locale,))
     for page in diff.edited:
-        yield Problem(rule="page-edited", path=page.file, locales=(page.locale,), edit=page.edit)
+        yield PageProblem(rule="page-edited", path=page.file, locales=(page.locale,), edit=page.edit)
 
 
 def judge_problems(diff: PageDiff, policy: Diff, acks: tuple[Ack, ...]) -> PageDiff:
@@ -54,7 +54,7 @@ def drop_used(unused: tuple[Ack, ...], diff: PageDiff) -> tuple[Ack, ...]:
     return tuple(ack for ack in unused if ack.subject not in subjects)
 
 
-def report_broad_acks(diff: PageDiff, acks: tuple[Ack, ...]) -> Iterator[Notice]:
+def report_broad_acks(diff: PageDiff, acks: tuple[Ack, ...]) -> Iterator[DiffNotice]:
     """Yield a notice for each edited page that is accepted by its path, and so with any later edit too."""
     subjects = {ack.subject for ack in acks}
     for problem in diff.problems:
@@ -63,4 +63,4 @@ def report_broad_acks(diff: PageDiff, acks: tuple[Ack, ...]) -> Iterator[Notice]
                 "its entry accepts every edit of this page; "
                 f"to accept only this one, give it the fingerprint `{problem.fingerprint}`"
             )
-            yield Notice(reason="broad-acknowledgement", what=problem.path, explanation=explanation)
+            yield DiffNotice(reason="broad-acknowledgement", what=problem.path, explanation=explanation)

@@ -23,7 +23,7 @@ _HOME = {"index.md": b"---\ntitle: Home\ngroups: true\n---\n"}
 """The only page that `apiglot build SOURCE` adds to the reference."""
 
 
-class Location(NamedTuple):
+class PageLocation(NamedTuple):
     """A page's file below the docs folder of its language, and its URL relative to the site."""
 
     src_uri: str
@@ -33,7 +33,7 @@ class Location(NamedTuple):
 class MixedPage(NamedTuple):
     """A hand-written page with a generated part, such as the list of kinds or an embedded type."""
 
-    location: Location
+    location: PageLocation
     title: str
     render: Callable[[Callable[[str], PageReader]], str]
     """Returns the generated part as HTML, given a function that returns one edition's reader for a locale."""
@@ -42,13 +42,13 @@ class MixedPage(NamedTuple):
 class IncludingPage(NamedTuple):
     """A hand-written page that includes other files, which may be partials."""
 
-    location: Location
+    location: PageLocation
     title: str
     includes: frozenset[str]
     """Their paths in the docs folder."""
 
 
-class Site(Protocol):
+class ComparedSite(Protocol):
     """The site of one side."""
 
     @property
@@ -71,7 +71,7 @@ class Site(Protocol):
     def config_files(self) -> Mapping[str, bytes]:
         """Its configuration, by file name."""
 
-    def locate(self, locale: str, src_uri: str) -> Location:
+    def locate(self, locale: str, src_uri: str) -> PageLocation:
         """Return the place of a page of the reference."""
 
     def list_urls(self, edition: Edition) -> dict[str, set[str]]:
@@ -111,9 +111,9 @@ class OwnSite:
         self.config_files = side.mkdocs_files
         self.url = read_site_url(self._settings)
 
-    def locate(self, locale: str, src_uri: str) -> Location:
+    def locate(self, locale: str, src_uri: str) -> PageLocation:
         """Return the place of a page."""
-        return Location(src_uri, f"{locale}/{folder_uri(src_uri)}")
+        return PageLocation(src_uri, f"{locale}/{folder_uri(src_uri)}")
 
     def list_urls(self, edition: Edition) -> dict[str, set[str]]:
         """Return the URLs of all pages and redirects by locale."""

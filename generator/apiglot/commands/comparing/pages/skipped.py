@@ -4,9 +4,9 @@ from __future__ import annotations
 
 from collections.abc import Iterator, Mapping
 
-from apiglot.changes.pages import Skipped
+from apiglot.changes.pages import SkippedInput
 from apiglot.commands.comparing.pages.hand_edits import list_changed_files
-from apiglot.commands.comparing.pages.sites import Site
+from apiglot.commands.comparing.pages.sites import ComparedSite
 from apiglot.commands.comparing.pages.snapshots import OTHER_TEMPLATES, Snapshot
 from apiglot.config import ConfigFile
 from apiglot.output import format_list
@@ -14,7 +14,9 @@ from apiglot.output import format_list
 _NAMED_FILES = 5
 
 
-def list_skipped(base: Snapshot, revision: Snapshot, sites: tuple[Site, Site]) -> Iterator[Skipped]:
+def list_skipped(
+    base: Snapshot, revision: Snapshot, sites: tuple[ComparedSite, ComparedSite]
+) -> Iterator[SkippedInput]:
     """Yield what differs between two sides outside the content of reference pages."""
     yield from (*base.skipped, *revision.skipped)
     paths = revision.config.paths
@@ -46,7 +48,7 @@ def list_skipped(base: Snapshot, revision: Snapshot, sites: tuple[Site, Site]) -
     )
     for reason, names, explanation in found:
         if names:
-            yield Skipped(reason=reason, what=format_list(names, _NAMED_FILES), explanation=explanation)
+            yield SkippedInput(reason=reason, what=format_list(names, _NAMED_FILES), explanation=explanation)
 
 
 def _list_differences(before: Mapping[str, bytes], after: Mapping[str, bytes]) -> list[str]:

@@ -8,8 +8,8 @@ from functools import cached_property
 from pathlib import Path
 from typing import Any
 
-from apiglot.changes.notices import Notice, report_base_fault
-from apiglot.changes.pages import Cause, Skipped
+from apiglot.changes.notices import DiffNotice, report_base_fault
+from apiglot.changes.pages import Cause, SkippedInput
 from apiglot.commands.comparing.sides.loading import Side, read_side_catalogs
 from apiglot.commands.comparing.sides.site_config import read_site_config
 from apiglot.commands.comparing.sides.trees import CommitTree, strip_glob
@@ -18,7 +18,7 @@ from apiglot.errors import ApiglotError, ConfigError
 from apiglot.files.ownership import is_generated_page
 from apiglot.files.plan import read_tree
 from apiglot.i18n.catalogs.shared import list_shared_files, read_shared_catalogs
-from apiglot.kubernetes.examples.samples import Sample
+from apiglot.kubernetes.examples.samples import SampleManifest
 from apiglot.model.overlays.overlay import FOLDER as OVERLAYS
 from apiglot.site.records import CONFIG_FILE, config_path
 from apiglot.workspace.languages import list_targets
@@ -59,7 +59,7 @@ class Snapshot:
         self.imported = side.imported or side.api
         self.model_texts = side.texts
         self.catalogs = read_side_catalogs(side)
-        self.skipped: list[Skipped] = []
+        self.skipped: list[SkippedInput] = []
         self.site_settings: Mapping[str, Any] = {}
         self._site_error: ConfigError | None = None
         if side.inputs.is_project:
@@ -90,7 +90,7 @@ class Snapshot:
         own = {path: data for path, data in files if path.startswith(f"{locale}/") or not path.endswith(".po")}
         return own, self._shared_files
 
-    def replace_faulty_inputs(self, revision: Snapshot) -> list[Notice]:
+    def replace_faulty_inputs(self, revision: Snapshot) -> list[DiffNotice]:
         """Use the revision's shared catalogs and MkDocs settings if this side's cannot be read. Return the notices."""
         notices = []
         try:
@@ -113,7 +113,7 @@ class Snapshot:
         return [file.read_bytes() for file in list_shared_files(self.root, self.shared)]
 
     @cached_property
-    def samples(self) -> tuple[Sample, ...]:
+    def samples(self) -> tuple[SampleManifest, ...]:
         """The manifests of the `examples` setting."""
         found = (read_samples(root, [entry], self.config.source_root) for entry, root in self.examples.items())
         return tuple(dict.fromkeys(sample for files in found for sample in files.samples))
@@ -226,6 +226,6 @@ def _list_mkdocs_files(config: ConfigFile) -> list[str]:
     return [CONFIG_FILE, *(config_path(Path(), locale).name for locale in config.locale_codes)]
 
 
-def _skip_untracked(reason: str, path: str, side: str, *, exists: bool) -> Skipped:
+def _skip_untracked(reason: str, path: str, side: str, *, exists: bool) -> SkippedInput:
     outcome = "its current files are used for that side" if exists else "that side is rendered without it"
-    return Skipped(reason=reason, what=path, explanation=f"not in the repository at {side}, so {outcome}")
+    return SkippedInput(reason=reason, what=path, explanation=f"not in the repository at {side}, so {outcome}")

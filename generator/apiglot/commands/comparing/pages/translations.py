@@ -8,7 +8,7 @@ from functools import cached_property
 from typing import NamedTuple
 
 from apiglot.changes.pages import TranslationChange, TranslationState, Wording
-from apiglot.commands.comparing.pages.editions import Step, blame_steps
+from apiglot.commands.comparing.pages.editions import EditionStep, blame_steps
 from apiglot.commands.comparing.pages.reading import PageReader
 from apiglot.i18n.extraction.messages import extract_link_titles
 from apiglot.i18n.extraction.texts import ARCHIVE, UI
@@ -17,7 +17,7 @@ from apiglot.i18n.po.entries import MessageKey
 from apiglot.i18n.translations import Translations
 
 
-def compare_translations(steps: Sequence[Step], readers: Sequence[PageReader]) -> list[TranslationChange]:
+def compare_translations(steps: Sequence[EditionStep], readers: Sequence[PageReader]) -> list[TranslationChange]:
     """Return the changed descriptions in the order of the model, then the UI strings. Each step has a reader."""
     comparison = _Comparison(steps, readers)
     return [*comparison.compare_descriptions(), *comparison.compare_ui_strings()]
@@ -44,7 +44,7 @@ class _Shown(NamedTuple):
 
 
 class _Comparison:
-    def __init__(self, steps: Sequence[Step], readers: Sequence[PageReader]) -> None:
+    def __init__(self, steps: Sequence[EditionStep], readers: Sequence[PageReader]) -> None:
         self._steps, self._readers = steps, readers
         self._base, self._revision = readers[0], readers[-1]
         self._old, self._new = (each.document.locale.translations for each in (self._base, self._revision))

@@ -8,7 +8,7 @@ from pathlib import Path
 
 from msgspec.structs import replace
 
-from apiglot.changes.notices import Notice, report_unchecked_api
+from apiglot.changes.notices import DiffNotice, report_unchecked_api
 from apiglot.commands.comparing.request import DiffRequest
 from apiglot.commands.comparing.sides.git import list_untracked_files
 from apiglot.commands.comparing.sides.loading import Inputs, Side, import_api
@@ -18,7 +18,7 @@ from apiglot.commands.comparing.sides.trees import CommitTree, strip_glob
 from apiglot.errors import SourceError
 from apiglot.model.api import Api
 from apiglot.output import format_list
-from apiglot.sources import Document
+from apiglot.sources import InputFile
 
 _NAMED_FILES = 3
 
@@ -58,8 +58,8 @@ def report_generated_sources(base: Side, revision: Side, tree: CommitTree, reque
 
 
 def drop_sparse_documents(
-    documents: Sequence[Document], tree: CommitTree, revision: Imported
-) -> tuple[list[Document], list[Notice]]:
+    documents: Sequence[InputFile], tree: CommitTree, revision: Imported
+) -> tuple[list[InputFile], list[DiffNotice]]:
     """Return the base's documents without those that a sparse checkout leaves out, and a notice if one has changed."""
     assert revision.side.inputs
     sparse = revision.side.inputs.tree.sparse_files
@@ -75,8 +75,8 @@ def drop_sparse_documents(
 
 
 def follow_moved_documents(
-    base: Api, documents: Sequence[Document], inputs: Inputs, revision: Imported
-) -> tuple[list[Document], list[Notice]]:
+    base: Api, documents: Sequence[InputFile], inputs: Inputs, revision: Imported
+) -> tuple[list[InputFile], list[DiffNotice]]:
     """Return the deleted documents whose kinds or operations reappear in the sources, and notices about deleted ones.
 
     Args:
@@ -106,7 +106,7 @@ def follow_moved_documents(
     notices = []
     if moved:
         explanation = "the sources now have the API of these deleted files, so they were compared too"
-        notices.append(Notice(reason="moved", what=_name_files(tree, moved), explanation=explanation))
+        notices.append(DiffNotice(reason="moved", what=_name_files(tree, moved), explanation=explanation))
     named = [tree.top / other.tree.describe(path) for path in named_files]
     for path in deleted:
         siblings = {each.name for each in named if (each.parent, each.suffix) == (path.parent, path.suffix)}
@@ -115,7 +115,7 @@ def follow_moved_documents(
     return [document for path in moved for document in _read_file(path, inputs)], notices
 
 
-def _report_deleted(path: Path, siblings: set[str], inputs: Inputs, revision: Imported) -> Notice:
+def _report_deleted(path: Path, siblings: set[str], inputs: Inputs, revision: Imported) -> DiffNotice:
     """Return the notice for a deleted document that the user may have meant as a source.
 
     A shell makes a list of the remaining files out of `crds/*.yaml`. So the notice fails the run if the named
@@ -130,7 +130,7 @@ def _report_deleted(path: Path, siblings: set[str], inputs: Inputs, revision: Im
         groups = {page.gvk.group for page in revision.side.api.resources}
         if len(siblings) > 1 or any(page.gvk.group in groups for page in _import_file(path, inputs).resources):
             return report_unchecked_api(name, explanation)
-    return Notice(reason="not-checked", what=name, explanation=explanation)
+    return DiffNotice(reason="not-checked", what=name, explanation=explanation)
 
 
 def _has_successor(path: Path, inputs: Inputs, new_subjects: set[object]) -> bool:
@@ -155,7 +155,7 @@ def _import_file(path: Path, inputs: Inputs) -> Api:
         return Api()
 
 
-def _read_file(path: Path, inputs: Inputs) -> list[Document]:
+def _read_file(path: Path, inputs: Inputs) -> list[InputFile]:
     return list(read_source(inputs, os.path.relpath(path, inputs.root)))
 
 

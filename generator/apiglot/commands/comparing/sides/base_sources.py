@@ -11,7 +11,7 @@ from pathlib import Path, PurePosixPath
 
 from msgspec.structs import replace
 
-from apiglot.changes.notices import API_RULES, Notice, report_base_fault, report_unread_submodule
+from apiglot.changes.notices import API_RULES, DiffNotice, report_base_fault, report_unread_submodule
 from apiglot.commands.comparing.sides.absent_files import drop_sparse_documents, follow_moved_documents
 from apiglot.commands.comparing.sides.base_faults import MISSING
 from apiglot.commands.comparing.sides.loading import Inputs, Side, create_empty_side, import_api
@@ -22,7 +22,7 @@ from apiglot.config import ConfigFile
 from apiglot.errors import ConfigError, ModelError, SourceConflictError, SourceError
 from apiglot.model.api import Api
 from apiglot.model.overlays.adoption import STANDALONE
-from apiglot.sources import Document
+from apiglot.sources import InputFile
 
 
 def import_base(name: str, inputs: Inputs, sources: Sequence[str], revision: Imported) -> Side:
@@ -56,7 +56,7 @@ def import_base(name: str, inputs: Inputs, sources: Sequence[str], revision: Imp
 
 def _read_base_documents(
     inputs: Inputs, sources: Sequence[str], revision: Imported
-) -> tuple[list[Document], list[Notice]]:
+) -> tuple[list[InputFile], list[DiffNotice]]:
     documents, missing = _read_sources(inputs, sources, revision)
     notices = []
     if inputs.host and (wrong := [source for source in missing if source not in revision.sources]):
@@ -71,9 +71,9 @@ def _read_base_documents(
     return documents, notices + unchecked
 
 
-def _read_sources(inputs: Inputs, sources: Sequence[str], revision: Imported) -> tuple[list[Document], list[str]]:
+def _read_sources(inputs: Inputs, sources: Sequence[str], revision: Imported) -> tuple[list[InputFile], list[str]]:
     """Return the documents of the sources that the base has, and the other sources."""
-    documents: list[Document] = []
+    documents: list[InputFile] = []
     missing = []
     for source in sources:
         try:
@@ -87,7 +87,7 @@ def _read_sources(inputs: Inputs, sources: Sequence[str], revision: Imported) ->
     return documents, missing
 
 
-def _restore_referenced_files(documents: Sequence[Document], inputs: Inputs, revision: Imported) -> list[Notice]:
+def _restore_referenced_files(documents: Sequence[InputFile], inputs: Inputs, revision: Imported) -> list[DiffNotice]:
     """Replace the base's missing and broken files that its documents refer to by those of the revision."""
     assert revision.side.inputs
     other = revision.side.inputs
@@ -118,14 +118,14 @@ def _refuse_lost_references(base: Api, inputs: Inputs, revision: Imported) -> No
         )
 
 
-def _find_absent(references: set[str], documents: Sequence[Document], lacking: Inputs, having: Inputs) -> list[Path]:
+def _find_absent(references: set[str], documents: Sequence[InputFile], lacking: Inputs, having: Inputs) -> list[Path]:
     folders = {Path(having.config.source_root or Path(document.name).parent) for document in documents}
     searches = product(sorted(references), sorted(folders))
     return [path for reference, folder in searches for path in find_absent_files(reference, folder, lacking, having)]
 
 
 def _import_sound_documents(
-    documents: Sequence[Document], config: ConfigFile, revision: Imported
+    documents: Sequence[InputFile], config: ConfigFile, revision: Imported
 ) -> tuple[Api, dict[str, SourceError]]:
     """Import what can be imported, and return the errors of the rest."""
     remaining = [replace(document, found=True) for document in documents]
@@ -148,7 +148,7 @@ def _import_sound_documents(
     return Api(), errors
 
 
-def _explain_failure(document: Document, config: ConfigFile) -> SourceError | None:
+def _explain_failure(document: InputFile, config: ConfigFile) -> SourceError | None:
     """Return the error of a document on its own, which is more precise than that of a failed import of several."""
     try:
         import_api([replace(document, found=False)], config)

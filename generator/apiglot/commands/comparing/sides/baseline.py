@@ -13,7 +13,7 @@ from apiglot.output import format_count
 _RANGE = re.compile(r"(?P<base>[^\s./]\S*?)(?<![./\\])(?P<dots>\.\.\.?)(?P<revision>[^\s./\\]\S*)?")
 
 
-class Baseline(NamedTuple):
+class ComparedRevisions(NamedTuple):
     """The two sides that the user's arguments stand for."""
 
     base: str
@@ -23,7 +23,7 @@ class Baseline(NamedTuple):
     """What the report calls the base."""
 
 
-def resolve_range(root: Path, base: str, revision: str | None) -> Baseline:
+def resolve_range(root: Path, base: str, revision: str | None) -> ComparedRevisions:
     """Expand `A...B`, `A...` and `A..B` as `git diff` does, but with the working tree for a missing B.
 
     Raises:
@@ -31,14 +31,14 @@ def resolve_range(root: Path, base: str, revision: str | None) -> Baseline:
     """
     match = _RANGE.fullmatch(base)
     if not match or "://" in base or Path(base).exists():
-        return Baseline(base, revision, base)
+        return ComparedRevisions(base, revision, base)
     if match["revision"] and revision:
         raise ConfigError(f"The range already names a revision. Leave out {revision}.", where=base)
     base, revision = match["base"], match["revision"] or revision
     if match["dots"] == "..":
-        return Baseline(base, revision, base)
+        return ComparedRevisions(base, revision, base)
     ancestor = GitRevision(root, base).find_merge_base(GitRevision(root, revision or "HEAD"))
-    return Baseline(ancestor, revision, f"{base} (merge base {ancestor[:7]})")
+    return ComparedRevisions(ancestor, revision, f"{base} (merge base {ancestor[:7]})")
 
 
 def warn_if_behind(root: Path, base: str, revision: str | None) -> str:

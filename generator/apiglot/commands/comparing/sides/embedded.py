@@ -8,7 +8,7 @@ from pathlib import Path
 import yaml
 from msgspec.structs import replace
 
-from apiglot.changes.notices import Notice, report_base_fault
+from apiglot.changes.notices import DiffNotice, report_base_fault
 from apiglot.commands.comparing.request import DiffRequest
 from apiglot.commands.comparing.sides.absent_files import report_generated_sources
 from apiglot.commands.comparing.sides.base_sources import import_base
@@ -80,7 +80,9 @@ def load_embedded_sources(request: DiffRequest, host: Host) -> tuple[Side, Side]
     assert base_inputs.host
     if base_inputs.host.file != base_tree.locate(host.file):
         explanation = "the site was compared with its former configuration"
-        notices.append(Notice(reason="moved", what=base_tree.describe(base_inputs.host.file), explanation=explanation))
+        notices.append(
+            DiffNotice(reason="moved", what=base_tree.describe(base_inputs.host.file), explanation=explanation)
+        )
     base = import_base(request.base, base_inputs, base_inputs.host.sources, revision)
     return report_generated_sources(base.add_notices(*notices), revision.side, base_tree, request), revision.side
 

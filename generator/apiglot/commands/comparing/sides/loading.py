@@ -9,7 +9,7 @@ from pathlib import Path
 
 from msgspec.structs import replace
 
-from apiglot.changes.notices import API_RULES, Notice, report_base_fault, report_empty_base, report_unread_submodule
+from apiglot.changes.notices import API_RULES, DiffNotice, report_base_fault, report_empty_base, report_unread_submodule
 from apiglot.changes.pages import PAGE_RULES
 from apiglot.commands.comparing.sides.base_faults import (
     MISSING,
@@ -35,9 +35,9 @@ from apiglot.model.overlays.overlay import FOLDER as OVERLAYS
 from apiglot.model.overlays.overlay import HARVESTED_CONTEXTS, apply_overlays, follow_renames, load_overlays
 from apiglot.model.storage.files import load_model
 from apiglot.record import Record
-from apiglot.sources import Document, ImportOptions, import_documents
+from apiglot.sources import ImportOptions, InputFile, import_documents
 from apiglot.workspace.decoding import decode_yaml_files
-from apiglot.workspace.languages import Languages, list_targets
+from apiglot.workspace.languages import ProjectLanguages, list_targets
 from apiglot.workspace.source_files import read_documents
 from apiglot.workspace.state import ProjectState
 
@@ -83,13 +83,13 @@ class Side(Record, frozen=True, kw_only=True):
     """Set if the side is a git revision that has an API."""
     inputs: Inputs | None = None
     """None if the side has no pages to compare, like a model directory."""
-    notices: tuple[Notice, ...] = ()
-    documents: Sequence[Document] = ()
+    notices: tuple[DiffNotice, ...] = ()
+    documents: Sequence[InputFile] = ()
     """The files that the side was imported from. Empty for a model."""
     sources: Sequence[str] = ()
     """The files, folders and globs that name those in a revision."""
 
-    def add_notices(self, *notices: Notice) -> Side:
+    def add_notices(self, *notices: DiffNotice) -> Side:
         """Return this side with more notices."""
         return replace(self, notices=(*self.notices, *notices))
 
@@ -131,7 +131,7 @@ def is_model_directory(path: Path) -> bool:
     )
 
 
-def import_api(documents: Sequence[Document], config: ConfigFile) -> tuple[Api, dict[str, SourceError]]:
+def import_api(documents: Sequence[InputFile], config: ConfigFile) -> tuple[Api, dict[str, SourceError]]:
     """Return the model of some documents, and the error of each one that was skipped."""
     options = ImportOptions(limits=config.limits, strict=config.strict, drop_internal=config.texts.drop_internal)
     result = import_documents(documents, options=options)
@@ -176,19 +176,19 @@ def load_git_revision(name: str, project: ProjectState, revision: Side | None = 
     lost_projects = [] if side.inputs else list_lost_projects(tree)
     if former := choose_former_project(tree, lost_projects, project.model_texts):
         explanation = "the project was compared with its former folder"
-        moved = Notice(reason="moved", what=f"{tree.describe(former)}/", explanation=explanation)
+        moved = DiffNotice(reason="moved", what=f"{tree.describe(former)}/", explanation=explanation)
         side = _load_stored(name, tree, former, project, revision).add_notices(moved)
     elif lost_projects:
         side = side.add_notices(*(_report_lost_project(tree.describe(root)) for root in lost_projects))
     return replace(side, commit=tree.revision.commit) if side.inputs else side
 
 
-def _report_lost_project(folder: str) -> Notice:
+def _report_lost_project(folder: str) -> DiffNotice:
     explanation = (
         "the base has a project here that the revision lacks, and it may be this one; "
         "move or delete it in a pull request of its own"
     )
-    return Notice(reason="not-checked", what=f"{folder}/", explanation=explanation, rules=(API_RULES,))
+    return DiffNotice(reason="not-checked", what=f"{folder}/", explanation=explanation, rules=(API_RULES,))
 
 
 def _load_stored(name: str, tree: Tree, root: Path, current: ProjectState, revision: Side | None) -> Side:
@@ -208,7 +208,7 @@ def _load_stored(name: str, tree: Tree, root: Path, current: ProjectState, revis
     catalogs, catalog_faults = _load_catalogs(side, inputs, current, revision)
     side = replace(side, name=name, catalogs=catalogs, inputs=inputs)
     if revision is None:
-        unchecked = Notice(
+        unchecked = DiffNotice(
             reason="not-checked",
             what=f"{name}:{FILE_NAME}",
             explanation="the current settings were used instead; correct the file",
@@ -316,7 +316,7 @@ def _load_catalogs(side: Side, inputs: Inputs, current: ProjectState, revision: 
     return replace_faulty_catalogs(replace(sound, errors=stored.errors), read_side_catalogs(revision), folders)
 
 
-def _settle_copies(catalogs: Catalogs, languages: Languages) -> Catalogs:
+def _settle_copies(catalogs: Catalogs, languages: ProjectLanguages) -> Catalogs:
     """Read copies of the source text as the project does, so that an unchanged copy is no lost translation."""
     try:
         return replace(catalogs, catalogs=tuple(map(languages.settle_english_copies, catalogs.catalogs)))

@@ -8,14 +8,14 @@ from collections.abc import Iterator, Mapping, Sequence
 from pathlib import Path
 from typing import NamedTuple
 
-from apiglot.changes.notices import API_RULES, Notice, report_base_fault, report_unchecked_api
+from apiglot.changes.notices import API_RULES, DiffNotice, report_base_fault, report_unchecked_api
 from apiglot.commands.comparing.sides.loading import Inputs, Side, import_api
 from apiglot.commands.comparing.sides.moves import looks_like_api
 from apiglot.commands.comparing.sides.trees import CommitTree, strip_glob
 from apiglot.errors import ConfigError, ModelError, SourceError
 from apiglot.model.overlays.adoption import IN_MODEL, STANDALONE, parse_adoption
 from apiglot.model.storage.encoding import decode_unicode
-from apiglot.sources import Document
+from apiglot.sources import InputFile
 from apiglot.workspace.source_files import SUFFIXES, read_documents
 
 WORKING_TREE = "working tree"
@@ -28,7 +28,7 @@ class Imported(NamedTuple):
     """A side, and the files that it was imported from."""
 
     side: Side
-    documents: Sequence[Document]
+    documents: Sequence[InputFile]
     errors: Mapping[str, SourceError]
     """The documents that were skipped, by name."""
     sources: Sequence[str] = ()
@@ -82,7 +82,7 @@ def check_skipped_files(base: Imported, revision: Imported) -> Side:
     return base.side.add_notices(*notices)
 
 
-def _report_unreadable_files(base: Imported, revision: Imported) -> Iterator[Notice]:
+def _report_unreadable_files(base: Imported, revision: Imported) -> Iterator[DiffNotice]:
     """Yield a failing notice for each API document that the revision cannot import, and the base could not either.
 
     A broken file that stays as it is hides no change. A template does, because its values are in other files.
@@ -103,7 +103,7 @@ def _report_unreadable_files(base: Imported, revision: Imported) -> Iterator[Not
             yield report_unchecked_api(document.name, "correct this file, or move it out of the sources", error.message)
 
 
-def read_source(inputs: Inputs, source: str) -> Iterator[Document]:
+def read_source(inputs: Inputs, source: str) -> Iterator[InputFile]:
     """Read a file, folder or glob from a side's tree.
 
     Raises:
@@ -129,7 +129,7 @@ def read_source(inputs: Inputs, source: str) -> Iterator[Document]:
         raise SourceError(error.message, where=source) from None
 
 
-def _find_counterpart(document: Document, other: Imported) -> Document | None:
+def _find_counterpart(document: InputFile, other: Imported) -> InputFile | None:
     """Return the other side's version of a document: with the same path, or else the same name in its source."""
     same_path = (each for each in other.documents if each.name == document.name)
     same_member = (each for each in other.documents if each.member == document.member)

@@ -7,7 +7,7 @@ from functools import partial
 
 from msgspec.structs import replace
 
-from apiglot.changes.notices import API_RULES, Notice
+from apiglot.changes.notices import API_RULES, DiffNotice
 from apiglot.commands.checking.model import check_sources
 from apiglot.commands.comparing.sides.loading import Inputs, Side
 from apiglot.commands.comparing.sides.trees import CommitTree, strip_glob
@@ -42,9 +42,9 @@ def add_unread_sources(revision: Side, base: Side, project: ProjectState) -> Sid
     return revision.add_notices(*notices)
 
 
-def _try_import(project: ProjectState) -> tuple[list[Omission], list[Notice]]:
+def _try_import(project: ProjectState) -> tuple[list[Omission], list[DiffNotice]]:
     """Return an omission if an import would fail or change the model, and a notice unless `check` ignores that."""
-    notice = partial(Notice, reason="not-checked", what="the sources", rules=(API_RULES,))
+    notice = partial(DiffNotice, reason="not-checked", what="the sources", rules=(API_RULES,))
     try:
         findings = [finding for finding in check_sources(project) if finding.check == _CHANGED]
     except ApiglotError as error:
@@ -59,7 +59,7 @@ def _try_import(project: ProjectState) -> tuple[list[Omission], list[Notice]]:
     return [omission], [] if is_ignored else [notice(explanation=explanation)]
 
 
-def _report_deleted_sources(project: ProjectState, base: CommitTree) -> Iterator[Notice]:
+def _report_deleted_sources(project: ProjectState, base: CommitTree) -> Iterator[DiffNotice]:
     """Yield the missing sources that the base had. One that was never committed cannot have changed."""
     explanation = (
         "this source is gone, so changes to it are unknown; import it from its new place, "
@@ -68,10 +68,10 @@ def _report_deleted_sources(project: ProjectState, base: CommitTree) -> Iterator
     for source in list_missing_sources(project).values():
         path = base.working.describe(project.root.resolve() / strip_glob(source))
         if base.revision.list_files(path):
-            yield Notice(reason="not-checked", what=path, explanation=explanation, rules=(API_RULES,))
+            yield DiffNotice(reason="not-checked", what=path, explanation=explanation, rules=(API_RULES,))
 
 
-def _report_untracked_sources(project: ProjectState, base: Inputs) -> list[Notice]:
+def _report_untracked_sources(project: ProjectState, base: Inputs) -> list[DiffNotice]:
     """Return a notice for each source of the model whose files the base knew, and the revision no longer does."""
     try:
         recorded = {name for name, origin in read_origins(ProjectState(base.root)).items() if origin.paths}
@@ -83,4 +83,4 @@ def _report_untracked_sources(project: ProjectState, base: Inputs) -> list[Notic
         f"or add `{_UNCHECKED}` to `checks.ignore`"
     )
     names = sorted(untracked & {*recorded, *base.config.sources})
-    return [Notice(reason="not-checked", what=name, explanation=explanation, rules=(API_RULES,)) for name in names]
+    return [DiffNotice(reason="not-checked", what=name, explanation=explanation, rules=(API_RULES,)) for name in names]

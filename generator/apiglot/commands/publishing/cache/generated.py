@@ -37,12 +37,12 @@ from apiglot.record import Record
 from apiglot.site.cache import InputFiles, digest, digest_values, read_entry, write_entry
 from apiglot.site.records import Downloads, Site
 from apiglot.workspace.documents import build_document
-from apiglot.workspace.languages import Languages
+from apiglot.workspace.languages import ProjectLanguages
 from apiglot.workspace.state import path_in_repository
 
 if TYPE_CHECKING:
     from apiglot.commands.publishing.documents.downloads import DownloadWriter
-    from apiglot.sources import Document
+    from apiglot.sources import InputFile
     from apiglot.workspace.state import ProjectState
 
 
@@ -157,7 +157,7 @@ class GeneratedFiles:
         )
 
     def list_downloads(
-        self, locales: tuple[str, ...], read_files: Callable[[str], Iterable[Document]], key: str, difference: str
+        self, locales: tuple[str, ...], read_files: Callable[[str], Iterable[InputFile]], key: str, difference: str
     ) -> dict[str, Downloads]:
         """Return the downloads of some locales.
 
@@ -343,5 +343,5 @@ class GeneratedFiles:
             self._files = files
             if not self._is_read_only:
                 # An entry must be made from the files that its key describes, and not from an earlier reading.
-                self._project.languages = Languages(self._project)
+                self._project.languages = ProjectLanguages(self._project)
         return self._files

@@ -16,9 +16,9 @@ import yaml
 
 from apiglot.errors import OutputError, SourceError
 from apiglot.files.conflicts import split_sides
-from apiglot.model.storage.limits import Limits, Usage
+from apiglot.model.storage.limits import Limits, LimitUsage
 from apiglot.sources.prose.rewriting import iter_comments
-from apiglot.sources.reading.documents import Document, parse_values
+from apiglot.sources.reading.documents import InputFile, parse_values
 
 FORMAT = 2
 """Format 1 had the checksum of each line."""
@@ -38,7 +38,7 @@ _BOUNDARY = re.compile(
 )
 
 
-class Passage(NamedTuple):
+class EditableText(NamedTuple):
     """The smallest part of a document that can be edited."""
 
     keys: tuple[str, ...]
@@ -56,12 +56,12 @@ class Passage(NamedTuple):
         return zlib.crc32("\0".join((*self.keys, *words)).encode(errors="replace"))
 
 
-def list_passages(name: str, content: bytes, limits: Limits) -> list[Passage]:
+def list_passages(name: str, content: bytes, limits: Limits) -> list[EditableText]:
     """Return the passages of a file. After a merge conflict, they are those of both sides."""
-    passages: list[Passage] = []
+    passages: list[EditableText] = []
     for side in dict.fromkeys(split_sides(content)):
         for keys, value in list_values(name, side, limits, yaml_1_2=True):
-            passages += (Passage(keys, *each, str(value)) for each in enumerate(split_passages(str(value))))
+            passages += (EditableText(keys, *each, str(value)) for each in enumerate(split_passages(str(value))))
     return passages
 
 
@@ -75,7 +75,9 @@ def list_values(name: str, content: bytes, limits: Limits, *, yaml_1_2: bool | N
     text = content.decode("utf-8-sig", errors="replace")
     if name.lower().endswith(DATA_SUFFIXES):
         with suppress(SourceError, yaml.YAMLError):
-            parsed = parse_values(Document(name=name, source="", data=content), limits, Usage(), yaml_1_2=yaml_1_2)
+            parsed = parse_values(
+                InputFile(name=name, source="", data=content), limits, LimitUsage(), yaml_1_2=yaml_1_2
+            )
             comments = () if name.lower().endswith(".json") else iter_comments(text)
             return [*(((), each.strip()) for each in comments), *_iter_scalars([value for value, _ in parsed], ())]
     return [((), text)]
@@ -99,7 +101,7 @@ def name_checksums(path: str) -> str:
     return f".apiglot-checksums/{path}.txt"
 
 
-def format_checksums(passages: Iterable[Passage]) -> bytes:
+def format_checksums(passages: Iterable[EditableText]) -> bytes:
     """Return the content of a checksum file. Its blank lines let git merge changes of neighbouring passages."""
     return (_HEADER + "".join(f"\n{passage.checksum:08x}\n" for passage in passages)).encode()
 

@@ -11,7 +11,7 @@ from apiglot.errors import SourceError
 from apiglot.model.api import Api
 from apiglot.model.overlays.overlay import apply_overlays
 from apiglot.model.types import Json
-from apiglot.sources import Document, ImportOptions, import_documents
+from apiglot.sources import ImportOptions, InputFile, import_documents
 from apiglot.workspace.source_prose import SourceProse
 from apiglot.workspace.state import ProjectState
 from apiglot.workspace.text_origins import index_texts
@@ -74,7 +74,7 @@ def _select_source(api: Api, source: str) -> Api:
     )
 
 
-def require_only_shown_parts(project: ProjectState, copy: Document, shown: Api) -> None:
+def require_only_shown_parts(project: ProjectState, copy: InputFile, shown: Api) -> None:
     """Import a copy from which parts were removed, and refuse it if it still differs from the pages' model.
 
     A source can have one place for several parts. A hidden field may be inherited from a type that shows it.

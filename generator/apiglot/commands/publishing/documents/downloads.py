@@ -22,7 +22,7 @@ from apiglot.errors import ConfigError, SourceError
 from apiglot.fragments.theme_strings import load_attributions
 from apiglot.model.api import Operation
 from apiglot.site.records import Download, Downloads
-from apiglot.sources import Document
+from apiglot.sources import InputFile
 from apiglot.sources.prose.bundling import Bundler
 from apiglot.sources.prose.places import ProseDocument
 from apiglot.text.inline import rewrite_urls
@@ -37,7 +37,7 @@ class DownloadWriter:
     """Renders the downloads of each locale. The sources are read and checked once."""
 
     def __init__(
-        self, project: ProjectState, names: Collection[str], read_files: Callable[[str], Iterable[Document]]
+        self, project: ProjectState, names: Collection[str], read_files: Callable[[str], Iterable[InputFile]]
     ) -> None:
         """Take the names of the REST sources, and a function that returns the files of one."""
         self._project = project
@@ -88,7 +88,7 @@ class _SourceCopier:
     """
 
     def __init__(
-        self, project: ProjectState, name: str, names: Collection[str], read_files: Callable[[str], Iterable[Document]]
+        self, project: ProjectState, name: str, names: Collection[str], read_files: Callable[[str], Iterable[InputFile]]
     ) -> None:
         self.name = name
         self.warnings: list[str] = []
@@ -111,7 +111,7 @@ class _SourceCopier:
         """The operations that readers can call, as pages show them."""
         return [each for each in self._project.visible.api.discovery if each.source == self.name and not each.webhook]
 
-    def _iter_other_files(self) -> Iterator[Document]:
+    def _iter_other_files(self) -> Iterator[InputFile]:
         for name in self._others:
             with suppress(ConfigError, SourceError):  # Its own copier reports these.
                 yield from self._read_files(name)
@@ -144,7 +144,7 @@ class _SourceCopier:
                     replace_servers(bundle, urls, self._operations)
                 content = _encode(bundle, self.name)
                 if withheld and document not in self._verified:
-                    copy = Document(name="openapi.json", source=self.name, data=content)
+                    copy = InputFile(name="openapi.json", source=self.name, data=content)
                     download_checks.require_only_shown_parts(project, copy, prose.shown.api)
                     self._verified.add(document)
                 copies.append((_read_title(document), content))

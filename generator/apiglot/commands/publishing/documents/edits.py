@@ -17,7 +17,7 @@ from apiglot.files.ownership.records import Listing
 from apiglot.files.plan import File, Plan, list_paths, read_files, refuse_to_overwrite, relative_path
 from apiglot.files.state_folder import REPLACED_DIR
 from apiglot.git_process import is_shallow_clone, read_committed_file
-from apiglot.harvest.document_leftovers import Replacement, collect_document_leftovers
+from apiglot.harvest.document_leftovers import ReplacedDocument, collect_document_leftovers
 from apiglot.harvest.record import digest_page, read_harvested
 from apiglot.i18n.extraction.texts import ARCHIVE
 from apiglot.sources.prose.files import SourceFile
@@ -37,7 +37,7 @@ class DocumentFolder:
         self._folder = folder
         self._root = project.root / folder
         self.recorded = read_record(self._root, "source") or frozenset()
-        self.replacements: list[tuple[str, Replacement]] = []
+        self.replacements: list[tuple[str, ReplacedDocument]] = []
         self._desired: dict[str, bytes] = {}
         self._kept: dict[str, bytes] = {}
         """The recorded files that stay as they are."""
@@ -77,7 +77,7 @@ class DocumentFolder:
                 return
 
         path = posixpath.normpath(f"{self._folder}/{name}")
-        replacement = Replacement(path, old, content, source, list(_iter_generated_texts(evidence)))
+        replacement = ReplacedDocument(path, old, content, source, list(_iter_generated_texts(evidence)))
         self._protect_text(name, locale, replacement, is_edited=bool(evidence.edited))
 
     def _warn_of_restored_parts(self, name: str, old: bytes, new: bytes) -> None:
@@ -88,7 +88,7 @@ class DocumentFolder:
                 "a translated document has every part of its source, so remove it there"
             )
 
-    def _protect_text(self, name: str, locale: str, replacement: Replacement, *, is_edited: bool) -> None:
+    def _protect_text(self, name: str, locale: str, replacement: ReplacedDocument, *, is_edited: bool) -> None:
         """Refuse to replace a file that has text of its own, or keep that text elsewhere."""
         languages, old = self._project.languages, replacement.old
         if digest_page(old) in read_harvested(self._project.root, self._project.config.paths.locales, locale):
@@ -217,7 +217,7 @@ class DocumentFolder:
         self._warnings.append(f"{name} had text that was either outdated or typed by hand; it is kept in {where}")
 
 
-def _name_part(passages: Sequence[checksums.Passage]) -> str:
+def _name_part(passages: Sequence[checksums.EditableText]) -> str:
     """Return the keys that lead to the first of some passages, as far as the following ones share them."""
     keys = passages[0].keys
     shared = keys

@@ -8,7 +8,7 @@ from pathlib import Path
 from typing import NamedTuple
 
 from apiglot.commands.publishing.documents import checksums
-from apiglot.commands.publishing.documents.checksums import Passage
+from apiglot.commands.publishing.documents.checksums import EditableText
 from apiglot.errors import CatalogError
 from apiglot.files.conflicts import find_marker_line
 from apiglot.files.ownership.last_written import recall_document
@@ -22,12 +22,12 @@ from apiglot.workspace.state import ProjectState
 class Evidence(NamedTuple):
     """The passages of a document."""
 
-    generated: list[Passage]
+    generated: list[EditableText]
     """Written by Apiglot, or else committed in a shallow clone and since retranslated. They need no keeping."""
-    edited: list[Passage]
-    unproven: list[Passage]
+    edited: list[EditableText]
+    unproven: list[EditableText]
     """Either edited, or from a version whose checksums are missing."""
-    contested: list[Passage]
+    contested: list[EditableText]
     """The edited passages whose translation has changed in the PO file too."""
 
 
@@ -84,7 +84,7 @@ def weigh_passages(project: ProjectState, listing: Listing, locale: str, old: by
     return evidence
 
 
-def find_deleted_passages(project: ProjectState, listing: Listing, old: bytes, new: bytes) -> list[Passage]:
+def find_deleted_passages(project: ProjectState, listing: Listing, old: bytes, new: bytes) -> list[EditableText]:
     """Return the passages that a document was generated with and would get again, but that its `old` content lacks."""
     name = checksums.name_checksums(listing.path)
     stored = read_files(listing.folder, [name]).get(name, b"")

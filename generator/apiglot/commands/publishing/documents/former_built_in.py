@@ -7,12 +7,12 @@ from apiglot.i18n.built_in.descriptions import match_built_in
 from apiglot.i18n.built_in.labels import find_built_in_label
 from apiglot.i18n.extraction.messages import Message, match_pattern
 from apiglot.i18n.extraction.texts import UI
-from apiglot.i18n.po.entries import Entry
+from apiglot.i18n.po.entries import PoEntry
 from apiglot.i18n.translations import Translations
-from apiglot.workspace.languages import Languages
+from apiglot.workspace.languages import ProjectLanguages
 
 
-def list_former_built_in(languages: Languages, locale: str) -> list[Entry]:
+def list_former_built_in(languages: ProjectLanguages, locale: str) -> list[PoEntry]:
     """Return an entry for each source text that has a built-in translation, as 0.5.0 would have written it."""
     try:
         sources = languages.source_prose
@@ -30,4 +30,4 @@ def list_former_built_in(languages: Languages, locale: str) -> list[Entry]:
     former = Translations(locale, built_in=built_in, glossary=languages.glossary(locale))
 
     found = (former.lookup(text) for text in sorted(texts))
-    return [Entry(msgid=each.key[1], msgstr=each.text) for each in found if each.origin]
+    return [PoEntry(msgid=each.key[1], msgstr=each.text) for each in found if each.origin]

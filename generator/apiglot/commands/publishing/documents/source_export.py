@@ -16,12 +16,12 @@ from apiglot.commands.publishing.documents.source_translation import SourceTrans
 from apiglot.config import FILE_NAME, Output
 from apiglot.errors import ConfigError
 from apiglot.files.plan import Plan, locate_errors_in, relative_path
-from apiglot.harvest.document_leftovers import Replacement
+from apiglot.harvest.document_leftovers import ReplacedDocument
 from apiglot.output import format_count, format_list
 from apiglot.sources.prose.files import SourceFile
 from apiglot.sources.prose.rewriting import is_json
 from apiglot.workspace.document_outputs import WrittenDocument, iter_written_documents
-from apiglot.workspace.languages import Languages
+from apiglot.workspace.languages import ProjectLanguages
 from apiglot.workspace.state import ProjectState
 
 _NAMED = 5
@@ -41,11 +41,11 @@ class SourceExport:
             ConfigError: The files of a source are unknown or missing.
             SourceError: A file cannot be read.
         """
-        self.replacements: dict[str, list[Replacement]] = {}
+        self.replacements: dict[str, list[ReplacedDocument]] = {}
         self._project = project
         self._replace_harvested = replace_harvested
         is_configured = project.config.exports_sources
-        self._languages = project.languages if is_configured else Languages(project, with_source_texts=True)
+        self._languages = project.languages if is_configured else ProjectLanguages(project, with_source_texts=True)
         self._sources = self._languages.source_prose
         self._renderer = SourceRenderer(project, self._languages)
         self._rewriters = self._renderer.rewriters

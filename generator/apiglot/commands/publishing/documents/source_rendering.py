@@ -10,19 +10,19 @@ from apiglot.fragments.theme_strings import load_attributions
 from apiglot.sources.prose.files import SourceFile
 from apiglot.sources.prose.rewriting import Rewriter, apply_edits, is_json, mark_as_generated
 from apiglot.sources.prose.withholding import apply_changes, collect_changes
-from apiglot.workspace.languages import Languages
+from apiglot.workspace.languages import ProjectLanguages
 from apiglot.workspace.state import ProjectState
 
 
 class SourceRenderer:
-    """The sources of a `Languages`, with its translations.
+    """The sources of a `ProjectLanguages`, with its translations.
 
     Attributes:
         rewriters: One for each file that an export has.
         withheld: The changes that remove the internal parts of a file.
     """
 
-    def __init__(self, project: ProjectState, languages: Languages) -> None:
+    def __init__(self, project: ProjectState, languages: ProjectLanguages) -> None:
         """Read the sources.
 
         Raises:

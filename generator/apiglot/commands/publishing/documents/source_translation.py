@@ -15,9 +15,9 @@ from apiglot.i18n.translations import Localized, Translations
 from apiglot.sources.prose.files import Pointer, SourceFile
 from apiglot.sources.prose.places import (
     DISPLAY_NAME,
-    Node,
-    Place,
     ProseDocument,
+    ProsePlace,
+    SourceNode,
     find_heading_scope,
     is_localized_path,
     localize_path,
@@ -26,10 +26,10 @@ from apiglot.sources.prose.rewriting import apply_edits
 from apiglot.text.commonmark import CommonMark, copy_syntax
 from apiglot.text.lines import normalize_text
 from apiglot.text.translated.escaping import escape_markup
-from apiglot.text.translated.heading_links import HeadingLinks, list_headings
+from apiglot.text.translated.heading_links import HeadingCounterparts, list_headings
 from apiglot.text.translated.inserting import Syntax, insert_translations, insert_whole
 from apiglot.text.translated.rendered_markup import SourceMarkup
-from apiglot.workspace.source_prose import Prose, SourceProse
+from apiglot.workspace.source_prose import EnglishProse, SourceProse
 from apiglot.workspace.state import ProjectState
 
 _CRD_LIMITS = (
@@ -49,7 +49,7 @@ class SourceTranslation:
 
     def __init__(self, sources: SourceProse, translations: Translations, attributions: Sequence[Attribution]) -> None:
         self.edits: defaultdict[SourceFile, dict[Pointer, Any]] = defaultdict(dict)
-        self.withheld: dict[Localized, Place] = {}
+        self.withheld: dict[Localized, ProsePlace] = {}
         self._sources = sources
         self._translations = translations
         self._attributions = attributions
@@ -83,7 +83,7 @@ class SourceTranslation:
                 self.edits[place.file][place.pointer] = found.text
                 used.append(found)
 
-    def _translate(self, prose: Prose, syntax: Syntax, used: list[Localized]) -> str:
+    def _translate(self, prose: EnglishProse, syntax: Syntax, used: list[Localized]) -> str:
         """Return a text in this language, and add the translations that it has to `used`."""
         locale, source = self._translations.locale, self._translations.source.locale
         if not self._translations.has_messages:
@@ -174,9 +174,9 @@ class SourceTranslation:
                 yield root.file, f"{name} grows to {after:,} bytes, more than the {limit:,} that {advice}"
 
 
-def _relink_headings(texts: Sequence[Prose], translated: Sequence[str]) -> list[str]:
+def _relink_headings(texts: Sequence[EnglishProse], translated: Sequence[str]) -> list[str]:
     """Return the translated texts of a document, with the addresses that its headings now have in their links."""
-    headings = HeadingLinks()
+    headings = HeadingCounterparts()
     for prose, translation in zip(texts, translated, strict=True):
         if (tag := find_heading_scope(prose.place)) is not None and translation != prose.english:
             old, new = (list_headings(copy_syntax(prose.english, text)) for text in (prose.english, translation))
@@ -192,7 +192,7 @@ def list_possible_notices(project: ProjectState, locale: str) -> list[str]:
     return [" ".join(normalize_text(line).split()) for line in (translate(DRAFTS_IN_FILE), *lines)]
 
 
-def _iter_top_nodes(document: ProseDocument) -> Iterator[Node]:
+def _iter_top_nodes(document: ProseDocument) -> Iterator[SourceNode]:
     """Yield the `info` of an OpenAPI document, or the schema of each version of a CRD."""
     waiting = [document.root]
     for node in waiting:

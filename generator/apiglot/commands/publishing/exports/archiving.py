@@ -6,7 +6,7 @@ from collections.abc import Iterable, Sequence
 
 from apiglot.commands.publishing.exports.hand_edited import iter_replaced
 from apiglot.files.plan import Plan, plan_files
-from apiglot.harvest.document_leftovers import Replacement, collect_document_leftovers
+from apiglot.harvest.document_leftovers import ReplacedDocument, collect_document_leftovers
 from apiglot.harvest.leftovers import StoredText, collect_leftovers
 from apiglot.harvest.pages.files import decode_page
 from apiglot.i18n.extraction.texts import ARCHIVE
@@ -16,7 +16,7 @@ from apiglot.workspace.state import ProjectState
 
 
 def plan_archiving(
-    project: ProjectState, locale: str, exports: Iterable[Plan], documents: Sequence[Replacement]
+    project: ProjectState, locale: str, exports: Iterable[Plan], documents: Sequence[ReplacedDocument]
 ) -> Plan:
     """Plan archiving the text that would be lost when `exports` replace hand-edited pages, or `documents` are replaced.
 

@@ -13,7 +13,7 @@ from apiglot.schema.validation import ExampleBudget
 _TYPE_NAMES = {Array: "array", Map: "object", Object: "object"}
 
 
-class Alternative(NamedTuple):
+class BodyAlternative(NamedTuple):
     """One of the types that a body, or each item of a list, can have."""
 
     name: str
@@ -34,7 +34,7 @@ class Alternative(NamedTuple):
         return self.name if shape.alternative and shape.alternative.title == self.name and not is_value else ""
 
 
-def list_alternatives(finder: ShapeFinder, shapes: tuple[Shape, ...]) -> list[Alternative]:
+def list_alternatives(finder: ShapeFinder, shapes: tuple[Shape, ...]) -> list[BodyAlternative]:
     """Return the alternatives of a body in the author's order. A body of one type has none."""
     is_list = len(shapes) == 1 and isinstance(shapes[0].type, Array)
     groups: dict[Type, list[Shape]] = {}
@@ -52,13 +52,13 @@ def list_alternatives(finder: ShapeFinder, shapes: tuple[Shape, ...]) -> list[Al
     for number, (type_, group) in enumerate(groups.items(), 1):
         names = candidates[type_]
         name = next((name for name in names if counts[name] == 1), f"{names[0]} ({number})")
-        alternatives.append(Alternative(name, type_, tuple(group), is_list))
+        alternatives.append(BodyAlternative(name, type_, tuple(group), is_list))
     return alternatives
 
 
 def identify_alternative(
-    alternatives: list[Alternative], value: Any, converter: Converter, budget: ExampleBudget
-) -> Alternative | None:
+    alternatives: list[BodyAlternative], value: Any, converter: Converter, budget: ExampleBudget
+) -> BodyAlternative | None:
     """Return the alternative that a value has: the one that its discriminator selects, else the closest that fits.
 
     Returns None if the budget does not suffice to tell.

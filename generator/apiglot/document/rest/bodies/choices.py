@@ -15,7 +15,7 @@ MORE = "…"
 """The name and the value of a last field that stands for those that an abridged sample leaves out."""
 
 
-class Part(Record, frozen=True, kw_only=True):
+class FormValue(Record, frozen=True, kw_only=True):
     """One named value of a form."""
 
     name: str
@@ -51,7 +51,7 @@ class BodySample(Record, frozen=True, kw_only=True):
     """The proof that the author's example is wrong."""
     is_borrowed: bool = False
     """Whether the author's example is that of a named type, and was not written for this body."""
-    parts: tuple[Part, ...] = ()
+    parts: tuple[FormValue, ...] = ()
     """The named values of a form, which the text and the command are both written from."""
     value: Any = UNSET
     """The data that the schema was checked against. Unset without a text, for a skeleton and for a file."""

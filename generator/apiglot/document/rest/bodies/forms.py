@@ -10,7 +10,7 @@ from urllib.parse import quote
 
 from msgspec.structs import replace
 
-from apiglot.document.rest.bodies.choices import Part
+from apiglot.document.rest.bodies.choices import FormValue
 from apiglot.document.rest.bodies.placeholders import FILE_PLACEHOLDER
 from apiglot.document.rest.bodies.shapes import FILE, Shape, ShapeFinder
 from apiglot.document.rest.bodies.xml_text import format_xml
@@ -53,13 +53,15 @@ class Form:
         placeholders = {field.name: self._create_file(field) for field in needed if field.name not in value}
         return value | placeholders
 
-    def split(self, fields: Mapping[str, Field], value: dict[str, Any], invented: Collection[str]) -> tuple[Part, ...]:
+    def split(
+        self, fields: Mapping[str, Field], value: dict[str, Any], invented: Collection[str]
+    ) -> tuple[FormValue, ...]:
         """Return the parts of a value. `invented` names its fields that have placeholders.
 
         Raises:
             UnwritableError: A part has no text in its content type.
         """
-        parts: list[Part] = []
+        parts: list[FormValue] = []
         for name, inner in value.items():
             field = fields.get(name) or Field(name=name, type=AnyType())
             if name in invented and name in fields and self._may_be_file(field):
@@ -69,7 +71,7 @@ class Form:
             parts += [replace(own_parts[0], is_placeholder=True)] if name in invented and is_single else own_parts
         return tuple(parts)
 
-    def write(self, parts: tuple[Part, ...]) -> str:
+    def write(self, parts: tuple[FormValue, ...]) -> str:
         """Return the body that consists of some parts."""
         if not self._is_multipart:
             return "&".join(f"{encode_name(part.name)}={part.encoded or quote(part.text, safe='')}" for part in parts)
@@ -106,14 +108,14 @@ class Form:
         is_list = isinstance(self._finder.list_shapes(field.type, field)[0].type, Array)
         return [FILE_PLACEHOLDER] * (field.min_items or 1) if is_list else FILE_PLACEHOLDER
 
-    def _split_field(self, field: Field, value: Any) -> Iterator[Part]:
+    def _split_field(self, field: Field, value: Any) -> Iterator[FormValue]:
         encoding = self._encodings.get(field.name, Encoding(field=field.name))
         content_types = [name.strip() for name in encoding.content_type.split(",")]
         if self._is_file(field):
             # Among several types, curl chooses by the extension of the reader's file.
             content_type = _name_content_type(content_types[0]) if len(content_types) == 1 else ""
             for _ in _as_list(value):
-                yield Part(name=field.name, text=FILE_PLACEHOLDER, content_type=content_type, is_file=True)
+                yield FormValue(name=field.name, text=FILE_PLACEHOLDER, content_type=content_type, is_file=True)
         elif value is None:
             return
         elif encoding.style or encoding.explode is not None or encoding.allow_reserved:
@@ -124,7 +126,7 @@ class Form:
             for item in [value] if is_whole else _as_list(value):
                 yield self._write_item(field, item, _name_content_type(content_types[0]))
 
-    def _write_item(self, field: Field, value: Any, content_type: str) -> Part:
+    def _write_item(self, field: Field, value: Any, content_type: str) -> FormValue:
         is_structured = isinstance(value, dict | list)
         content_type = content_type or ("application/json" if is_structured else "")
         syntax = find_syntax(content_type)
@@ -138,7 +140,7 @@ class Form:
         if text is None:
             raise UnwritableError
         has_own_type = self._is_multipart and content_type != "text/plain"
-        return Part(name=field.name, text=text, content_type=content_type if has_own_type else "")
+        return FormValue(name=field.name, text=text, content_type=content_type if has_own_type else "")
 
 
 def encode_name(name: str) -> str:
@@ -156,15 +158,15 @@ def _as_list(value: Any) -> list[Any]:
     return value if isinstance(value, list) else [value]
 
 
-def _split_by_style(name: str, value: Any, encoding: Encoding) -> Iterator[Part]:
+def _split_by_style(name: str, value: Any, encoding: Encoding) -> Iterator[FormValue]:
     style, safe = encoding.style or "form", RESERVED if encoding.allow_reserved else ""
     is_exploded = style == "form" if encoding.explode is None else encoding.explode
 
-    def create_part(part_name: str, items: list[Any]) -> Part:
+    def create_part(part_name: str, items: list[Any]) -> FormValue:
         delimiter, texts = _DELIMITERS.get(style, ","), list(map(format_plain, items))
         encoded = quote(delimiter, safe=",").join(quote(text, safe=safe) for text in texts)
         text = delimiter.join(texts)
-        return Part(name=part_name, text=text, encoded="" if encoded == quote(text, safe="") else encoded)
+        return FormValue(name=part_name, text=text, encoded="" if encoded == quote(text, safe="") else encoded)
 
     if style == "deepObject":
         yield from (create_part(path, [leaf]) for path, leaf in _iter_leaves(name, value))

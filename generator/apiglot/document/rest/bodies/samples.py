@@ -10,9 +10,14 @@ from msgspec import UNSET
 from msgspec.structs import replace
 
 from apiglot.document.rest.bodies.abridging import Abridger, find_excluded_fields
-from apiglot.document.rest.bodies.alternatives import Alternative, identify_alternative, list_alternatives, name_type
+from apiglot.document.rest.bodies.alternatives import (
+    BodyAlternative,
+    identify_alternative,
+    list_alternatives,
+    name_type,
+)
 from apiglot.document.rest.bodies.author_examples import ExampleReader, list_schema_examples
-from apiglot.document.rest.bodies.choices import MORE, BodySample, Choices, Part, find_side, is_success
+from apiglot.document.rest.bodies.choices import MORE, BodySample, Choices, FormValue, find_side, is_success
 from apiglot.document.rest.bodies.serializer import Serializer, Written
 from apiglot.document.rest.bodies.shapes import FILE, Shape, ShapeFinder
 from apiglot.document.rest.bodies.values import MAX_LINES, Composed, ValueComposer
@@ -81,7 +86,7 @@ class BodySamples:
             return [field for field in fields if field.name in shape.required] or fields[:1]
         return []
 
-    def list_blank_parts(self, operation: Operation, body: Body, media_type: str) -> tuple[Part, ...]:
+    def list_blank_parts(self, operation: Operation, body: Body, media_type: str) -> tuple[FormValue, ...]:
         """Return the parts that a form needs, for a command whose values the reader supplies."""
         serializer = next(each for each in self._list_serializers(operation, body) if each.media.name == media_type)
         blank = {field.name: "" for field in self.list_needed_fields(serializer.type, serializer.facts)}
@@ -110,7 +115,7 @@ class BodySamples:
         for serializer in self._list_serializers(operation, payload):
             alternatives = list_alternatives(self._finder, serializer.shapes)
             examples, uncovered = self._assign(self._read_examples(payload, serializer, side), alternatives, side)
-            wanted: list[Alternative | None] = [*uncovered[:_MAX_ALTERNATIVES]]
+            wanted: list[BodyAlternative | None] = [*uncovered[:_MAX_ALTERNATIVES]]
             if not alternatives and not any(example.is_valid for example in examples):
                 wanted = [None]
             generated = list(filter(None, (self._generate(serializer, side, alternative) for alternative in wanted)))
@@ -129,8 +134,8 @@ class BodySamples:
         return samples
 
     def _assign(
-        self, examples: list[BodySample], alternatives: list[Alternative], side: Side
-    ) -> tuple[list[BodySample], list[Alternative]]:
+        self, examples: list[BodySample], alternatives: list[BodyAlternative], side: Side
+    ) -> tuple[list[BodySample], list[BodyAlternative]]:
         """Return the examples with their alternatives, and the alternatives that still need a sample."""
         converter = self._converters[side]
         assigned, uncovered = [], list(alternatives)
@@ -146,7 +151,7 @@ class BodySamples:
                 assigned.append(example)
         return assigned, uncovered
 
-    def _generate(self, serializer: Serializer, side: Side, alternative: Alternative | None) -> BodySample | None:
+    def _generate(self, serializer: Serializer, side: Side, alternative: BodyAlternative | None) -> BodySample | None:
         shapes = alternative.shapes if alternative else serializer.shapes
         is_unknown = len(shapes) == 1 and isinstance(shapes[0].type, AnyType) and not shapes[0].fields
         if not shapes or is_unknown or shapes[0].type == FILE or serializer.syntax == "other":
@@ -185,7 +190,7 @@ class BodySamples:
             has_exclusive_fields=side == "response" and bool(find_excluded_fields(top)),
         )
 
-    def _compose(self, serializer: Serializer, side: Side, alternative: Alternative | None) -> Composed | None:
+    def _compose(self, serializer: Serializer, side: Side, alternative: BodyAlternative | None) -> Composed | None:
         key = (side, serializer.type, id(serializer.facts), alternative.type if alternative else None)
         if key in self._composed:
             return self._composed[key]

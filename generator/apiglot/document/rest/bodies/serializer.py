@@ -7,7 +7,7 @@ import re
 from collections.abc import Collection
 from typing import Any, NamedTuple
 
-from apiglot.document.rest.bodies.choices import MORE, Part
+from apiglot.document.rest.bodies.choices import MORE, FormValue
 from apiglot.document.rest.bodies.forms import Form, UnwritableError, format_plain
 from apiglot.document.rest.bodies.shapes import ShapeFinder
 from apiglot.document.rest.bodies.streams import format_records, is_event_stream
@@ -27,7 +27,7 @@ class Written(NamedTuple):
     """A serialized body."""
 
     text: str
-    parts: tuple[Part, ...] = ()
+    parts: tuple[FormValue, ...] = ()
 
 
 class Serializer:

@@ -24,7 +24,7 @@ from apiglot.model.api import Facts, Field
 from apiglot.model.types import AnyType, Array, Json, Map, Object, Ref, Type, iter_references
 from apiglot.schema.conversion import Converter
 from apiglot.schema.patterns import matches, sample_string
-from apiglot.schema.validation import Validator
+from apiglot.schema.validation import RestValidator
 
 MAX_LINES = 60
 """Optional fields are added only while a sample has fewer lines as JSON."""
@@ -67,7 +67,7 @@ class ValueComposer:
         self._finder = finder
         self._converter = converter
         self._adapter = ExampleAdapter(finder, converter)
-        self._validator = Validator(_MAX_STEPS)
+        self._validator = RestValidator(_MAX_STEPS)
         self._composed: dict[tuple[Type, int, int], Composed | None] = {}
         self._parents: list[tuple[Type, int]] = []
         self._cycles = 0

@@ -6,12 +6,12 @@ import re
 from collections.abc import Iterator, Sequence
 from typing import NamedTuple
 
-from apiglot.i18n.checks.finding import Context, Hit, hit
+from apiglot.i18n.checks.finding import CheckContext, Hit, hit
 from apiglot.i18n.checks.length import LengthLimits
 from apiglot.i18n.checks.meaning.negation import check_negations
 from apiglot.i18n.checks.meaning.placement import check_placement
 from apiglot.i18n.checks.meaning.quantities import check_quantities
-from apiglot.i18n.checks.meaning.sentences import Passage, align_sentences, check_sentences, whole_passage
+from apiglot.i18n.checks.meaning.sentences import AlignedSentences, align_sentences, check_sentences, whole_passage
 from apiglot.i18n.checks.meaning.values import check_values
 from apiglot.i18n.checks.meaning.vocabulary import WORDS
 from apiglot.i18n.checks.pair import Pair
@@ -22,7 +22,7 @@ _REQUIRED = re.compile(r"(?<= )Required\.(?: |\Z)")
 class Alignment(NamedTuple):
     """The part of the comparison that depends on the usual length of the locale's other translations."""
 
-    passages: tuple[Passage, ...]
+    passages: tuple[AlignedSentences, ...]
     length_hits: tuple[Hit, ...]
 
 
@@ -31,7 +31,7 @@ def align_pair(pair: Pair, limits: LengthLimits) -> Alignment:
     return Alignment(align_sentences(pair, limits.ratio), tuple(limits.check(pair)))
 
 
-def check_claims(pair: Pair, context: Context, alignment: Alignment) -> Iterator[Hit]:
+def check_claims(pair: Pair, context: CheckContext, alignment: Alignment) -> Iterator[Hit]:
     """Report lost and added sentences, and changed negations, values, defaults, signs, units and comparisons."""
     passages = alignment.passages
     # A dropped or added sentence explains an unusual length.
@@ -48,14 +48,14 @@ def check_claims(pair: Pair, context: Context, alignment: Alignment) -> Iterator
     yield from hits
 
 
-def _check_required(pair: Pair, context: Context) -> Iterator[Hit]:
+def _check_required(pair: Pair, context: CheckContext) -> Iterator[Hit]:
     """Report a lost "Required.", which is too short to show in the length of a text."""
     words = WORDS.get(context.language)
     if words and _REQUIRED.search(pair.english.prose) and not re.search(words.required, pair.translation.lower):
         yield hit("sentence-missing", sentence="Required.")
 
 
-def _check_passages(pair: Pair, passages: Sequence[Passage], context: Context) -> Iterator[Hit]:
+def _check_passages(pair: Pair, passages: Sequence[AlignedSentences], context: CheckContext) -> Iterator[Hit]:
     yield from check_negations(passages, context)
     yield from check_values(pair, passages, context)
     yield from check_quantities(passages, context)

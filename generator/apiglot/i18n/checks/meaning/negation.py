@@ -5,8 +5,8 @@ from __future__ import annotations
 import re
 from collections.abc import Iterator, Sequence
 
-from apiglot.i18n.checks.finding import Context, Hit, hit
-from apiglot.i18n.checks.meaning.sentences import Excerpt, Passage
+from apiglot.i18n.checks.finding import CheckContext, Hit, hit
+from apiglot.i18n.checks.meaning.sentences import AlignedSentences, SentenceRange
 from apiglot.i18n.checks.meaning.vocabulary import (
     COMPARISONS,
     NEGATIONS,
@@ -55,7 +55,7 @@ _NEGATIVE = re.compile(
 """Words whose translation may have a negation."""
 
 
-def check_negations(passages: Sequence[Passage], context: Context) -> Iterator[Hit]:
+def check_negations(passages: Sequence[AlignedSentences], context: CheckContext) -> Iterator[Hit]:
     """Report negations that have no counterpart in the other text."""
     words = WORDS.get(context.language)
     for english, translation, _ in passages:
@@ -70,7 +70,7 @@ def check_negations(passages: Sequence[Passage], context: Context) -> Iterator[H
             yield hit("negation-added", *translation.locate(denial), word=denial[0])
 
 
-def _find_negations(english: Excerpt, translation: Excerpt) -> list[str]:
+def _find_negations(english: SentenceRange, translation: SentenceRange) -> list[str]:
     if not _NOT.search(english.lower):
         return []
     # A quoted message, such as "no such key", may stay in English.
@@ -80,12 +80,12 @@ def _find_negations(english: Excerpt, translation: Excerpt) -> list[str]:
     return found[:1] + [word for word in found[1:] if word != "neither"]
 
 
-def _find_implied(english: Excerpt, translation: Excerpt) -> list[str]:
+def _find_implied(english: SentenceRange, translation: SentenceRange) -> list[str]:
     # A word that the translation copies is a value, such as Unknown.
     return [word for word in _IMPLIED.findall(english.lower) if word not in translation.raw.lower()]
 
 
-def _has_lost_one(count: int, english: Excerpt, translation: Excerpt, language: str) -> bool:
+def _has_lost_one(count: int, english: SentenceRange, translation: SentenceRange, language: str) -> bool:
     """Return whether a translation has too few negative words for the `count` negations of the English.
 
     A negative word counts only if it translates nothing else. In "does not report an unknown error", the word for
@@ -117,14 +117,14 @@ def _has_lost_one(count: int, english: Excerpt, translation: Excerpt, language: 
     )
 
 
-def _states_default_instead(english: Excerpt, translation: str, words: MeaningWords) -> bool:
+def _states_default_instead(english: SentenceRange, translation: str, words: MeaningWords) -> bool:
     """Return whether "If not set, UTC is used" may have become "The default is UTC"."""
     return bool(
         _IF_NOT_SET.search(english.lower) and "default" not in english.lower and re.search(words.default, translation)
     )
 
 
-def _count_bounds_instead(english: Excerpt, translation: str, language: str) -> int:
+def _count_bounds_instead(english: SentenceRange, translation: str, language: str) -> int:
     """Count the negations that became a bound, as "must not exceed" becomes "at most"."""
     negated = [ComparisonWords.relation(match) for match in _NEGATED_COMPARISON.finditer(english.lower)]
     if not negated:
@@ -134,7 +134,7 @@ def _count_bounds_instead(english: Excerpt, translation: str, language: str) -> 
     return sum(_BOUND_BY_NEGATED.get(relation) in found and relation not in found for relation in negated)
 
 
-def _find_denial(translation: Excerpt, words: MeaningWords) -> re.Match[str] | None:
+def _find_denial(translation: SentenceRange, words: MeaningWords) -> re.Match[str] | None:
     if not re.search(words.denial, translation.lower):
         return None
     without_idioms = re.sub(words.idioms, lambda match: " " * len(match[0]), translation.lower)

@@ -14,7 +14,7 @@ from functools import lru_cache
 from itertools import product
 from typing import NamedTuple
 
-from apiglot.i18n.checks.finding import Context, Hit, hit
+from apiglot.i18n.checks.finding import CheckContext, Hit, hit
 from apiglot.i18n.checks.meaning.number_words import (
     MULTIPLIER,
     count_number_words,
@@ -89,7 +89,7 @@ class _Side(NamedTuple):
     """Those, and the numbers that other words imply."""
 
 
-def check_numbers(pair: Pair, context: Context) -> Iterator[Hit]:
+def check_numbers(pair: Pair, context: CheckContext) -> Iterator[Hit]:
     """Report a replaced number as an error, and a missing or added number or version as a warning."""
     source = _read_source(pair.english)
     has_digits = _DIGIT.search(pair.english.prose) or _DIGIT.search(pair.translation.prose)

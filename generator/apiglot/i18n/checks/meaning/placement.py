@@ -11,10 +11,10 @@ import re
 from collections.abc import Iterable, Iterator, Sequence
 from itertools import combinations
 
-from apiglot.i18n.checks.finding import Context, Hit, hit
+from apiglot.i18n.checks.finding import CheckContext, Hit, hit
 from apiglot.i18n.checks.meaning.number_words import read_numeral
 from apiglot.i18n.checks.meaning.quantities import find_unit_after
-from apiglot.i18n.checks.meaning.sentences import Excerpt, Passage, whole_passage
+from apiglot.i18n.checks.meaning.sentences import AlignedSentences, SentenceRange, whole_passage
 from apiglot.i18n.checks.meaning.vocabulary import COMPARISONS, MINUS_WORDS, RANGES, WORDS
 from apiglot.i18n.checks.pair import Pair
 
@@ -37,7 +37,7 @@ _Labels = dict[str, set[str]]
 """The labels of one sort that each number has in a text."""
 
 
-def check_placement(pair: Pair, passages: Sequence[Passage], context: Context) -> Iterator[Hit]:
+def check_placement(pair: Pair, passages: Sequence[AlignedSentences], context: CheckContext) -> Iterator[Hit]:
     """Report a lost or added minus sign, and two numbers that changed places."""
     english, translation, _ = whole_passage(pair)
     if not _NUMBER.search(english.raw + english.prose):
@@ -51,7 +51,7 @@ def check_placement(pair: Pair, passages: Sequence[Passage], context: Context) -
         yield hit("number-misplaced", *place.span(), first=first, second=second)
 
 
-def _check_signs(english: Excerpt, translation: Excerpt, language: str) -> Iterator[Hit]:
+def _check_signs(english: SentenceRange, translation: SentenceRange, language: str) -> Iterator[Hit]:
     minus = rf"(?:{_DASH}|(?:{MINUS_WORDS.get(language, 'minus|negative')}) ?)"
     for digits in dict.fromkeys(_NEGATIVE.findall(english.prose)):
         unsigned = re.search(rf"(?<![A-Za-z0-9.]){digits}(?![0-9])", translation.prose)
@@ -68,7 +68,7 @@ def _check_signs(english: Excerpt, translation: Excerpt, language: str) -> Itera
 
 
 def _find_exchanged(
-    numbers: list[str], pair: Pair, passages: Sequence[Passage], language: str
+    numbers: list[str], pair: Pair, passages: Sequence[AlignedSentences], language: str
 ) -> tuple[str, str] | None:
     english, translation, _ = whole_passage(pair)
     labelled = [
@@ -104,7 +104,7 @@ def _is_kept(number: str, english: _Labels, translated: _Labels) -> bool:
     return own is not None and own == translated.get(number) and list(english.values()).count(own) == 1
 
 
-def _label_units(text: Excerpt, language: str) -> _Labels:
+def _label_units(text: SentenceRange, language: str) -> _Labels:
     labels: _Labels = {}
     for number in _NUMBER.finditer(text.lower):
         is_percent = text.lower.startswith(("%", " %", "\u00a0%"), number.end())
@@ -114,7 +114,7 @@ def _label_units(text: Excerpt, language: str) -> _Labels:
     return labels
 
 
-def _label_bounds(text: Excerpt, language: str) -> _Labels:
+def _label_bounds(text: SentenceRange, language: str) -> _Labels:
     # Many languages have the Latin words for minimum and maximum.
     comparisons = COMPARISONS.get(language, COMPARISONS["en"])
     default = WORDS[language].default if language in WORDS else "default"
@@ -123,11 +123,11 @@ def _label_bounds(text: Excerpt, language: str) -> _Labels:
     return _pair_in_order(text, sorted(bounds))
 
 
-def _label_names(text: Excerpt, _language: str) -> _Labels:
+def _label_names(text: SentenceRange, _language: str) -> _Labels:
     return _pair_in_order(text, [(match.start(), match[0]) for match in _NAME.finditer(text.raw)])
 
 
-def _pair_in_order(text: Excerpt, words: list[tuple[int, str]]) -> _Labels:
+def _pair_in_order(text: SentenceRange, words: list[tuple[int, str]]) -> _Labels:
     """Pair the numbers of each sentence with its words, which may precede or follow them, if there are as many."""
     labels: _Labels = {}
     for clause in _CLAUSE.finditer(text.prose) if words else ():
@@ -139,7 +139,7 @@ def _pair_in_order(text: Excerpt, words: list[tuple[int, str]]) -> _Labels:
     return labels
 
 
-def _label_notations(text: Excerpt, _language: str) -> _Labels:
+def _label_notations(text: SentenceRange, _language: str) -> _Labels:
     labels: _Labels = {}
     for match in _NOTATION.finditer(text.prose):
         notation = match[0].strip("\"'().,:;")
@@ -150,7 +150,7 @@ def _label_notations(text: Excerpt, _language: str) -> _Labels:
     return labels
 
 
-def _label_range_ends(text: Excerpt, language: str) -> _Labels:
+def _label_range_ends(text: SentenceRange, language: str) -> _Labels:
     labels: _Labels = {}
     for start, end in _iter_ranges(text, language):
         labels.setdefault(start, set()).add("from")
@@ -158,7 +158,7 @@ def _label_range_ends(text: Excerpt, language: str) -> _Labels:
     return labels
 
 
-def _label_other_ends(text: Excerpt, language: str) -> _Labels:
+def _label_other_ends(text: SentenceRange, language: str) -> _Labels:
     labels: _Labels = {}
     for start, end in _iter_ranges(text, language):
         labels.setdefault(start, set()).add(end)
@@ -166,13 +166,13 @@ def _label_other_ends(text: Excerpt, language: str) -> _Labels:
     return labels
 
 
-def _iter_ranges(text: Excerpt, language: str) -> Iterator[tuple[str, str]]:
+def _iter_ranges(text: SentenceRange, language: str) -> Iterator[tuple[str, str]]:
     for wording in (f"#(?:{_DASH}| ?[~\uff5e] ?)#", r"# ?<=? ?\w+ ?<=? ?#", *RANGES.get(language, ())):
         for start, end in re.findall(wording.replace("#", f"({_NUMBER.pattern})"), text.lower):
             yield _read(start), _read(end)
 
 
-def _label_passages(excerpts: Iterable[Excerpt]) -> _Labels:
+def _label_passages(excerpts: Iterable[SentenceRange]) -> _Labels:
     labels: _Labels = {}
     for position, excerpt in enumerate(excerpts):
         for number in _list_numbers(excerpt):
@@ -180,7 +180,7 @@ def _label_passages(excerpts: Iterable[Excerpt]) -> _Labels:
     return labels
 
 
-def _list_numbers(text: Excerpt) -> set[str]:
+def _list_numbers(text: SentenceRange) -> set[str]:
     return set(map(_read, _NUMBER.findall(_NAME_WITH_DIGITS.sub(" ", text.prose))))
 
 

@@ -14,8 +14,8 @@ from typing import NamedTuple
 from babel import Locale, UnknownLocaleError
 from babel.units import format_unit
 
-from apiglot.i18n.checks.finding import Context, Hit, hit
-from apiglot.i18n.checks.meaning.sentences import Excerpt, Passage
+from apiglot.i18n.checks.finding import CheckContext, Hit, hit
+from apiglot.i18n.checks.meaning.sentences import AlignedSentences, SentenceRange
 from apiglot.i18n.checks.meaning.vocabulary import COMPARISONS, ComparisonWords
 
 _UNITS = (
@@ -41,14 +41,14 @@ _SIGNS = {"≤": "<=", "≥": ">="}
 _NEGATED = {">": "<=", ">=": "<", "<": ">=", "<=": ">"}
 
 
-def check_quantities(passages: Sequence[Passage], context: Context) -> Iterator[Hit]:
+def check_quantities(passages: Sequence[AlignedSentences], context: CheckContext) -> Iterator[Hit]:
     """Report units and comparisons that were replaced by others."""
     for english, translation, _ in passages:
         yield from _check_units(english, translation, context.language)
         yield from _check_comparisons(english, translation, context.language)
 
 
-def _check_units(english: Excerpt, translation: Excerpt, language: str) -> Iterator[Hit]:
+def _check_units(english: SentenceRange, translation: SentenceRange, language: str) -> Iterator[Hit]:
     wanted = Counter(_ENGLISH_UNIT.findall(english.lower)) + _count_symbols(english)
     if not wanted:
         return
@@ -75,7 +75,7 @@ def find_unit_after(text: str, position: int, language: str) -> str:
     return (unit and unit.lastgroup) or ""
 
 
-def _count_symbols(excerpt: Excerpt) -> Counter[str]:
+def _count_symbols(excerpt: SentenceRange) -> Counter[str]:
     return Counter(_SYMBOLS[symbol] for symbol in _SYMBOL.findall(excerpt.raw))
 
 
@@ -123,7 +123,7 @@ class _Comparison(NamedTuple):
         return self.negations != other.negations and _NEGATED[self.relation] == other.relation
 
 
-def _check_comparisons(english: Excerpt, translation: Excerpt, language: str) -> Iterator[Hit]:
+def _check_comparisons(english: SentenceRange, translation: SentenceRange, language: str) -> Iterator[Hit]:
     wanted = _find_comparisons(english, COMPARISONS["en"])
     if not wanted:
         return
@@ -146,7 +146,7 @@ def _check_comparisons(english: Excerpt, translation: Excerpt, language: str) ->
                 return
 
 
-def _find_comparisons(excerpt: Excerpt, words: ComparisonWords | None) -> list[_Comparison]:
+def _find_comparisons(excerpt: SentenceRange, words: ComparisonWords | None) -> list[_Comparison]:
     found = [(match, _SIGNS.get(match[0], match[0])) for match in _SIGN.finditer(excerpt.lower)]
     if words is None:
         return [_Comparison(match, relation) for match, relation in found]

@@ -44,7 +44,7 @@ _MIN_LETTERS = 8
 _MAX_QUOTED = 60
 
 
-class Excerpt(NamedTuple):
+class SentenceRange(NamedTuple):
     """Consecutive sentences of one text."""
 
     start: int
@@ -63,11 +63,11 @@ class Excerpt(NamedTuple):
         return self.start + match.start(), self.start + match.end()
 
 
-class Passage(NamedTuple):
+class AlignedSentences(NamedTuple):
     """English sentences and their translation. One side is empty if a sentence was dropped or added."""
 
-    english: Excerpt
-    translation: Excerpt
+    english: SentenceRange
+    translation: SentenceRange
     is_regrouped: bool = False
     """Whether the sides have different numbers of sentences."""
 
@@ -86,7 +86,7 @@ class _Sentence(NamedTuple):
 _Group = tuple[Sequence[_Sentence], Sequence[_Sentence]]
 
 
-def align_sentences(pair: Pair, ratio: float = 1.0) -> tuple[Passage, ...]:
+def align_sentences(pair: Pair, ratio: float = 1.0) -> tuple[AlignedSentences, ...]:
     """Split both texts into passages. `ratio` is the usual length of a translation relative to its English."""
     english, translated = _split_english(pair.english), _split(pair.translation)
     surplus = len(translated) - len(english)
@@ -97,15 +97,17 @@ def align_sentences(pair: Pair, ratio: float = 1.0) -> tuple[Passage, ...]:
     if not _is_length_explained(groups, ratio):
         return (whole_passage(pair),)
     return tuple(
-        Passage(_cut(pair.english, ours), _cut(pair.translation, theirs), len(ours) != len(theirs))
+        AlignedSentences(_cut(pair.english, ours), _cut(pair.translation, theirs), len(ours) != len(theirs))
         for ours, theirs in groups
     )
 
 
-def whole_passage(pair: Pair) -> Passage:
+def whole_passage(pair: Pair) -> AlignedSentences:
     """Return both texts as one passage."""
-    english, translation = (Excerpt(0, text.raw, text.prose, text.lower) for text in (pair.english, pair.translation))
-    return Passage(english, translation)
+    english, translation = (
+        SentenceRange(0, text.raw, text.prose, text.lower) for text in (pair.english, pair.translation)
+    )
+    return AlignedSentences(english, translation)
 
 
 def _discount_subject(first: _Sentence, pair: Pair) -> _Sentence:
@@ -125,7 +127,7 @@ def _length(sentences: Sequence[_Sentence]) -> float:
     return sum(each.length for each in sentences)
 
 
-def check_sentences(passages: Sequence[Passage]) -> Iterator[Hit]:
+def check_sentences(passages: Sequence[AlignedSentences]) -> Iterator[Hit]:
     """Report the sentences that only one of the texts has."""
     for english, translation, _ in passages:
         if not translation.raw and _is_prose(english):
@@ -134,7 +136,7 @@ def check_sentences(passages: Sequence[Passage]) -> Iterator[Hit]:
             yield hit("sentence-added", translation.start, translation.end)
 
 
-def _is_prose(excerpt: Excerpt) -> bool:
+def _is_prose(excerpt: SentenceRange) -> bool:
     """Tell a sentence from a stray fragment, such as the number of a list item."""
     return weighted_length("".join(_LETTER.findall(excerpt.prose))) >= _MIN_LETTERS
 
@@ -161,9 +163,9 @@ def _split(text: MaskedText) -> tuple[_Sentence, ...]:
 _split_english = lru_cache(maxsize=65536)(_split)
 
 
-def _cut(text: MaskedText, sentences: Sequence[_Sentence]) -> Excerpt:
+def _cut(text: MaskedText, sentences: Sequence[_Sentence]) -> SentenceRange:
     start, end = (sentences[0].start, sentences[-1].end) if sentences else (0, 0)
-    return Excerpt(start, text.raw[start:end], text.prose[start:end], text.lower[start:end])
+    return SentenceRange(start, text.raw[start:end], text.prose[start:end], text.lower[start:end])
 
 
 def _find_cheapest_grouping(

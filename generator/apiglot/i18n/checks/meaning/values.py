@@ -11,8 +11,8 @@ from collections.abc import Iterable, Iterator, Sequence
 from functools import lru_cache
 
 from apiglot.i18n.checks.code import must_keep_name
-from apiglot.i18n.checks.finding import Context, Hit, hit
-from apiglot.i18n.checks.meaning.sentences import Excerpt, Passage
+from apiglot.i18n.checks.finding import CheckContext, Hit, hit
+from apiglot.i18n.checks.meaning.sentences import AlignedSentences, SentenceRange
 from apiglot.i18n.checks.meaning.vocabulary import WORDS
 from apiglot.i18n.checks.pair import Pair, to_ascii_digits
 from apiglot.i18n.checks.schemas import FieldSchema
@@ -50,7 +50,7 @@ _QUOTED_DEFAULT = re.compile(r"\bdefaults? (?:to|is) ([\"'])([^\"']+)\1", re.IGN
 _CLAUSE_END = re.compile(r"[,;)\uff0c\uff1b\uff09]")
 
 
-def check_values(pair: Pair, passages: Sequence[Passage], context: Context) -> Iterator[Hit]:
+def check_values(pair: Pair, passages: Sequence[AlignedSentences], context: CheckContext) -> Iterator[Hit]:
     """Report values that were translated, respelled or exchanged, and defaults that were changed or lost."""
     schema = context.schemas.get(pair.key, _NO_SCHEMA)
     mentioned = [_find_values(passage.english, schema) for passage in passages]
@@ -67,14 +67,14 @@ def check_values(pair: Pair, passages: Sequence[Passage], context: Context) -> I
             yield from _check_literals(pair, passage, values, known, context)
 
 
-def _is_field(word: str, pair: Pair, schema: FieldSchema, context: Context) -> bool:
+def _is_field(word: str, pair: Pair, schema: FieldSchema, context: CheckContext) -> bool:
     """Return whether a quoted word is a field, which Go comments capitalize and the translation spells as in JSON."""
     field = word[:1].lower() + word[1:]
     return word not in schema.values and field in context.names.fields and field in pair.translation.codes
 
 
 @lru_cache(maxsize=65536)
-def _find_values(english: Excerpt, schema: FieldSchema) -> frozenset[str]:
+def _find_values(english: SentenceRange, schema: FieldSchema) -> frozenset[str]:
     text = english.raw
     values = {word.lower() for word in _BOOLEAN.findall(text)}
     values.update(_QUOTED_NAME.findall(text))
@@ -121,7 +121,7 @@ def _find_rivals(value: str, known: Iterable[str]) -> list[str]:
 
 
 def _check_literals(
-    pair: Pair, passage: Passage, values: frozenset[str], known: frozenset[str], context: Context
+    pair: Pair, passage: AlignedSentences, values: frozenset[str], known: frozenset[str], context: CheckContext
 ) -> Iterator[Hit]:
     english, translation, _ = passage
     for value in sorted(values):
@@ -141,7 +141,7 @@ def _check_literals(
             yield hit("value-different", translation.start, translation.end, what=what)
 
 
-def _has_lost_label(value: str, passage: Passage) -> bool:
+def _has_lost_label(value: str, passage: AlignedSentences) -> bool:
     """Return whether "Failed: it has Failed" lost the value that it explains, and kept only a later mention."""
     english, translation = passage.english.raw, passage.translation.raw
     if not english.startswith((f"{value}:", f"{value} means")) or translation.lstrip(_QUOTES + "«").startswith(value):
@@ -149,14 +149,14 @@ def _has_lost_label(value: str, passage: Passage) -> bool:
     return translation.count(value) < english.count(value)
 
 
-def _is_boolean_value(value: str, english: Excerpt) -> bool:
+def _is_boolean_value(value: str, english: SentenceRange) -> bool:
     """Tell `set to true` from `if the condition is true`, which may be translated."""
     return bool(
         re.search(rf"(?:^|\b(?:if|when|or|(?<!evaluates )to) |[{_QUOTES}]){value}\b", english.raw, re.IGNORECASE)
     )
 
 
-def _is_reported_elsewhere(value: str, pair: Pair, context: Context) -> bool:
+def _is_reported_elsewhere(value: str, pair: Pair, context: CheckContext) -> bool:
     """Return whether `code-different` or `identifier-missing` covers a value."""
     msgid = pair.entry.msgid
     if value.lower() in pair.entry.msgstr.lower():
@@ -166,7 +166,11 @@ def _is_reported_elsewhere(value: str, pair: Pair, context: Context) -> bool:
 
 
 def _check_default(
-    english: Excerpt, translation: Excerpt, known: frozenset[str], schema: FieldSchema, context: Context
+    english: SentenceRange,
+    translation: SentenceRange,
+    known: frozenset[str],
+    schema: FieldSchema,
+    context: CheckContext,
 ) -> Iterator[Hit]:
     if "default" not in english.lower:
         return
@@ -202,7 +206,7 @@ def _check_default(
         yield hit("default-missing", *span, word=statement[0])
 
 
-def _find_stated_defaults(english: Excerpt, known: frozenset[str], schema: FieldSchema) -> list[str]:
+def _find_stated_defaults(english: SentenceRange, known: frozenset[str], schema: FieldSchema) -> list[str]:
     """Return the literal values that the English calls the default."""
     stated = [_fold(match["value"]) for pattern in _DEFAULT_VALUE for match in pattern.finditer(english.raw)]
     numbers = [match[0] for value in stated if (match := _NUMBER.match(value))]

@@ -5,7 +5,7 @@ from __future__ import annotations
 import re
 from collections.abc import Iterator
 
-from apiglot.i18n.checks.finding import Context, Hit, hit
+from apiglot.i18n.checks.finding import CheckContext, Hit, hit
 from apiglot.i18n.checks.meaning.vocabulary import EMPHASIS, OPPOSITES, WORDS, MeaningWords
 from apiglot.i18n.checks.pair import Pair, split_english_words
 
@@ -18,7 +18,7 @@ _RECOMMENDS = re.compile(r"\b(?:should|recommend\w*|better|advis\w+)\b")
 _STAGES = ("alpha", "beta")
 
 
-def check_meaning(pair: Pair, context: Context) -> Iterator[Hit]:
+def check_meaning(pair: Pair, context: CheckContext) -> Iterator[Hit]:
     """Report words that decide the meaning and have no counterpart in the other text."""
     words = WORDS.get(context.language)
     yield from _check_opposites(pair, context)
@@ -50,7 +50,7 @@ def _check_requirement(pair: Pair, words: MeaningWords) -> Iterator[Hit]:
             yield hit("strength-different", *recommends.span(), word=recommends[0])
 
 
-def _check_opposites(pair: Pair, context: Context) -> Iterator[Hit]:
+def _check_opposites(pair: Pair, context: CheckContext) -> Iterator[Hit]:
     english, lower = pair.english.lower, pair.translation.lower
     for first, second in OPPOSITES.get(context.language, ()):
         for (word, translation), (other_word, other_translation) in ((first, second), (second, first)):
@@ -60,7 +60,7 @@ def _check_opposites(pair: Pair, context: Context) -> Iterator[Hit]:
                 yield hit("meaning-reversed", *opposite.span(), word=word, opposite=opposite[0])
 
 
-def _check_emphasis(pair: Pair, context: Context) -> Iterator[Hit]:
+def _check_emphasis(pair: Pair, context: CheckContext) -> Iterator[Hit]:
     known = _EMPHASIZED_BY_LANGUAGE.get(context.language, _EMPHASIZED)
     word = next((word for word in split_english_words(pair.entry.msgid).written if word in known), "")
     pattern, advice = EMPHASIS[context.language]

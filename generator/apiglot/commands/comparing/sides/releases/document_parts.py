@@ -12,8 +12,8 @@ from typing import Any, NamedTuple
 import msgspec
 
 from apiglot.errors import SourceError
-from apiglot.model.storage.limits import Limits, Usage
-from apiglot.sources.reading.documents import Document, parse_values
+from apiglot.model.storage.limits import Limits, LimitUsage
+from apiglot.sources.reading.documents import InputFile, parse_values
 
 Pointer = tuple[str, ...]
 Entry = tuple[str | None, bytes]
@@ -28,7 +28,7 @@ _YAML_HEADING = re.compile(rb" *(\w+): *\r?\n")
 _YAML_INDENT = re.compile(rb"^( *)[^\s#]", re.MULTILINE)
 
 
-class Section(NamedTuple):
+class MappingSection(NamedTuple):
     """Entries of one mapping, such as `components`, `schemas`."""
 
     pointer: Pointer
@@ -39,7 +39,7 @@ class IndivisibleError(Exception):
     """The parts do not mean the same by themselves, so the document must be parsed as a whole."""
 
 
-def split_document(content: bytes) -> list[Section]:
+def split_document(content: bytes) -> list[MappingSection]:
     """Return the sections of a document. The last one has the other entries of its root.
 
     The division is only right if `parse_entry` accepts every entry.
@@ -67,8 +67,8 @@ def parse_entry(entry: Entry) -> dict[Any, Any]:
     try:
         if key is not None:
             return {key: msgspec.json.decode(text)}
-        document = Document(name="part.yaml", source="part.yaml", data=text)
-        values = [value for value, _ in parse_values(document, Limits(), Usage(), yaml_1_2=True)]
+        document = InputFile(name="part.yaml", source="part.yaml", data=text)
+        values = [value for value, _ in parse_values(document, Limits(), LimitUsage(), yaml_1_2=True)]
     except (SourceError, msgspec.DecodeError, UnicodeError, RecursionError):
         raise IndivisibleError from None
     if len(values) > 1 or not all(isinstance(value, dict) for value in values):
@@ -80,15 +80,15 @@ def _is_section(parent: Pointer, key: str) -> bool:
     return bool(parent) or key in _SECTIONS
 
 
-def _split_json(text: bytes | msgspec.Raw, pointer: Pointer) -> Iterator[Section]:
+def _split_json(text: bytes | msgspec.Raw, pointer: Pointer) -> Iterator[MappingSection]:
     members = _JSON_OBJECT.decode(text)
     for key in list(members) if pointer in _PARENTS else ():
         if _is_section(pointer, key) and _JSON_START.match(members[key]):
             yield from _split_json(members.pop(key), (*pointer, key))
-    yield Section(pointer, list(zip(members, map(bytes, members.values()), strict=True)))
+    yield MappingSection(pointer, list(zip(members, map(bytes, members.values()), strict=True)))
 
 
-def _split_yaml(text: bytes, pointer: Pointer) -> Iterator[Section]:
+def _split_yaml(text: bytes, pointer: Pointer) -> Iterator[MappingSection]:
     first = _YAML_INDENT.search(text)
     # The items of a list, and the value of an explicit key, are as far left as their key.
     before_key = rb"\n(?=%s[^\s#:-])" % (first[1] if first else b"")
@@ -99,4 +99,4 @@ def _split_yaml(text: bytes, pointer: Pointer) -> Iterator[Section]:
             yield from _split_yaml(lines[heading.end() :], (*pointer, key))
         else:
             entries.append((None, lines))
-    yield Section(pointer, entries)
+    yield MappingSection(pointer, entries)

@@ -12,14 +12,14 @@ from apiglot.commands.comparing.sides.moves import is_openapi
 from apiglot.commands.comparing.sides.releases.document_parts import (
     Entry,
     IndivisibleError,
+    MappingSection,
     Pointer,
-    Section,
     parse_entry,
     split_document,
 )
 from apiglot.errors import SourceError
-from apiglot.model.storage.limits import Limits, Usage
-from apiglot.sources.reading.documents import Document, parse_values
+from apiglot.model.storage.limits import Limits, LimitUsage
+from apiglot.sources.reading.documents import InputFile, parse_values
 
 Place = tuple[str, ...]
 """The keys that lead to a name. Versions and parameters are identified by their content, and not by their index."""
@@ -76,14 +76,14 @@ class PlaceFinder:
                 return places
 
         with suppress(SourceError):
-            parsed = parse_values(Document(name=path, source=path, data=content), Limits(), Usage())
+            parsed = parse_values(InputFile(name=path, source=path, data=content), Limits(), LimitUsage())
             for names in searches:
                 with suppress(_UnclearError, RecursionError):
                     found = (_follow_references([_search_value(value, (), names)]) for value, _ in parsed)
                     places[names] = frozenset().union(*found)
         return places
 
-    def _search_sections(self, sections: Sequence[Section], names: Names) -> frozenset[Place]:
+    def _search_sections(self, sections: Sequence[MappingSection], names: Names) -> frozenset[Place]:
         findings: set[_Findings] = set()
         for pointer, entries in sections:
             known = self._findings.setdefault((names, pointer), {})
