@@ -108,7 +108,7 @@ def test_a_new_project_keeps_its_line_ends_on_windows(new_project: Path, tmp_pat
 
 
 def test_a_command_waits_for_the_one_that_writes(imported: Path, apiglot: Apiglot, monkeypatch: pytest.MonkeyPatch):
-    monkeypatch.setattr("apiglot.project.on_disk.LOCK_TIMEOUT", 60.0)
+    monkeypatch.setattr("apiglot.project.commands.LOCK_TIMEOUT", 60.0)
     begun, free = threading.Event(), threading.Event()
 
     def preview() -> None:

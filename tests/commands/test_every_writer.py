@@ -76,7 +76,7 @@ SCRATCH_WRITERS = {
     "files/writing.py": "its own temporary files, and empty folders",
     "files/locking.py": "the lock",
     "files/state_folder.py": "the cache, and the copies of replaced outputs",
-    "project/in_memory.py": "a temporary project",
+    "project/opening.py": "a temporary project",
     "commands/starting/planning.py": "the cache and the empty folders of a project that could not be created",
     "commands/translating/merge_driver.py": "the temporary file that git passes for the result",
     "commands/comparing/sides/": "temporary copies of revisions",
@@ -283,7 +283,7 @@ def test_only_the_modules_that_parse_a_file_claim_to_have_taken_it_in(root):
 
     assert claiming - {"plan.py", "outputs.py"} == {
         *("updating.py", "draft_store.py", "archiving.py"),  # Apiglot's catalogs
-        *("model_writing.py", "in_memory.py", "adopting.py", "harvesting.py"),  # YAML that keeps its comments
+        *("model_writing.py", "opening.py", "adopting.py", "harvesting.py"),  # YAML that keeps its comments
         *("separating.py", "own_files.py"),  # the same
         "planning.py",  # the files of a merge conflict, which are parsed and whose versions git has
         *("generating.py", "hand_edited.py", "edits.py"),  # harvested pages, whose other text is archived

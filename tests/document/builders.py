@@ -8,7 +8,8 @@ from typing import Any
 
 from apiglot.config import ConfigFile
 from apiglot.document.fields.details import build_details
-from apiglot.document.localize import LocaleTranslations, localize
+from apiglot.document.locale_translations import LocaleTranslations
+from apiglot.document.localize import localize
 from apiglot.document.nodes import Entry, OperationSection, Outline, Page, Phrase, ResourcePage, Section
 from apiglot.document.structure.outline import build_outline
 from apiglot.i18n.translations import Translations

@@ -8,7 +8,8 @@ import pytest
 from apiglot.bundled import bundled_path
 from apiglot.changes.reports.text import strip_styles
 from apiglot.document.briefs import build_briefs
-from apiglot.document.localize import LocaleTranslations, localize
+from apiglot.document.locale_translations import LocaleTranslations
+from apiglot.document.localize import localize
 from apiglot.document.nodes import Outline
 from apiglot.document.query import Reference, build_reference, list_fields, resolve_query
 from apiglot.document.structure.outline import build_outline

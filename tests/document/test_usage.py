@@ -4,7 +4,8 @@ from __future__ import annotations
 
 import pytest
 from apiglot import Project
-from apiglot.document.localize import Document, LocaleTranslations
+from apiglot.document.locale_translations import LocaleTranslations
+from apiglot.document.localize import Document
 from apiglot.document.usage import find_affected_pages, map_usage
 from apiglot.i18n.translations import Translations
 

@@ -1,6 +1,7 @@
 """The translated share of one page."""
 
-from apiglot.document.localize import LocaleTranslations, localize
+from apiglot.document.locale_translations import LocaleTranslations
+from apiglot.document.localize import localize
 from apiglot.document.structure.outline import build_outline
 from apiglot.i18n.po.entries import Catalog, PoEntry
 from apiglot.i18n.translations import Translations

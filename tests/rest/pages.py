@@ -3,7 +3,8 @@
 import lxml.html
 import markdown
 from apiglot.bundled import bundled_path
-from apiglot.document.localize import LocaleTranslations, localize
+from apiglot.document.locale_translations import LocaleTranslations
+from apiglot.document.localize import localize
 from apiglot.document.structure.outline import build_outline
 from apiglot.i18n.translations import Translations
 from apiglot.model.views.idioms import resolve_idioms

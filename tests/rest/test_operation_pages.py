@@ -3,7 +3,8 @@
 import lxml.html
 import markdown
 import pytest
-from apiglot.document.localize import LocaleTranslations, localize
+from apiglot.document.locale_translations import LocaleTranslations
+from apiglot.document.localize import localize
 from apiglot.document.structure.outline import build_outline
 from apiglot.fragments.conversion.blocks import convert_blocks
 from apiglot.i18n.po.entries import Catalog, PoEntry

@@ -7,7 +7,7 @@ import lxml.html
 import polib
 import pytest
 from apiglot.document.commonmark import translate_commonmark
-from apiglot.document.localize import LocaleTranslations
+from apiglot.document.locale_translations import LocaleTranslations
 from apiglot.document.nodes import Outline
 from apiglot.i18n.built_in.labels import load_built_in_labels
 from apiglot.i18n.languages.source_language import SourceLanguage

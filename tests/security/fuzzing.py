@@ -16,7 +16,8 @@ from typing import Any, Literal
 
 import yaml
 from apiglot.bundled import bundled_path
-from apiglot.document.localize import LocaleTranslations, localize
+from apiglot.document.locale_translations import LocaleTranslations
+from apiglot.document.localize import localize
 from apiglot.document.nodes import Outline
 from apiglot.document.structure.outline import build_outline
 from apiglot.errors import ApiglotError

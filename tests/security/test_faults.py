@@ -259,7 +259,7 @@ def test_read_only_file_is_an_error_before_anything_is_written(project: Path, st
 
 @pytest.mark.parametrize("step", [*STEPS, "build"])
 def test_second_run_is_told_that_another_one_writes(project: Path, step: str, monkeypatch: pytest.MonkeyPatch):
-    monkeypatch.setattr("apiglot.project.on_disk.LOCK_TIMEOUT", 0.1)
+    monkeypatch.setattr("apiglot.project.commands.LOCK_TIMEOUT", 0.1)
     before = contents(project)
     with lock_project(project):
         result = run(*_words(project, step))

@@ -7,7 +7,8 @@ from functools import cache
 
 import lxml.html
 import markdown
-from apiglot.document.localize import LocaleTranslations, localize
+from apiglot.document.locale_translations import LocaleTranslations
+from apiglot.document.localize import localize
 from apiglot.document.structure.outline import build_outline
 from apiglot.document.structure.shared_parameters import PARAMETERS
 from apiglot.i18n.translations import Translations

@@ -13,6 +13,6 @@ The logic of `stubs` is in guest/stubs.py, because that command works on a host 
 
 A command plans before it writes. Bad input raises an `ApiglotError` with a location and a fix; a traceback is a bug.
 
-A new command needs its logic here, a method in project/on_disk.py, a module in cli/, and an entry in
+A new command needs its logic here, a method in project/commands.py, a module in cli/, and an entry in
 tests/commands/test_every_writer.py.
 """

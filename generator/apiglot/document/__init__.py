@@ -11,6 +11,7 @@ translates that tree into the Document of one locale. Writers and indexes read t
     rest/          the pages of a REST API
     website/       the page layout of kubernetes.io
     localize.py    translates, with commonmark.py for REST descriptions; alerts.py and mentions.py run afterwards
+    locale_translations.py  looks up one text or UI string
     wholes.py      finds the descriptions that a locale translates as one message
     continuations.py  finds what one wording of a parameter adds to another
     contexts.py    attaches message contexts to the texts of the model

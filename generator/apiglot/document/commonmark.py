@@ -7,11 +7,11 @@ from __future__ import annotations
 
 import re
 from collections.abc import Callable, Iterable, Sequence
-from typing import TYPE_CHECKING
 
 from msgspec.structs import replace
 
 from apiglot.document.alerts import has_alert, is_marker, mark_alerts
+from apiglot.document.locale_translations import LocaleTranslations
 from apiglot.document.nodes import Outline, Text
 from apiglot.i18n.extraction.texts import iter_descriptions
 from apiglot.i18n.translations import Localized
@@ -25,9 +25,6 @@ from apiglot.text.html_tags import is_only_block_tags
 from apiglot.text.inline import rewrite_urls
 from apiglot.text.translated.emphasis import settle_unspaced_bold
 from apiglot.text.translated.images import SourceImages
-
-if TYPE_CHECKING:
-    from apiglot.document.localize import LocaleTranslations
 
 _MARKUP = re.compile(r"[*_\\]|&#?\w+;|\]\(|^[>#=-]|^</?(?:div|center|details)\b|<a href=.#")
 _REST_MARKUP = re.compile(rf"{_MARKUP.pattern}|<[/A-Za-z]|`[`\s]+`|``")

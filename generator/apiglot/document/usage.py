@@ -11,7 +11,8 @@ from collections.abc import Iterator, Mapping
 
 from msgspec.structs import replace
 
-from apiglot.document.localize import Document, LocaleTranslations
+from apiglot.document.locale_translations import LocaleTranslations
+from apiglot.document.localize import Document
 from apiglot.document.nodes import Entry, Outline
 from apiglot.document.traversal import BLOCK_TYPES, attributes_with_text
 from apiglot.i18n.po.entries import MessageKey

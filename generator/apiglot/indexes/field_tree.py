@@ -13,7 +13,7 @@ from functools import lru_cache, partial
 
 from apiglot.document import phrases
 from apiglot.document.fields.badges import add_short_default, is_about_gate
-from apiglot.document.localize import LocaleTranslations
+from apiglot.document.locale_translations import LocaleTranslations
 from apiglot.document.nodes import Badge, Details, Entry, Link, Page, PathFacts, Phrase, ResourcePage, Section, TypeText
 from apiglot.document.structure.sitemap import folder_uri
 from apiglot.document.texts import first_sentence, original_id

@@ -8,7 +8,8 @@ from pathlib import PurePosixPath
 from msgspec.structs import replace
 
 from apiglot.document import phrases
-from apiglot.document.localize import Document, LocaleTranslations
+from apiglot.document.locale_translations import LocaleTranslations
+from apiglot.document.localize import Document
 from apiglot.document.nodes import DiscoveryPage, GroupPage, KindRow, Page, ReferencePage
 from apiglot.document.structure.sitemap import folder_uri
 from apiglot.document.texts import first_sentence

@@ -1,6 +1,5 @@
-"""The public API: a project on disk (on_disk.py) or in memory (in_memory.py), with a method for each command."""
+"""The public API: a project on disk or in memory (opening.py), with a method for each command (commands.py)."""
 
-from apiglot.project.in_memory import MemoryProject
-from apiglot.project.on_disk import Project
+from apiglot.project.opening import MemoryProject, Project
 
 __all__ = ["MemoryProject", "Project"]

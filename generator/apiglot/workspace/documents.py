@@ -4,7 +4,8 @@ from __future__ import annotations
 
 from weakref import WeakKeyDictionary
 
-from apiglot.document.localize import Document, LocaleTranslations, localize
+from apiglot.document.locale_translations import LocaleTranslations
+from apiglot.document.localize import Document, localize
 from apiglot.workspace.state import ProjectState
 
 _documents: WeakKeyDictionary[ProjectState, dict[str, Document]] = WeakKeyDictionary()

@@ -286,7 +286,7 @@ def test_a_selector_of_a_wrong_form_is_wrong_usage(imported: Path, apiglot: Apig
 
 
 def test_a_second_writing_run_is_refused(imported: Path, apiglot: Apiglot, monkeypatch: pytest.MonkeyPatch):
-    monkeypatch.setattr("apiglot.project.on_disk.LOCK_TIMEOUT", 0.1)
+    monkeypatch.setattr("apiglot.project.commands.LOCK_TIMEOUT", 0.1)
     with lock_project(imported):
         result = apiglot("--project", imported, "import", imported / "lanterns.json")
 

@@ -4,7 +4,8 @@ from __future__ import annotations
 
 import pytest
 from apiglot.config import ConfigFile
-from apiglot.document.localize import LocaleTranslations, localize
+from apiglot.document.locale_translations import LocaleTranslations
+from apiglot.document.localize import localize
 from apiglot.document.nodes import ResourcePage
 from apiglot.document.structure.outline import build_outline
 from apiglot.i18n.translations import Translations

@@ -2,7 +2,8 @@
 
 import pytest
 from apiglot.config import ConfigFile
-from apiglot.document.localize import LocaleTranslations, localize
+from apiglot.document.locale_translations import LocaleTranslations
+from apiglot.document.localize import localize
 from apiglot.document.structure.home import name_release
 from apiglot.document.structure.outline import build_outline
 from apiglot.i18n.translations import Translations

@@ -3,7 +3,8 @@
 from __future__ import annotations
 
 import pytest
-from apiglot.document.localize import LocaleTranslations, localize
+from apiglot.document.locale_translations import LocaleTranslations
+from apiglot.document.localize import localize
 from apiglot.document.nodes import Link, ResourcePage, SplitPage
 from apiglot.document.structure.outline import build_outline
 from apiglot.document.structure.splitting import MAX_PAGE_SIZE, PageSplit, estimate_page_size, split_resource

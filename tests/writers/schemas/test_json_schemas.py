@@ -12,7 +12,8 @@ from typing import Any
 import pytest
 import yaml
 from apiglot.document.briefs import build_briefs
-from apiglot.document.localize import LocaleTranslations, localize
+from apiglot.document.locale_translations import LocaleTranslations
+from apiglot.document.localize import localize
 from apiglot.document.nodes import Outline, ResourcePage
 from apiglot.document.structure.outline import build_outline
 from apiglot.i18n.translations import PseudoTranslations, Translations

@@ -15,7 +15,8 @@ from apiglot.bundled import bundled_path
 from apiglot.commands.publishing.site_url import read_site_url
 from apiglot.config import ENGLISH, ConfigFile
 from apiglot.document.briefs import TypeBrief, build_briefs
-from apiglot.document.localize import LocaleTranslations, localize
+from apiglot.document.locale_translations import LocaleTranslations
+from apiglot.document.localize import localize
 from apiglot.document.structure.outline import build_outline
 from apiglot.i18n.translations import Translations
 from apiglot.kubernetes.linking import load_website_urls

@@ -1,13 +1,18 @@
-"""Check the inputs of the API console: Scalar's script, and a download in each locale."""
+"""Read and check the inputs of the API console: Scalar's script, and a download in each locale."""
 
 from __future__ import annotations
 
-from collections.abc import Iterable
+from collections.abc import Callable, Iterable
 from pathlib import Path
 
+from msgspec.structs import replace
+
+from apiglot.commands.checking.source_status import find_source_status
+from apiglot.commands.publishing.cache.generated import GeneratedFiles
 from apiglot.config import FILE_NAME
 from apiglot.errors import ConfigError
-from apiglot.site.records import Downloads
+from apiglot.site.records import Downloads, Site
+from apiglot.sources.reading.documents import InputFile
 from apiglot.workspace.state import ProjectState
 
 _INSTALL = "npm install --prefix . @scalar/api-reference@1.82.1"
@@ -46,7 +51,37 @@ def _advise(root: Path) -> str:
     return f"run `{_INSTALL}` in {root}, and name {_SCRIPT}"
 
 
-def require_downloads(locales: Iterable[Downloads]) -> None:
+def add_console(site: Site, script: bytes) -> Site:
+    """Return a site with the console that `read_console_script` gave, if it gave one.
+
+    Raises:
+        ConfigError: A locale of the site lacks a download that the console needs.
+    """
+    if script:
+        _require_downloads(site.downloads.values())
+    return replace(site, console_script=script)
+
+
+def load_console(
+    project: ProjectState, locales: tuple[str, ...], read_files: Callable[[str], Iterable[InputFile]]
+) -> tuple[bytes, dict[str, Downloads]]:
+    """Return the script and the downloads of a preview, which has neither without the `console` setting.
+
+    Args:
+        project: The project.
+        locales: The locales of the preview.
+        read_files: Returns the files of a source.
+    """
+    script = read_console_script(project)
+    if not script:
+        return b"", {}
+    status = find_source_status(project)
+    downloads = GeneratedFiles(project).list_downloads(locales, read_files, status.key, status.difference)
+    _require_downloads(downloads.values())
+    return script, downloads
+
+
+def _require_downloads(locales: Iterable[Downloads]) -> None:
     """Raise a ConfigError unless the console of each locale has all of its documents."""
     for downloads in locales:
         if downloads.refusals:

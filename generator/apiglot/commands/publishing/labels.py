@@ -12,7 +12,8 @@ from apiglot.config import ENGLISH
 from apiglot.document import console_phrases
 from apiglot.document.briefs import build_briefs
 from apiglot.document.commonmark import find_unseen_texts
-from apiglot.document.localize import LocaleTranslations, localize, translate_comments
+from apiglot.document.locale_translations import LocaleTranslations
+from apiglot.document.localize import localize, translate_comments
 from apiglot.document.nodes import ResourcePage
 from apiglot.document.phrases import CONSOLE, CONSOLE_FAILED, DRAFT, DRAFT_ORIGINAL, DRAFT_SOURCE, TRY_IT
 from apiglot.fragments.theme_strings import ADAPTED_FROM, DRAFTS_IN_FILE, load_attributions

@@ -8,7 +8,8 @@ from collections.abc import Callable, Iterable, Mapping, Sequence
 from jinja2 import Environment
 
 from apiglot.config import By, FormatName
-from apiglot.document.localize import Document, LocaleTranslations
+from apiglot.document.locale_translations import LocaleTranslations
+from apiglot.document.localize import Document
 from apiglot.document.nodes import DefinitionsPage, GroupPage, Outline, Page, ReferencePage
 from apiglot.document.structure.shared_parameters import omit_parameters_page
 from apiglot.document.structure.sitemap import ROOT

@@ -1,21 +1,24 @@
-"""A project that reads its sources directly and has no directory of its own."""
+"""Open a project: `Project` is in a directory, and `MemoryProject` reads its sources directly."""
 # ruff: noqa: PLC0415 - each method imports its own stage, so that only `build` pays for loading MkDocs
 
 from __future__ import annotations
 
+import json
 import shutil
 import tempfile
+import threading
 import weakref
-from collections.abc import Iterator, Mapping, Sequence
+from collections.abc import Callable, Iterator, Mapping, Sequence
 from contextlib import contextmanager
 from functools import cached_property
 from pathlib import Path
-from typing import TYPE_CHECKING, Any
+from typing import TYPE_CHECKING, Any, Self, get_args
 
 from msgspec.structs import replace
 
-from apiglot.config import FILE_NAME, Output, require_choice
+from apiglot.config import FILE_NAME, LayoutName, Output, parse_config, require_choice
 from apiglot.errors import ConfigError, ModelError
+from apiglot.files.locking import recover_project
 from apiglot.files.plan import File, Plan, plan_files, read_files, read_tree
 from apiglot.files.stamps import stamp_files
 from apiglot.files.writing import apply_plan
@@ -23,15 +26,161 @@ from apiglot.i18n.extraction.contexts import Contexts
 from apiglot.model.overlays.adoption import IN_MODEL, STANDALONE
 from apiglot.model.storage.encoding import decode_unicode
 from apiglot.model.views.syntax import list_rest_sources
-from apiglot.project.on_disk import Project
+from apiglot.project.commands import ProjectCommands
 from apiglot.workspace.state import ProjectState
 
 if TYPE_CHECKING:
     from apiglot.commands.checking.runner import CheckPart
+    from apiglot.commands.importing.planning import Import
+    from apiglot.commands.intake import Intake
     from apiglot.commands.publishing.previewing import Regeneration
     from apiglot.i18n.checks.finding import Finding
     from apiglot.site.records import BuildReport, Site
     from apiglot.sources import InputFile
+
+
+class Project(ProjectCommands):
+    """An Apiglot project.
+
+    Methods that write take the project's lock, and later calls see what they wrote. Call `reload` after changing
+    files by other means. Every method raises a subclass of `ApiglotError` for bad input. A method that fails or is
+    interrupted undoes its writes.
+    """
+
+    @classmethod
+    def load(
+        cls,
+        path: str | Path = ".",
+        *,
+        on_scaffold: Callable[[Plan], None] | None = None,
+        log: Callable[[str], None] | None = None,
+        warn: Callable[[str], None] | None = None,
+    ) -> Self:
+        """Open the project in a directory.
+
+        Args:
+            path: The directory that contains apiglot.yml.
+            on_scaffold: Called with the files that a method created for a newly added locale.
+            log: Called with each line about the merge conflicts that a method resolved.
+            warn: Called with a line when a method replaces a manual edit of a generated file, or finds a merge
+                incomplete.
+
+        Raises:
+            ConfigError: apiglot.yml is missing or invalid.
+        """
+        notices = recover_project(Path(path))
+        project = cls(Path(path))
+        project.recovery_notices = notices
+        project._on_scaffold = on_scaffold
+        project._log, project._warn = log, warn
+        return project
+
+    @classmethod
+    def create(
+        cls,
+        path: str | Path,
+        *sources: str | Path,
+        locales: Sequence[str] = ("en", "uk", "ko"),
+        title: str = "",
+        site: bool = True,
+        commit_pages: bool | None = None,
+        layout: LayoutName | None = None,
+        on_created: Callable[[Sequence[str], Sequence[str]], None] | None = None,
+        on_imported: Callable[[Intake], None] | None = None,
+    ) -> Self:
+        """Create a project and open it, like `apiglot init`. Existing files are never overwritten.
+
+        Args:
+            path: The directory of the project.
+            *sources: Files, directories or globs to list in the settings and import. The catalogs are written too.
+            locales: The locale codes, the main one first.
+            title: The title of the site. Default: that of the imported API.
+            site: False if the project only feeds exports or an existing site.
+            commit_pages: False keeps the generated pages out of git. Default: False with `sources`, otherwise True.
+            layout: The `layout` setting. Default: "compact" with `sources`, otherwise "full".
+            on_created: Called with the paths of the new files, and the steps that are left to do by hand.
+            on_imported: Called with the results of importing `sources`, as `import_and_update` returns them.
+        """
+        from apiglot.commands.starting import first_import, occupied_folders, planning
+        from apiglot.commands.starting.scaffold import NewProject
+
+        folder, patterns = Path(path), tuple(map(str, sources))
+        parse_config(json.dumps({"locales": list(locales)}), where="locales")
+        # Programs that were written before there were layouts name no sources, and expect every message.
+        layout = layout or ("compact" if sources else "full")
+        require_choice(layout, get_args(LayoutName), where="layout")
+        planning.refuse_existing_project(folder)
+        new = NewProject(
+            locales=tuple(locales),
+            title=title,
+            site=site,
+            commit_pages=not sources if commit_pages is None else commit_pages,
+            sources=tuple(first_import.name_sources(folder, patterns).items()),
+            layout=layout,
+        )
+        occupied_folders.refuse_foreign_files(folder, patterns, new)
+        imported = first_import.plan_first_import(folder, new, patterns) if sources else None
+        if imported:
+            # The API gives its names to further catalogs.
+            occupied_folders.refuse_foreign_files(folder, patterns, new, imported.api)
+            new = replace(new, title=title or imported.api.title)
+        new = replace(new, neighbors=occupied_folders.find_neighbors(folder, imported.api if imported else None))
+        intakes: list[Intake] = []
+
+        def import_sources() -> None:
+            if imported:
+                intakes.append(cls(folder)._finish_first_import(imported))  # noqa: SLF001 - our own class
+
+        written = planning.create_project(folder, new, import_sources)
+        project = cls.load(path)
+        if intakes and on_imported:
+            on_imported(intakes[0])
+        if on_created:
+            steps = (*planning.list_setup_steps(folder, written, new), *first_import.list_unrecorded(folder, patterns))
+            on_created(written, steps)
+        return project
+
+    def _finish_first_import(self, imported: Import) -> Intake:
+        """Write the model of a new project, then its glossaries and catalogs, and its pages if they are committed.
+
+        The caller holds the lock.
+        """
+        from apiglot.commands.checking.source_status import record_current_sources
+        from apiglot.commands.intake import Intake
+        from apiglot.commands.publishing.cache.models import store_imported_model
+        from apiglot.commands.translating.backlog import collect_backlogs
+
+        self._writing_thread = threading.get_ident()
+        try:
+            apply_plan(imported.plan, self.root, self.config.paths.model)
+            store_imported_model(self.root, imported.files, imported.api)
+            self._forget_model()
+            record_current_sources(self)
+            update = self._update_after_import(migrates_model=False)
+            generated = self.generate() if self.config.commit_pages else {}
+        finally:
+            self._writing_thread = None
+        return Intake(imported=imported, update=update, generated=generated, backlogs=collect_backlogs(self))
+
+    @staticmethod
+    def from_sources(
+        *sources: str | Path, settings: Mapping[str, object] | None = None, adopted: str | Path = STANDALONE
+    ) -> Project:
+        """Create a project in memory, without a project directory.
+
+        It writes only to the directories that you pass to `generate` and `build`. Steps that need files, such as the
+        MkDocs build, use a temporary directory that is deleted with the project.
+
+        Args:
+            *sources: Files, directories or globs of OpenAPI documents or CRDs.
+            settings: Any settings of apiglot.yml. Paths are relative to the working directory.
+            adopted: The file that `adopt` writes, which is read if it exists.
+
+        Raises:
+            ConfigError: A setting is invalid.
+            SourceError: A source cannot be imported.
+        """
+        return MemoryProject(sources, settings or {}, adopted)
 
 
 class MemoryProject(Project):

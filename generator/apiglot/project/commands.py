@@ -1,25 +1,24 @@
-"""A project in a directory, with one method per command."""
+"""The methods of a project, one per command."""
 # ruff: noqa: PLC0415 - each method imports its own stage, so that only `build` pays for loading MkDocs
 
 from __future__ import annotations
 
 import json
 import threading
-from collections.abc import Callable, Iterator, Mapping, Sequence
+from collections.abc import Callable, Iterator, Sequence
 from contextlib import AbstractContextManager, contextmanager
 from functools import cached_property
 from pathlib import Path
-from typing import TYPE_CHECKING, Any, Literal, Self, get_args
+from typing import TYPE_CHECKING, Any, Literal, get_args
 
 from msgspec.structs import replace
 
-from apiglot.config import FILE_NAME, By, FormatName, LayoutName, Output, load_config, parse_config, require_choice
+from apiglot.config import FILE_NAME, By, FormatName, Output, load_config, require_choice
 from apiglot.errors import ApiglotError, ConfigError, ModelError
-from apiglot.files.locking import lock_project, recover_project, write_project
+from apiglot.files.locking import lock_project, write_project
 from apiglot.files.ownership.last_written import ReplacedEdit, describe_replaced_edits
 from apiglot.files.plan import Plan, merge_plans, retry_if_changed, summarize_steps
 from apiglot.files.writing import apply_plan
-from apiglot.model.overlays.adoption import STANDALONE
 from apiglot.workspace.state import ProjectState
 
 if TYPE_CHECKING:
@@ -50,13 +49,8 @@ LOCK_TIMEOUT = 5.0
 """Seconds to wait for another process that is writing to the project, such as a live preview."""
 
 
-class Project(ProjectState):
-    """An Apiglot project.
-
-    Methods that write take the project's lock, and later calls see what they wrote. Call `reload` after changing
-    files by other means. Every method raises a subclass of `ApiglotError` for bad input. A method that fails or is
-    interrupted undoes its writes.
-    """
+class ProjectCommands(ProjectState):
+    """The methods that every project has. `Project` adds the ways to open one."""
 
     recovery_notices: tuple[str, ...] = ()
     """What `load` did about the unfinished writes of a command that was killed."""
@@ -64,143 +58,6 @@ class Project(ProjectState):
     _on_scaffold: Callable[[Plan], None] | None = None
     _log: Callable[[str], None] | None = None
     _warn: Callable[[str], None] | None = None
-
-    @classmethod
-    def load(
-        cls,
-        path: str | Path = ".",
-        *,
-        on_scaffold: Callable[[Plan], None] | None = None,
-        log: Callable[[str], None] | None = None,
-        warn: Callable[[str], None] | None = None,
-    ) -> Self:
-        """Open the project in a directory.
-
-        Args:
-            path: The directory that contains apiglot.yml.
-            on_scaffold: Called with the files that a method created for a newly added locale.
-            log: Called with each line about the merge conflicts that a method resolved.
-            warn: Called with a line when a method replaces a manual edit of a generated file, or finds a merge
-                incomplete.
-
-        Raises:
-            ConfigError: apiglot.yml is missing or invalid.
-        """
-        notices = recover_project(Path(path))
-        project = cls(Path(path))
-        project.recovery_notices = notices
-        project._on_scaffold = on_scaffold
-        project._log, project._warn = log, warn
-        return project
-
-    @classmethod
-    def create(
-        cls,
-        path: str | Path,
-        *sources: str | Path,
-        locales: Sequence[str] = ("en", "uk", "ko"),
-        title: str = "",
-        site: bool = True,
-        commit_pages: bool | None = None,
-        layout: LayoutName | None = None,
-        on_created: Callable[[Sequence[str], Sequence[str]], None] | None = None,
-        on_imported: Callable[[Intake], None] | None = None,
-    ) -> Self:
-        """Create a project and open it, like `apiglot init`. Existing files are never overwritten.
-
-        Args:
-            path: The directory of the project.
-            *sources: Files, directories or globs to list in the settings and import. The catalogs are written too.
-            locales: The locale codes, the main one first.
-            title: The title of the site. Default: that of the imported API.
-            site: False if the project only feeds exports or an existing site.
-            commit_pages: False keeps the generated pages out of git. Default: False with `sources`, otherwise True.
-            layout: The `layout` setting. Default: "compact" with `sources`, otherwise "full".
-            on_created: Called with the paths of the new files, and the steps that are left to do by hand.
-            on_imported: Called with the results of importing `sources`, as `import_and_update` returns them.
-        """
-        from apiglot.commands.starting import first_import, occupied_folders, planning
-        from apiglot.commands.starting.scaffold import NewProject
-
-        folder, patterns = Path(path), tuple(map(str, sources))
-        parse_config(json.dumps({"locales": list(locales)}), where="locales")
-        # Programs that were written before there were layouts name no sources, and expect every message.
-        layout = layout or ("compact" if sources else "full")
-        require_choice(layout, get_args(LayoutName), where="layout")
-        planning.refuse_existing_project(folder)
-        new = NewProject(
-            locales=tuple(locales),
-            title=title,
-            site=site,
-            commit_pages=not sources if commit_pages is None else commit_pages,
-            sources=tuple(first_import.name_sources(folder, patterns).items()),
-            layout=layout,
-        )
-        occupied_folders.refuse_foreign_files(folder, patterns, new)
-        imported = first_import.plan_first_import(folder, new, patterns) if sources else None
-        if imported:
-            # The API gives its names to further catalogs.
-            occupied_folders.refuse_foreign_files(folder, patterns, new, imported.api)
-            new = replace(new, title=title or imported.api.title)
-        new = replace(new, neighbors=occupied_folders.find_neighbors(folder, imported.api if imported else None))
-        intakes: list[Intake] = []
-
-        def import_sources() -> None:
-            if imported:
-                intakes.append(cls(folder)._finish_first_import(imported))  # noqa: SLF001 - our own class
-
-        written = planning.create_project(folder, new, import_sources)
-        project = cls.load(path)
-        if intakes and on_imported:
-            on_imported(intakes[0])
-        if on_created:
-            steps = (*planning.list_setup_steps(folder, written, new), *first_import.list_unrecorded(folder, patterns))
-            on_created(written, steps)
-        return project
-
-    def _finish_first_import(self, imported: Import) -> Intake:
-        """Write the model of a new project, then its glossaries and catalogs, and its pages if they are committed.
-
-        The caller holds the lock.
-        """
-        from apiglot.commands.checking.source_status import record_current_sources
-        from apiglot.commands.intake import Intake
-        from apiglot.commands.publishing.cache.models import store_imported_model
-        from apiglot.commands.translating.backlog import collect_backlogs
-
-        self._writing_thread = threading.get_ident()
-        try:
-            apply_plan(imported.plan, self.root, self.config.paths.model)
-            store_imported_model(self.root, imported.files, imported.api)
-            self._forget_model()
-            record_current_sources(self)
-            update = self._update_after_import(migrates_model=False)
-            generated = self.generate() if self.config.commit_pages else {}
-        finally:
-            self._writing_thread = None
-        return Intake(imported=imported, update=update, generated=generated, backlogs=collect_backlogs(self))
-
-    @staticmethod
-    def from_sources(
-        *sources: str | Path, settings: Mapping[str, object] | None = None, adopted: str | Path = STANDALONE
-    ) -> Project:
-        """Create a project in memory, without a project directory.
-
-        It writes only to the directories that you pass to `generate` and `build`. Steps that need files, such as the
-        MkDocs build, use a temporary directory that is deleted with the project.
-
-        Args:
-            *sources: Files, directories or globs of OpenAPI documents or CRDs.
-            settings: Any settings of apiglot.yml. Paths are relative to the working directory.
-            adopted: The file that `adopt` writes, which is read if it exists.
-
-        Raises:
-            ConfigError: A setting is invalid.
-            SourceError: A source cannot be imported.
-        """
-        from apiglot.project.in_memory import MemoryProject
-
-        return MemoryProject(sources, settings or {}, adopted)
 
     @cached_property
     def imported(self) -> Api:
@@ -800,7 +657,7 @@ class Project(ProjectState):
             was_never_imported,
         )
         from apiglot.commands.publishing.cache.generated import GeneratedFiles
-        from apiglot.commands.publishing.console import read_console_script, require_downloads
+        from apiglot.commands.publishing.console import add_console, read_console_script
         from apiglot.commands.publishing.layout_hint import recommend_layout
         from apiglot.site.assembly.build import build_site
         from apiglot.site.records import BuildReport
@@ -818,9 +675,7 @@ class Project(ProjectState):
         options = mkdocs or whole.options
         whole = replace(whole, options=replace(options, site_url=site_url or options.site_url))
         downloads = generated.list_downloads(selected, self._read_imported_files, status.key, status.difference)
-        if console_script:
-            require_downloads(downloads.values())
-        whole = replace(whole, downloads=downloads, console_script=console_script)
+        whole = add_console(replace(whole, downloads=downloads), console_script)
         if on_generated:
             on_generated(plan)
         wrong_examples = generated.check_model("wrong-examples", self._find_wrong_examples)
@@ -941,22 +796,17 @@ class Project(ProjectState):
         from apiglot.commands.publishing.building import describe_site
         from apiglot.commands.publishing.previewing import Regeneration
 
-        site = replace(describe_site(self), reload_console=lambda: Project(self.root)._load_console(locales))  # noqa: SLF001 - the same class
+        def reload_console() -> tuple[bytes, dict[str, Downloads]]:
+            reopened = ProjectCommands(self.root)
+            return reopened._load_console(locales)
+
+        site = replace(describe_site(self), reload_console=reload_console)
         return site, Regeneration(self, locales)
 
     def _load_console(self, locales: tuple[str, ...]) -> tuple[bytes, dict[str, Downloads]]:
-        """Return the script and the downloads of a preview, which has neither without the `console` setting."""
-        from apiglot.commands.checking.source_status import find_source_status
-        from apiglot.commands.publishing.cache.generated import GeneratedFiles
-        from apiglot.commands.publishing.console import read_console_script, require_downloads
+        from apiglot.commands.publishing.console import load_console
 
-        script = read_console_script(self)
-        if not script:
-            return b"", {}
-        status, generated = find_source_status(self), GeneratedFiles(self)
-        downloads = generated.list_downloads(locales, self._read_imported_files, status.key, status.difference)
-        require_downloads(downloads.values())
-        return script, downloads
+        return load_console(self, locales, self._read_imported_files)
 
     def _require_site(self) -> None:
         if not self.config.site:

@@ -1,0 +1,161 @@
+"""Look up one text or UI string in a locale's catalogs, and prepare it for a page."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping
+from functools import cached_property
+
+from msgspec.structs import replace
+
+from apiglot.document import phrases
+from apiglot.document.nodes import (
+    Phrase,
+    Text,
+)
+from apiglot.document.wholes import Wholes
+from apiglot.i18n.built_in.labels import find_built_in_label
+from apiglot.i18n.languages.locale_matching import language_tag
+from apiglot.i18n.languages.punctuation import find_punctuation
+from apiglot.i18n.translations import Localized, Translations
+from apiglot.text.blocks import Paragraph, iter_translatable
+from apiglot.text.commonmark.inline import LinkResolver, keep_target, read_inline
+from apiglot.text.description import parse_description
+from apiglot.text.inline import rewrite_urls
+from apiglot.text.translated.emphasis import settle_unspaced_bold
+from apiglot.text.translated.link_titles import LinkTitle, present_links
+from apiglot.text.translated.reading import read_translation
+
+
+class LocaleTranslations:
+    """The translations and link settings of one language.
+
+    Attributes:
+        translations: The locale's catalogs.
+        folder: The locale's folder below docs/.
+        url_map: Replacements for URLs in descriptions.
+        shows_images: Whether descriptions show their images, or link to them.
+        punctuation: The signs that join labels and values.
+    """
+
+    def __init__(
+        self,
+        translations: Translations,
+        folder: str,
+        url_map: Mapping[str, str] | None = None,
+        *,
+        shows_images: bool = True,
+    ) -> None:
+        self.translations = translations
+        self.folder = folder
+        self.url_map = url_map or {}
+        self.shows_images = shows_images
+        self.punctuation = find_punctuation(translations.locale)
+        self._phrases: dict[Phrase, str] = {}
+
+    @cached_property
+    def wholes(self) -> Wholes:
+        """The descriptions that are translated as one message."""
+        return Wholes(self.translations)
+
+    def phrase(self, phrase: Phrase | str) -> str:
+        """Return a UI string as plain text. A `str` is the same in every language."""
+        if isinstance(phrase, str):
+            return phrase
+        if (text := self._phrases.get(phrase)) is None:
+            text = self._phrases[phrase] = self.fill(phrase, self._translate_values(phrase))
+        return text
+
+    def phrase_in(self, phrase: Phrase, lang: str) -> str:
+        """Return a UI string without placeholders for a text in the language `lang`; "" is that of the page.
+
+        If Apiglot has no label in that language, the result is in the page's.
+        """
+        built_in = find_built_in_label(lang, (phrase.context, phrase.msgid)) if lang else ""
+        return built_in or self.phrase(phrase)
+
+    def _translate_values(self, phrase: Phrase) -> dict[str, str]:
+        values = {name: self.punctuation.join(each) for name, each in phrase.values}
+        if values.get("subresource") in phrases.SUBRESOURCE_NAMES:
+            values["subresource"] = self.phrase(phrases.SUBRESOURCE_NAMES[values["subresource"]])
+        if "authors_title" in values:
+            values["authors_title"] = self.translate_title(dict(phrase.values)["authors_title"][0])
+        # A sentence is prose. A title or label keeps the Latin name.
+        if "kind" in values and phrase.msgid.endswith("."):
+            values["kind"] = self.translations.kind_names.in_prose(values["kind"])
+        return values
+
+    def fill(self, phrase: Phrase, values: Mapping[str, str]) -> str:
+        """Return a UI string with the given values in place of its own."""
+        if phrase.plural:
+            return self.translations.ui_plural(phrase.msgid, phrase.plural, phrase.count, phrase.context, **values)
+        return self.translations.ui(phrase.msgid, phrase.context, **values)
+
+    def translate(self, source: Text, resolve: LinkResolver | None = None, *, has_images: bool = False) -> Text:
+        """Return a text in this language, or in its source language if it has no published translation.
+
+        `resolve` is given if the text is CommonMark, and finds the pages that its relative links lead to. Without
+        `has_images`, an image is a link.
+        """
+        if not source.text:
+            return source
+        shows_images = has_images and self.shows_images
+        if self.translations.stays_as_written(source.text, source.context):
+            return replace(source, text=self._read(source, None, resolve, shows_images=shows_images))
+        found = self.translations.lookup(source.text, source.context)
+        translation = None if found.state == "fallback" else found.text
+        return replace(
+            source,
+            text=self._read(source, translation, resolve, shows_images=shows_images),
+            lang=language_tag(found.language) if found.state == "fallback" else "",
+            msgid=source.text,
+            state=found.state,
+            origin=found.origin,
+        )
+
+    def _read(self, source: Text, translation: str | None, resolve: LinkResolver | None, *, shows_images: bool) -> str:
+        """Return a translation, or else the English, as its reader gets it."""
+        text = source.text if translation is None else translation
+        if resolve and isinstance(source, Paragraph) and source.level:
+            text = text.strip("# ")
+        if translation is None:
+            text = settle_unspaced_bold(rewrite_urls(text, self.url_map))
+            return read_inline(text, resolve, None if shows_images else ()) if resolve else text
+        text = read_translation(
+            text, source.text, is_markdown=bool(resolve), resolve=resolve or keep_target, shows_images=shows_images
+        )
+        return rewrite_urls(text, self.url_map)
+
+    def label_title(self, title: str, *, is_draft: bool) -> str:
+        """Return a title, with the draft label if it needs one. It is plain text, so that it reaches the navigation."""
+        return self.punctuation.annotate(title, self.phrase(phrases.DRAFT)) if is_draft else title
+
+    def translate_title(self, title: str) -> str:
+        """Return the title of a tag or of an alternative in this language."""
+        # The message of `1. Basics` is `Basics`, as in any description.
+        parts = self._look_up_title(title)
+        for part in parts:
+            title = title.replace(part.source, part.text, 1)
+        return self.label_title(str(title), is_draft=any(part.state == "draft" for part in parts))
+
+    def _look_up_title(self, title: str) -> list[Localized]:
+        nodes = iter_translatable(parse_description(title).blocks)
+        return [self.translations.lookup(node.text, node.context) for _, node in nodes]
+
+    def find_title_lang(self, title: str) -> str:
+        """Return the `lang` of a title that stays in a source language other than English, or else an empty string."""
+        for found in self._look_up_title(title):
+            if found.state == "fallback" and not self.translations.source.has_english(found.source):
+                return language_tag(found.language)
+        return ""
+
+    def title_links(self, text: Text) -> Text:
+        """Return a translated text with the link titles that its English has, in this language."""
+        if not text.msgid or text.state == "fallback" or "://" not in text.text:
+            return text
+        english = rewrite_urls(text.msgid, self.url_map)
+        return replace(text, text=present_links(text.text, english, self._translate_link_title))
+
+    def _translate_link_title(self, title: LinkTitle) -> tuple[str, str]:
+        found = self.translations.lookup(title.text, title.host)
+        shown = self.label_title(found.text, is_draft=found.state == "draft")
+        return shown, language_tag(found.language) if found.state == "fallback" else ""
