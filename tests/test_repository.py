@@ -8,11 +8,13 @@ import re
 import subprocess
 import sys
 import tomllib
+from graphlib import TopologicalSorter
 from importlib.metadata import packages_distributions
 from itertools import pairwise, product
 from pathlib import Path
 from typing import Any
 
+import grimp
 import pytest
 import yaml
 from apiglot.cli import main
@@ -151,6 +153,14 @@ def test_layers_point_down():
     run = subprocess.run(command, cwd=ROOT, capture_output=True, text=True, check=False)
 
     assert 0 == run.returncode, run.stdout
+
+
+def test_no_modules_import_each_other_in_a_circle():
+    graph = grimp.build_graph("apiglot", cache_dir=None)
+    imports = {module: graph.find_modules_directly_imported_by(module) for module in graph.modules}
+
+    # A circle raises a CycleError that lists its modules.
+    assert set(TopologicalSorter(imports).static_order()) == graph.modules
 
 
 def test_the_lock_holds_each_dependency_with_hashes():

@@ -651,13 +651,13 @@ class ProjectCommands(ProjectState):
             The number of `pages`, the `warnings`, whether the site was `published`, and a `source_warning` if
             the model is behind its sources.
         """
+        from apiglot.commands.checking.console import add_console, read_console_script
         from apiglot.commands.checking.source_status import (
             find_source_status,
             list_release_warnings,
             was_never_imported,
         )
         from apiglot.commands.publishing.cache.generated import GeneratedFiles
-        from apiglot.commands.publishing.console import add_console, read_console_script
         from apiglot.commands.publishing.layout_hint import recommend_layout
         from apiglot.site.assembly.build import build_site
         from apiglot.site.records import BuildReport
@@ -804,7 +804,7 @@ class ProjectCommands(ProjectState):
         return site, Regeneration(self, locales)
 
     def _load_console(self, locales: tuple[str, ...]) -> tuple[bytes, dict[str, Downloads]]:
-        from apiglot.commands.publishing.console import load_console
+        from apiglot.commands.checking.console import load_console
 
         return load_console(self, locales, self._read_imported_files)
 

@@ -3,6 +3,7 @@
 `check` plans the same files as the other commands, and compares them with those on disk. Define a new check in
 i18n/checks/registry.yaml, and plant its fault in tests/commands/checking/test_every_check.py.
 
-source_status.py is not part of `check`. The commands that publish use it to warn that the model is behind its sources.
+Two modules are not part of `check`, but serve the commands that publish: source_status.py warns that the model is
+behind its sources, and console.py checks the inputs of the API console.
 generation.py has the checks that `generate` runs too. cached_results.py lets a check skip the texts that it has seen.
 """

@@ -4,7 +4,6 @@ generating.py    plans the pages and exports of `generate`
 building.py      describes the site to site/; previewing.py keeps the pages current during `serve`
 explaining.py    loads the reference for `explain`; schema_files.py plans the editor schemas
 coverage.py      translation coverage; corrections.py decides where a reader corrects a translation
-console.py       checks the inputs of the API console
 labels.py        finds the UI strings that the site shows
 exports/         exports into folders that also have other people's pages
 documents/       translated source documents, and the OpenAPI documents that readers download
