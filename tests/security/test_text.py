@@ -10,7 +10,7 @@ from html.parser import HTMLParser
 from pathlib import Path
 
 import pytest
-from apiglot.document.nodes import OperationSection, Page, ResourcePage, Section
+from apiglot.document.nodes import OperationSection, Page, Section
 from apiglot.i18n.translations import Translations
 from apiglot.model.api import Api, Definition, Parameter
 from apiglot.model.views.boilerplate import trim_field_description, trim_operation_description
@@ -103,22 +103,21 @@ def _wrong(expected: Expected, page: Page, regions: Regions) -> Iterator[str]:
     sections: tuple[Section, ...] = getattr(page, "sections", ())
     for number, section in enumerate(sections):
         definition = expected.definitions[section.definition]
-        top = page if number == 0 and page.blocks else None
-        yield from _wrong_section(expected, definition, section, regions, top=top)
+        yield from _wrong_section(expected, definition, section, regions, top=number == 0 and bool(page.blocks))
     for operation in getattr(page, "operations", ()):
         yield from _wrong_operation(expected, operation, regions)
 
 
 def _wrong_section(
-    expected: Expected, definition: Definition, section: Section, regions: Regions, *, top: Page | None
+    expected: Expected, definition: Definition, section: Section, regions: Regions, *, top: bool
 ) -> Iterator[str]:
     first, rest = None, expected.blocks(definition.description)
     if top:
         first, rest = split_first_sentence(rest)
     if first and squeezed("".join(shown((first,)))) not in regions.text(TOP):
         yield f"{definition.name}: {first.text[:80]}"
-    # The whole description of a kind precedes its fields.
-    region = TOP if isinstance(top, ResourcePage) else section.anchor
+    # The whole description of a page's own type precedes its fields.
+    region = TOP if top and section.fields else section.anchor
     for piece in expected.pieces(rest):
         if piece not in regions.text(region):
             yield f"{definition.name}: {piece[:80]}"
