@@ -13,13 +13,19 @@ _MIN_WORD_SIMILARITY = 0.6
 _MIN_JOINED_SIMILARITY = 0.85
 
 
+def find_similar_name(name: str, names: Iterable[str]) -> str:
+    """Return the most similar of `names`, or "" if none is similar."""
+    close = difflib.get_close_matches(name, names, n=1)
+    return close[0] if close else ""
+
+
 def suggest_name(name: str, names: Iterable[str], *, prefix: str = "") -> str:
     """Return `; did you mean attachRequired?` for the end of a message, or "" if no name is similar.
 
     `prefix` is shown before the suggested name, but is not compared.
     """
-    close = difflib.get_close_matches(name, sorted(names), n=1)
-    return f"; did you mean {prefix}{close[0]}?" if close else ""
+    similar = find_similar_name(name, names)
+    return f"; did you mean {prefix}{similar}?" if similar else ""
 
 
 def suggest_spelling(name: str, names: Iterable[str]) -> str:

@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 from collections.abc import Collection, Iterator, Sequence
-from difflib import get_close_matches
 
 from apiglot.commands.translating.selectors import Selectors
 from apiglot.commands.translating.updating import merge_project
@@ -15,6 +14,7 @@ from apiglot.i18n.machine.drafting import needs_draft
 from apiglot.i18n.merging.provenance import is_unedited_machine_draft
 from apiglot.i18n.po.entries import MessageKey
 from apiglot.i18n.review.coverage import kind_messages
+from apiglot.model.suggestions import find_similar_name
 from apiglot.workspace.state import ProjectState
 
 
@@ -83,6 +83,6 @@ def _keys_of_kinds(project: ProjectState, kinds: Sequence[str]) -> Iterator[Mess
 
 def _require_known(noun: str, name: str, known: Collection[str]) -> None:
     if name not in known:
-        close = get_close_matches(name, sorted(known), n=1)
-        advice = f"Did you mean {close[0]!r}?" if close else "`apiglot stats --verbose` lists them."
+        similar = find_similar_name(name, known)
+        advice = f"Did you mean {similar!r}?" if similar else "`apiglot stats --verbose` lists them."
         raise QueryError(f"Unknown {noun} {name!r}. {advice}")

@@ -5,7 +5,6 @@ from __future__ import annotations
 import os
 import re
 from collections.abc import Container, Iterable, Iterator, Sequence
-from difflib import get_close_matches
 from fnmatch import fnmatchcase
 from functools import cached_property
 from pathlib import Path
@@ -19,6 +18,7 @@ from apiglot.i18n.merging.supplied import has_own_text
 from apiglot.i18n.po.entries import BUILT_IN_COPY, Catalog, MessageKey, PoEntry
 from apiglot.i18n.review.coverage import kind_messages
 from apiglot.i18n.review.drafts import selector_names
+from apiglot.model.suggestions import find_similar_name
 from apiglot.output import truncate_middle
 from apiglot.workspace.state import ProjectState
 
@@ -119,8 +119,8 @@ class Selectors:
         quoted = repr(truncate_middle(" ".join(value.split()), _MAX_QUOTED))
         names = "locale, domain, kind, page or PO file"
         is_one_word = len(value.split()) <= 1
-        if is_one_word and (close := get_close_matches(value, self._list_names(), n=1)):
-            raise ConfigError(f"{quoted} matches no {names}. Did you mean {close[0]!r}?", where=option)
+        if is_one_word and (similar := find_similar_name(value, self._list_names())):
+            raise ConfigError(f"{quoted} matches no {names}. Did you mean {similar!r}?", where=option)
 
         is_pattern = is_one_word and value.isascii() and re.search(r"[*/]", value)
         found = [] if is_pattern else find_passages(value, self._passages, option)

@@ -6,7 +6,7 @@ import re
 from collections.abc import Iterable, Iterator
 from functools import lru_cache
 
-from apiglot.i18n.checks.finding import Hit, hit
+from apiglot.i18n.checks.finding import Hit, hit, shorten_quote
 from apiglot.i18n.checks.pair import Pair
 
 _NEGATION = re.compile(
@@ -16,7 +16,6 @@ _NEGATION = re.compile(
 _TOKEN = re.compile(r"\w+")
 _MIN_WORDS = 4
 _MIN_SIMILARITY = 0.5
-_MAX_QUOTED = 60
 
 
 def check_consistency(pairs: Iterable[tuple[str, Pair]]) -> Iterator[tuple[str, Pair, Hit]]:
@@ -28,7 +27,7 @@ def check_consistency(pairs: Iterable[tuple[str, Pair]]) -> Iterator[tuple[str, 
         translated = _normalize(entry.msgstr)
         first = by_english.setdefault((_normalize_english(entry.msgid), entry.msgctxt, pair.ui), (file, pair))
         if first[1] is not pair and _normalize(first[1].entry.msgstr) != translated:
-            other = _truncate(first[1].entry.msgstr)
+            other = shorten_quote(first[1].entry.msgstr)
             yield file, pair, hit("translation-inconsistent", other=other, place=_format_location(*first))
         same = by_translation.setdefault(translated, (file, pair))
         if same[1] is not pair:
@@ -39,7 +38,7 @@ def _check_shared_translation(file: str, pair: Pair, other_file: str, other: Pai
     msgid, other_msgid = pair.entry.msgid, other.entry.msgid
     if _normalize_english(msgid) == _normalize_english(other_msgid):
         return
-    shown, place = _truncate(other_msgid), _format_location(other_file, other)
+    shown, place = shorten_quote(other_msgid), _format_location(other_file, other)
     if (
         bool(_NEGATION.search(msgid)) != bool(_NEGATION.search(other_msgid))
         and _similarity(msgid, other_msgid) >= _MIN_SIMILARITY
@@ -69,7 +68,3 @@ def _normalize_english(msgid: str) -> str:
 
 def _format_location(file: str, pair: Pair) -> str:
     return f"{file}:{pair.entry.lineno}"
-
-
-def _truncate(text: str) -> str:
-    return text if len(text) <= _MAX_QUOTED else f"{text[:_MAX_QUOTED].rstrip()}…"

@@ -24,6 +24,7 @@ from apiglot.record import Record
 
 _EXCERPT_MARGIN = 28
 _Index = TypeVar("_Index")
+_MAX_QUOTED = 60
 
 
 class Finding(Record, frozen=True, kw_only=True):
@@ -86,6 +87,11 @@ class Hit(NamedTuple):
 def hit(check: str, start: int = 0, end: int = 0, **values: object) -> Hit:
     """Create a hit, filling the check's message with `values`."""
     return Hit(check, CHECKS[check].severity, CHECKS[check].message.format(**values), start, end)
+
+
+def shorten_quote(text: str) -> str:
+    """Return a text for a message to quote: all of a short one, and the start of a long one."""
+    return text if len(text) <= _MAX_QUOTED else f"{text[:_MAX_QUOTED].rstrip()}…"
 
 
 def format_excerpt(text: str, start: int, end: int) -> str:

@@ -5,7 +5,6 @@ from __future__ import annotations
 import re
 from collections import Counter
 from collections.abc import Callable, Iterable, Iterator
-from difflib import get_close_matches
 from functools import lru_cache
 from itertools import chain
 from typing import NamedTuple
@@ -40,6 +39,7 @@ from apiglot.i18n.merging.supplied import is_supplied
 from apiglot.i18n.po.entries import MAYBE_OUTDATED, Catalog, Header, PoEntry, is_example, is_whole
 from apiglot.i18n.po.headers import header_problems
 from apiglot.i18n.po.plurals import plural_rule
+from apiglot.model.suggestions import find_similar_name
 from apiglot.record import Record
 from apiglot.text.inline import split_sentences
 from apiglot.text.literals import find_fenced_blocks, mask_literals
@@ -277,8 +277,8 @@ def _check_msgids(entries: list[_CatalogEntry], context: CheckContext) -> Iterat
     for catalog, entry in entries:
         # An edited msgid no longer has its checksum, which makes the entry fuzzy.
         if (entry.is_published or entry.has_note(MAYBE_OUTDATED)) and entry.key not in context.paths:
-            similar = get_close_matches(entry.msgid, absent_msgids, n=1)
-            better = f", but “{similar[0]}” is" if similar else ""
+            similar = find_similar_name(entry.msgid, absent_msgids)
+            better = f", but “{similar}” is" if similar else ""
             yield from _locate([hit("msgid-unknown", better=better)], catalog.where, entry, context)
 
 

@@ -4,7 +4,6 @@ from __future__ import annotations
 
 import re
 from collections.abc import Collection, Iterable, Iterator, Mapping
-from difflib import get_close_matches
 from fnmatch import fnmatchcase
 
 from apiglot.compat.check_ids import MERGED_CHECKS, MOVED_PATHS
@@ -12,6 +11,7 @@ from apiglot.config import FILE_NAME, Ignore
 from apiglot.i18n.checks.finding import Finding, Hit, create_finding, finding_sort_key, hit
 from apiglot.i18n.checks.registry import CHECKS, IDS_BY_NAME
 from apiglot.i18n.po.entries import PoEntry
+from apiglot.model.suggestions import find_similar_name
 
 _COMMENT = re.compile(r"^[ \t]*apiglot-ignore:?[ \t]*([\w-]+(?:[ \t]*,[ \t]*[\w-]+)*)", re.MULTILINE | re.IGNORECASE)
 
@@ -35,8 +35,8 @@ def _read_comments(entry: PoEntry) -> list[str]:
 
 
 def _describe_unknown(name: str, place: str) -> str:
-    similar = get_close_matches(name, IDS_BY_NAME, n=1)
-    return f"unknown check {name!r} in {place}; " + (f"did you mean {similar[0]!r}?" if similar else "correct the id")
+    similar = find_similar_name(name, IDS_BY_NAME)
+    return f"unknown check {name!r} in {place}; " + (f"did you mean {similar!r}?" if similar else "correct the id")
 
 
 def apply_ignores(

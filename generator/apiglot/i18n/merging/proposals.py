@@ -33,11 +33,6 @@ PROPOSED = proposal_note("another project")
 """The note of a translation that `update --proposals` entered."""
 
 
-def is_proposal(entry: PoEntry) -> bool:
-    """Return whether an entry has the note of a proposal."""
-    return entry.has_note(PROPOSED_FROM)
-
-
 def proposal_origin(entry: PoEntry) -> str:
     """Return the page or project that a proposal came from; empty for other entries."""
     for note in entry.notes.split("\n"):

@@ -13,7 +13,7 @@ from collections.abc import Iterator, Sequence
 from functools import lru_cache
 from typing import NamedTuple
 
-from apiglot.i18n.checks.finding import Hit, hit
+from apiglot.i18n.checks.finding import Hit, hit, shorten_quote
 from apiglot.i18n.checks.length import measure_dropped_subject, weighted_length
 from apiglot.i18n.checks.pair import MaskedText, Pair
 from apiglot.text.inline import MASK, split_sentences
@@ -41,7 +41,6 @@ _MAX_SURPLUS = 40
 _MIN_LENGTH_SHARE = 0.3
 """How much of an unmatched sentence has to show in the total length."""
 _MIN_LETTERS = 8
-_MAX_QUOTED = 60
 
 
 class SentenceRange(NamedTuple):
@@ -131,7 +130,7 @@ def check_sentences(passages: Sequence[AlignedSentences]) -> Iterator[Hit]:
     """Report the sentences that only one of the texts has."""
     for english, translation, _ in passages:
         if not translation.raw and _is_prose(english):
-            yield hit("sentence-missing", sentence=_shorten(english.raw))
+            yield hit("sentence-missing", sentence=shorten_quote(english.raw))
         elif not english.raw and _is_prose(translation):
             yield hit("sentence-added", translation.start, translation.end)
 
@@ -139,10 +138,6 @@ def check_sentences(passages: Sequence[AlignedSentences]) -> Iterator[Hit]:
 def _is_prose(excerpt: SentenceRange) -> bool:
     """Tell a sentence from a stray fragment, such as the number of a list item."""
     return weighted_length("".join(_LETTER.findall(excerpt.prose))) >= _MIN_LETTERS
-
-
-def _shorten(text: str) -> str:
-    return text if len(text) <= _MAX_QUOTED else f"{text[:_MAX_QUOTED].rstrip()}…"
 
 
 def _split(text: MaskedText) -> tuple[_Sentence, ...]:
