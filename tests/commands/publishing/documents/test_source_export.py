@@ -16,7 +16,7 @@ from click.testing import Result
 from openapi_spec_validator.shortcuts import get_validator_cls
 
 from tests.commands.conftest import Apiglot
-from tests.guide_runner import Reader, blocks
+from tests.guide_runner import Block, Reader, blocks
 from tests.sources.build import crd_data
 
 ENGLISH = """\
@@ -154,37 +154,46 @@ def test_all_prose_comes_back_and_nothing_else_changes() -> None:
 
 
 def test_the_guide_leads_from_three_copies_to_guarded_documents(tmp_path: Path) -> None:
-    def write_copy(locale: str, title: str, summary: str) -> None:
-        paths = {"/lamps": {"get": {"summary": summary, "responses": {}}}}
-        write(f"{tmp_path}/{locale}.json", {"openapi": "3.0.3", "info": {"title": title}, "paths": paths})
+    def write_copy(locale: str, title: str, summary: str, description: str, *, has_room: bool = True) -> None:
+        get: dict[str, Any] = {"summary": summary, "description": description, "responses": {}}
+        if has_room:
+            get["parameters"] = [{"name": "room", "in": "query", "schema": {"type": "string"}}]
+        document = {"openapi": "3.0.3", "info": {"title": title}, "paths": {"/lamps": {"get": get}}}
+        write(f"{tmp_path}/{locale}.json", json.dumps(document, indent=2, ensure_ascii=False) + "\n")
 
-    write_copy("en", "Lamp store", "List the lamps")
-    write_copy("zh", "灯具商店", "列出所有灯具")
-    write_copy("ja", "ランプの店", "ランプを一覧表示する")
-    copies = {locale: read(f"{tmp_path}/{locale}.json") for locale in ("en", "zh", "ja")}
+    def read_operation(locale: str) -> Any:
+        return read(f"{tmp_path}/{locale}.json")["paths"]["/lamps"]["get"]
+
+    write_copy("en", "Lamp store", "List the lamps", "Returns up to 50 lamps.")
+    write_copy("zh", "灯具商店", "列出所有灯具", "最多返回 50 个灯具。")
+    write_copy("ja", "ランプの店", "ランプを一覧表示する", "最大 50 個のランプを返します。", has_room=False)
+    chinese, japanese = read_operation("zh"), read_operation("ja")
     reader = Reader(tmp_path, in_process=True)
-    reader.run("git init -q")
-    init, setting, adoption, update, *_ = blocks("translated-sources")
-    assert len((init.text + adoption.text).splitlines()) <= 4
+    reader.commit()
+    init, setting, harvest, replace, reword, sync, correct, check, keep, warning, *_ = blocks("translated-sources")
 
-    for block in (init, setting, adoption):
+    for block in (init, setting, harvest, replace):
         reader.follow(block)
     reader.run("apiglot check")
-    assert {locale: read(f"{tmp_path}/{locale}.json") for locale in copies} == copies
+    assert read_operation("zh") == chinese
+    assert read_operation("ja") == japanese | {"parameters": chinese["parameters"]}
 
-    write_copy("zh", "别的商店", "列出所有灯具")
-    reader.run("if apiglot check > report.txt; then false; else grep zh.json report.txt; fi")
-    reader.run("rm zh.json")  # Nothing replaces an edited document.
-
-    write_copy("en", "Lamp store", "List the new lamps")
-    reader.follow(update)
+    for block in (reword, sync, correct, check, keep):
+        reader.follow(block)
     reader.run("apiglot check")
-    assert read(f"{tmp_path}/zh.json") == read(f"{tmp_path}/en.json") | {"info": copies["zh"]["info"]}
+    assert read_operation("zh") == read_operation("en") | {"summary": "列出灯具"}
+
+    # A committed edit whose English then changes looks like old output.
+    edit(f"{tmp_path}/zh.json", "列出灯具", "全部灯具")
+    reader.commit()
+    edit(f"{tmp_path}/en.json", "List the lamps", "List all lamps")
+    reader.follow(Block("console", "", f"$ apiglot sync\n...\n{warning.text}...\n"))
 
 
 def test_the_guides_command_translates_crds(tmp_path: Path) -> None:
     write(f"{tmp_path}/crds/widget.json", crd_data({"type": "object", "description": BUILT_IN}))
-    generate, apply = blocks("translated-sources")[-1].text.splitlines()
+    (commands,) = (block for block in blocks("translated-sources") if "kubectl" in block.text)
+    generate, apply = commands.text.splitlines()
 
     Reader(tmp_path, in_process=True).run(generate)
 
