@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+import json
+import re
 import shutil
 from pathlib import Path
 
@@ -98,6 +100,84 @@ def test_a_renamed_field_is_reported_without_a_project(reader: Reader):
     reader.follow(report)
     reader.follow(acknowledge)
     reader.run("apiglot diff main... greenhouse.yaml --api-only --ack acknowledgements.yml")
+
+
+def test_a_lower_maximum_is_not_checked_in_the_project_and_has_a_counterexample_in_the_source(reader: Reader):
+    not_checked, _, _, counterexample = list_steps("diff-details")
+    reader.follow(Block("diff", "../greenhouse.yaml", "-maximum: 100\n+maximum: 90\n"))
+
+    reader.follow(not_checked)
+    reader.run("cd ..")
+    reader.follow(counterexample)
+
+
+def test_a_narrower_enum_breaks_only_the_request(tmp_path: Path):
+    _, report, _, _ = list_steps("diff-details")
+    schema = {"type": "object", "properties": {"color": {"type": "string", "enum": ["red", "blue"]}}}
+    body = {"description": "The lamp.", "content": {"application/json": {"schema": schema}}}
+    operations = {"get": {"responses": {"200": body}}, "put": {"requestBody": body, "responses": {}}}
+    document = json.dumps({"openapi": "3.0.3", "info": {"title": "Lamps"}, "paths": {"/lamps": operations}}, indent=2)
+    reader = Reader(tmp_path, in_process=True)
+    reader.follow(Block("yaml", "lamps.yaml", document))
+    reader.commit()
+
+    reader.follow(Block("yaml", "lamps.yaml", re.sub(r',\s+"blue"', "", document)))
+
+    reader.follow(report)
+
+
+def test_an_unreleased_field_can_be_removed(reader: Reader):
+    _, _, report, _ = list_steps("diff-details")
+    reader.run("cd ..; git tag v1.0.0")
+    indent = " " * 20
+    add_lights = f"+{indent}lights: {{type: boolean}}\n {indent}humidity:\n"
+    reader.follow(Block("diff", "greenhouse.yaml", add_lights))
+    reader.commit()
+
+    reader.run("git checkout v1.0.0 greenhouse.yaml")
+
+    reader.follow(report)
+
+
+def test_a_rest_operation_gets_its_sample_and_an_internal_one_is_withheld(tmp_path: Path):
+    document, sample, *_ = blocks("rest")
+    add_internal, sync, build = list_steps("rest")
+    reader = Reader(tmp_path, in_process=True)
+    reader.follow(document)
+    reader.run("apiglot init . lamps.yaml --locales en")
+
+    reader.follow(add_internal)
+    reader.follow(sync)
+    reader.follow(Block("diff", "lamps.yaml", "-List the lamps\n+List all lamps\n"))
+    reader.follow(build)
+
+    page = (tmp_path / "site/en/reference/operations/lamps/index.md").read_text("utf-8")
+    assert sample.text in page
+    assert "DELETE" not in page
+
+
+def test_two_translations_of_a_message_stop_the_merge(reader: Reader):
+    (sync,) = list_steps("msgids")
+    paragraphs, conflict, guard = (block.text for block in blocks("msgids") if block.language == "po")
+    catalog = reader.folder / "locales/uk/LC_MESSAGES/garden.po"
+    assert paragraphs in catalog.read_text("utf-8")
+    translate(reader, "uk", ROBOTS["uk"], "")
+    reader.commit()
+    reader.run("git branch robots")
+    translate(reader, "uk", "", "Кількість роботів, що поливають грядки.")
+    reader.commit()
+    reader.run("git switch robots")
+    translate(reader, "uk", "", ROBOTS["uk"])
+    reader.commit()
+    reader.run("git -c user.name=A -c user.email=a@example.org merge main", exit_code=1)
+
+    reader.follow(sync)
+    assert conflict in catalog.read_text("utf-8")
+
+    reader.run("git reset --hard")
+    reader.follow(Block("diff", "../greenhouse.yaml", "-What grows in the bed.\n+What is planted in the bed.\n"))
+    reader.run("apiglot sync")
+    assert guard in catalog.read_text("utf-8")
 
 
 @pytest.mark.parametrize(("page", "locale"), [("en", "uk"), ("ko", "ko")])
