@@ -1,6 +1,30 @@
-"""PO files that come back from msgmerge or a translation platform, without Apiglot's comments and header.
+"""Restore the facts that a PO file loses in msgmerge or on a translation platform, such as Apiglot's comments.
 
-No such tool rewrites the POT files or the archive, so those supply the facts that a file has lost.
+No such tool rewrites the POT files or the archive, so those supply the facts. For example, the English of a translated
+message changes from "The fare." to "The child fare.". An update marks the translation as outdated, and archives a copy:
+
+>>> pot = Catalog(domain="common", header=(FORMAT_HEADER,), entries=(PoEntry(msgid="The child fare."),))
+>>> copy = PoEntry(msgid="The fare.", msgstr="Der Preis.", flags=(AWAITS_REVIEW,))
+>>> archive = Catalog(domain=ARCHIVE, locale="de", entries=(copy,))
+
+A platform exports the entry with nothing but its fuzzy flag. It now looks like a draft for the new English:
+
+>>> exported = PoEntry(msgid="The child fare.", msgstr="Der Preis.", flags=("fuzzy",))
+>>> exported.state
+'draft'
+
+The copy in the archive shows what it was translated from:
+
+>>> file = Catalog(domain="common", locale="de", entries=(exported,))
+>>> [restored] = restore_review_states(file, pot, archive).entries
+>>> restored.state, restored.previous
+('outdated', 'The fare.')
+
+Without such a copy, nobody knows which English it translates:
+
+>>> [restored] = restore_review_states(file, pot, archive=None).entries
+>>> restored.state
+'doubtful'
 """
 
 from __future__ import annotations
@@ -23,77 +47,135 @@ _NO_ARCHIVE = Catalog(domain=ARCHIVE)
 
 def interpret_catalogs(files: Sequence[Catalog]) -> Iterator[Catalog]:
     """Apply `interpret_entries` to the PO files among a project's catalogs, and restore their lost review states."""
-    pots = {file.domain: file for file in files if not file.locale and supports_round_trips(file)}
-    archives = {file.locale: _Archived(file) for file in files if file.domain == ARCHIVE}
+    pots = {}
+    archives = {}
     for file in files:
-        if file.locale:
-            archived = archives.get(file.locale) or _Archived(_NO_ARCHIVE)
-            yield interpret_entries(file if file.domain == ARCHIVE else _restore(file, pots.get(file.domain), archived))
+        if not file.locale and supports_round_trips(file):
+            pots[file.domain] = file
+        if file.domain == ARCHIVE:
+            archives[file.locale] = _ArchiveIndex(file)
+
+    for file in files:
+        if not file.locale:
+            continue
+        if file.domain == ARCHIVE:
+            yield interpret_entries(file)
+        else:
+            archive = archives.get(file.locale) or _ArchiveIndex(_NO_ARCHIVE)
+            restored = _restore_file(file, pots.get(file.domain), archive)
+            yield interpret_entries(restored)
 
 
 def restore_review_states(file: Catalog, pot: Catalog | None, archive: Catalog | None) -> Catalog:
     """Return one PO file, as `read_po` returns it, with the review states that a tool has dropped."""
-    is_current = pot is not None and supports_round_trips(pot)
-    return _restore(file, pot if is_current else None, _Archived(archive or _NO_ARCHIVE))
+    if pot is not None and not supports_round_trips(pot):
+        pot = None
+    return _restore_file(file, pot, _ArchiveIndex(archive or _NO_ARCHIVE))
 
 
-class _Archived:
-    """The texts of one locale's archive."""
+class _ArchiveIndex:
+    """Finds the origin of an entry in one locale's archive."""
 
     def __init__(self, archive: Catalog) -> None:
-        self.awaiting = {entry.forms: entry for entry in archive.entries if AWAITS_REVIEW in entry.flags}
-        entries = map(migrate_model_written, archive.entries)
-        reviewed = [entry for entry in entries if not entry.fuzzy and not entry.msgid_plural]
-        self._by_words = {(entry.msgctxt, mask_addresses(entry.msgid)): entry for entry in reviewed}
-        self._by_wording = {(entry.msgctxt, normalize_wording(entry.msgid)): entry for entry in reviewed}
+        self._awaiting_review = {entry.forms: entry for entry in archive.entries if AWAITS_REVIEW in entry.flags}
+        self._by_wording: dict[tuple[str, str], PoEntry] = {}
+        self._by_text_around_urls: dict[tuple[str, str], PoEntry] = {}
+        for entry in map(migrate_model_written, archive.entries):
+            if entry.fuzzy or entry.msgid_plural:
+                continue
+            self._by_wording[entry.msgctxt, normalize_wording(entry.msgid)] = entry
+            self._by_text_around_urls[entry.msgctxt, mask_addresses(entry.msgid)] = entry
+
+    def find_original(self, entry: PoEntry) -> PoEntry | None:
+        """Return the archived entry whose translation an update has copied into an outdated entry."""
+        return self._awaiting_review.get(entry.forms)
 
     def carry_to(self, entry: PoEntry) -> str | None:
         """Return the translation that a message had before a cosmetic change, which is a new key to a platform."""
         old = self._by_wording.get((entry.msgctxt, normalize_wording(entry.msgid)))
-        old = old or self._by_words.get((entry.msgctxt, mask_addresses(entry.msgid)))
-        # Nothing shows that the two are at the same place, and the translation's own address may be for another.
-        if old is None or old.key == entry.key or has_own_address(old.msgstr, old.msgid, entry.msgid):
+        if old is None:
+            old = self._by_text_around_urls.get((entry.msgctxt, mask_addresses(entry.msgid)))
+        if old is None or old.key == entry.key:
+            return None
+        # The translator chose another URL. It may be wrong here, since nothing shows that the place is the same.
+        if has_own_address(old.msgstr, old.msgid, entry.msgid):
             return None
         return carry_translation(old.msgstr, old.msgid, entry.msgid)
 
 
-def _restore(file: Catalog, pot: Catalog | None, archived: _Archived) -> Catalog:
-    def restore(stored: PoEntry) -> PoEntry:
-        if stored.translated or stored.has_status:
-            return stored
-        # Early formats had no checksums.
-        is_rebuilt = pot is not None and stored.key in pot.by_key and not has_checksum(stored)
-        if is_rebuilt and not stored.has_text and not is_whole(stored.key):
-            return replace(stored.as_reviewed(), msgstr=archived.carry_to(stored) or "")
-        if not stored.fuzzy or stored.previous or interpret_entry(stored).state != "draft":
-            return stored
-        original = archived.awaiting.get(stored.forms)
-        if original and original.msgid != stored.msgid:
-            return replace(stored, previous=original.msgid).with_notes(OUTDATED)
-        return stored.with_notes(COMMENTS_LOST) if is_rebuilt else stored
+def _restore_file(file: Catalog, pot: Catalog | None, archive: _ArchiveIndex) -> Catalog:
+    """Restore the header, review states and flags of a PO file.
 
-    if pot and read_format(file) is None and file.by_key.keys() <= pot.by_key.keys():
+    `pot` is None if the POT file is missing, or if its format had no checksums, whose loss would reveal a tool.
+    """
+    if pot is not None and _has_lost_format_header(file, pot):
         file = replace(file, header=(*file.header, FORMAT_HEADER))
-    return _restore_flags(file.mapped(restore), pot)
+    file = file.mapped(lambda entry: _restore_entry(entry, pot, archive))
+    if pot is not None:
+        file = _restore_flags(file, pot)
+    return file
 
 
-def _restore_flags(file: Catalog, pot: Catalog | None) -> Catalog:
+def _has_lost_format_header(file: Catalog, pot: Catalog) -> bool:
+    """Return whether a file records no format, but has only messages of the POT file, and so needs no migration."""
+    return read_format(file) is None and file.by_key.keys() <= pot.by_key.keys()
+
+
+def _restore_entry(stored: PoEntry, pot: Catalog | None, archive: _ArchiveIndex) -> PoEntry:
+    # A finished translation has no review state to lose, and status lines show that the comments have survived.
+    if stored.translated or stored.has_status:
+        return stored
+
+    # A tool that builds the entry from the POT file drops its checksum.
+    is_rebuilt = pot is not None and stored.key in pot.by_key and not has_checksum(stored)
+    if is_rebuilt and not stored.has_text and not is_whole(stored.key):
+        carried = archive.carry_to(stored)
+        return replace(stored.as_reviewed(), msgstr=carried or "")
+
+    if not _looks_like_draft(stored):
+        return stored
+    original = archive.find_original(stored)
+    if original is not None and original.msgid != stored.msgid:
+        return replace(stored, previous=original.msgid).with_notes(OUTDATED)
+    if is_rebuilt:
+        return stored.with_notes(COMMENTS_LOST)
+    return stored
+
+
+def _looks_like_draft(stored: PoEntry) -> bool:
+    """Return whether an entry is fuzzy, with no sign that its text was written for another source text."""
+    if not stored.fuzzy or stored.previous:
+        return False
+    return interpret_entry(stored).state == "draft"
+
+
+def _restore_flags(file: Catalog, pot: Catalog) -> Catalog:
     """Give each entry the flags of its message. gettext and Poedit drop those that mark placeholders."""
-    flags = {key: message.flags for key, message in pot.by_key.items() if message.flags} if pot else {}
 
-    def restore(entry: PoEntry) -> PoEntry:
-        if entry.key not in flags:
+    def add_flags(entry: PoEntry) -> PoEntry:
+        message = pot.by_key.get(entry.key)
+        if message is None or not message.flags:
             return entry
-        return replace(entry, flags=tuple(dict.fromkeys((*entry.flags, *flags[entry.key]))))
+        unique_flags = dict.fromkeys((*entry.flags, *message.flags))
+        return replace(entry, flags=tuple(unique_flags))
 
-    return file.mapped(restore)
+    return file.mapped(add_flags)
 
 
 def is_rebuilt_by_tool(stored: Catalog) -> bool:
     """Return whether a usable PO file, as `read_po` returns it, lacks Apiglot's header, references or comments."""
+    if _is_as_apiglot_writes_it(stored):
+        return False
+    return not any(header_problems(stored))
+
+
+def _is_as_apiglot_writes_it(stored: Catalog) -> bool:
+    if not supports_round_trips(stored):
+        return False
     entries = stored.by_key.values()
-    is_whole = supports_round_trips(stored) and all(map(has_checksum, entries))
-    return not (is_whole and any(entry.comment for entry in entries)) and not any(header_problems(stored))
+    if not all(has_checksum(entry) for entry in entries):
+        return False
+    return any(entry.comment for entry in entries)
 
 
 def has_same_translations(old: Catalog, merged: Sequence[Catalog]) -> bool:
@@ -101,13 +183,25 @@ def has_same_translations(old: Catalog, merged: Sequence[Catalog]) -> bool:
 
     It may also have removed messages, if the archive has their texts.
     """
-    files = {file.domain: file.by_key for file in merged if file.locale == old.locale}
-    new, archived = files.get(old.domain, {}), files.get(ARCHIVE, {})
-    for entry in old.by_key.values():
-        if entry.key not in new and entry.key not in archived and entry.has_text:
+    entries_by_domain = {file.domain: file.by_key for file in merged if file.locale == old.locale}
+    new_entries = entries_by_domain.get(old.domain, {})
+    archived_entries = entries_by_domain.get(ARCHIVE, {})
+
+    for key, old_entry in old.by_key.items():
+        is_kept = key in new_entries or key in archived_entries
+        if old_entry.has_text and not is_kept:
             return False
-    return all(key in old.by_key and _describe(old.by_key[key]) == _describe(entry) for key, entry in new.items())
+
+    for key, new_entry in new_entries.items():
+        if key not in old.by_key:
+            return False
+        if _describe_work(old.by_key[key]) != _describe_work(new_entry):
+            return False
+    return True
 
 
-def _describe(entry: PoEntry) -> tuple[object, ...]:
-    return (entry.forms, entry.fuzzy, entry.notes) if entry.has_text else entry.remarks
+def _describe_work(entry: PoEntry) -> tuple[object, ...]:
+    """Return the parts of an entry that hold a translator's work. In an empty entry, those are only the remarks."""
+    if entry.has_text:
+        return entry.forms, entry.fuzzy, entry.notes
+    return entry.remarks
