@@ -158,12 +158,13 @@ def planned_import(project: Project, request: Any) -> Any:
     known = {*project.config.sources, *(source.name for source in project.imported.sources)}
     imported = {source.name: source.format for source in planned.result.api.sources}
     new = tuple(name for name in imported if name not in known)
-    kept = tuple(
-        (source.name, sum(page.source == source.name for page in planned.api.pages()))
-        for source in planned.api.sources
-        if source.name not in imported and source.format in {imported[name] for name in new}
-    )
-    return _Extended(planned, report=_count_imported(planned.result), new=new, kept=kept)
+    new_formats = {imported[name] for name in new}
+    kept = []
+    for source in planned.api.sources:
+        if source.name not in imported and source.format in new_formats:
+            page_count = sum(page.source == source.name for page in planned.api.pages())
+            kept.append((source.name, page_count))
+    return _Extended(planned, report=_count_imported(planned.result), new=new, kept=tuple(kept))
 
 
 def _count_imported(result: Any) -> SimpleNamespace:

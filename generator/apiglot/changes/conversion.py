@@ -77,5 +77,11 @@ def _walk(served: SchemaNode, stored: SchemaNode, route: Route) -> Iterator[Mism
 
 
 def _format_mismatches(mismatches: set[Mismatch]) -> str:
-    paths = ("".join("[]" if step is None else f".{step}" for step in route) or "." for route, _ in mismatches)
+    paths = [_format_route(route) for route, _ in mismatches]
     return ", ".join(sorted(paths))
+
+
+def _format_route(route: Route) -> str:
+    """Return a route as a path, such as `.spec.ports[].name`. The root is `.`."""
+    steps = ["[]" if step is None else f".{step}" for step in route]
+    return "".join(steps) or "."

@@ -167,7 +167,10 @@ def _check_plans(run: Run, project: Project, plans: dict[str, Plan], output: Out
 
 
 def _count_import_warnings(project: Project) -> int:
-    """Count the warnings that reading SOURCE has printed. As in a strict build, those about the release pass."""
+    """Count the warnings that reading SOURCE has printed, except those about the Kubernetes release.
+
+    A strict build does not fail on a warning about the release either.
+    """
     from apiglot.kubernetes.stages.release import describe_releases
     from apiglot.project import MemoryProject
 

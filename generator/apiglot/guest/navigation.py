@@ -36,7 +36,11 @@ def insert_reference(
         titles: The title of each page by its path, in reading order, starting with the index page.
         shared: The sections that API groups share, by the path of a group's page.
     """
-    pages = {uri: file.page for uri in titles if (file := files.get_file_from_path(uri)) and file.page}
+    pages = {}
+    for uri in titles:
+        file = files.get_file_from_path(uri)
+        if file and file.page:
+            pages[uri] = file.page
     index_uri = next(iter(titles))
     index = pages.pop(index_uri)
     listed = {id(page) for page in iter_pages(nav.items)}

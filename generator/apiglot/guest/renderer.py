@@ -185,12 +185,13 @@ class Renderer:
             DefinitionPage(src_uri=src_uri, template="", title="", sections=(section,))
             for (src_uri, _), section in self.excerpts.iter_linked_types(excerpt)
         )
-        return {
-            url: fields
-            for page in (*linked, excerpt.page)
-            for anchor, fields in TreeBuilder(page, self.document.locale, locate).build_types().items()
-            if (url := locate(page.src_uri, anchor))
-        }
+        fields_by_url = {}
+        for page in (*linked, excerpt.page):
+            fields_by_anchor = TreeBuilder(page, self.document.locale, locate).build_types()
+            for anchor, fields in fields_by_anchor.items():
+                if url := locate(page.src_uri, anchor):
+                    fields_by_url[url] = fields
+        return fields_by_url
 
 
 def _insert_after(html: str, anchor: str, addition: str) -> str:

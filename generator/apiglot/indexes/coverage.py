@@ -27,7 +27,13 @@ def _iter_own_texts(page: Page, document: Document) -> Iterator[Text]:
     own = (page.blocks, page.notices, sections, getattr(page, "columns", ())) if sections else page
     # A text that was written in the page's language has no msgid. In an English project, no such page is measured.
     counts_native = not document.locale.translations.source.is_english
-    return (text for text in document.iter_texts(own, shared=False) if text.msgid or (counts_native and text.text))
+
+    def is_counted(text: Text) -> bool:
+        if text.msgid:
+            return True
+        return counts_native and bool(text.text)
+
+    return filter(is_counted, document.iter_texts(own, shared=False))
 
 
 def is_untranslated(page: Page, document: Document) -> bool:

@@ -43,7 +43,10 @@ def build_navigation(outline: Outline, groups: tuple[GroupRow, ...] = ()) -> dic
     """
     pages = {page.src_uri: page for page in outline.pages}
     root = next((page for page in outline.pages if isinstance(page, ReferencePage)), None)
-    listed = {uri: title for uri, title in _iter_entries(root, groups or root.groups, pages) if uri} if root else {}
+    listed = {}
+    if root:
+        entries = _iter_entries(root, groups or root.groups, pages)
+        listed = {uri: title for uri, title in entries if uri}
     return listed | {uri: "" for uri in pages if uri not in listed}
 
 

@@ -43,9 +43,10 @@ def build_search_page(page: Page, document: Document) -> SearchPage:
     aliases: tuple[str, ...] = ()
     apis: tuple[str, ...] = ()
     summary = _find_summary(page.blocks)
-    texts = [summary or split_sentence(text)[0] for text in _iter_plain(page.blocks[:1])][:1] or [
-        document.locale.phrase(intro or "")
-    ]
+    opening = _find_opening(page.blocks, summary)
+    if opening is None:
+        opening = document.locale.phrase(intro or "")
+    texts = [opening]
     if isinstance(page, ResourcePage):
         version, aliases, apis = (
             page.gvk.version,
@@ -81,6 +82,14 @@ def build_search_page(page: Page, document: Document) -> SearchPage:
 
 def _label_drafts(blocks: tuple[Block, ...], document: Document) -> str:
     return document.locale.phrase(phrases.DRAFT) if draft_sources(blocks, document.locale.translations.source) else ""
+
+
+def _find_opening(blocks: tuple[Block, ...], summary: str) -> str | None:
+    """Return the `summary`, or else the first sentence of the first block. Return None if that block has no text."""
+    first_text = next(_iter_plain(blocks[:1]), None)
+    if first_text is None:
+        return None
+    return summary or split_sentence(first_text)[0]
 
 
 def _find_summary(blocks: tuple[Block, ...]) -> str:
@@ -134,9 +143,15 @@ def _list_targets(type_: TypeText) -> tuple[str, ...]:
 
 def _index_operations(operations: Iterable[OperationSection], document: Document) -> Iterator[SearchEntry]:
     """Index each parameter once per page: under the first GET operation that has it, or else the first operation."""
-    # In the compact layout, most operations are only rows of a table, which leaves out the deprecated ones.
-    shown = [each for each in operations if each.responses or (document.outline.is_compact and not each.deprecated)]
-    shown.sort(key=lambda each: each.deprecated)
+
+    def is_shown(operation: OperationSection) -> bool:
+        if operation.responses:
+            return True
+        # In the compact layout, most operations are only rows of a table, which leaves out the deprecated ones.
+        return document.outline.is_compact and not operation.deprecated
+
+    shown = [operation for operation in operations if is_shown(operation)]
+    shown.sort(key=lambda operation: operation.deprecated)
     owners: dict[str, str] = {}
     for operation in sorted(shown, key=lambda each: each.method != "GET"):
         for entry in _iter_parameters(operation):

@@ -49,7 +49,9 @@ def split_search_text(paragraphs: Iterable[str], summary: str = "") -> tuple[str
 
     The summary is the first sentence, unless the text starts with the given one.
     """
-    first, *others = [text for each in paragraphs if (text := " ".join(each.split()))] or [""]
+    one_liners = [" ".join(paragraph.split()) for paragraph in paragraphs]
+    non_empty = [text for text in one_liners if text]
+    first, *others = non_empty or [""]
     sentence, rest = split_sentence(first)
     if summary and first.startswith(summary):
         sentence, rest = summary, first.removeprefix(summary).lstrip()

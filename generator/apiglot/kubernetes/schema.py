@@ -56,10 +56,11 @@ class Schema(ResolvedType):
     @cached_property
     def keeps_unknown_fields(self) -> bool:
         """Whether the schema allows fields that it does not list."""
+        if any(layer.preserve_unknown_fields for layer in self.layers):
+            return True
         rules = (rule.value for layer in self.layers for rule in layer.other_rules)
-        return any(layer.preserve_unknown_fields for layer in self.layers) or any(
-            isinstance(rule, dict) and rule.get("additionalProperties", False) is not False for rule in rules
-        )
+        # Any schema for further properties allows some, even the empty one.
+        return any(isinstance(rule, dict) and rule.get("additionalProperties", False) is not False for rule in rules)
 
     def default(self) -> Any:
         """Return a new copy of the default, or UNSET. The Go zero values of built-in types are not defaults."""

@@ -36,8 +36,10 @@ def is_list(definition: Definition, kind: Definition) -> bool:
 def group_by_branch(definitions: Iterable[Definition]) -> Mapping[str, tuple[str, ...]]:
     """Map each type that the first definition references to the types first reached through it."""
     own = {definition.name: definition for definition in definitions}
-    first = next(iter(own), "")
-    heads = [name for name in used_types(own[first]) if name in own and name != first] if own else []
+    if not own:
+        return {}
+    first = next(iter(own))
+    heads = [name for name in used_types(own[first]) if name in own and name != first]
     taken = {first, *heads}
     return {head: claim_reachable([head], own, taken) for head in heads}
 

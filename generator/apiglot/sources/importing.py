@@ -158,15 +158,23 @@ def _read_documents(found: list[ParsedDocument], files: Iterable[InputFile], con
     parts.definitions = inherit_fields(parts.definitions, context.limits)
     for name, source in parts.sources.items():
         parts.sources[name] = _record_omissions(source, context.notes.list_omissions(name))
-    from_v2 = (each for each in parts.definitions.values() if parts.origins[each.name].format == "openapi-v2")
-    if kinds := {
-        each.short_name for each in from_v2 if is_custom_resource(each.name, each.kinds) and _is_inlined(each, parts)
-    }:
+    if kinds := _find_custom_kinds_from_v2(parts):
         context.notes.warn(
             "OpenAPI v2 lacks the defaults, short names and columns of custom resources "
             f"({format_list(sorted(kinds), 5)}); import their CRDs too, or use --cluster"
         )
     return parts
+
+
+def _find_custom_kinds_from_v2(parts: Parts) -> set[str]:
+    """Return the short names of the custom resources that were read from OpenAPI v2, and not from their CRDs."""
+    kinds = set()
+    for definition in parts.definitions.values():
+        if parts.origins[definition.name].format != "openapi-v2":
+            continue
+        if is_custom_resource(definition.name, definition.kinds) and _is_inlined(definition, parts):
+            kinds.add(definition.short_name)
+    return kinds
 
 
 def _record_omissions(source: Source, left_out: tuple[Omission, ...]) -> Source:

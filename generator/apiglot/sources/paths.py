@@ -134,12 +134,11 @@ def _find_object_type(uses: Uses, definitions: Mapping[str, Definition]) -> str:
     own = [(split, operation) for split, operation in uses if not split.subresource]
     sent = [operation.body.type for _, operation in own if operation.body and operation.method in {"POST", "PUT"}]
     # Other servers have paths such as /api/v1/workflows, too: there an answer alone proves nothing.
-    given = [
-        response.type
-        for split, operation in own
-        if split.group and split.named and operation.method == "GET"
-        for response in operation.responses
-    ]
+    given = []
+    for split, operation in own:
+        reads_one_object = split.named and operation.method == "GET"
+        if split.group and reads_one_object:
+            given += [response.type for response in operation.responses]
     names = (type_.name for type_ in (*sent, *given) if isinstance(type_, Ref))
     return next((name for name in names if name in definitions and is_object(definitions[name])), "")
 

@@ -93,12 +93,19 @@ class SourceProse:
     def internal_parts(self) -> dict[ProseDocument, InternalParts]:
         """The parts that a copy leaves out, for each document that may have some."""
         show_internal, hide = self._project.config.show_internal, self._get_hide_rules()
-        affected = [each for each in self.documents if hide or (show_internal is not True and _has_marks(each))]
+        obeys_marks = show_internal is not True
+
+        def may_have_internal_parts(document: ProseDocument) -> bool:
+            if hide:
+                return True
+            return obeys_marks and _has_marks(document)
+
+        affected = [document for document in self.documents if may_have_internal_parts(document)]
         if not affected:
             return {}
         internal = self._project.withhold_internal(self._positions.api)
         hidden = withhold_hidden(internal.api, compile_globs(hide)) if hide else Withheld(api=internal.api)
-        unpublished = locate_unpublished(self._positions, internal, hidden, obeys_marks=show_internal is not True)
+        unpublished = locate_unpublished(self._positions, internal, hidden, obeys_marks=obeys_marks)
         return {document: InternalParts(document, unpublished) for document in affected}
 
     def _get_hide_rules(self) -> tuple[str, ...]:
@@ -356,10 +363,14 @@ def _is_generated_title(prose: EnglishProse, names: Mapping[Trail, str]) -> bool
 
 def drop_known_messages(messages: Iterable[Message], known: Iterable[Message]) -> tuple[Message, ...]:
     """Return the messages that are not among the `known` ones, and those that are required instead of optional."""
-    is_optional = {message.key: message.is_optional for message in known}
-    return tuple(
-        each for each in messages if each.key not in is_optional or (is_optional[each.key] and not each.is_optional)
-    )
+    known_by_key = {message.key: message for message in known}
+
+    def is_new_or_newly_required(message: Message) -> bool:
+        if message.key not in known_by_key:
+            return True
+        return known_by_key[message.key].is_optional and not message.is_optional
+
+    return tuple(message for message in messages if is_new_or_newly_required(message))
 
 
 def iter_recorded_messages(pots: Iterable[Catalog]) -> Iterator[Message]:

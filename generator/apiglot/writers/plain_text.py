@@ -63,15 +63,21 @@ def layout_blocks(
             first = others
 
 
+def _layout_table(table: Table) -> Iterator[Row]:
+    """Yield one line for each row that has some text."""
+    for cells in table.rows:
+        texts = [cell.text for cell in cells]
+        if any(texts):
+            yield Row("", "", " | ".join(texts))
+
+
 def _layout_block(block: Block, punctuation: Punctuation) -> Iterator[Row]:
     if isinstance(block, Paragraph):
         yield Row("", "", block.text)
     elif isinstance(block, CodeBlock):
         yield from (Row("", "", line, literal=True) for line in block.text.split("\n"))
     elif isinstance(block, Table):
-        yield from (
-            Row("", "", " | ".join(cell.text for cell in row)) for row in block.rows if any(each.text for each in row)
-        )
+        yield from _layout_table(block)
     elif isinstance(block, Divider):
         yield Row("", "", "---", literal=True)
     elif isinstance(block, Quote):

@@ -47,8 +47,10 @@ class ValueSampler:
         parts = list(islice(_iter_parts([*hints, *schemas]), _MAX_PARTS))
         if listed := next(filter(None, map(_list_constants, binding)), None):
             return self._random.choice(listed)
-        if (listed := [value for each in parts for value in _list_constants(each)]) and self._random.randrange(2):
-            return self._random.choice(listed)
+        suggested = [value for part in parts for value in _list_constants(part)]
+        # These constants bind nothing, so half of the draws ignore them.
+        if suggested and self._random.randrange(2):
+            return self._random.choice(suggested)
 
         stated = next(filter(None, map(_list_types, binding)), None)
         if stated and any(each.get("nullable") for each in binding):

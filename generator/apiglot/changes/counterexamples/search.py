@@ -66,12 +66,7 @@ def attach_counterexamples(changes: Iterable[Change], models: ModelPair, example
     valid in the base, the change gets the adjustment `unchecked`.
     """
     result = list(changes)
-    pending = [
-        (position, change, change.gvk)
-        for position, change in enumerate(result)
-        if change.effect != "compatible" and not change.cause and change.rule.startswith(_SEARCHED) and change.type
-        if change.gvk and change.gvk in models.base.resources and is_custom_resource(models.base.resources[change.gvk])
-    ]
+    pending = list(_iter_searchable(result, models))
     by_kind = defaultdict(list)
     for example in examples if pending else ():
         if isinstance(example, dict):
@@ -102,6 +97,25 @@ def attach_counterexamples(changes: Iterable[Change], models: ModelPair, example
                 result[position] = classify(result[position], "unchecked")
             remaining += sampler.work
     return result
+
+
+def _iter_searchable(changes: list[Change], models: ModelPair) -> Iterator[tuple[int, Change, GroupVersionKind]]:
+    """Yield the changes of custom resources that need a search, each with its position and its kind."""
+    for position, change in enumerate(changes):
+        if _needs_search(change) and change.gvk and _is_custom_kind(change.gvk, models):
+            yield position, change, change.gvk
+
+
+def _needs_search(change: Change) -> bool:
+    """Return whether a manifest could show that a change is breaking. A change that another one caused is skipped."""
+    if change.effect == "compatible" or change.cause:
+        return False
+    return bool(change.type) and change.rule.startswith(_SEARCHED)
+
+
+def _is_custom_kind(gvk: GroupVersionKind, models: ModelPair) -> bool:
+    """Return whether the base has a kind as a custom resource."""
+    return gvk in models.base.resources and is_custom_resource(models.base.resources[gvk])
 
 
 def _choose_names(gvk: GroupVersionKind, models: ModelPair, examples: list[dict[str, Any]]) -> list[str]:

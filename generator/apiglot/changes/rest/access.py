@@ -65,11 +65,17 @@ def _describe_origin(url: str) -> tuple[bool, bool]:
 
 def _list_requirements(operation: Operation, source: Source) -> set[frozenset[str]]:
     """Return the alternative sets of credentials and scopes that give access."""
-    return {
-        frozenset((*forms, *(f"scope {scope}" for each in credentials for scope in each.scopes)))
-        for credentials in operation.security or ((),)
-        for forms in islice(product(*(_describe_credential(each, source) for each in credentials)), _MAX_EXPANSIONS)
-    }
+    requirements = set()
+    # An operation without security has one alternative, which needs no credentials.
+    for credentials in operation.security or ((),):
+        scopes: list[str] = []
+        for credential in credentials:
+            scopes += (f"scope {scope}" for scope in credential.scopes)
+        # A credential can have several forms, such as OAuth flows. A client chooses one form of each.
+        forms = [_describe_credential(credential, source) for credential in credentials]
+        for chosen_forms in islice(product(*forms), _MAX_EXPANSIONS):
+            requirements.add(frozenset((*chosen_forms, *scopes)))
+    return requirements
 
 
 def _describe_credential(credential: Credential, source: Source) -> list[str]:

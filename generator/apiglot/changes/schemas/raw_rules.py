@@ -85,12 +85,11 @@ def _select(witnesses: list[Witness], keywords: set[str]) -> Witness | None:
 
 def _find_witnesses(source: SchemaNode, target: SchemaNode, rules: list[Json]) -> list[Witness]:
     """Return a few values that `source` accepts and `target` refuses, unless the changed `rules` allow none."""
-    open_rules = (
-        rule
-        for rule in rules
-        if (rule in target.facts.other_rules and not is_implied(rule.value, source)) or _exempts_values(rule)
-    )
-    keywords = {keyword for rule in open_rules for keyword in _list_keywords(rule.text)}
+    keywords: set[str] = set()
+    for rule in rules:
+        is_new_restriction = rule in target.facts.other_rules and not is_implied(rule.value, source)
+        if is_new_restriction or _exempts_values(rule):
+            keywords.update(_list_keywords(rule.text))
     witnesses = (each for each in _iter_witnesses(source, target, rules) if each.keywords & keywords)
     return list(islice(witnesses, _ENOUGH_WITNESSES)) if keywords else []
 

@@ -350,9 +350,12 @@ def _summarize(location: Location, base: str, revision: str, differences: list[C
         return location.create_change("type-changed", base, revision, variant="same-shape")
     worst = min(differences, key=severity_order)
     change = location.create_change("type-changed", base, revision)
-    if inside := [each for each in differences if each.effect != "compatible" and not _is_own_type(each, location)]:
+    incompatible = [difference for difference in differences if difference.effect != "compatible"]
+    inside = [difference for difference in incompatible if not _is_own_type(difference, location)]
+    if inside:
         # Without the kind, the fingerprint is the same in every operation that shares the change.
-        change = replace(change, contents=fingerprint_changes(replace(each, gvk=None) for each in inside))
+        without_kind = (replace(difference, gvk=None) for difference in inside)
+        change = replace(change, contents=fingerprint_changes(without_kind))
     if not location.context.is_crd:  # Its types have no names.
         others = (each for each in differences if not (each is worst and _is_own_type(each, location)))
         change = replace(change, differences=_flatten(others, location))

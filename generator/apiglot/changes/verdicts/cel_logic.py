@@ -42,19 +42,27 @@ def always_holds(rule: Validation, old: SchemaNode, new: SchemaNode) -> bool:
         return False
     only_updates = "oldSelf" in tokens and not rule.optional_old_self
     scope = _Scope(dict.fromkeys(("self", "oldSelf") if only_updates else ("self",), (old, new)), frozenset())
+
+    def runs_whenever_rule_does(old_rule: Validation) -> bool:
+        if "oldSelf" not in old_rule.rule:
+            return True
+        return "oldSelf" in tokens and old_rule.optional_old_self == rule.optional_old_self
+
     try:
-        premises = [
-            _parse_rule(each.rule)
-            for each in _select_premises(old, rule.rule)
-            if "oldSelf" not in each.rule or ("oldSelf" in tokens and each.optional_old_self == rule.optional_old_self)
-        ]
+        old_rules = filter(runs_whenever_rule_does, _select_premises(old, rule.rule))
+        premises = [_parse_rule(old_rule.rule) for old_rule in old_rules]
         goal = _parse(tokens)
-        return all(
-            scope.decide(part) or any(_implies(premise, part, scope) for premise in premises)
-            for part in (goal.operands if goal.operator == "&&" else (goal,))
-        )
+        conditions = goal.operands if goal.operator == "&&" else (goal,)
+        return all(_is_guaranteed(condition, premises, scope) for condition in conditions)
     except RecursionError:
         return False
+
+
+def _is_guaranteed(condition: Expression, premises: list[Expression], scope: _Scope) -> bool:
+    """Return whether a condition follows from the old schema alone, or from one of its rules."""
+    if scope.decide(condition):
+        return True
+    return any(_implies(premise, condition, scope) for premise in premises)
 
 
 def _select_premises(node: SchemaNode, goal: str) -> list[Validation]:

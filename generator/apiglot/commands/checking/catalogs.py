@@ -55,12 +55,12 @@ def check_catalogs(project: ProjectState) -> Iterator[Finding]:
 def _check_locale(project: ProjectState, context: CheckContext, recall: Recall) -> Iterator[Finding]:
     catalogs = project.languages.catalogs.of(context.locale)
     inherited = project.languages.inherited(context.locale)
-    covered = {
-        (catalog.where, entry.lineno)
-        for catalog in catalogs
-        for entry in catalog.entries
-        if entry.key in inherited and not entry.has_text
-    }
+    # An empty entry needs no translation if it inherits one.
+    covered = set()
+    for catalog in catalogs:
+        for entry in catalog.entries:
+            if entry.key in inherited and not entry.has_text:
+                covered.add((catalog.where, entry.lineno))
     for finding in check_locale_catalogs(catalogs, context, recall):
         if finding.check != "message-untranslated" or (finding.file, finding.line) not in covered:
             yield finding

@@ -55,11 +55,12 @@ def find_foreign_catalogs(project: ProjectState, files: Mapping[str, bytes]) -> 
     """Return the POT and PO files of other programs among some files, which may be where Apiglot reads none."""
     catalogs = project.languages.catalogs
     known = {*catalogs.foreign, *dict(catalogs.contents)}
-    unread = [
-        CatalogFile(path, "" if path.endswith(".pot") else _ANY_LOCALE, content)
-        for path, content in files.items()
-        if path.lower().endswith((".po", ".pot")) and path not in known
-    ]
+    unread = []
+    for path, content in files.items():
+        is_catalog = path.lower().endswith((".po", ".pot"))
+        if is_catalog and path not in known:
+            locale = "" if path.endswith(".pot") else _ANY_LOCALE
+            unread.append(CatalogFile(path, locale, content))
 
     def find_keys(domain: str) -> list[MessageKey]:
         return [key for pot in catalogs.pots if pot.domain == domain for key in pot.by_key]

@@ -177,12 +177,13 @@ class EditGuard:
     def _next_baseline(self) -> ImportBaseline:
         finder, imported, replaced_sources = self._finder, self._merged.imported, self._merged.replaced_sources
         names = {source.name for source in self._merged.api.sources}
-        # Digests of entries that a user deleted stay until their source is imported again.
-        digests = {
-            location: recorded
-            for location, recorded in finder.baseline.digests.items()
-            if location in self._result or not (location in finder.entries or names <= replaced_sources)
-        }
+        replaces_all_sources = names <= replaced_sources
+        digests = {}
+        for location, recorded in finder.baseline.digests.items():
+            # Digests of entries that a user deleted stay until their source is imported again.
+            is_deleted_by_user = location not in finder.entries and not replaces_all_sources
+            if location in self._result or is_deleted_by_user:
+                digests[location] = recorded
         # A page becomes hand-written when its `source` is deleted.
         for location, entry in self._result.items():
             if entry.page and not entry.source:

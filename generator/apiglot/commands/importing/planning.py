@@ -154,10 +154,10 @@ def _import_sources(project: ProjectState, request: ImportRequest, documents: tu
     if continued != guess:
         result = import_documents(documents, only=request.only, options=options)
     origins.refuse_failed_reads(documents, known, result)
-    # Standard input has no other name to take, and needs none with --only, which removes nothing.
-    candidates = [
-        each for each in documents if (each.path or not request.only) and each.source not in continued.values()
-    ]
+    candidates = [document for document in documents if document.source not in continued.values()]
+    if request.only:
+        # Standard input has no other name to take, and needs none with --only, which removes nothing.
+        candidates = [document for document in candidates if document.path]
     if renamed := origins.rename_namesakes(candidates, known, project, result):
         documents = tuple(replace(each, source=renamed.get(each.source, each.source)) for each in documents)
         result = import_documents(documents, only=request.only, options=options)

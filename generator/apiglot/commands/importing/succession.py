@@ -49,8 +49,13 @@ class Succession:
 
     def _is_selected(self, source: str, only: Sequence[Selector]) -> bool:
         """Return whether the import covers all kinds of a source. Otherwise `--only` would mix two releases."""
+        if not only:
+            return True
         pages = [page for page in self._project.imported.resources if page.source == source]
-        return not only or (bool(pages) and all(any(selector.selects(page) for selector in only) for page in pages))
+        for page in pages:
+            if not any(selector.selects(page) for selector in only):
+                return False
+        return bool(pages)
 
     def guess(self) -> dict[str, str]:
         """Map new names to stored ones by their spelling alone. A right guess saves importing the documents twice."""

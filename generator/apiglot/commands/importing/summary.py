@@ -154,12 +154,12 @@ def list_removals(current: Api, api: Api, source: str = "") -> tuple[list[str], 
 def _describe_other_removals(current: Api, api: Api) -> Iterator[str]:
     _, operations, types = list_removals(current, api)
     staying = {each.name: {field.name for field in each.fields} for each in api.definitions()}
-    fields = [
-        f"{owner.short_name}.{field.name}"
-        for owner in current.definitions()
-        for field in owner.fields
-        if owner.name in staying and field.name not in staying[owner.name]
-    ]
+    fields = []
+    for owner in current.definitions():
+        # The fields of a removed type are not listed.
+        if owner.name in staying:
+            removed = [field.name for field in owner.fields if field.name not in staying[owner.name]]
+            fields += [f"{owner.short_name}.{name}" for name in removed]
     for noun, names in (("operation", operations), ("type", types), ("field", fields)):
         # The versions of a kind have types of the same name.
         if distinct := dict.fromkeys(names):

@@ -22,21 +22,27 @@ from apiglot.workspace.state import ProjectState, path_in_repository
 def list_tracked_sources(project: ProjectState) -> dict[str, tuple[str, ...]]:
     """Return the paths of each source, by name and relative to the project. The setting wins over a record."""
     in_model = {source.name for source in project.imported.sources}
-    recorded = {
-        name: origin.paths
-        for name, origin in read_origins(project).items()
-        if name in in_model and origin.paths and all(is_in_repository(project, each) for each in origin.paths)
-    }
-    return dict(sorted((recorded | {name: (path,) for name, path in project.config.sources.items()}).items()))
+    recorded = {}
+    for name, origin in read_origins(project).items():
+        if name in in_model and origin.paths and _are_in_repository(project, origin.paths):
+            recorded[name] = origin.paths
+    configured = {name: (path,) for name, path in project.config.sources.items()}
+    tracked = recorded | configured
+    return dict(sorted(tracked.items()))
+
+
+def _are_in_repository(project: ProjectState, paths: Iterable[str]) -> bool:
+    return all(is_in_repository(project, path) for path in paths)
 
 
 def list_missing_sources(project: ProjectState) -> dict[str, str]:
     """Return the first missing path of each tracked source that has one."""
-    return {
-        name: missing[0]
-        for name, paths in list_tracked_sources(project).items()
-        if (missing := [each for each in paths if not source_exists(project.root, each)])
-    }
+    first_missing = {}
+    for name, paths in list_tracked_sources(project).items():
+        missing = [path for path in paths if not source_exists(project.root, path)]
+        if missing:
+            first_missing[name] = missing[0]
+    return first_missing
 
 
 def list_vanished_sources(project: ProjectState) -> set[str]:
@@ -137,11 +143,11 @@ def find_trackable_paths(
         path = next(owners, document.path)
         relative = Path(os.path.relpath(path, project.root.resolve())).as_posix() if path else ""
         found.setdefault(document.source, set()).add(relative)
-    return {
-        name: tuple(sorted(paths)) if all(is_in_repository(project, each) for each in paths) else ()
-        for name, paths in found.items()
-        if name not in project.config.sources
-    }
+    trackable = {}
+    for name, paths in found.items():
+        if name not in project.config.sources:
+            trackable[name] = tuple(sorted(paths)) if _are_in_repository(project, paths) else ()
+    return trackable
 
 
 def is_in_repository(project: ProjectState, path: str) -> bool:

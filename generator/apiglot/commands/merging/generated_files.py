@@ -17,7 +17,7 @@ from apiglot.workspace.state import ProjectState
 from apiglot.writers.pages.snippets import PARTIALS
 
 _WRITERS: tuple[Writer, ...] = ("pages", "export", "forwarding", "source")
-"""Those of `sync`."""
+"""The writers that `sync` runs."""
 _LISTS = ("harvested.txt", "harvested-places.txt", "model-written.txt")
 """The files in a locale's folder whose lines are independent facts."""
 
@@ -48,14 +48,19 @@ def reset_generated_files(project: ProjectState, conflicts: Sequence[Conflict]) 
                 open_record(record_folder, writer).add(listed_path)
         elif name in _LISTS and posixpath.dirname(folder) == locales:
             files[conflict.path] = _unite_lines(conflict.content)
-        elif is_output and (writers := [each for each in _WRITERS if record_name(each) == name]):
-            open_record(folder, writers[0])
+        elif is_output and (record_writer := _find_writer_of_record(name)):
+            open_record(folder, record_writer)
         elif is_output and _is_generated(root, conflict, listings):
             files[conflict.path] = conflict.sides[0]
 
     for (folder, writer), paths in records.items():
         files[posixpath.join(folder, record_name(writer))] = format_record(paths)
     return files
+
+
+def _find_writer_of_record(file_name: str) -> Writer | None:
+    """Return the writer whose record has a file name, or None if the file is not a record."""
+    return next((writer for writer in _WRITERS if record_name(writer) == file_name), None)
 
 
 def _list_output_folders(project: ProjectState) -> Iterator[str]:

@@ -221,7 +221,12 @@ def _find_partials(docs: Path, locale: str, desired: Container[str]) -> set[str]
     """Recognize partials, which cannot carry a marker, as the definitions that generated pages include."""
     included = find_included_partials(docs, locale)
     partials = read_tree(docs, f"{locale}/{PARTIALS}", suffixes=(".md",))
-    return {path for path, text in partials.items() if path in included and (path in desired or text.startswith(b":"))}
+    recognized = set()
+    for path, text in partials.items():
+        is_definition = text.startswith(b":")  # As in a Markdown definition list.
+        if path in included and (path in desired or is_definition):
+            recognized.add(path)
+    return recognized
 
 
 def _find_exported_pages(root: Path) -> list[str]:

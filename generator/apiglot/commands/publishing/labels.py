@@ -51,10 +51,13 @@ def find_shown_messages(project: ProjectState) -> list[Message]:
     """Return the project's messages, except those that are only markup and the UI strings that its site never shows."""
     labels = frozenset(find_labels(project))
     has_theme = not project.config.exports_only_sources
-    messages = list_worded_messages(project)
-    return [
-        each for each in messages if each.domain != UI or each.key in labels or (has_theme and is_theme_string(each))
-    ]
+
+    def is_shown(message: Message) -> bool:
+        if message.domain != UI or message.key in labels:
+            return True
+        return has_theme and is_theme_string(message)
+
+    return [message for message in list_worded_messages(project) if is_shown(message)]
 
 
 def list_worded_messages(project: ProjectState) -> list[Message]:

@@ -34,7 +34,9 @@ def update_lines(update: Update) -> Iterator[str]:
     report = update.report
     yield f"{format_count(len(report.added), 'new message')}, {len(report.removed)} removed"
     yield from map(_summarize_locale, report.locales)
-    if report.added and (counts := ", ".join(f"{locale}: {count}" for locale, count in update.built_in if count)):
+    built_in_counts = [f"{locale}: {count}" for locale, count in update.built_in if count]
+    if report.added and built_in_counts:
+        counts = ", ".join(built_in_counts)
         yield f"messages with a built-in translation: {counts}; `apiglot stats` shows what is left"
     yield from describe_places(update.places)
     yield from _describe_term_uses(update.term_uses)

@@ -23,7 +23,7 @@ _NAMES_SHOWN = 3
 def find_back_references(
     api: Api, sitemap: SiteMap, references: ObjectReferences, paths: Mapping[str, FieldPaths]
 ) -> dict[str, tuple[Uses, ...]]:
-    """Return the lines of each type, by its full name."""
+    """Return the lines of links that show where each type is used, by the full name of the type."""
     users, kinds = _direct_users(api, sitemap), _containing_kinds(api, sitemap)
     found = {}
     for name in (definition.name for definition in api.definitions()):
@@ -33,10 +33,13 @@ def find_back_references(
             (references.referrers(name), phrases.NAMED_BY, phrases.NAMED_BY_MORE, MAX_UNFOLDED_FIELDS),
         )
         # The field paths already show the uses on the type's own page.
-        own = {paths[name].paths[0].src_uri} if name in paths else set()
-        found[name] = tuple(
-            fold_links(*line) for line in lines if line[0] and {link.src_uri for link in line[0]} != own
-        )
+        own_page = {paths[name].paths[0].src_uri} if name in paths else set()
+        uses = []
+        for links, label, title, limit in lines:
+            linked_pages = {link.src_uri for link in links}
+            if links and linked_pages != own_page:
+                uses.append(fold_links(links, label, title, limit))
+        found[name] = tuple(uses)
     return found
 
 

@@ -73,9 +73,13 @@ class RequestBuilder:
             sample: The choice of the request body to send. None stands for the default one.
         """
         request = self._first
-        if (body := self._body) and (sample := sample or self._samples.list_choices(self._operation, body).default):
-            return replace(request, body=self._build_body(body, sample))
-        return request
+        body = self._body
+        if not body:
+            return request
+        sample = sample or self._samples.list_choices(self._operation, body).default
+        if not sample:
+            return request
+        return replace(request, body=self._build_body(body, sample))
 
     @cached_property
     def by_way(self) -> dict[Way, Request]:

@@ -60,7 +60,9 @@ def kind_names(group: str, kind: str) -> tuple[str, str]:
 def choose_featured(groups: Iterable[GroupPage], configured: Sequence[str]) -> tuple[str, ...]:
     """Return the `src_uri` of each featured kind. `apiglot check` reports configured names that match nothing."""
     kinds = {row.src_uri: kind_names(page.group, row.title) for page in groups for row in page.kinds}
-    featured = [uri for name in configured or _MAIN_KUBERNETES_KINDS for uri, names in kinds.items() if name in names]
+    featured = []
+    for name in configured or _MAIN_KUBERNETES_KINDS:
+        featured += [uri for uri, names in kinds.items() if name in names]
     if not configured and len(kinds) <= _SMALL_API:
         featured += kinds
     return tuple(dict.fromkeys(featured))

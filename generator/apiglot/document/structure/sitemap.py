@@ -98,9 +98,8 @@ class SiteMap:
             is_compact: Whether the inline types of kinds are always called `object`, because fields may share them.
         """
         self.is_compact = is_compact
-        self._paths = {
-            each.name for page in api.resources for each in page.definitions if each.heading and not each.label
-        }
+        types_of_kinds = (definition for page in api.resources for definition in page.definitions)
+        self._paths = {definition.name for definition in types_of_kinds if definition.heading and not definition.label}
         """The types of kinds that are named after their path."""
         self.families = group_versions(api)
         self.splits = {resource.gvk: split_resource(resource, max_page_size) for resource in api.resources}

@@ -147,11 +147,10 @@ def _add_sections(page: ResourcePage, found: list[tuple[str, Section]]) -> tuple
 
 
 def _remove_copied_pages(pages: list[Page], copies: Mapping[_Place, str]) -> tuple[Page, ...]:
-    gone = {
-        page.src_uri
-        for page in pages
-        if isinstance(page, DefinitionPage) and all((page.src_uri, each.anchor) in copies for each in page.sections)
-    }
+    def has_only_copies(page: DefinitionPage) -> bool:
+        return all((page.src_uri, section.anchor) in copies for section in page.sections)
+
+    gone = {page.src_uri for page in pages if isinstance(page, DefinitionPage) and has_only_copies(page)}
     moved = {place: src_uri for place, src_uri in copies.items() if place[0] in gone}
     return tuple(_relink(page, moved) for page in _unlist_pages(pages, gone))
 

@@ -101,8 +101,10 @@ def _find_field_rows(definition: Definition, lines: list[str]) -> dict[int, str]
 def _read_fields(definition: Definition, lines: list[str], index: ApiIndex) -> Iterator[PageText]:
     rows = _find_field_rows(definition, lines)
     intro = lines[: min(rows, default=len(lines))]
-    if rows and (header := next((line.split() for line in reversed(intro) if line.strip()), None)):
-        # Some copies repeat the header row.
+    filled_lines = [line for line in intro if line.strip()]
+    if rows and filled_lines:
+        # The last line above the fields is the header row. Some copies repeat it.
+        header = filled_lines[-1].split()
         intro = _drop_titles(intro, sum(line.split() == header for line in intro))
     # A tab means a table that was not recognized. Its rows are reported as missing.
     intro = intro[: next((number for number, line in enumerate(intro) if "\t" in line.strip()), None)]

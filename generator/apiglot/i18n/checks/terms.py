@@ -268,4 +268,5 @@ def find_glossary_terms(msgid: str, context: CheckContext) -> list[Term]:
             return normalize_term(row) in names
         return bool(context.kind_names) and any(form in words for form in _inflect_english(row.en))
 
-    return [row for row in context.glossary.terms if (row.terms or row.forbidden or row.note) and is_mentioned(row)]
+    rows_with_advice = (row for row in context.glossary.terms if row.terms or row.forbidden or row.note)
+    return [row for row in rows_with_advice if is_mentioned(row)]

@@ -212,7 +212,9 @@ def _parse_reply(body: bytes, endpoint: Endpoint) -> Reply:
 
     content = choice.message.content
     parts = content if isinstance(content, list) else [_Part(text=content)]
-    if refusal := choice.message.refusal or "".join(part.refusal or "" for part in parts):
+    refusal_in_parts = "".join(part.refusal or "" for part in parts)
+    refusal = choice.message.refusal or refusal_in_parts
+    if refusal:
         return Reply("", f"the model refused: {_quote(refusal, endpoint)}")
 
     text = "".join(part.text or "" for part in parts if part.type in {"text", "output_text"})

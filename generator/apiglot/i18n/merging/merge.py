@@ -297,7 +297,8 @@ class _LocaleMerge:
         candidates, copies = [], []
         for key, field, others in self._succession.list_predecessors(message.key):
             entries = [self._old[each][1] for each in (key, *others) if each in self._old]
-            parts = [entry for entry in entries if entry.msgstr and (has_own_text(entry) or is_unedited_copy(entry))]
+            filled = [entry for entry in entries if entry.msgstr]
+            parts = [entry for entry in filled if has_own_text(entry) or is_unedited_copy(entry)]
             if any(map(has_own_text, parts)):
                 candidates.append((parts, field))
             else:

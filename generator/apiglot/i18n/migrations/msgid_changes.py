@@ -92,8 +92,12 @@ def _find_cuts(described: Described, keys: Sequence[MessageKey], splits: Splits)
 def _find_boilerplate(described: Described, keys: Sequence[MessageKey], untrimmed: str) -> Iterator[MsgidChange]:
     old_texts = list(iter_texts(parse_description(str(untrimmed)).blocks))
     for context, text in keys:
+        if text in old_texts:
+            continue
+        # Trimming only removes words, so the untrimmed block has all the words of the trimmed one.
         words = set(text.split())
-        if text not in old_texts and (old := next((each for each in old_texts if words <= set(each.split())), "")):
+        candidates = (old_text for old_text in old_texts if words <= set(old_text.split()))
+        if old := next(candidates, ""):
             yield MsgidChange((context, old), ((context, text),), described.place.domain, trimmed=True)
 
 

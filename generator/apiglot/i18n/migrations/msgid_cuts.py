@@ -154,7 +154,10 @@ class _Marks(Record, frozen=True, kw_only=True):
 
 def find_cut_sentences(paragraphs: Sequence[str], values: Collection[str]) -> frozenset[str]:
     """Return the sentences that were cut from a description, given its paragraphs and its enum values."""
-    found = [sentence for text in paragraphs if values or _hinted(text.lower()) for sentence in split_as_released(text)]
+    found: list[str] = []
+    for paragraph in paragraphs:
+        if values or _hinted(paragraph.lower()):
+            found += split_as_released(paragraph)
     if not found:
         return frozenset()
     pairs = list(pairwise([*found, ""]))
@@ -229,11 +232,10 @@ def _was_cut(sentence: str, following: str, read: _Marks, values: Collection[str
         return _gate(sentence) == read.feature_gate and _stage([(sentence, "")]) in {"", read.stage}
     if listed := _LISTED.fullmatch(sentence) if values else None:
         return {each.strip("`\"'") for each in _BETWEEN.split(listed["values"])} == set(values)
-    return (
-        (read.immutable and _ONLY_IMMUTABLE.fullmatch(bare) is not None)
-        or (read.deprecated and _ONLY_DEPRECATED.fullmatch(bare) is not None)
-        or (read.read_only and _READ_ONLY.fullmatch(sentence) is not None)
-    )
+    says_only_immutable = read.immutable and _ONLY_IMMUTABLE.fullmatch(bare) is not None
+    says_only_deprecated = read.deprecated and _ONLY_DEPRECATED.fullmatch(bare) is not None
+    says_only_read_only = read.read_only and _READ_ONLY.fullmatch(sentence) is not None
+    return says_only_immutable or says_only_deprecated or says_only_read_only
 
 
 def _stage(pairs: list[tuple[str, str]]) -> Stage:

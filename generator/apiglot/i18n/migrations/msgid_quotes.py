@@ -39,12 +39,14 @@ def has_joined_quotes(catalog: Catalog) -> bool:
 def has_quoted_lines(files: Iterable[Catalog], pots: Sequence[Catalog]) -> bool:
     """Return whether a file that may be older than format 3 translates quoted text that no later POT file has."""
     current = [pot.by_key for pot in pots if has_joined_quotes(pot)]
-    return any(
-        key[1].startswith(">") and not any(key in keys for keys in current)
-        for catalog in files
-        if catalog.domain not in {UI, ARCHIVE} and not has_joined_quotes(catalog)
-        for key in catalog.by_key
-    )
+    for catalog in files:
+        if catalog.domain in {UI, ARCHIVE} or has_joined_quotes(catalog):
+            continue
+        for key in catalog.by_key:
+            _, msgid = key
+            if msgid.startswith(">") and not any(key in pot_keys for pot_keys in current):
+                return True
+    return False
 
 
 def find_joined_quotes(api: Api, splits: Splits) -> Iterator[JoinedQuote]:

@@ -100,12 +100,13 @@ def _has_unmigrated_translations(
 ) -> bool:
     """Return whether a file of an older format translates a message that no migrated POT file has."""
     current = {key for pot in pots if is_migrated(pot) for key in pot.by_key}
-    return any(
-        entry.msgstr and key not in current
-        for catalog in files
-        if catalog.domain not in {UI, ARCHIVE} and not is_migrated(catalog)
-        for key, entry in catalog.by_key.items()
-    )
+    for catalog in files:
+        if catalog.domain in {UI, ARCHIVE} or is_migrated(catalog):
+            continue
+        for key, entry in catalog.by_key.items():
+            if entry.msgstr and key not in current:
+                return True
+    return False
 
 
 def _rank(entry: PoEntry | None) -> int:

@@ -89,8 +89,9 @@ def merge_entry(base: PoEntry | None, ours: PoEntry, theirs: PoEntry) -> PoEntry
     was_replaced = base is not None and loser.forms == base.forms and not _is_new_approval(base, loser)
     is_worth_quoting = may_be_persons_text(loser) and not was_replaced and not (loser.fuzzy and loser.has_english)
     alternatives = loser.forms if is_worth_quoting else ()
-    new_flags = [flag for flag in loser.flags if "ignore" in flag and (base is None or flag not in base.flags)]
-    winner = replace(winner, flags=tuple(dict.fromkeys((*winner.flags, *new_flags))))
+    base_flags = () if base is None else base.flags
+    new_ignore_flags = [flag for flag in loser.flags if "ignore" in flag and flag not in base_flags]
+    winner = replace(winner, flags=tuple(dict.fromkeys((*winner.flags, *new_ignore_flags))))
     return winner.with_remarks(*remarks).with_alternatives(*alternatives)
 
 

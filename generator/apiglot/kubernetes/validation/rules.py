@@ -114,18 +114,25 @@ class _Converter:
         if isinstance(value, dict):
             if isinstance(schema.type, Map) or not schema.fields:
                 return {key: self._convert(schema.items, item) for key, item in value.items()}
-            return {
-                name: self._convert(None if schema.embedded and key in RESOURCE_FIELDS else schema.child(key), item)
-                for key, item in value.items()
-                if item is not None
-                for name in _cel_names(key)
-            }
+            return self._convert_fields(schema, value)
         if isinstance(value, list):
             if schema.list_type in {"set", "map"}:
                 self.saw_unordered_list = True
                 value = sorted(value, key=lambda item: Json(item).text) if self._sort else value
             return [self._convert(schema.items, item) for item in value]
         return _convert_scalar(schema.type, value) if isinstance(schema.type, Scalar) else value
+
+    def _convert_fields(self, schema: Schema, fields: dict[str, Any]) -> dict[str, Any]:
+        """Convert an object's fields, under the names that rules use for them. A null field counts as absent."""
+        converted = {}
+        for key, item in fields.items():
+            if item is None:
+                continue
+            is_resource_field = schema.embedded and key in RESOURCE_FIELDS
+            field_schema = None if is_resource_field else schema.child(key)
+            for name in _cel_names(key):
+                converted[name] = self._convert(field_schema, item)
+        return converted
 
 
 def _cel_names(field: str) -> tuple[str, ...]:

@@ -182,8 +182,10 @@ def _describe_scalar(facts: _Facts, type_: Type, name: str, adopted: AdoptedType
     values = (
         DocumentedValue(value=_convert_value(key, type_), description=text) for key, text in adopted.values.items()
     )
-    added = [each for each in values if each.value not in stated and (not facts.enum or each.value in facts.enum)]
-    has_text = any(each.description for each in added)
+    added = [documented for documented in values if documented.value not in stated]
+    if facts.enum:
+        added = [documented for documented in added if documented.value in facts.enum]
+    has_text = any(documented.description for documented in added)
     return replace(facts, go_type=facts.go_type or name, values=(*facts.values, *added) if has_text else facts.values)
 
 

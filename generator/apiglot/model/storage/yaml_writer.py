@@ -151,18 +151,22 @@ def _to_plain_data(value: Any, depth: int) -> Any:
     if isinstance(value, Json):
         value = value.value
     if isinstance(value, Record):
-        made = _FlowMapping if isinstance(value, GroupVersionKind) else dict
-        return made(
-            (key, _to_plain_data(item, depth + 1))
-            for name, key, default in _list_attributes(value.__class__)
-            if (item := getattr(value, name)) is not default and item != default
-        )
+        return _record_to_mapping(value, depth)
     if isinstance(value, dict):
         return {key: _to_plain_data(item, depth + 1) for key, item in value.items()}
     if isinstance(value, tuple | list):
         items = [_to_plain_data(item, depth + 1) for item in value]
         return _FlowList(items) if _is_short(items, WIDTH - 2 * depth) else items
     return value.expression if isinstance(value, Type) else value
+
+
+def _record_to_mapping(record: Record, depth: int) -> dict[str, Any]:
+    mapping: dict[str, Any] = _FlowMapping() if isinstance(record, GroupVersionKind) else {}
+    for name, key, default in _list_attributes(record.__class__):
+        value = getattr(record, name)
+        if value is not default and value != default:
+            mapping[key] = _to_plain_data(value, depth + 1)
+    return mapping
 
 
 def _is_short(items: list[Any], width: int) -> bool:

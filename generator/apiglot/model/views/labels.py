@@ -86,7 +86,8 @@ def _describe(option: Definition, siblings: list[Definition], inline: Mapping[st
     yield from (str(field.enum[0].value) for field in option.fields if len(field.enum) == 1)
     shared = {field.name for other in siblings if other is not option for field in other.fields}
     own = [field for field in option.fields if field.name not in shared] or option.fields
-    yield _join([field.name for field in own if field.required] or [field.name for field in own])
+    required = [field for field in own if field.required]
+    yield _join([field.name for field in required or own])
 
 
 def _describe_type(type_: Type, inline: Mapping[str, Definition]) -> str:

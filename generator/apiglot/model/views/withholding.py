@@ -120,10 +120,10 @@ def is_withheld_body(type_: Type | None, facts: Facts | None) -> bool:
 
 def list_incomplete_operations(whole: Api, public: Api) -> list[str]:
     """Return the published operations that lost the schema of a body, or a field that their request requires."""
-    required = {
-        each.name: {field.name for field in each.fields if field.required and not field.read_only}
-        for each in whole.definitions()
-    }
+    required = {}
+    for definition in whole.definitions():
+        writable = (field for field in definition.fields if not field.read_only)
+        required[definition.name] = {field.name for field in writable if field.required}
     incomplete = {
         each.name for each in public.definitions() if required[each.name] - {field.name for field in each.fields}
     }
@@ -194,9 +194,11 @@ class _Withholder:
         self._definitions = {each.name: each for each in api.definitions()}
         self._parameters = {each.key: each for each in api.parameters}
         self._hidden_parameters: list[str] = []
-        self._tags = {
-            (each.name, tag.name) for each in api.sources for tag in each.tags if tag.internal and obeys_marks
-        }
+        self._tags: set[tuple[str, str]] = set()
+        """The internal tags, each after the name of its source."""
+        if obeys_marks:
+            for source in api.sources:
+                self._tags.update((source.name, tag.name) for tag in source.tags if tag.internal)
 
         self._types: set[str] = set()
         while new := {name for name, each in self._definitions.items() if self._is_internal_type(each)} - self._types:
@@ -434,13 +436,14 @@ def _filter_source(source: Source, before: Api, after: Api, requests: set[str]) 
     tags = {tag for each in old for tag in each.tags} - {tag for each in new for tag in each.tags}
     urls = {url for each in old for url in each.servers} - {url for each in new for url in each.servers}
     groups = (replace(each, tags=tuple(tag for tag in each.tags if tag not in tags)) for each in source.tag_groups)
+    kept_tags = []
+    for tag in source.tags:
+        if tag.name not in tags:
+            operations = tuple(request for request in tag.operations if request not in requests)
+            kept_tags.append(replace(tag, operations=operations))
     return replace(
         source,
-        tags=tuple(
-            replace(tag, operations=tuple(each for each in tag.operations if each not in requests))
-            for tag in source.tags
-            if tag.name not in tags
-        ),
+        tags=tuple(kept_tags),
         tag_groups=tuple(group for group in groups if group.tags),
         servers=tuple(server for server in source.servers if server.url not in urls),
         security_schemes=tuple(scheme for scheme in source.security_schemes if scheme.name not in schemes),

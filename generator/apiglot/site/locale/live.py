@@ -115,11 +115,7 @@ class LiveLocale:
             return Rebuilt(stale=True)  # The home page includes it.
         plugin.indexes.update(changed)
         plugin.converter.clear_snippets()
-        pages = [
-            file.page
-            for uri in sorted({*affected, *changed, *extra})
-            if (file := files.src_uris.get(uri)) and file.page
-        ]
+        pages = _find_pages(sorted({*affected, *changed, *extra}), files)
         waiting = tuple(f"{self._locale}/{page.file.src_uri}" for page in pages if opened not in {None, page.url})
         pages = [page for page in pages if opened in {None, page.url}]
         for page in pages:
@@ -172,3 +168,13 @@ def get_live_locale(project: Path, locale: str, url: str) -> LiveLocale:
     """
     os.chdir(project)
     return LiveLocale(project, locale, url)
+
+
+def _find_pages(src_uris: Iterable[str], files: Files) -> list[Page]:
+    """Return the pages at some paths, leaving out the paths that have none."""
+    pages = []
+    for src_uri in src_uris:
+        file = files.src_uris.get(src_uri)
+        if file and file.page:
+            pages.append(file.page)
+    return pages

@@ -169,7 +169,9 @@ class LocalePlugin(BasePlugin[NoSettings]):
     def on_page_content(self, html: str, /, *, page: Page, config: MkDocsConfig, files: Files) -> str:
         """Warn if a generated page lacks an anchor that an index links to, and drop markup that has no effect."""
         index, present = self.indexes.get(page.file.src_uri), page.present_anchor_ids or ()
-        if index and (missing := [f"#{anchor}" for anchor in index.anchors if anchor not in present]):
+        expected = index.anchors if index else ()
+        missing = [f"#{anchor}" for anchor in expected if anchor not in present]
+        if missing:
             more = len(missing) - _LISTED_ANCHORS
             _log.warning(
                 "Doc file '%s' lacks anchors that search and the field tree link to: %s. "

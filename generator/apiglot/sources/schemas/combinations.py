@@ -106,8 +106,15 @@ class _Merger:
     def add(self, schema: dict[str, Any]) -> None:
         lists = {key: _read_branches(key, schema[key]) for key in ("allOf", "oneOf", "anyOf") if key in schema}
         schema = _extract_null_branch(schema | lists)
-        if rest := {key: value for key, value in schema.items() if key not in KEYWORDS and not self._merge(key, value)}:
-            self.rules.add(Json({"allOf": [rest]}))
+        unexpressed = {}
+        for key, value in schema.items():
+            if key in KEYWORDS:
+                continue
+            is_expressed = self._merge(key, value)
+            if not is_expressed:
+                unexpressed[key] = value
+        if unexpressed:
+            self.rules.add(Json({"allOf": [unexpressed]}))
         for keyword in ("oneOf", "anyOf", "not"):
             if keyword in schema and (keyword, schema[keyword]) not in self.choices:
                 self.choices.append((keyword, schema[keyword]))
@@ -206,9 +213,14 @@ def _is_choice_of_types(flat: dict[str, Any], branches: list[dict[str, Any]]) ->
         return _is_int_or_string(branches)
     if "type" in flat or "$ref" in flat or "properties" in flat:
         return False
-    return bool(branches) and all(
-        branch and branch.keys() <= _TYPE_KEYWORDS and ("type" in branch or "$ref" in branch) for branch in branches
-    )
+    return bool(branches) and all(_states_only_a_type(branch) for branch in branches)
+
+
+def _states_only_a_type(branch: dict[str, Any]) -> bool:
+    if not branch:
+        return False
+    states_type = "type" in branch or "$ref" in branch
+    return states_type and branch.keys() <= _TYPE_KEYWORDS
 
 
 def _is_int_or_string(branches: list[dict[str, Any]]) -> bool:

@@ -318,7 +318,13 @@ class SchemaReader:
     def _keep_keywords(
         self, schema: dict[str, Any], keys: tuple[str, ...], facts: Attributes, path: SchemaPath
     ) -> None:
-        if rule := {key: schema[key] for key in keys if schema.get(key) or schema.get(key) is False}:
+        rule = {}
+        for key in keys:
+            value = schema.get(key)
+            # An empty value restricts nothing, but `false` is the schema that refuses everything.
+            if value or value is False:
+                rule[key] = value
+        if rule:
             self._add_rule(facts, rule, path)
 
     def _read_type(self, combined: Combined, path: SchemaPath, facts: Attributes) -> Type:

@@ -123,7 +123,8 @@ def _normalize(text: str) -> Iterator[Edit]:
 def _dedent_docstring(text: str) -> Iterator[Edit]:
     """A docstring keeps the indentation of its function, except in the line of its opening quotes."""
     first, *others = _split_lines(text)
-    indented = [line for line in (first, *others) if line.text.strip() and (line is not first or line.indentation)]
+    lines = [first, *others] if first.indentation else others
+    indented = [line for line in lines if line.text.strip()]
     margin = min((line.indentation for line in indented), default=0)
     if margin < _CODE_INDENTATION or MARKER.match(first.text):
         return

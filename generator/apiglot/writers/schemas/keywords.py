@@ -41,8 +41,14 @@ def is_portable_format(name: str) -> bool:
 
 def defaulted_fields(owner: Definition) -> set[str]:
     """Return the fields that the server fills in before it validates. Go zero values do not count."""
-    stated = ((field.name, field.default.value) for field in owner.fields if field.default is not UNSET)
-    return {name for name, value in stated if value or (value is not None and not is_built_in(owner.name))}
+    defaulted = set()
+    for field in owner.fields:
+        if field.default is UNSET or field.default.value is None:
+            continue
+        is_go_zero_value = not field.default.value and is_built_in(owner.name)
+        if not is_go_zero_value:
+            defaulted.add(field.name)
+    return defaulted
 
 
 def constraint_keywords(facts: Facts) -> JsonSchema:
@@ -51,7 +57,8 @@ def constraint_keywords(facts: Facts) -> JsonSchema:
     fields, defaulted = {}, set()
     if isinstance(facts, Definition):
         fields, defaulted = {field.name: field for field in facts.fields}, defaulted_fields(facts)
-        if required := [name for name, field in fields.items() if field.required and name not in defaulted]:
+        required = [name for name, field in fields.items() if field.required and name not in defaulted]
+        if required:
             schema["required"] = required
         if facts.min_properties:
             schema["minProperties"] = max(facts.min_properties - len(defaulted), 0)

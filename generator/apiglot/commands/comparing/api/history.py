@@ -52,19 +52,25 @@ def collect_history(project: ProjectState, tags: Sequence[str], match: str) -> R
     """
     if any(_is_document(project, tag) for tag in tags):
         return _collect_from_documents(project, tags)
-    loaders = [lru_cache(maxsize=2)(partial(load, project)) for load in (_load_model, load_sources_at_tag)]
+    load_model = lru_cache(maxsize=2)(partial(_load_model, project))
+    load_sources = lru_cache(maxsize=2)(partial(load_sources_at_tag, project))
     api, previous = project.imported, ""
     releases: list[Release] = []
     skipped = []
     unchecked = []
     for tag in dict.fromkeys(tags) or _find_version_tags(project, match):
-        if not any(load(tag) for load in loaders):
+        if not (load_model(tag) or load_sources(tag)):
             skipped.append(tag)
             continue
         if previous:
             # Prefer sides of the same form: a model also has overlays, and may hold only a part of its sources.
-            shared = [load for load in loaders[:1] if load(previous) and load(tag)] or loaders[::-1]
-            before, after = (next(side for load in shared if (side := load(name))) for name in (previous, tag))
+            if load_model(previous) and load_model(tag):
+                before, after = load_model(previous), load_model(tag)
+            else:
+                before = load_sources(previous) or load_model(previous)
+                after = load_sources(tag) or load_model(tag)
+            assert before is not None  # Tags with neither form were skipped.
+            assert after is not None
             report = compare_sides(before, after, project)
             name = next((each.name for each in project.imported.releases if each.name == tag), _name_release(tag))
             api = record_report(

@@ -8,7 +8,7 @@ from collections import Counter
 from collections.abc import Callable, Iterator, Mapping
 
 from apiglot.changes.pages import EditedPage
-from apiglot.commands.comparing.pages.passages import Passage, find_hunks, split_passages
+from apiglot.commands.comparing.pages.passages import Hunk, Passage, find_hunks, split_passages
 from apiglot.commands.comparing.pages.reading import PageReader, read_partial
 from apiglot.commands.comparing.pages.snapshots import Snapshot
 from apiglot.config import PSEUDO_LOCALE
@@ -50,11 +50,18 @@ def _find_in_locale(
         texts = (generated, committed, decode_page(base.generated.get(path, b"")))
         expected, found, earlier = (_read_file(reader, src_uri if src_uri in src_uris else "", each) for each in texts)
         # If the file is also stale, leave out what it merely kept from the base.
-        edited = {passage.anchor for hunk in find_hunks(earlier, found) for side in hunk for passage in side}
-        hunks = (hunk for hunk in find_hunks(expected, found) if any(p.anchor in edited for side in hunk for p in side))
-        passages = tuple(hunk.texts for hunk in hunks)
+        edited_anchors: set[str] = set()
+        for hunk in find_hunks(earlier, found):
+            edited_anchors |= _collect_anchors(hunk)
+        edited_hunks = [hunk for hunk in find_hunks(expected, found) if _collect_anchors(hunk) & edited_anchors]
+        passages = tuple(hunk.texts for hunk in edited_hunks)
         file = f"{revision.config.paths.docs}/{path}"
         yield EditedPage(locale=locale, file=file, passages=passages, edit=_digest_edit(generated, committed))
+
+
+def _collect_anchors(hunk: Hunk) -> set[str]:
+    """Return the anchors of the passages on both sides of a hunk."""
+    return {passage.anchor for side in hunk for passage in side}
 
 
 def _digest_edit(generated: str, committed: str) -> str:

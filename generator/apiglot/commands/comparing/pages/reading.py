@@ -65,10 +65,14 @@ class PageReader:
     def layout(self) -> object:
         """The inputs that any page may depend on without its nodes showing it: templates, UI strings and glossary."""
         templates = self.edition.sources["template"].read_input("template") if self._use_overrides else None
-        entries = (entry for catalog in self.ui_catalogs for entry in catalog.by_key.values())
         find_label = self.document.locale.translations.find_label
-        shown = (entry for entry in entries if entry.translated or entry in (find_label(entry.key) or ()))
-        ui_strings = [(entry.key, entry.forms) for entry in shown]
+        ui_strings = []
+        for catalog in self.ui_catalogs:
+            for entry in catalog.by_key.values():
+                # A draft counts only if it is the entry that pages use for its label.
+                is_shown = entry.translated or entry in (find_label(entry.key) or ())
+                if is_shown:
+                    ui_strings.append((entry.key, entry.forms))
         plural_rules = [dict(catalog.header).get("Plural-Forms") for catalog in self.ui_catalogs]
         return templates, ui_strings, plural_rules, self.document.locale.translations.glossary
 

@@ -37,7 +37,7 @@ def count_unpublished_drafts(base: PageReader, revision: PageReader) -> int:
 
 
 class _Shown(NamedTuple):
-    """A message at one step."""
+    """The key and the translation of a message in one of the editions that lead from the base to the revision."""
 
     key: MessageKey
     wording: Wording | None

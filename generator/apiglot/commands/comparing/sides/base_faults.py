@@ -52,13 +52,18 @@ def parse_sound_files(
             location = error.where.removeprefix(f"{folder}/")
             # Without these, the error is found in the files that need them.
             absent = [path for path in _NEEDED_BY_OTHERS if path in unused and not _has_stem(files, path)]
-            blamed = absent[:1] or [path for path in files if location == path or location.startswith(f"{path}:")]
+            blamed = absent[:1] or _find_files_at(location, files)
             for path in blamed or list(files):
                 faults.setdefault(path, MISSING if absent else error.message)
                 if blamed and path in unused:
                     files[path] = unused.pop(path)
                 else:
                     del files[path]
+
+
+def _find_files_at(location: str, files: Mapping[str, bytes]) -> list[str]:
+    """Return the files that an error's location names, as in `api.yaml` or `api.yaml:12`."""
+    return [path for path in files if location == path or location.startswith(f"{path}:")]
 
 
 def _has_stem(files: Mapping[str, bytes], path: str) -> bool:

@@ -59,11 +59,13 @@ def _read_base_documents(
 ) -> tuple[list[InputFile], list[DiffNotice]]:
     documents, missing = _read_sources(inputs, sources, revision)
     notices = []
-    if inputs.host and (wrong := [source for source in missing if source not in revision.sources]):
+    # The base's host names these sources in vain, and the revision no longer names them.
+    misnamed = [source for source in missing if source not in revision.sources]
+    if inputs.host and misnamed:
         replacements, _ = _read_sources(inputs, [each for each in revision.sources if each not in sources], revision)
         known = {document.path for document in documents}
         documents += (each for each in replacements if each.path not in known)
-        detail = f"the source {wrong[0]} is not in the repository"
+        detail = f"the source {misnamed[0]} is not in the repository"
         notices.append(report_base_fault(inputs.tree.describe(inputs.host.file), detail))
 
     assert isinstance(inputs.tree, CommitTree)

@@ -101,10 +101,10 @@ def load_former_sources(name: str, project: ProjectState) -> Side | None:
 
 def attach_hosts(base: Side, revision: Side, project: ProjectState) -> tuple[Side, Side]:
     """Give both sides the site that embeds a project, unless the project has a site of its own."""
-    are_this_project = (base.commit or (base.inputs and base.inputs.host)) and (
-        revision.commit or revision.project is project
-    )
-    if project.config.site or not are_this_project:
+    has_base_host = base.inputs and base.inputs.host
+    is_base_of_project = base.commit or has_base_host
+    is_revision_of_project = revision.commit or revision.project is project
+    if project.config.site or not (is_base_of_project and is_revision_of_project):
         return base, revision
     host = _find_host_of_project(project)
     if host is None:

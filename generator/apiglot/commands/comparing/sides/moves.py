@@ -37,7 +37,9 @@ def list_lost_projects(tree: CommitTree) -> list[Path]:
 
 def choose_former_project(tree: CommitTree, candidates: Sequence[Path], model_files: Collection[str]) -> Path | None:
     """Return the project that has the most of the given model files, or None if no single one does."""
-    own_files = {path for path in model_files if "/" in path and not path.startswith(".")} or set(model_files)
+    # Top-level files have the same names in most models, so those in folders tell projects apart better.
+    files_in_folders = {path for path in model_files if "/" in path and not path.startswith(".")}
+    own_files = files_in_folders or set(model_files)
     scores = {}
     for root in candidates:
         # The model's folder may have been renamed as well, so compare only the ends of the paths.

@@ -68,5 +68,9 @@ def _read_ui_strings(project: ProjectState, translations: Translations) -> list[
     entries = (translations.entry(msgid, context) for context, msgid in keys)
     plural_rules = [dict(catalog.header).get("Plural-Forms") for catalog in catalogs]
     publishes_drafts = project.config.translations.publish_drafts
-    shown = [entry for entry in entries if entry and (entry.is_published or (publishes_drafts and entry.has_text))]
+    shown = []
+    for entry in filter(None, entries):
+        is_shown_draft = publishes_drafts and entry.has_text
+        if entry.is_published or is_shown_draft:
+            shown.append(entry)
     return [plural_rules, translations.has_draft_labels, *((entry.key, entry.forms, entry.state) for entry in shown)]

@@ -59,9 +59,11 @@ class ValueExamples:
     def _check(self, type_: Type, facts: Facts, value: Any, *, is_text: bool) -> Violation | None:
         shapes = self._finder.list_shapes(type_, facts)
         is_scalar = all(isinstance(shape.type, Scalar) for shape in shapes)
-        if any(shape.type == FILE for shape in shapes) or (
-            is_text and not (is_scalar or isinstance(value, dict | list))
-        ):
+        if any(shape.type == FILE for shape in shapes):
+            return None
+        # In a text format, a scalar may be the serialized form of an object or list, which cannot be checked.
+        is_serialized = is_text and not is_scalar and not isinstance(value, dict | list)
+        if is_serialized:
             return None
         readings = [value]
         if is_text:

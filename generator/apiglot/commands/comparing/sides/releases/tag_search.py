@@ -89,13 +89,14 @@ class TagSearch:
         known = {trace for trace in traces_there if not self._is_other_api(trace.path, lacking_files)}
         known_places = {trace.place for trace in known}
 
+        def is_new(trace: _Trace) -> bool:
+            if trace in known:
+                return False
+            return self._is_source(trace.path) or trace.place not in known_places
+
         suspects: dict[frozenset[_Trace], Suspect] = {}
         for tag, files in self._files.items():
-            traces = {
-                trace
-                for trace in self._iter_traces(spelling, files)
-                if trace not in known and (self._is_source(trace.path) or trace.place not in known_places)
-            }
+            traces = {trace for trace in self._iter_traces(spelling, files) if is_new(trace)}
             # An import follows a document that has moved, but only to the kinds and operations of the revision.
             others = {trace.path for trace in traces if self._is_other_api(trace.path, files)}
             is_elsewhere = any(spelling.is_top_level or self._base.get_object_id(path) for path in others)
@@ -185,7 +186,10 @@ class TagSearch:
             is_api = looks_like_api(content)
             is_crd = is_api and not is_openapi(content)
             text = content.lower()  # The name of a header has no case.
-            kinds = {each.kind for each in self._spellings if not (is_crd and each.kind) or _mentions(text, each.kind)}
+            kinds = {spelling.kind for spelling in self._spellings}
+            if is_crd:
+                # A CRD can only describe a kind that it names.
+                kinds = {kind for kind in kinds if not kind or _mentions(text, kind)}
             self._documents[object_id] = _Document(
                 is_api=is_api,
                 is_self_contained=is_crd or not _FILE_REFERENCE.search(content),
