@@ -132,7 +132,7 @@ def add_wholes(
         if not block.concerns(locale):
             return False
         if is_covered(block, locale):
-            # A translation of the block stays in its catalog, even though the whole description takes its place.
+            # The block needs no translation, but one that it already has stays in the catalog.
             return has_text(locale, block.key)
         return True
 

@@ -59,7 +59,7 @@ def _read_base_documents(
 ) -> tuple[list[InputFile], list[DiffNotice]]:
     documents, missing = _read_sources(inputs, sources, revision)
     notices = []
-    # The base's host names these sources in vain, and the revision no longer names them.
+    # Sources that the base names but lacks, and that the revision no longer names.
     misnamed = [source for source in missing if source not in revision.sources]
     if inputs.host and misnamed:
         replacements, _ = _read_sources(inputs, [each for each in revision.sources if each not in sources], revision)
