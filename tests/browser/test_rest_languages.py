@@ -2,8 +2,11 @@
 
 import json
 import shutil
+from pathlib import Path
 
 import pytest
+from apiglot.bundled import bundled_path
+from apiglot.fragments.tree import SAMPLE_LANGUAGES
 from playwright.sync_api import expect
 
 from tests.browser.chromium import serving
@@ -51,6 +54,29 @@ def read_sample(page):
 def type_server(page, text):
     page.get_by_label("Server").fill(text)
     page.keyboard.press("Enter")
+
+
+def build_with_scripts(folder, document, scripts):
+    """Build a project that overrides some scripts. They are given by their paths below assets/operations/."""
+    write_files(folder, {"api.json": json.dumps(document)})
+    run_apiglot(folder, "init", ".", "api.json")
+    settings = (folder / "mkdocs.yml").read_text().replace("\ntheme:\n", "\ntheme:\n  custom_dir: own\n")
+    write_files(folder, {"mkdocs.yml": settings})
+    write_files(folder / "own/assets/operations", scripts)
+    run_apiglot(folder, "build", "--locale", "en")
+
+
+@pytest.mark.parametrize("language", SAMPLE_LANGUAGES)
+def test_each_language_has_a_tab_with_a_highlighted_sample(page, language):
+    name = page.evaluate("key => apiglotOperations.sampleLanguages.get(key)?.name", language)
+    assert name, f"languages/{language}.js must add the key '{language}'"
+    command = read_sample(page)
+
+    choose(page, name)
+
+    assert (read_sample(page) == command) == (language == "curl")
+    strings = page.locator(".cmd pre > code :is(.s1, .s2):visible").all_text_contents()
+    assert "//localhost:8080/v1/packets" in "".join(strings)
 
 
 def test_the_language_is_remembered_and_copied_but_paper_has_curl(page, address):
@@ -175,11 +201,7 @@ def test_the_choice_between_samples_in_one_language_is_remembered(tabs, tmp_path
 
 def test_accept_follows_the_response_with_the_script_of_the_previous_release(tabs, root, tmp_path):
     released = (root / "tests/browser/released_operations/connection.js").read_text()
-    write_files(tmp_path, {"api.json": json.dumps(describe_tickets())})
-    run_apiglot(tmp_path, "init", ".", "api.json")
-    settings = (tmp_path / "mkdocs.yml").read_text().replace("\ntheme:\n", "\ntheme:\n  custom_dir: own\n")
-    write_files(tmp_path, {"mkdocs.yml": settings, "own/assets/operations/connection.js": released})
-    run_apiglot(tmp_path, "build", "--locale", "en")
+    build_with_scripts(tmp_path, describe_tickets(), {"connection.js": released})
     assert "replaceLines" in (tmp_path / "site/en/assets/operations.js").read_text()
 
     with serving(tmp_path / "site") as served, tabs.lent(served) as tab:
@@ -191,4 +213,28 @@ def test_accept_follows_the_response_with_the_script_of_the_previous_release(tab
 
         assert "//sandbox." in read(page.locator(".command"))
         assert '-H "Accept: text/csv"' in read(page.locator(".command"))
+        assert tab.troubles == []
+
+
+@pytest.mark.parametrize(
+    ("name", "output", "offers_later_languages"),
+    [("python.js", "log(", True), ("requests.js", "print(", False), ("highlight.js", "print(", False)],
+)
+def test_a_copy_of_a_script_with_fixed_languages_still_works(tabs, tmp_path, name, output, offers_later_languages):
+    released = (Path(__file__).parent / "released_operations/0.7.0" / name).read_text()
+    curl = bundled_path("templates/theme/assets/operations/languages/curl.js").read_text()
+    later = 'apiglotOperations.sampleLanguages.set("later", { name: "Later", print: () => "1", tokens: /(?<kc>1)/g });'
+    scripts = {name: released.replace('"print(response', '"log(response'), "languages/curl.js": curl + later}
+    build_with_scripts(tmp_path, SEEDS, scripts)
+
+    with serving(tmp_path / "site") as served, tabs.lent(served) as tab:
+        page = tab.open(f"{PAGES}packets/")
+        choose(page, "JavaScript")
+        assert "await fetch(url)" in read_sample(page)
+
+        choose(page, "Python")
+
+        assert read_sample(page).endswith(f'/v1/packets") {output}response.status_code, response.text)')
+        expect(page.locator(".on-screen .k")).to_have_text("import")
+        expect(page.get_by_role("tab", name="Later")).to_have_count(int(offers_later_languages))
         assert tab.troubles == []

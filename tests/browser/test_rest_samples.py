@@ -82,7 +82,8 @@ def test_the_authors_code_comes_first_in_its_language(page):
     assert "kilns.search()" not in read(panel)
 
     choose(panel, "Python")
-    assert read(panel).endswith("curl Python Python (generated) JavaScript Body kilns.search()")
+    assert "curl Python Python (generated) JavaScript " in read(panel)
+    assert read(panel).endswith(" Body kilns.search()")
 
     choose(panel, "Python (generated)")
     assert "requests.post(" in read(panel)

@@ -7,20 +7,29 @@ import re
 import shutil
 import subprocess
 import sys
+from functools import cache
+from pathlib import Path
 from urllib.parse import parse_qsl, quote, urlsplit
 from urllib.request import parse_http_list, parse_keqv_list
 
 import pytest
 from apiglot.bundled import bundled_path
+from apiglot.fragments.tree import LANGUAGE_MODULES, SAMPLE_LANGUAGES
 
 from tests.conftest import ROOT
 
-LANGUAGES = ("curl", "python", "javascript")
 PACKAGES = ROOT / "build/samples/node_modules"
-SCRIPTS = [
-    bundled_path("templates", f"theme/assets/operations/{name}.js")
-    for name in ("literals", "python", "javascript", "requests")
-]
+SCRIPTS = (
+    "assets/operations/literals.js",
+    "assets/operations/languages.js",
+    *LANGUAGE_MODULES,
+    "assets/operations/requests.js",
+)
+ENVIRONMENT = {
+    "PATH": f"{Path(sys.executable).parent}{os.pathsep}{os.environ['PATH']}",
+    "no_proxy": "*",
+    "XDG_CACHE_HOME": os.environ.get("XDG_CACHE_HOME") or str(Path.home() / ".cache"),  # for compilers
+}
 needs_programs = pytest.mark.skipif(
     not (all(map(shutil.which, ("sh", "curl", "node", "openssl"))) and PACKAGES.exists()),
     reason="needs a shell, curl, Node.js, OpenSSL and the packages in build/samples",
@@ -34,7 +43,7 @@ _PRINT = """input.connections.map(readChoices).map((choices) => {
     })),
   })));
 })"""
-# One process runs all the programs of a language, each with its own environment.
+# To save time, one process runs all the programs of these languages, each with its own environment.
 _RUN_PYTHON = """
 import json, os, runpy, sys
 for path, environment in json.load(sys.stdin):
@@ -49,9 +58,9 @@ for (const [path, environment] of await json(process.stdin)) {
   await import(path);
 }
 """
-_RUNNERS = {
-    "python": ("py", [sys.executable, "-W", "error::SyntaxWarning", "-c", _RUN_PYTHON]),
-    "javascript": ("mjs", ["node", "--input-type=module", "-e", _RUN_JAVASCRIPT]),
+_BATCH_RUNNERS = {
+    "python": [sys.executable, "-W", "error::SyntaxWarning", "-c", _RUN_PYTHON],
+    "javascript": ["node", "--input-type=module", "-e", _RUN_JAVASCRIPT],
 }
 _ADDED_BY_CLIENTS = {
     "accept-encoding", "accept-language", "connection", "content-length", "expect", "sec-fetch-mode", "user-agent",
@@ -70,8 +79,8 @@ def evaluate(expression, data):
     """Return the value of a JavaScript expression, which can use the functions of requests.js and `input`."""
     lines = (
         "const window = { apiglotOperations: {} };",
-        *(path.read_text(encoding="utf-8") for path in SCRIPTS),
-        "const { parseServer, printSample, readChoices } = window.apiglotOperations;",
+        *(bundled_path("templates", "theme", name).read_text(encoding="utf-8") for name in SCRIPTS),
+        "const { parseServer, printSample, readChoices, sampleLanguages } = window.apiglotOperations;",
         'const input = JSON.parse(require("node:fs").readFileSync(0));',
         f"console.log(JSON.stringify({expression}));",
     )
@@ -80,23 +89,34 @@ def evaluate(expression, data):
 
 def print_samples(connections, url, accept=None):
     """Return the samples of each connection for a typed server: one for each credential and body, by language."""
-    return evaluate(_PRINT, {"connections": connections, "url": url, "accept": accept, "languages": LANGUAGES})
+    return evaluate(_PRINT, {"connections": connections, "url": url, "accept": accept, "languages": SAMPLE_LANGUAGES})
+
+
+@cache
+def _read_run_commands():
+    return dict(evaluate("[...sampleLanguages].map(([key, { run }]) => [key, run])", None))
+
+
+def save_sample(sample, language, folder):
+    """Write a sample in one language into a folder, and return the command that runs it, which ends with its path."""
+    *program, name = _read_run_commands()[language].split()
+    folder.mkdir(parents=True, exist_ok=True)
+    (folder / name).write_text(sample[language], encoding="utf-8")
+    return [*program, str(folder / name)]
 
 
 def _create_environment(command, values):
     """Give each variable of a curl command its own value. The other languages must read the same variables."""
     variables = {name: f"my-{name.lower()}" for name in re.findall(r"\$\{?([A-Z]\w*)", command)}
     variables |= dict.fromkeys(re.findall(r"=@\$(\w+)", command), "./upload")
-    return variables | values | {"PATH": os.environ["PATH"], "no_proxy": "*"}
+    return variables | values | ENVIRONMENT
 
 
 def send_samples(samples, receiver, **values):
     """Run each sample in every language, check that the same request arrives, and return curl's requests."""
     for sample in samples:
-        for language, start in zip(
-            LANGUAGES, (r'\Acurl [^"]*"', r'requests\.\w+\(\s*(?:"\w+",\s*)?f?"', "const url = ."), strict=True
-        ):
-            assert re.search(rf'{start}{re.escape(receiver.url)}[/?"]', sample[language]), sample[language]
+        for language in SAMPLE_LANGUAGES:
+            assert re.search(rf"""["'`]{re.escape(receiver.url)}[/?"'`]""", sample[language]), sample[language]
     folder = receiver.folder
     (folder / "node_modules").symlink_to(PACKAGES)
     environments = [_create_environment(sample["curl"], values) for sample in samples]
@@ -107,15 +127,24 @@ def send_samples(samples, receiver, **values):
         _run(["sh", "-uc", sample["curl"]], cwd=folder, env=environment | encoded)
     expected = receiver.take_requests()
 
-    for language, (extension, runner) in _RUNNERS.items():
-        paths = [folder / f"sample{number}.{extension}" for number in range(len(samples))]
-        for path, sample in zip(paths, samples, strict=True):
-            path.write_text(sample[language], encoding="utf-8")
-        _run(runner, list(zip(map(str, paths), environments, strict=True)), cwd=folder, env=environments[0])
+    for language in SAMPLE_LANGUAGES:
+        if language == "curl":
+            continue
+        _run_samples(samples, language, environments, folder)
         for sample, by_curl, request in zip(samples, expected, receiver.take_requests(), strict=True):
             wanted, found = describe_request(by_curl), describe_request(request)
             assert wanted == found, f"{wanted}\n{found}\n{sample[language]}"
     return expected
+
+
+def _run_samples(samples, language, environments, folder):
+    commands = [save_sample(sample, language, folder / f"sample{number}") for number, sample in enumerate(samples)]
+    if language in _BATCH_RUNNERS:
+        paths = [command[-1] for command in commands]
+        _run(_BATCH_RUNNERS[language], list(zip(paths, environments, strict=True)), cwd=folder, env=environments[0])
+        return
+    for command, environment in zip(commands, environments, strict=True):
+        _run(command, cwd=folder, env=environment)
 
 
 def describe_request(request):

@@ -1,4 +1,4 @@
-"""The curl, Python and JavaScript samples of an operation send the same request."""
+"""The samples of an operation send the same request in every language."""
 
 import base64
 import json

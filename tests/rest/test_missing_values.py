@@ -1,22 +1,22 @@
 """A sample that writes sends nothing while a value of its path is missing."""
 
 import json
-import os
 import random
 import re
 import subprocess
 import sys
 
 import pytest
+from apiglot.fragments.tree import SAMPLE_LANGUAGES
 
 from tests.rest.pages import OK, describe_api, render
-from tests.rest.programs import PACKAGES, needs_programs, send_samples
+from tests.rest.programs import ENVIRONMENT, PACKAGES, needs_programs, save_sample, send_samples
 from tests.rest.receiver import receive
 from tests.rest.test_languages import print_page, require
 
 WRITING_METHODS = ("post", "put", "patch", "delete")
 SEGMENTS = ("/{%s}", "/tags/{%s}", "/{%s}.json", "/{%s}:run", "/v{%s}x", "-{%s}")
-# One process tries all the programs of a language, and prints why each stopped.
+# To save time, one process tries all the programs of these languages, and prints why each stopped.
 TRY_PYTHON = """
 import json, os, sys
 for program, environment in json.load(sys.stdin):
@@ -35,7 +35,7 @@ for (const [index, [program, environment]] of (await json(process.stdin)).entrie
   await import(url).catch((error) => console.log(error.message));
 }
 """
-RUNNERS = {
+BATCH_RUNNERS = {
     "python": [sys.executable, "-c", TRY_PYTHON],
     "javascript": ["node", "--input-type=module", "-e", TRY_JAVASCRIPT],
 }
@@ -57,7 +57,7 @@ def draw_paths(seed):
 def list_faulty_environments(path):
     """Yield each variable of a path with an environment that lacks it, and with one in which it is empty."""
     names = [name.upper() for name in re.findall(r"\{(\w+)\}", path)]
-    complete = dict.fromkeys(names, "7") | {"PATH": os.environ["PATH"], "no_proxy": "*"}
+    complete = dict.fromkeys(names, "7") | ENVIRONMENT
     for name in names:
         yield name, {key: value for key, value in complete.items() if key != name}
         yield name, complete | {name: ""}
@@ -66,6 +66,20 @@ def list_faulty_environments(path):
 def print_command(path, method, **more):
     document = describe_api({path: {method: {"tags": ["Shop"], "responses": OK, **more}}})
     return render(document, "operations/shop").find(".//pre").text_content().strip()
+
+
+def check_that_samples_stop(cases, language, folder):
+    """Run samples whose environment lacks a value, and check that each stops with the name of that variable."""
+    if runner := BATCH_RUNNERS.get(language):
+        programs = json.dumps([(sample[language], environment) for sample, _, environment in cases])
+        result = subprocess.run(runner, input=programs, capture_output=True, text=True, check=True, cwd=PACKAGES)
+        assert result.stdout.splitlines() == [f"{name} is unset or empty" for _, name, _ in cases]
+        return
+    for sample, name, environment in cases:
+        command = save_sample(sample, language, folder)
+        result = subprocess.run(command, env=environment, capture_output=True, text=True, check=False)
+        assert result.returncode != 0
+        assert name in result.stderr
 
 
 @pytest.mark.slow
@@ -79,14 +93,8 @@ def test_no_writing_sample_sends_a_request_with_an_unset_or_empty_path_variable(
         for sample, path in zip(samples, paths, strict=True):
             cases += ((sample, *faulty) for faulty in list_faulty_environments(path))
 
-        for sample, name, environment in cases:
-            result = subprocess.run(["sh", "-c", sample["curl"]], env=environment, capture_output=True, check=False)
-            assert result.returncode != 0
-            assert name in result.stderr.decode()
-        for language, runner in RUNNERS.items():
-            programs = json.dumps([(sample[language], environment) for sample, _, environment in cases])
-            result = subprocess.run(runner, input=programs, capture_output=True, text=True, check=True, cwd=PACKAGES)
-            assert result.stdout.splitlines() == [f"{name} is unset or empty" for _, name, _ in cases]
+        for language in SAMPLE_LANGUAGES:
+            check_that_samples_stop(cases, language, tmp_path)
 
         assert receiver.take_requests() == []
         assert len(send_samples(samples, receiver)) == len(paths)

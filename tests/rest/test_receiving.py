@@ -1,15 +1,16 @@
 """A sample saves a file, and prints a stream as it arrives."""
 
 import os
+import signal
 import subprocess
-import sys
 import threading
 from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
 
 import pytest
+from apiglot.fragments.tree import SAMPLE_LANGUAGES
 
 from tests.rest.pages import render
-from tests.rest.programs import LANGUAGES, needs_programs
+from tests.rest.programs import ENVIRONMENT, needs_programs, save_sample
 from tests.rest.test_languages import print_page
 from tests.rest.test_missing_values import print_command
 
@@ -17,7 +18,6 @@ ARCHIVE = b"PK\x03\x04\xff\xfe\x00\x80"
 EVENT = "data: жито\r\n".encode()
 BINARY = {"schema": {"type": "string", "format": "binary"}}
 OBJECT = {"schema": {"type": "object"}}
-PROGRAMS = {"curl": ["sh", "-c"], "python": [sys.executable, "-c"], "javascript": ["node", "--input-type=module", "-e"]}
 
 
 def respond(content, code="200"):
@@ -99,34 +99,49 @@ def samples(server):
     return dict(zip(paths, printed, strict=True))
 
 
-def start(sample, language, folder):
-    environment = {"PATH": os.environ["PATH"], "no_proxy": "*", "PYTHONUTF8": "1"}
-    program = f"exec {sample[language]}" if language == "curl" else sample[language]
-    arguments = [*PROGRAMS[language], program]
-    return subprocess.Popen(arguments, cwd=folder, env=environment, stdout=subprocess.PIPE, stderr=subprocess.DEVNULL)
+@pytest.fixture
+def start(samples, language, tmp_path, tmp_path_factory):
+    """A function that starts the sample of a path in the empty folder `tmp_path`."""
+
+    def start_sample(path):
+        return subprocess.Popen(
+            save_sample(samples[path], language, tmp_path_factory.mktemp("sample")),
+            cwd=tmp_path,
+            env=ENVIRONMENT | {"PYTHONUTF8": "1"},
+            stdout=subprocess.PIPE,
+            stderr=subprocess.DEVNULL,
+            start_new_session=True,
+        )
+
+    return start_sample
+
+
+def stop(program):
+    """End a sample together with the processes that it has started."""
+    os.killpg(program.pid, signal.SIGKILL)
 
 
 @pytest.mark.slow
 @pytest.mark.samples
 @needs_programs
-@pytest.mark.parametrize("language", LANGUAGES)
+@pytest.mark.parametrize("language", SAMPLE_LANGUAGES)
 class TestPrograms:
-    def test_the_chosen_file_is_saved_unchanged(self, samples, language, tmp_path):
-        with start(samples["/manual"], language, tmp_path) as program:
+    def test_the_chosen_file_is_saved_unchanged(self, samples, start, tmp_path):
+        with start("/manual") as program:
             assert program.wait(20) == 0
         assert (tmp_path / "response.zip").read_bytes() == ARCHIVE
         assert " -o " not in samples["/manual"]["built"]
 
-    def test_an_error_is_not_saved_as_the_file(self, samples, language, tmp_path):
-        with start(samples["/missing"], language, tmp_path) as program:
+    def test_an_error_is_not_saved_as_the_file(self, start, tmp_path):
+        with start("/missing") as program:
             assert program.wait(20) != 0
         assert list(tmp_path.iterdir()) == []
 
-    def test_an_event_is_printed_while_its_stream_is_open(self, samples, language, tmp_path):
-        with start(samples["/events"], language, tmp_path) as program:
-            deadline = threading.Timer(10, program.kill)
+    def test_an_event_is_printed_while_its_stream_is_open(self, start):
+        with start("/events") as program:
+            deadline = threading.Timer(10, stop, [program])
             deadline.start()
             has_event = EVENT in iter(program.stdout.readline, b"")
             deadline.cancel()
-            program.kill()
+            stop(program)
         assert has_event

@@ -35,12 +35,23 @@ EXAMPLE_SCRIPT = "assets/example.js"
 EXAMPLE_MODULES = ("assets/example/rules.js", "assets/example/fragment.js")
 """The build puts these at the start of EXAMPLE_SCRIPT, which also runs beside a project's own TREE_SCRIPT."""
 OPERATIONS_SCRIPT = "assets/operations.js"
-_OPERATIONS_NAMES = (
-    "controls folding literals python javascript requests highlight preferences server accept needs connection "
-    "panel continued exchange rail try main"
+SAMPLE_LANGUAGES = ("curl", "python", "javascript")
+"""The languages of REST samples, in the order of their tabs. Each has its file in assets/operations/languages/."""
+
+
+def _locate_operations_modules(names: str) -> tuple[str, ...]:
+    return tuple(f"assets/operations/{name}.js" for name in names.split())
+
+
+_SHARED_MODULES = _locate_operations_modules("controls folding literals languages")
+LANGUAGE_MODULES = tuple(f"assets/operations/languages/{name}.js" for name in SAMPLE_LANGUAGES)
+_RELEASED_PRINTERS = _locate_operations_modules("python javascript")
+"""The paths of these printers in 0.7.0. Only a project can have them now, and overrides.js then uses its copies."""
+_PANEL_MODULES = _locate_operations_modules(
+    "overrides requests highlight preferences server accept needs connection panel continued exchange rail try main"
 )
-OPERATIONS_MODULES = tuple(f"assets/operations/{name}.js" for name in _OPERATIONS_NAMES.split())
-"""The parts of OPERATIONS_SCRIPT, in the same way."""
+OPERATIONS_MODULES = (*_SHARED_MODULES, *LANGUAGE_MODULES, *_PANEL_MODULES)
+"""The built-in parts of OPERATIONS_SCRIPT. Each uses only those before it."""
 SCRIPTS = ("assets/content.js", *OPERATIONS_MODULES, *TREE_MODULES, *EXAMPLE_MODULES, EXAMPLE_SCRIPT)
 """These assets work in any theme, and affect only elements of the class `apiglot`."""
 _TEMPLATE = "partials/fields.html"
@@ -125,7 +136,8 @@ def join_tree_modules(files: Files, config: MkDocsConfig) -> None:
 
     A project's own tree script stays.
     """
-    files.append(File.generated(config, OPERATIONS_SCRIPT, content=_take_scripts(files, OPERATIONS_MODULES)))
+    operations = _take_scripts(files, (*_SHARED_MODULES, *LANGUAGE_MODULES, *_RELEASED_PRINTERS, *_PANEL_MODULES))
+    files.append(File.generated(config, OPERATIONS_SCRIPT, content=operations))
     tree = _take_scripts(files, TREE_MODULES)
     if files.get_file_from_path(TREE_SCRIPT) is None:
         files.append(File.generated(config, TREE_SCRIPT, content=tree))

@@ -1,4 +1,4 @@
-// What python.js and javascript.js share. All three work on the `Request` of document/requests.py, and need no page.
+// Helpers for the printers in languages/. They work on the `Request` of document/requests.py, and need no page.
 //
 // A value is a list of pieces: a string is a literal, and `["TOKEN"]` is an environment variable.
 "use strict";

@@ -2,8 +2,8 @@
 "use strict";
 {
   const { Menu, Tabs, createConnectionMenus, createStatusLabel, element, listChildren, offerFolds, preferences, readName, readNumbers, setShown } = window.apiglotOperations;
+  const { isOffered, sampleLanguages } = window.apiglotOperations;
   const SHORT_SUMMARY = 60;
-  const LANGUAGES = { curl: "curl", python: "Python", javascript: "JavaScript" };
 
   function readSample(box) {
     const first = box.querySelector(":scope > dl > dd > p:first-child:not(.draft, .facts)");
@@ -104,7 +104,10 @@
       });
       const views = [];
       const hasCommand = Boolean(this.#content.querySelector(".cmd, .command"));
-      for (const [key, name] of Object.entries(LANGUAGES).filter(([each]) => connection || (hasCommand && each === "curl"))) {
+      for (const [key, { name }] of sampleLanguages) {
+        // Without a connection, there is only the command that the build wrote.
+        const hasSample = connection ? isOffered(key) : hasCommand && key === "curl";
+        if (!hasSample) continue;
         const isTaken = written.some((view) => view.name.toLowerCase() === name.toLowerCase());
         views.push(...written.filter((view) => view.key === key));
         views.push({ shows: "command", key, name: isTaken ? `${name} (${labels.generated ?? "HTTP"})` : name });

@@ -2,7 +2,7 @@
 // It needs no page, so the tests also run it in Node.js.
 "use strict";
 {
-  const { printJavaScript, printPython } = window.apiglotOperations;
+  const { sampleLanguages } = window.apiglotOperations;
   const LOOPBACK = /^(?:(?:.+\.)?localhost|127(?:\.\d+){3}|0\.0\.0\.0|\[::1?\])$/;
   const HOST = /^(?:[\w.-]+|\[[\da-f:]+\])$/;
   const ORIGIN = /^(?:[^/]*\/\/)?[^/]*/;
@@ -54,7 +54,7 @@
     return { key: move(listed.key), url: move(listed.url), pieces: pieces.filter(Boolean) };
   }
 
-  /** Returns the sample in `curl`, `python` or `javascript`. `accept` is the media type to ask for. */
+  /** Returns the sample in a language, such as `curl`. `accept` is the media type to ask for. */
   function printSample(choices, language, { server = choices.servers[0], credential = choices.credentials[0], body, accept }) {
     const { url, pieces } = keepBasePath(server, choices.servers[0]);
     let { options, request } = credential;
@@ -64,9 +64,8 @@
       const headers = request.headers.map(([name, value]) => [name, name === "Accept" ? [accept] : value]);
       request = { ...request, headers, response: choices.responses.get(accept) };
     }
-    if (language === "curl") return [`${choices.program}"${url}${credential.target}"`, ...options, ...(body?.options ?? [])].join(" \\\n  ");
-    const print = language === "python" ? printPython : printJavaScript;
-    return print({ ...request, server: pieces, body: body?.record });
+    const command = { program: choices.program, url: url + credential.target, options: [...options, ...(body?.options ?? [])] };
+    return sampleLanguages.get(language).print({ ...request, server: pieces, body: body?.record }, command);
   }
 
   /** Returns the names of the environment variables that a sample reads, in any language. */
@@ -79,5 +78,5 @@
     return [...new Set([...inHead, ...inBody].filter(Array.isArray).map(([name]) => name))];
   }
 
-  Object.assign(window.apiglotOperations, { keepBasePath, listVariables, parseServer, printSample, readChoices });
+  Object.assign(window.apiglotOperations, { keepBasePath, listVariables, parseServer, printSample, printsAnyLanguage: true, readChoices });
 }

@@ -141,5 +141,11 @@
     }
   }
 
-  window.apiglotOperations.printPython = (request) => new PythonProgram().print(request);
+  window.apiglotOperations.sampleLanguages.set("python", {
+    name: "Python",
+    print: (request) => new PythonProgram().print(request),
+    tokens: /(?<s1>"""(?:\\.|[^\\])*?"""|"(?:\\.|[^"\\])*"(?!:))|(?<nt>"(?:\\.|[^"\\])*")|(?<s2>f"(?:\\.|[^"\\])*")|\b(?:(?<k>import|from|for|in|if|not|raise|with|as)|(?<kc>True|False|None|\d[\d.]*)|(?<nv>[A-Z][A-Z\d_]*))\b/g,
+    variables: /(\{\w+\})/,
+    run: "python sample.py",
+  });
 }

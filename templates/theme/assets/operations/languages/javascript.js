@@ -163,5 +163,11 @@
     }
   }
 
-  window.apiglotOperations.printJavaScript = (request) => new JavaScriptProgram().print(request);
+  window.apiglotOperations.sampleLanguages.set("javascript", {
+    name: "JavaScript",
+    print: (request) => new JavaScriptProgram().print(request),
+    tokens: /(?<s1>"(?:\\.|[^"\\])*"(?!:))|(?<nt>"(?:\\.|[^"\\])*")|(?<s2>`(?:\\.|[^`\\])*`)|(?<c1>\/\/.*)|(?<!\.)\b(?:(?<k>import|from|const|await|new|for|of|if|throw)|(?<kc>true|false|null|\d[\d.]*)|(?<nv>process\.env\.\w+))\b/g,
+    variables: /((?<!\\)\$\{[^}]*\})/,
+    run: "node sample.mjs",
+  });
 }

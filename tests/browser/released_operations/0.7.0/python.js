@@ -1,0 +1,126 @@
+// Prints a request as a Python program that uses `requests`.
+"use strict";
+{
+  const { convertJson, decodePairs, enclose, escapeLines, hasRepeatedName, isAscii, isVariable } = window.apiglotOperations.literals;
+  const { joinPairs, joinParagraphs, listHeaders, quote, splitTarget } = window.apiglotOperations.literals;
+  const INDENT = "    ";
+  const METHODS = ["GET", "HEAD", "POST", "PUT", "PATCH", "DELETE", "OPTIONS"];
+  const CONSTANTS = { true: "True", false: "False", null: "None" };
+
+  const convertToken = (token) => (token.startsWith("\n") ? token + token.slice(1) : (CONSTANTS[token] ?? token));
+
+  /** Returns a dictionary of printed names and values, or a list of pairs if a name repeats. */
+  function formatPairs(pairs) {
+    if (hasRepeatedName(pairs)) return enclose("[", pairs.map((pair) => `(${pair.join(", ")})`), "]", INDENT);
+    return enclose("{", pairs.map((pair) => pair.join(": ")), "}", INDENT);
+  }
+
+  function formatText(text) {
+    return /["\n]/.test(text) ? `"""${escapeLines(text).replace(/"(?="|$)/g, '\\"')}"""` : quote(text);
+  }
+
+  class PythonProgram {
+    #imports = new Set(["import requests"]);
+    /** The expression of each environment variable, by its name. */
+    #variables = new Map();
+    #statements = [];
+    #headers = [];
+
+    print(request) {
+      const { method, server, login, certificate, body } = request;
+      const { target, parameters } = splitTarget(request);
+      this.#encodeVariables(target);
+      const args = [this.#format([...server, ...target])];
+      if (!METHODS.includes(method)) args.unshift(quote(method));
+      if (parameters.length) args.push(`params=${this.#formatFields(parameters)}`);
+      for (const [name, value] of listHeaders(request)) this.#addHeader(name, value);
+      const content = body && this.#addBody(body);
+      if (this.#headers.length) args.push(`headers=${formatPairs(this.#headers)}`);
+      if (login) args.push(`auth=${this.#formatLogin(login)}`);
+      if (certificate) args.push(`cert=(${certificate.map((each) => this.#read(each)).join(", ")})`);
+      if (content) args.push(content);
+
+      const call = `response = requests.${METHODS.includes(method) ? method.toLowerCase() : "request"}(`;
+      return joinParagraphs(
+        [...(this.#variables.size ? ["import os"] : []), ...this.#imports],
+        [...this.#variables].map((pair) => pair.join(" = ")),
+        this.#statements,
+        [enclose(call, args, ")", INDENT), "print(response.status_code, response.text)"],
+      );
+    }
+
+    #read([name]) {
+      if (!this.#variables.has(name)) this.#variables.set(name, `os.environ["${name}"]`);
+      return name;
+    }
+
+    #encodeVariables(pieces) {
+      for (const [name] of pieces.filter(isVariable)) {
+        this.#imports.add("from urllib.parse import quote");
+        this.#variables.set(name, `quote(os.environ["${name}"], safe="")`);
+      }
+    }
+
+    #format(pieces) {
+      if (!pieces.some(isVariable)) return quote(pieces.join(""));
+      if (pieces.length === 1) return this.#read(pieces[0]);
+      return `f${quote(pieces.map((piece) => (isVariable(piece) ? `{${this.#read(piece)}}` : piece.replace(/[{}]/g, "$&$&"))).join(""))}`;
+    }
+
+    #formatFields(pairs) {
+      return formatPairs(pairs.map(([name, value]) => [quote(name), this.#format(value)]));
+    }
+
+    // The library sends text as Latin-1, unless it gets bytes.
+    #addHeader(name, value) {
+      this.#headers.push([quote(name), this.#format(value) + (isAscii(value) ? "" : ".encode()")]);
+    }
+
+    #formatLogin([scheme, ...variables]) {
+      const [user, password] = variables.map((each) => this.#read(each));
+      return scheme === "digest" ? `requests.auth.HTTPDigestAuth(${user}, ${password})` : `(${user}.encode(), ${password}.encode())`;
+    }
+
+    /** Adds the statements and the header that a body needs, and returns its argument. */
+    #addBody(body) {
+      const { content_type: type, text = "", file, fields, parts } = body;
+      if (fields) return this.#addFields(fields);
+      if (parts) return type ? this.#addMultipart(parts, type) : `files=${this.#formatParts(parts)}`;
+      const json = convertJson(body, convertToken);
+      if (!json || type !== "application/json") this.#addHeader("Content-Type", [type]);
+      if (file) return `data=open(${quote(file)}, "rb")`;
+      if (json) return `json=${json}`;
+      this.#statements.push(`body = ${formatText(text)}`);
+      return "data=body.encode()";
+    }
+
+    #addFields(fields) {
+      const plain = decodePairs(fields);
+      if (plain) return `data=${this.#formatFields(plain)}`;
+      const pieces = joinPairs(fields, "&");
+      this.#encodeVariables(pieces);
+      this.#addHeader("Content-Type", ["application/x-www-form-urlencoded"]);
+      return `data=${this.#format(pieces)}`;
+    }
+
+    /** `requests` writes only multipart/form-data, so another type needs the library below it. */
+    #addMultipart(parts, type) {
+      this.#imports.add("from urllib3 import encode_multipart_formdata");
+      this.#statements.push(`body, form_type = encode_multipart_formdata(${this.#formatParts(parts, ".read()")})`);
+      this.#headers.push(['"Content-Type"', `form_type.replace("multipart/form-data", ${quote(type)})`]);
+      return "data=body";
+    }
+
+    #formatParts(parts, read = "") {
+      const formatPart = ({ value, content_type: type, is_file: isFile }) => {
+        const content = this.#format([value]);
+        if (isFile) return enclose("(", [`os.path.basename(${content})`, `open(${content}, "rb")${read}`, quote(type ?? "application/octet-stream")], ")", INDENT);
+        if (type) return `(None, ${content}, ${quote(type)})`;
+        return read ? content : `(None, ${content})`;
+      };
+      return formatPairs(parts.map((part) => [this.#format([part.name]), formatPart(part)]));
+    }
+  }
+
+  window.apiglotOperations.printPython = (request) => new PythonProgram().print(request);
+}
