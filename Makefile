@@ -1,6 +1,6 @@
 # Run `make` to list the targets. Unless a target says otherwise, it needs only Python, make and git.
 
-# Prefer a Python that has a wheel of the CEL library (see pyproject.toml) and can make environments.
+# Prefer a Python that has a wheel of the CEL library (see pyproject.toml) and the venv module.
 find_python = $(shell for each in python3 python3.14 python3.13 python3.12 python3.11 python3.15; do \
 	"$$each" -c '$(1)' 2>/dev/null && echo "$$each" && break; done)
 HAS_CEL_WHEEL := import ensurepip, sys; sys.exit(not (3, 11) <= sys.version_info < (3, 15) or sys.implementation.name != "cpython")
@@ -50,22 +50,22 @@ serve: $(VENV)/.runtime ## preview the site, reloading when catalogs, the model 
 	@$(BIN)/apiglot serve $(ARGS)
 
 .PHONY: diff
-diff: $(VENV)/.runtime ## show the doc-diff of your work against BASE=main, as its pull request gets it
+diff: $(VENV)/.runtime ## show the doc-diff that a pull request against BASE=main would get
 	@$(BIN)/apiglot diff "$(BASE)..." --ack .github/acknowledgements.yml --output html=build/diff.html $(ARGS)
 
-# These start many processes, which should share compiled files.
+# These targets start many Python processes. Let them cache bytecode, even if the environment disables that.
 site serve diff check docs test test-quick test-extended test-all bench: export PYTHONDONTWRITEBYTECODE :=
 
-test: setup ## run the tests that need only Python; select some with ARGS="tests/i18n -k merge"
+test: setup ## run the fast tests that need only Python; select some with ARGS="tests/i18n -k merge"
 	@$(PYTEST) -m "not extended" $(ARGS)
 
-test-quick: setup ## run those of them that need no project on disk
+test-quick: setup ## run the fast tests that need no project on disk
 	@$(PYTEST) -m "not extended and not disk" $(ARGS)
 
-test-extended: setup ## run the rest: browser, API server, real documents and long property tests
+test-extended: setup ## run the slow tests, and those that need a browser, an API server or real documents
 	@$(PYTEST) -m extended $(ARGS)
 
-test-all: setup ## run both, with the repetitions that CI leaves out
+test-all: setup ## run the fast and the extended tests, including the repetitions that CI leaves out
 	@$(PYTEST) $(ARGS)
 
 .PHONY: keyword-tests
@@ -73,7 +73,7 @@ keyword-tests: setup ## run the tests that guard a new schema keyword, badge, di
 	@$(BIN)/python -m pytest -m "not extended" $(KEYWORD_TESTS) $(ARGS)
 
 .PHONY: release-check
-release-check: setup ## check what may lag between releases: the Ukrainian and Korean labels and guides
+release-check: setup ## check that the Ukrainian and Korean labels and guides are complete
 	@$(BIN)/python -m pytest -m release $(ARGS)
 
 test-weblate: setup build/weblate/.ready ## run the translation loop against a real Weblate; needs PostgreSQL
@@ -125,7 +125,7 @@ built-in-export: setup ## write the untranslated messages of DOCUMENT=swagger.js
 	@test -n "$(DOCUMENT)" || { echo "Name a Kubernetes OpenAPI document: make $@ DOCUMENT=swagger.json" >&2; exit 2; }
 	@$(BIN)/python -m tools.built_in export "$(DOCUMENT)" build/built-in $(ARGS)
 
-built-in-import: setup ## store the reviewed entries of those files as built-in translations
+built-in-import: setup ## store the reviewed entries of build/built-in/<language>.po as built-in translations
 	@$(BIN)/python -m tools.built_in import build/built-in
 
 .PHONY: feature-gates
@@ -185,7 +185,8 @@ $(VENV)/.locked: requirements-runtime.lock
 	@$(BIN)/python $(PIP) install --no-compile --require-hashes --requirement requirements-runtime.lock
 	@touch $@
 
-# `site` has the oldest Material that Apiglot's own sites accept. `guest` has the oldest of all, and no CEL library.
+# Two environments with the lowest allowed dependencies. `site` has the oldest Material that Apiglot's own sites accept.
+# `guest` has the oldest Material that a host site may use, and no CEL library.
 build/lowest/.ready: pyproject.toml $(TOOLS)/.ready
 	@for each in site guest; do $(TOOLS)/bin/uv venv --quiet --clear --python "$(PYTHON)" $(@D)/$$each || exit; done
 	@$(LOWEST) --python $(@D)/site 'mkdocs-material==9.7.7'
@@ -193,14 +194,14 @@ build/lowest/.ready: pyproject.toml $(TOOLS)/.ready
 	@$(TOOLS)/bin/uv pip uninstall --quiet --python $(@D)/guest cel-expr-python
 	@touch $@
 
-# The fork has the same files as Material, so it needs an environment without it.
+# MaterialX is a fork of Material that installs the same files, so the two cannot share an environment.
 build/materialx/.ready: Makefile pyproject.toml $(TOOLS)/.ready
 	@$(TOOLS)/bin/uv venv --quiet --clear --python "$(PYTHON)" $(@D)
 	@echo mkdocs-material > $(@D)/excludes.txt
 	@$(TOOLS)/bin/uv pip install --quiet --python $(@D) --excludes $(@D)/excludes.txt --editable . $(MATERIALX) $(MATERIALX_PINS)
 	@touch $@
 
-# borgbackup is only for backups, and needs C headers to build.
+# Leave out borgbackup: Weblate uses it only for backups, and it needs C headers to build.
 build/weblate/.ready: $(TOOLS)/.ready
 	@$(TOOLS)/bin/uv venv --quiet --allow-existing --python 3.12 $(@D)
 	@echo 'borgbackup; sys_platform == "never"' > $(@D)/overrides.txt
