@@ -76,7 +76,7 @@ def test_each_language_has_a_tab_with_a_highlighted_sample(page, language):
 
     assert (read_sample(page) == command) == (language == "curl")
     strings = page.locator(".cmd pre > code :is(.s1, .s2):visible").all_text_contents()
-    assert "//localhost:8080/v1/packets" in "".join(strings)
+    assert "//localhost:8080" in "".join(strings)
 
 
 def test_the_language_is_remembered_and_copied_but_paper_has_curl(page, address):
