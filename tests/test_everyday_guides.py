@@ -48,6 +48,16 @@ def reader(started: Path, tmp_path: Path) -> Reader:
     return reader
 
 
+def test_a_first_site_is_built_without_a_project(tmp_path: Path):
+    reader = Reader(tmp_path, in_process=True)
+    reader.follow(Block("yaml", "crds/greenhouse.yaml", (ROOT / "docs/en/guides/greenhouse.yaml").read_text("utf-8")))
+    (build,) = list_steps("installation")
+
+    reader.follow(build)
+
+    assert (tmp_path / "out/index.html").is_file()
+
+
 def test_a_model_is_written_from_scratch(tmp_path: Path):
     reader = Reader(tmp_path, in_process=True)
     reader.run("apiglot init lamps --locales en,uk; cd lamps")

@@ -1,0 +1,142 @@
+"""List the pictures: the page that each one shows, and the path where it belongs."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+from pathlib import Path
+
+from playwright.sync_api import Browser
+
+from tools.pictures import sites
+from tools.pictures.camera import cut_around, cut_article, frame, open_page, print_row
+from tools.pictures.labels import label_field
+
+Pictures = Iterator[tuple[Path, bytes]]
+
+LOCALES = ("en", "uk", "ko")
+README_PICTURE = sites.ROOT / "docs/page.png"
+
+# The widths of the window.
+PHONE = 360
+NARROW = 440
+COLUMN = 560
+REPORT = 960
+DESKTOP = 1280
+WIDE = 1440
+"""Wide enough for the two columns of a REST operation, and for the Ukrainian header of a kind."""
+
+GREENHOUSE_URL = "reference/garden/greenhouse-v1/"
+LAMP_URL = "en/reference/light/lamp-v1/"
+SPRINKLER_URL = "en/reference/garden/sprinkler-v1/"
+
+
+def locate(name: str, locale: str = "en") -> Path:
+    """Return the path of a picture of the manual."""
+    return sites.ROOT / "docs" / locale / "guides/images" / f"{name}.png"
+
+
+def select_fields(first: str, last: str) -> str:
+    """Return a selector for the fields from one anchor to another."""
+    return f'[id="{first}"], [id="{last}"] + dd'
+
+
+def photograph_sample(browser: Browser, scratch: Path) -> Pictures:
+    """Yield the picture of the README, and the field tree in each language."""
+    project = scratch / "sample"
+    sites.copy_sample(project)
+    site = sites.build_project(project)
+
+    with open_page(browser, site, "en/reference/storage/csi-driver-v1/", DESKTOP, height=860) as page:
+        desktop = page.screenshot()
+    with open_page(browser, site, "uk/reference/storage/csi-driver-v1/", PHONE, height=860) as page:
+        phone = page.screenshot()
+    yield README_PICTURE, print_row(browser, frame(desktop), frame(phone))
+
+    for locale in LOCALES:
+        with open_page(browser, site, f"{locale}/reference/storage/storage-class-v1/#path=reclaimPolicy", WIDE) as page:
+            tree = cut_around(page, ".fields-layout", margin_y=10)
+        yield locate("tree", locale), print_row(browser, frame(tree))
+
+
+def photograph_tutorial(browser: Browser, scratch: Path) -> Pictures:
+    """Yield the tutorial's project after its first build, after its translation, and after a change."""
+    project = scratch / "tutorial/garden"
+    sites.start_garden(project)
+    site = sites.build_project(project)
+    for locale in LOCALES:
+        with open_page(browser, site, f"{locale}/{GREENHOUSE_URL}", WIDE, height=1040) as page:
+            screen = page.screenshot()
+        yield locate("tutorial-page", locale), print_row(browser, frame(screen))
+
+    sites.translate_as_in_the_tutorial(project)
+    site = sites.build_project(project)
+    # The English tutorial translates into Ukrainian.
+    for guide_locale, page_locale in (("en", "uk"), ("uk", "uk"), ("ko", "ko")):
+        with open_page(browser, site, f"{page_locale}/{GREENHOUSE_URL}", COLUMN) as page:
+            fields = cut_around(page, select_fields("Greenhouse.spec-robots", "Greenhouse.spec-settings"), margin_y=-1)
+        yield locate("tutorial-translation", guide_locale), print_row(browser, frame(fields))
+
+    for locale in LOCALES:
+        with open_page(browser, site, f"{locale}/coverage/", COLUMN) as page:
+            status = cut_around(page, "xpath=//article//h1 | (//article//table)[2]")
+        yield locate("status", locale), print_row(browser, frame(status))
+
+    with open_page(browser, sites.write_page_diff(project), "", REPORT, height=1260) as page:
+        report = page.screenshot()
+    yield locate("page-diff"), print_row(browser, frame(report))
+
+
+def photograph_layouts(browser: Browser, scratch: Path) -> Pictures:
+    """Yield the fields and the table of contents of one kind, in both layouts."""
+    frames = []
+    for layout in ("full", "compact"):
+        site = sites.build_source(scratch / layout, sites.SPRINKLER, "--layout", layout)
+        with open_page(browser, site, SPRINKLER_URL, PHONE) as page:
+            fields = cut_around(page, select_fields("Sprinkler.spec", "Sprinkler.spec-log"))
+        with open_page(browser, site, SPRINKLER_URL, DESKTOP, height=1200) as page:
+            contents = cut_around(page, ".md-sidebar--secondary nav >> nth=0")
+        frames.append(frame(fields, contents, caption=f"layout: {layout}"))
+    yield locate("layouts"), print_row(browser, *frames)
+
+
+def photograph_lamp(browser: Browser, scratch: Path) -> Pictures:
+    """Yield the labelled field, and the badges before and after their correction."""
+    project = scratch / "lamps"
+    sites.start_lamps(project)
+    site = sites.build_project(project)
+    with open_page(browser, site, LAMP_URL, COLUMN) as page:
+        badges = cut_around(page, select_fields("Lamp.spec-bulbs", "Lamp.spec-watts"), margin_y=-1)
+    yield locate("badges"), print_row(browser, frame(badges))
+
+    with open_page(browser, site, LAMP_URL, NARROW) as page:
+        drawing = label_field(page)
+    yield locate("field-templates"), print_row(browser, drawing)
+
+    sites.correct_badges(project)
+    site = sites.build_project(project)
+    with open_page(browser, site, LAMP_URL, COLUMN) as page:
+        title = cut_around(page, "article h1", margin_y=8)
+        fields = cut_around(page, select_fields("Lamp.spec-pauseSeconds", "Lamp.spec-socket"), margin_y=-1)
+    yield locate("badges-corrected"), print_row(browser, frame(title, fields))
+
+
+def photograph_operation(browser: Browser, scratch: Path) -> Pictures:
+    """Yield an operation of the example REST API."""
+    site = sites.build_source(scratch / "rest", sites.REST_API)
+    with open_page(browser, site, "en/reference/operations/orders/", WIDE) as page:
+        operation = cut_article(page, "#post-orders", max_height=1100)
+    yield locate("rest-operation"), print_row(browser, frame(operation))
+
+
+def take_pictures(browser: Browser, scratch: Path) -> dict[Path, bytes]:
+    """Build the sites in an empty folder, and return each PNG by the path where it belongs."""
+    pictures: dict[Path, bytes] = {}
+    for photograph in (
+        photograph_sample,
+        photograph_tutorial,
+        photograph_layouts,
+        photograph_lamp,
+        photograph_operation,
+    ):
+        pictures.update(photograph(browser, scratch))
+    return pictures

@@ -1,0 +1,114 @@
+"""Build the sites that the pictures show. Where a guide shows an edit, the edit is read from that guide."""
+
+from __future__ import annotations
+
+import shutil
+import subprocess
+import sys
+from pathlib import Path
+
+import polib
+
+from tests.guide_runner import Reader, blocks
+
+ROOT = Path(__file__).parents[2]
+GREENHOUSE = ROOT / "docs/en/guides/greenhouse.yaml"
+REST_API = ROOT / "tools/example_rest.yaml"
+LAMP = Path(__file__).with_name("lamp.yaml")
+SPRINKLER = Path(__file__).with_name("sprinkler.yaml")
+
+HUMIDITY = "Relative humidity in percent. `0` leaves it to chance."
+WINDOWS = "The windows in the roof."
+TRANSLATIONS = {HUMIDITY: "Відносна вологість у відсотках. `0` — без регулювання.", WINDOWS: "Вікна на стелі."}  # noqa: RUF001
+CORRECTIONS = {WINDOWS: "Вікна в даху."}
+
+COMMIT = """
+export GIT_CONFIG_GLOBAL=/dev/null GIT_AUTHOR_DATE=2026-01-01T00:00Z GIT_COMMITTER_DATE=2026-01-01T00:00Z
+git init --quiet --initial-branch main
+git add --all
+git -c user.name=Apiglot -c user.email=apiglot@example.org commit --quiet --message Start
+"""
+"""The report shows the hash of this commit, so its date and author are fixed."""
+
+
+def run_apiglot(folder: Path, *arguments: str) -> None:
+    """Run a command in a folder, and stop with its output if it fails."""
+    command = [sys.executable, "-m", "apiglot", *arguments]
+    result = subprocess.run(command, cwd=folder, capture_output=True, text=True, check=False)  # noqa: S603
+    if result.returncode:
+        sys.exit(f"apiglot {' '.join(arguments)} failed:\n{result.stdout}{result.stderr}")
+
+
+def build_project(project: Path) -> Path:
+    """Build a project, and return its site."""
+    run_apiglot(project, "build")
+    return project / "site"
+
+
+def build_source(folder: Path, source: Path, *options: str) -> Path:
+    """Build a CRD or an OpenAPI document without a project, and return its site."""
+    folder.mkdir()
+    run_apiglot(folder, "build", str(source), "--site", "site", *options)
+    return folder / "site"
+
+
+def copy_sample(project: Path) -> None:
+    """Copy this repository's sample project."""
+    for name in ("docs", "locales", "model", "templates"):
+        shutil.copytree(ROOT / name, project / name)
+    for name in ("apiglot.yml", "mkdocs.yml"):
+        shutil.copy(ROOT / name, project)
+
+
+def start_garden(project: Path) -> None:
+    """Create the tutorial's project and its source, side by side in a new folder."""
+    project.parent.mkdir()
+    shutil.copy(GREENHOUSE, project.parent)
+    run_apiglot(project.parent, "init", project.name, GREENHOUSE.name, "--locales", "en,uk,ko", "--title", "Garden API")
+
+
+def translate_as_in_the_tutorial(project: Path) -> None:
+    """Make the edits of PO files that the Ukrainian and the Korean tutorial show."""
+    reader = Reader(project)
+    for locale in ("uk", "ko"):
+        for block in blocks("tutorial", locale):
+            if block.title.endswith(".po"):
+                reader.follow(block)
+
+
+def translate(project: Path, translations: dict[str, str]) -> None:
+    """Write Ukrainian translations, keyed by their English, into the tutorial's project."""
+    catalog = polib.pofile(str(project / "locales/uk/LC_MESSAGES/garden.po"))
+    for english, ukrainian in translations.items():
+        entry = catalog.find(english)
+        if entry is None:
+            sys.exit(f"{GREENHOUSE.name} no longer has the description {english!r}; update {Path(__file__).name}")
+        entry.msgstr = ukrainian
+    catalog.save()
+
+
+def write_page_diff(project: Path) -> Path:
+    """Commit the tutorial's project, change a description and a translation, and return the folder of the report."""
+    translate(project, TRANSLATIONS)
+    Reader(project.parent).run(COMMIT)
+
+    source = project.with_name(GREENHOUSE.name)
+    source.write_text(source.read_text("utf-8").replace("leaves it to chance", "turns the humidifier off"), "utf-8")
+    translate(project, CORRECTIONS)
+    run_apiglot(project, "sync")
+
+    report = project / "report"
+    report.mkdir()
+    run_apiglot(project, "diff", "main...", "--output", "html=report/index.html")
+    return report
+
+
+def start_lamps(project: Path) -> None:
+    """Create a project with the Lamp of the guide to badges."""
+    run_apiglot(project.parent, "init", project.name, str(LAMP), "--locales", "en")
+
+
+def correct_badges(project: Path) -> None:
+    """Write the overlay that the guide to badges shows."""
+    (overlay,) = (block for block in blocks("badges") if block.title.startswith("model/overlay/"))
+    Reader(project).follow(overlay)
