@@ -108,23 +108,31 @@ def split_into_files(api: Api) -> dict[str, Record]:
     header = ApiFile(format=FORMAT, title=api.title, sources=api.sources, groups=api.groups, former=api.former)
     if api.sorts_operations and any(map(is_handwritten_rest, api.discovery)):
         header = msgspec.structs.replace(header, operation_order="path")
-    found: dict[str, Record] = {"api": header}
+
+    files: dict[str, Record] = {"api": header}
     if api.parameters:
-        found["parameters"] = ParametersFile(parameters=api.parameters)
+        files["parameters"] = ParametersFile(parameters=api.parameters)
     if api.discovery:
-        found["discovery"] = DiscoveryFile(operations=_order_for_storage(api))
+        files["discovery"] = DiscoveryFile(operations=_order_for_storage(api))
     if api.releases:
-        found["changes"] = ChangesFile(releases=api.releases)
-    return found | dict(Stems(api).pages(api))
+        files["changes"] = ChangesFile(releases=api.releases)
+    files.update(Stems(api).pages(api))
+    return files
 
 
 def _order_for_storage(api: Api) -> tuple[Operation, ...]:
     """Return the operations without a kind: the hand-written ones in the order of their pages, then the others."""
     if api.own_source is None:
         return api.discovery
-    places = [(tag.name, request) for tag in api.own_source.tags for request in tag.operations]
+    places = []
+    for tag in api.own_source.tags:
+        places += [(tag.name, request) for request in tag.operations]
     ranks = {place: rank for rank, place in enumerate(places)}
-    return tuple(sorted(api.discovery, key=lambda each: ranks.get((each.tag, each.request), len(ranks))))
+
+    def find_rank(operation: Operation) -> int:
+        return ranks.get((operation.tag, operation.request), len(ranks))
+
+    return tuple(sorted(api.discovery, key=find_rank))
 
 
 def format_file(file: Record, path: str) -> str:
@@ -133,7 +141,9 @@ def format_file(file: Record, path: str) -> str:
     Raises:
         ModelError: A value cannot be written as YAML.
     """
-    schema = f"{'../' * path.count('/')}.schema/{SCHEMAS[type(file)]}.json"
+    # The first line tells editors where the file's JSON Schema is, relative to the file.
+    to_model_folder = "../" * path.count("/")
+    schema = f"{to_model_folder}.schema/{SCHEMAS[type(file)]}.json"
     try:
         return dump_record(file, schema=schema)
     except ModelError as error:
@@ -146,13 +156,15 @@ def index_files(paths: Iterable[str], folder: str = "model") -> dict[str, str]:
     Raises:
         ModelError: A stem has both a .yaml and a .yml file.
     """
-    found: dict[str, str] = {}
+    paths_by_stem: dict[str, str] = {}
     for path in sorted(paths):
-        if not path.startswith(("overlay/", ".")):
-            other = found.setdefault(path.removesuffix(".yaml").removesuffix(".yml"), path)
-            if other != path:
-                raise ModelError(f"{folder}/{other} exists too; merge the two files", where=f"{folder}/{path}")
-    return found
+        if path.startswith(("overlay/", ".")):
+            continue
+        stem = path.removesuffix(".yaml").removesuffix(".yml")
+        first_path = paths_by_stem.setdefault(stem, path)
+        if first_path != path:
+            raise ModelError(f"{folder}/{first_path} exists too; merge the two files", where=f"{folder}/{path}")
+    return paths_by_stem
 
 
 def read_format(text: str, where: str) -> int | None:
@@ -173,7 +185,9 @@ def load_model(texts: Mapping[str, str], *, folder: str = "model") -> Api:
         ModelError: A file is invalid. The error has its path, line and JSON Pointer.
     """
     paths = index_files(texts, folder)
-    return _ModelLoader(texts, paths, folder).load() if paths else Api()
+    if not paths:
+        return Api()
+    return _ModelLoader(texts, paths, folder).load()
 
 
 class _ModelLoader:
@@ -184,69 +198,86 @@ class _ModelLoader:
         self._texts = {stem: texts[path] for stem, path in paths.items()}
         self._folder = folder
         self._definitions: dict[str, str] = {}
+        """The stem of the file that defines each type."""
         self._kinds: dict[object, str] = {}
+        """The stem of the file that defines each group, version and kind."""
         self._parameters: dict[str, Parameter] = {}
+        """The content of parameters.yaml, by key."""
         self._set_parameters: dict[str, Parameter] = {}
+        """The parameters that came with a set of operations, such as `standard`."""
         self._set_users: set[str] = set()
+        """The stems of the files that name such a set."""
         self._own_source: Source | None = None
+        """The REST API that a hand-written discovery.yaml describes."""
 
     def load(self) -> Api:
         """Return the sorted model."""
         header = self._read_header()
         files = self._read_files()
-        parameters = files.get("parameters", ParametersFile(parameters=())).parameters
-        discovery = files.get("discovery", DiscoveryFile(operations=())).operations
-        releases = files.get("changes", ChangesFile(releases=())).releases
-        self._check_distinct("parameters", "/parameters", [parameter.key for parameter in parameters])
+        parameters = files["parameters"].parameters if "parameters" in files else ()
+        discovery = files["discovery"].operations if "discovery" in files else ()
+        releases = files["changes"].releases if "changes" in files else ()
         pages: dict[str, Page] = {stem: file for stem, file in files.items() if isinstance(file, Page)}
+
+        self._check_distinct("parameters", "/parameters", [parameter.key for parameter in parameters])
         # Only api.yaml describes the sources. A hand-written model has nothing to lose without it.
-        if "api" not in self._paths and any(entry.source for entry in (*pages.values(), *discovery)):
+        has_imported_parts = any(part.source for part in (*pages.values(), *discovery))
+        if has_imported_parts and "api" not in self._paths:
             raise ModelError(f"there is no api.yaml; create it with the line `format: {FORMAT}`", where=self._folder)
         self._check_operations("discovery", discovery)
-        self._check_type_chains({stem: page for stem, page in pages.items() if not page.source})
+        handwritten_pages = {stem: page for stem, page in pages.items() if not page.source}
+        self._check_type_chains(handwritten_pages)
+
+        resources, common = [], []
         for stem, page in pages.items():
-            pages[stem] = (
-                self._register_resource(stem, page) if isinstance(page, Resource) else self._register_common(stem, page)
-            )
+            if isinstance(page, Resource):
+                pages[stem] = resource = self._register_resource(stem, page)
+                resources.append(resource)
+            else:
+                pages[stem] = definition = self._register_common(stem, page)
+                common.append(definition)
+
         own_source, sorts_operations = self._describe_own_api(header, discovery)
-        api = sort_model(
-            Api(
-                title=header.title,
-                sources=header.sources,
-                groups=header.groups,
-                former=header.former,
-                resources=tuple(page for page in pages.values() if isinstance(page, Resource)),
-                common=tuple(page for page in pages.values() if isinstance(page, CommonDefinition)),
-                discovery=discovery,
-                parameters=tuple((self._set_parameters | self._parameters).values()),
-                releases=releases,
-                own_source=own_source,
-                sorts_operations=sorts_operations,
-            )
+        all_parameters = self._set_parameters | self._parameters
+        api = Api(
+            title=header.title,
+            sources=header.sources,
+            groups=header.groups,
+            former=header.former,
+            resources=tuple(resources),
+            common=tuple(common),
+            discovery=discovery,
+            parameters=tuple(all_parameters.values()),
+            releases=releases,
+            own_source=own_source,
+            sorts_operations=sorts_operations,
         )
+        api = sort_model(api)
         self._check_names(api, pages)
         return api
 
     def _describe_own_api(self, header: ApiFile, operations: Iterable[Operation]) -> tuple[Source | None, bool]:
         """Return the hand-written REST API, and whether its operations are sorted as they were before format 8."""
-        own = list(filter(is_handwritten_rest, operations))
-        source = self._own_source
-        if any(not each.name for each in header.sources):
-            if source:
-                message = "api.yaml describes these operations too, as a source without a name; remove that source"
-                raise ModelError(message, where=self._where("discovery"))
+        own_source = self._own_source
+        is_described_in_header = any(not source.name for source in header.sources)
+        if is_described_in_header and own_source:
+            message = "api.yaml describes these operations too, as a source without a name; remove that source"
+            raise ModelError(message, where=self._where("discovery"))
+        handwritten = list(filter(is_handwritten_rest, operations))
+        if is_described_in_header or not handwritten:
             return None, False
-        if not own:
-            return None, False
-        if source and not source.title:
-            source = msgspec.structs.replace(source, title="API")
-        is_earlier = header.format < _FIRST_FORMAT_WITH_ORDER and source is None
-        is_sorted = is_earlier or header.operation_order == "path"
-        if is_sorted and source is None:
+
+        if own_source and not own_source.title:
+            own_source = msgspec.structs.replace(own_source, title="API")
+        has_earlier_format = header.format < _FIRST_FORMAT_WITH_ORDER and own_source is None
+        is_sorted = has_earlier_format or header.operation_order == "path"
+        if is_sorted and own_source is None:
+            # There is neither a description nor an order to record.
             return None, True
-        return add_tags(source, own, keeps_order=not is_sorted), is_sorted
+        return add_tags(own_source, handwritten, keeps_order=not is_sorted), is_sorted
 
     def _where(self, stem: str) -> str:
+        """Return the path of a file as error messages show it."""
         path = self._paths.get(stem, f"{stem}.yaml")
         return f"{self._folder}/{path}" if self._folder else path
 
@@ -254,94 +285,104 @@ class _ModelLoader:
         return WrittenEntry.parse(self._texts.get(stem, ""), self._where(stem))
 
     def _choose_record(self, stem: str) -> type[Record]:
+        """Return the class of a file's content, which follows from its path."""
         if stem in _SHARED:
             return _SHARED[stem]
-        if stem.count("/") == 1 and stem != self._paths[stem]:
+        has_yaml_extension = stem != self._paths[stem]
+        if stem.count("/") == 1 and has_yaml_extension:
             return CommonDefinition if stem.startswith("definitions/") else Resource
         message = "not a model file; rename it to <group>/<kind>-<version>.yaml or move it out of the model"
         raise ModelError(message, where=self._where(stem))
 
     def _read_files(self) -> dict[str, Any]:
-        """Return the record of each file but api.yaml and operations.yaml, and collect the parameters."""
-        types = {stem: self._choose_record(stem) for stem in self._texts if stem not in ("api", OPERATION_SETS)}
+        """Return the record of each file but api.yaml and operations.yaml, and collect the parameters.
+
+        An imported file converts directly. A hand-written one may use short forms, such as `type: LampSpec` for a full
+        name. Those can be expanded only once the names of all types are known, so such files wait for a second pass.
+        """
+        classes = {stem: self._choose_record(stem) for stem in self._texts if stem not in ("api", OPERATION_SETS)}
         files: dict[str, Any] = {}
-        short: dict[str, WrittenEntry] = {}
+        short_files: dict[str, WrittenEntry] = {}
         names: list[str] = []
         handwritten_names: list[str] = []
-        for stem, type_ in types.items():
+        for stem, record_class in classes.items():
             entry = self._parse(stem)
-            if file := convert_if_valid(entry.value, type_):
+            if file := convert_if_valid(entry.value, record_class):
                 files[stem] = file
                 definitions = getattr(file, "definitions", ())
             else:
-                short[stem] = entry
-                definitions = () if type_ is DiscoveryFile else read_definitions(entry, type_)
-            names += (definition.name for definition in definitions)
+                # If the file has a mistake rather than a short form, the second pass reports it.
+                short_files[stem] = entry
+                definitions = () if record_class is DiscoveryFile else read_definitions(entry, record_class)
+            defined_names = [definition.name for definition in definitions]
+            names += defined_names
             if not entry.get("source").value:
-                handwritten_names += (definition.name for definition in definitions)
+                handwritten_names += defined_names
+
         sets = OperationSets(self._parse(OPERATION_SETS), load_built_in_sets())
-        expander = Expander(TypeNames(names, handwritten_names), sets, has_kinds=Resource in types.values())
-        if "parameters" in short:
-            files["parameters"] = expander.expand(short.pop("parameters"), ParametersFile, {})
+        expander = Expander(TypeNames(names, handwritten_names), sets, has_kinds=Resource in classes.values())
+        # The parameters come first, because the operations in the other files refer to them.
+        if "parameters" in short_files:
+            files["parameters"] = expander.expand(short_files.pop("parameters"), ParametersFile, {})
         if "parameters" in files:
             self._parameters = {parameter.key: parameter for parameter in files["parameters"].parameters}
-        if "discovery" in short:
-            operations, self._own_source = expander.expand_discovery(short.pop("discovery"), self._parameters)
+        if "discovery" in short_files:
+            operations, self._own_source = expander.expand_discovery(short_files.pop("discovery"), self._parameters)
             files["discovery"] = DiscoveryFile(operations=operations)
-        for stem, entry in short.items():
-            files[stem] = expander.expand(entry, types[stem], self._parameters)
+        for stem, entry in short_files.items():
+            files[stem] = expander.expand(entry, classes[stem], self._parameters)
+
         self._set_parameters = expander.used_parameters
-        self._set_users = {stem for stem, entry in short.items() if names_operation_set(entry)}
-        return {stem: files[stem] for stem in types}
+        self._set_users = {stem for stem, entry in short_files.items() if names_operation_set(entry)}
+        # Restore the order of the paths, which the second pass has changed.
+        return {stem: files[stem] for stem in classes}
 
     def _error(self, message: str, stem: str, pointer: str) -> ModelError:
         return locate_error(message, self._texts[stem], pointer, where=self._where(stem), error=ModelError)
 
     def _read_header(self) -> ApiFile:
+        """Return the content of api.yaml, which a hand-written model need not have."""
         if "api" not in self._paths:
             return ApiFile(format=FORMAT)
+        # Check the number first: a newer format may have keys that would be reported as mistakes.
         number = read_format(self._texts["api"], self._where("api"))
         if number and number > FORMAT:
-            raise self._error(
-                f"the model has format {number} and this version of apiglot reads {FORMAT}; upgrade apiglot",
-                "api",
-                "/format",
-            )
+            message = f"the model has format {number} and this version of apiglot reads {FORMAT}; upgrade apiglot"
+            raise self._error(message, "api", "/format")
         return self._parse("api").convert(ApiFile)
 
     def _register_resource(self, stem: str, resource: Resource) -> Resource:
-        other = self._kinds.setdefault(resource.gvk, stem)
-        if other != stem:
-            raise self._error(
-                f"{resource.gvk} is already defined in {self._where(other)}; remove one of the files", stem, "/kind"
-            )
+        """Reject a duplicate kind, and return the resource with its types and operations in page order."""
+        first_stem = self._kinds.setdefault(resource.gvk, stem)
+        if first_stem != stem:
+            message = f"{resource.gvk} is already defined in {self._where(first_stem)}; remove one of the files"
+            raise self._error(message, stem, "/kind")
         definitions = self._register_definitions(stem, resource.definitions)
         self._check_operations(stem, resource.operations)
-        return msgspec.structs.replace(
-            resource, definitions=definitions, operations=_sorted_operations(resource.operations)
-        )
+        operations = _sorted_operations(resource.operations)
+        return msgspec.structs.replace(resource, definitions=definitions, operations=operations)
 
     def _register_common(self, stem: str, common: CommonDefinition) -> CommonDefinition:
-        return msgspec.structs.replace(common, definitions=self._register_definitions(stem, common.definitions))
+        definitions = self._register_definitions(stem, common.definitions)
+        return msgspec.structs.replace(common, definitions=definitions)
 
     def _register_definitions(self, stem: str, definitions: tuple[Definition, ...]) -> tuple[Definition, ...]:
         """Reject duplicate types and fields, and return the definitions of one file in page order."""
         if not definitions:
             raise self._error("has no definitions; add at least one", stem, "/definitions")
         for index, definition in enumerate(definitions):
-            other = self._definitions.setdefault(definition.name, stem)
-            if other != stem or any(definition.name == earlier.name for earlier in definitions[:index]):
-                raise self._error(
-                    f"{definition.name} is already defined in {self._where(other)}; remove one definition",
-                    stem,
-                    f"/definitions/{index}/name",
-                )
-            self._check_distinct(stem, f"/definitions/{index}/fields", [field.name for field in definition.fields])
+            if definition.name in self._definitions:
+                first_file = self._where(self._definitions[definition.name])
+                message = f"{definition.name} is already defined in {first_file}; remove one definition"
+                raise self._error(message, stem, f"/definitions/{index}/name")
+            self._definitions[definition.name] = stem
+            field_names = [field.name for field in definition.fields]
+            self._check_distinct(stem, f"/definitions/{index}/fields", field_names)
         return sort_for_reading(definitions)
 
     def _check_operations(self, stem: str, operations: tuple[Operation, ...]) -> None:
         """Reject duplicates, which would share an anchor, and undefined parameters."""
-        self._check_distinct(stem, "/operations", [each.request for each in operations])
+        self._check_distinct(stem, "/operations", [operation.request for operation in operations])
         for index, operation in enumerate(operations):
             codes = [response.code for response in operation.responses]
             self._check_distinct(stem, f"/operations/{index}/responses", codes)
@@ -352,6 +393,7 @@ class _ModelLoader:
                     raise self._error(message, stem, f"/operations/{index}/parameters/{place}")
 
     def _check_type_chains(self, pages: Mapping[str, Page]) -> None:
+        """Reject types that are nested more than `MAX_CHAIN` levels deep."""
         definitions, places = {}, {}
         for stem, page in pages.items():
             for index, definition in enumerate(page.definitions):
@@ -363,32 +405,36 @@ class _ModelLoader:
             raise self._error(message, *places[name])
 
     def _check_distinct(self, stem: str, pointer: str, names: list[str]) -> None:
-        if len(set(names)) < len(names):
-            place = next(index for index, name in enumerate(names) if name in names[:index])
-            raise self._error(f"{names[place]!r} appears twice; remove one", stem, f"{pointer}/{place}")
+        """Reject the first repeated name of the list at a pointer."""
+        if len(set(names)) == len(names):
+            return
+        for index, name in enumerate(names):
+            if name in names[:index]:
+                raise self._error(f"{name!r} appears twice; remove one", stem, f"{pointer}/{index}")
 
     def _check_names(self, api: Api, pages: Mapping[str, Page]) -> None:
+        """Reject a file that is not at the path where Apiglot would write it."""
         stems = Stems(api)
         for stem, page in pages.items():
-            if stems.of(page) != stem:
-                raise ModelError(
-                    f"the file name does not match its content; rename it to {self._where(stems.of(page))}",
-                    where=self._where(stem),
-                )
+            expected_stem = stems.of(page)
+            if stem != expected_stem:
+                message = f"the file name does not match its content; rename it to {self._where(expected_stem)}"
+                raise ModelError(message, where=self._where(stem))
 
 
 def sort_model(api: Api) -> Api:
     """Return the model with each list in its documented order."""
     api = sort_fields(api)
-    resources = sorted(api.resources, key=lambda item: version_priority(item.version), reverse=True)
-    resources.sort(key=lambda item: (item.group, item.kind))
+    # The second sort is stable, so the preferred version of each kind stays first.
+    resources = sorted(api.resources, key=lambda resource: version_priority(resource.version), reverse=True)
+    resources.sort(key=lambda resource: (resource.group, resource.kind))
     return msgspec.structs.replace(
         api,
         sources=tuple(sorted(api.sources, key=lambda source: source.name)),
         groups=tuple(sorted(api.groups, key=lambda group: group.name)),
         former=tuple(sorted(api.former, key=lambda page: page.stem)),
         resources=tuple(resources),
-        common=tuple(sorted(api.common, key=lambda item: item.definitions[0].name)),
+        common=tuple(sorted(api.common, key=lambda page: page.definitions[0].name)),
         discovery=_sorted_operations(api.discovery),
         parameters=tuple(sorted(api.parameters, key=lambda parameter: parameter.key)),
     )
@@ -396,22 +442,28 @@ def sort_model(api: Api) -> Api:
 
 def sort_fields(api: Api) -> Api:
     """Sort the fields of each type by name, except on the pages of a REST API, which keep the author's order."""
-    rest = {id(page) for page in find_rest_pages(api)}
-    return msgspec.structs.replace(
-        api,
-        resources=tuple(map(_sort_page_fields, api.resources)),
-        common=tuple(page if id(page) in rest else _sort_page_fields(page) for page in api.common),
-    )
+    rest_page_ids = {id(page) for page in find_rest_pages(api)}
+    resources = tuple(map(_sort_page_fields, api.resources))
+    common = []
+    for page in api.common:
+        is_rest = id(page) in rest_page_ids
+        common.append(page if is_rest else _sort_page_fields(page))
+    return msgspec.structs.replace(api, resources=resources, common=tuple(common))
 
 
 def _sort_page_fields(page: _Page) -> _Page:
-    if all(first.name <= second.name for each in page.definitions for first, second in pairwise(each.fields)):
+    if all(map(_has_sorted_fields, page.definitions)):
         return page
-    definitions = (
-        msgspec.structs.replace(each, fields=tuple(sorted(each.fields, key=lambda field: field.name)))
-        for each in page.definitions
-    )
+    definitions = []
+    for definition in page.definitions:
+        fields = sorted(definition.fields, key=lambda field: field.name)
+        definitions.append(msgspec.structs.replace(definition, fields=tuple(fields)))
+    # The order of the types on a page follows from the order of the fields.
     return msgspec.structs.replace(page, definitions=sort_for_reading(definitions))
+
+
+def _has_sorted_fields(definition: Definition) -> bool:
+    return all(first.name <= second.name for first, second in pairwise(definition.fields))
 
 
 def _sorted_operations(operations: tuple[Operation, ...]) -> tuple[Operation, ...]:

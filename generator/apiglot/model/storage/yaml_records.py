@@ -1,4 +1,11 @@
-"""Convert YAML to records, with the file, line and JSON Pointer of any error."""
+"""Convert YAML to records, with the file, line and JSON Pointer of any error.
+
+msgspec does the conversion. Most of this module rewords its errors for the author of the file:
+
+    Expected `str`, got `int` - at `$.fields[0].name`
+
+becomes the pointer `/fields/0/name` and "expected text, found a whole number; put it in quotes".
+"""
 
 from __future__ import annotations
 
@@ -19,15 +26,23 @@ from apiglot.record import Record
 _Record = TypeVar("_Record", bound=Record)
 _Error = TypeVar("_Error", bound=ApiglotError)
 
+# The parts of msgspec's messages. A step of a place is `.name`, `[0]`, or `[...]` for some value of a mapping.
 _PLACE = re.compile(r" - at `(?:key in )?\$(.*)`\Z", re.DOTALL)
 _STEP = re.compile(r"\[(\d+|\.\.\.)\]|\.([^.\[]+)")
 _UNKNOWN = re.compile(r"Object contains unknown field `(.*)`\Z", re.DOTALL)
 _MISSING = re.compile(r"Object missing required field `(.*)`\Z", re.DOTALL)
 _NOT_ONE_OF = re.compile(r"Invalid enum value (.*)\Z", re.DOTALL)
 _EXPECTED = re.compile(r"Expected `(.*)`, got `(.*)`\Z")
-_JSON_NAMES = {"str": "text", "int": "a whole number", "float": "a number", "bool": "true or false", "null": "nothing"}
-_JSON_NAMES |= {"array": "a list", "object": "a mapping"}
 
+_JSON_NAMES = {
+    "str": "text",
+    "int": "a whole number",
+    "float": "a number",
+    "bool": "true or false",
+    "null": "nothing",
+    "array": "a list",
+    "object": "a mapping",
+}
 _QUOTABLE = {"a whole number", "a number", "true or false"}
 _FOREIGN_KEYS = {
     "additionalProperties": ("go_type", "write a map as its type, as in `type: 'map[string]string'`"),
@@ -37,7 +52,10 @@ _FOREIGN_KEYS = {
     "required": ("pattern_fields", "put `required: true` on each of those fields"),
     "type": ("go_type", "the type of the items goes into that of the list, as in `type: '[]string'`"),
 }
-"""Keys of JSON Schema and manifests that the model lacks: a key that identifies the record, and what to write."""
+"""Advice for the keys that authors know from JSON Schema and manifests, but that the model lacks.
+
+The advice fits only one kind of record, so it is paired with a key that only this record has.
+"""
 
 
 def parse_record(text: str, type_: type[_Record], *, where: str, error: type[ApiglotError] = ModelError) -> _Record:
@@ -47,7 +65,8 @@ def parse_record(text: str, type_: type[_Record], *, where: str, error: type[Api
         ApiglotError: Of the class `error`, with the file, line and pointer.
     """
     try:
-        return convert_data(parse_yaml(text, where=where, error=error), type_)
+        data = parse_yaml(text, where=where, error=error)
+        return convert_data(data, type_)
     except ConversionError as problem:
         raise locate_error(problem.message, text, problem.pointer, where=where, error=error) from None
 
@@ -116,66 +135,94 @@ def _find_failing_key(data: Any, section: str, type_: type[Record]) -> str:
 
 def _explain_error(message: str, type_: type[Record], data: Any) -> tuple[str, str]:
     """Translate a msgspec error into a pointer and a message for users."""
-    place = _PLACE.search(message)
-    steps = [index or name for index, name in _STEP.findall(place[1])] if place else []
-    message = message[: place.start()] if place else message
-    # msgspec does not say which key of a mapping it means.
-    if steps[1:2] == ["..."]:
+    steps = []
+    if place := _PLACE.search(message):
+        steps = [index or name for index, name in _STEP.findall(place[1])]
+        message = message[: place.start()]
+
+    # msgspec does not say which key of a mapping it means. At the top level we can find out; below, the pointer ends.
+    if len(steps) > 1 and steps[1] == "...":
         steps[1] = _find_failing_key(data, steps[0], type_)
-    pointer = "".join(f"/{escape_pointer(step)}" for step in takewhile(lambda step: step != "...", steps))
+    known_steps = takewhile(lambda step: step != "...", steps)
+    pointer = "".join(f"/{escape_pointer(step)}" for step in known_steps)
+
     if unknown := _UNKNOWN.match(message):
         key = unknown[1]
-        keys = sorted(_keys_at(type_, steps))
-        return f"{pointer}/{escape_pointer(key)}", f"unknown key {key!r}{_advise_on_key(key, keys)}"
+        advice = _advise_on_key(key, sorted(_keys_at(type_, steps)))
+        return f"{pointer}/{escape_pointer(key)}", f"unknown key {key!r}{advice}"
     if missing := _MISSING.match(message):
         return pointer, f"the key {missing[1]!r} is missing; add it"
     if wrong := _NOT_ONE_OF.match(message):
         return pointer, f"{wrong[1]} is not one of {', '.join(_literals_at(type_, steps))}"
     if expected := _EXPECTED.match(message):
-        wanted, found = (_describe_types(part) for part in expected.groups())
-        if wanted.startswith("text") and (words := _literals_at(type_, steps)):
-            return pointer, f"expected one of {', '.join(words)}; found {found}"
-        quotes = "; put it in quotes" if wanted.startswith("text") and found in _QUOTABLE else ""
-        return pointer, f"expected {wanted}, found {found}{quotes}"
+        return pointer, _explain_wrong_type(expected[1], expected[2], _literals_at(type_, steps))
     return pointer, message
 
 
+def _explain_wrong_type(wanted_types: str, found_type: str, allowed_words: list[str]) -> str:
+    """Return the message for a value of the wrong type, given msgspec's names of the types."""
+    wanted = _describe_types(wanted_types)
+    found = _describe_types(found_type)
+    wants_text = wanted.startswith("text")
+    if wants_text and allowed_words:
+        return f"expected one of {', '.join(allowed_words)}; found {found}"
+    if wants_text and found in _QUOTABLE:
+        return f"expected {wanted}, found {found}; put it in quotes"
+    return f"expected {wanted}, found {found}"
+
+
 def _advise_on_key(key: str, allowed: list[str]) -> str:
-    neighbour, advice = _FOREIGN_KEYS.get(key, ("", ""))
-    if neighbour in allowed:
+    """Return the end of the message for an unknown key."""
+    identifying_key, advice = _FOREIGN_KEYS.get(key, ("", ""))
+    if identifying_key in allowed:
         return f"; {advice}"
     if spelling := suggest_spelling(key, allowed):
         return spelling
+    # In `{description: Red, green or blue.}`, YAML reads the words after the comma as another key.
     if " " in key or key.endswith("."):
         return "; inside {...}, quote a text that has a comma"
     return f"; remove it, or use one of {', '.join(allowed)}"
 
 
 def _describe_types(types: str) -> str:
+    """Reword msgspec's types: `str | null` becomes "text or nothing"."""
     return " or ".join(_JSON_NAMES.get(part, part) for part in types.split(" | "))
 
 
 def _keys_at(type_: type[Record], steps: Iterable[str]) -> list[str]:
     """Return the keys that are allowed at a path in a record."""
-    return [field.encode_name for part in _types_at(type_, steps) for field in getattr(part, "fields", ())]
+    keys: list[str] = []
+    for option in _types_at(type_, steps):
+        keys += [field.encode_name for field in getattr(option, "fields", ())]
+    return keys
 
 
 def _literals_at(type_: type[Record], steps: Iterable[str]) -> list[str]:
     """Return the values that are allowed at a path in a record."""
-    return sorted(str(word) for part in _types_at(type_, steps) for word in getattr(part, "values", ()))
+    words: list[str] = []
+    for option in _types_at(type_, steps):
+        words += map(str, getattr(option, "values", ()))
+    return sorted(words)
 
 
 def _types_at(type_: type[Record], steps: Iterable[str]) -> list[msgspec.inspect.Type]:
-    found = [msgspec.inspect.type_info(type_)]
+    """Return the types that are allowed at a path in a record. There are several if the path leads to a union."""
+    options = [msgspec.inspect.type_info(type_)]
     for step in steps:
-        below: list[msgspec.inspect.Type] = []
-        for part in found:
-            match part:
+        children: list[msgspec.inspect.Type] = []
+        for option in options:
+            match option:
                 case msgspec.inspect.StructType(fields=fields):
-                    below += [field.type for field in fields if field.encode_name == step]
+                    children += [field.type for field in fields if field.encode_name == step]
                 case msgspec.inspect.VarTupleType(item_type=item) | msgspec.inspect.DictType(value_type=item):
-                    below.append(item)
+                    children.append(item)
                 case msgspec.inspect.TupleType(item_types=items):
-                    below.append(items[int(step)])
-        found = [option for part in below for option in getattr(part, "types", (part,))]
-    return found
+                    children.append(items[int(step)])
+
+        options = []
+        for child in children:
+            if isinstance(child, msgspec.inspect.UnionType):
+                options += child.types
+            else:
+                options.append(child)
+    return options
