@@ -24,6 +24,7 @@ _SENTENCE_BREAK = re.compile(
     r"(?<=[.!?])(?<!e\.g\.)(?<!i\.e\.) +(?=\S)|(?<=\)) +(?=[A-Z(])"
     r"| +(?=Th(?:is|e) (?:\w+ )?(?:is|has been) |Deprecated:|DEPRECATED[: ]|Deprecated (?:in favou?r|for removal|use) )"
 )
+# The nouns by which a description refers to its own subject, and then the whole phrase: `this optional field`.
 _THING = (
     r"(?:field|api|type|feature|option|property|parameter|resource|object|kind|spec|value"
     r"|setting|flag|attribute|section|configuration|method|mode)"
@@ -76,6 +77,7 @@ _GATE = re.compile(
     r"`?\b(?!This\b|The\b|An?\b)([A-Z]\w+)`?(?: and `?([A-Z]\w+)`?)? (?:[Ff]eature[ -][Gg]ates?|feature)\b"
     r"|--feature-gates=(\w+)=true"
 )
+# The parts of `_IMMUTABLE`.
 _CREATED = r"(?:(?:its |the )?creation|(?:it|the \w+) (?:is|was|has been) created|being created|created)"
 _AFTER = rf"(?: (?:after|on|upon|once|since) {_CREATED})?"
 _CHANGED = r"(?:cannot|can ?not|can't|may not|must not) be (?:updated|changed|modified|altered|edited)(?: or removed)?"
@@ -87,7 +89,8 @@ _IMMUTABLE = re.compile(
     rf"|(?:(?:once|when|after) {_SET}, )?(?:{_ITSELF} )?(?:is immutable|{_CHANGED})(?=[.,;]|$| (?:once|after|later)\b)",
     re.IGNORECASE,
 )
-# `... if the type is changed` says when, and marks nothing; so does `Once populated, ...`, which is no user's doing.
+# A condition, under which a field is only sometimes immutable: `... if the type is changed`, `Once populated, ...`.
+# `Once set, ...` is not one, because it only describes what immutable means.
 _CONDITION = re.compile(
     r"(?:once|after|when|if) (?!set,|created,|specified,|defined,)|.*\b(?:if|when|unless|while|until|except)\b",
     re.IGNORECASE,
@@ -110,18 +113,26 @@ class Status(Record, frozen=True, kw_only=True):
 
 @lru_cache(maxsize=32_768)
 def infer_status(description: str) -> Status:
-    """Return the status that the paragraphs of a description state."""
+    """Return the status that the paragraphs of a description state.
+
+    "The socket. Cannot be updated." is immutable. "Cannot be updated, unless the lamp is off." is not.
+    """
     lowered = description.lower()
-    blocks = parse_description(description).blocks if any(hint in lowered for hint in _HINTS) else ()
-    paragraphs = [block.text for block in blocks if isinstance(block, Paragraph)]
-    if not paragraphs:
+    if not any(hint in lowered for hint in _HINTS):
         return Status()
-    sentences = [sentence for text in paragraphs for sentence in _SENTENCE_BREAK.split(text)]
+
+    sentences: list[str] = []
+    for block in parse_description(description).blocks:
+        if isinstance(block, Paragraph):
+            sentences += _SENTENCE_BREAK.split(block.text)
+    if not sentences:
+        return Status()
+
     return Status(
         deprecated=any(map(_DEPRECATED.match, sentences)) or _deprecates_own_name(sentences),
         stage=_find_stage(sentences),
-        feature_gate=next(filter(None, map(_find_gates, sentences)), ""),
-        immutable=any(_IMMUTABLE.match(sentence) and not _CONDITION.match(sentence) for sentence in sentences),
+        feature_gate=_find_gates(sentences),
+        immutable=any(map(_states_immutability, sentences)),
         read_only=any(map(_READ_ONLY.fullmatch, sentences)),
     )
 
@@ -129,31 +140,51 @@ def infer_status(description: str) -> Status:
 def infer_gate_default(description: str) -> bool | None:
     """Return whether the description of a gated field calls its feature enabled by default, or None if it is silent."""
     match = _GATE_DEFAULT.search(" ".join(description.split()))
-    return None if match is None else not match[1]
+    if match is None:
+        return None
+    is_disabled = bool(match[1])
+    return not is_disabled
+
+
+def _states_immutability(sentence: str) -> bool:
+    return bool(_IMMUTABLE.match(sentence)) and not _CONDITION.match(sentence)
 
 
 def _deprecates_own_name(sentences: list[str]) -> bool:
-    """A Go comment starts with the name that it describes: "Lamp gives light. Lamp is deprecated."."""
-    name = sentences[0].partition(" ")[0]
-    own = [sentence for sentence in sentences[1:] if name != "The" and sentence.startswith(f"{name} ")]
-    return any(map(_ITSELF_DEPRECATED.match, (sentences[0], *own)))
+    """Return whether a sentence calls the described name deprecated: "Lamp gives light. Lamp is deprecated.".
+
+    A Go comment starts with the name that it describes. A later sentence with another subject is about something else.
+    """
+    first = sentences[0]
+    name = first.partition(" ")[0]
+    about_name = [first]
+    if name != "The":
+        about_name += [sentence for sentence in sentences[1:] if sentence.startswith(f"{name} ")]
+    return any(map(_ITSELF_DEPRECATED.match, about_name))
 
 
 def _find_stage(sentences: list[str]) -> Stage:
+    """Return the first stage that a sentence states, or an empty string."""
     for index, (sentence, following) in enumerate(pairwise([*sentences, ""])):
-        match = (
-            _STAGE.match(sentence)
-            or _STAGE_TAG.match(f"{sentence} {following}")
-            or (index == 0 and _STAGE_FIRST.match(sentence))
-            or (_NEEDS.match(sentence) and _GATE_STAGE.search(sentence))
-        )
+        # `(Alpha)` is split off as a sentence of its own, so it is read together with the next one.
+        match = _STAGE.match(sentence) or _STAGE_TAG.match(f"{sentence} {following}")
+        if not match and index == 0:
+            match = _STAGE_FIRST.match(sentence)
+        if not match and _NEEDS.match(sentence):
+            match = _GATE_STAGE.search(sentence)
         if match:
-            return "alpha" if next(filter(None, match.groups())).lower() == "alpha" else "beta"
+            # Each alternative of a pattern has its own group for the word.
+            word = next(filter(None, match.groups()))
+            return "alpha" if word.lower() == "alpha" else "beta"
     return ""
 
 
-def _find_gates(sentence: str) -> str:
-    if not _NEEDS.match(sentence):
-        return ""
-    match = _GATE.search(sentence)
-    return ", ".join(filter(None, match.groups())) if match else ""
+def _find_gates(sentences: list[str]) -> str:
+    """Return the feature gates of the first sentence that requires some, joined by `, `."""
+    for sentence in sentences:
+        if not _NEEDS.match(sentence):
+            continue
+        if match := _GATE.search(sentence):
+            names = filter(None, match.groups())
+            return ", ".join(names)
+    return ""

@@ -1,4 +1,8 @@
-"""Give display labels to the badges that `kubernetes.badges.deciding` decides on."""
+"""Give display labels to the badges that `kubernetes.badges.deciding` decides on.
+
+A `BadgeFact` states what is true: `immutable`, but only in a Pod. `label_badges` turns it into a `Badge`, whose label
+is a UI string: "immutable in Pod". A new badge needs a row in `BADGE_TYPES`; CONTRIBUTING.md has the other steps.
+"""
 
 from __future__ import annotations
 
@@ -47,15 +51,21 @@ PARAMETER_LABELS = FIELD_LABELS | {"deprecated": phrases.DEPRECATED_PARAMETER}
 OPERATION_LABELS = FIELD_LABELS | {"deprecated": phrases.DEPRECATED_OPERATION}
 VERSION_LABELS = FIELD_LABELS | {"deprecated": phrases.DEPRECATED_VERSION}
 
+# The wordings of a badge that is not true everywhere, by the badge's name.
 _IN_KIND = {"default": phrases.DEFAULT_IN, "immutable": phrases.IMMUTABLE_IN, "read-only": phrases.READ_ONLY_IN}
 _OUTSIDE_TEMPLATES = {"immutable": phrases.IMMUTABLE_OUTSIDE, "read-only": phrases.READ_ONLY_OUTSIDE}
 _ELSEWHERE = {"default": phrases.DEFAULT_ELSEWHERE, "immutable": phrases.UPDATES_ELSEWHERE}
+
 _MAX_DEFAULT_LENGTH = 32
+"""The longest JSON of a schema's default that `add_short_default` shows as a badge."""
+
+# The wordings of a stage, by the badge's name.
 _GATES = {"alpha": phrases.FEATURE_GATE_ALPHA, "beta": phrases.FEATURE_GATE_BETA}
 _UNCONFIRMED = {"alpha": phrases.ALPHA_UNCONFIRMED, "beta": phrases.BETA_UNCONFIRMED}
 _DATED_STAGES = {"alpha": phrases.ALPHA_AS_OF, "beta": phrases.BETA_AS_OF}
 _STABLE = {"stable": phrases.STABLE_SINCE, "ungated": phrases.UNGATED_SINCE}
 AMONG_CONSTRAINTS = frozenset({*_STABLE, "history", "feature-gate", "outdated-status"})
+"""The badges that are shown as a constraint below the description, and so need no row in `BADGE_TYPES`."""
 _HISTORIES = {
     ("added",): phrases.HISTORY_ADDED,
     ("added", "off"): phrases.HISTORY_ADDED_OFF,
@@ -66,34 +76,45 @@ _HISTORIES = {
     ("on",): phrases.HISTORY_ON,
     ("stable",): phrases.HISTORY_STABLE,
 }
+"""The wording of a history, by the milestones whose release it names."""
 
 
 def label_badges(resolved: Iterable[BadgeFact], labels: Mapping[str, Phrase] = FIELD_LABELS) -> tuple[Badge, ...]:
     """Return the badges to show beside a name. Feature gates and schema defaults are shown as constraints instead."""
-    return tuple(
-        Badge(
-            id=each.name,
-            label=_label(each, labels),
-            warning=BADGE_TYPES[each.name].is_warning,
-            origin=each.origin,
-            note=phrases.STATED_IN_TEXT if (each.name, each.origin) == ("default", "inferred") else None,
+    badges = []
+    for fact in resolved:
+        if fact.name in AMONG_CONSTRAINTS or is_schema_default(fact):
+            continue
+        is_inferred_default = fact.name == "default" and fact.origin == "inferred"
+        badge = Badge(
+            id=fact.name,
+            label=_choose_label(fact, labels),
+            warning=BADGE_TYPES[fact.name].is_warning,
+            origin=fact.origin,
+            note=phrases.STATED_IN_TEXT if is_inferred_default else None,
         )
-        for each in resolved
-        if each.name not in AMONG_CONSTRAINTS and not is_schema_default(each)
-    )
+        badges.append(badge)
+    return tuple(badges)
 
 
 def add_short_default(badges: tuple[Badge, ...], default_json: str) -> tuple[Badge, ...]:
     """Add a badge for a schema's default if it is short, for views that do not show the constraints."""
-    if not 0 < len(default_json) <= _MAX_DEFAULT_LENGTH or any(badge.id == "default" for badge in badges):
+    if not default_json or len(default_json) > _MAX_DEFAULT_LENGTH:
         return badges
-    label = FIELD_LABELS["default"].filled(value=format_default(Json(json.loads(default_json))))
+    if any(badge.id == "default" for badge in badges):
+        return badges
+    default = Json(json.loads(default_json))
+    label = FIELD_LABELS["default"].filled(value=format_default(default))
     return (Badge(id="default", label=label), *badges)
 
 
 def explain_missing_badges(stated: Iterable[BadgeFact], at_path: Iterable[BadgeFact]) -> Iterator[Phrase]:
-    """Yield a note for each statement of a shared description that does not hold at a path."""
-    present = {each.name for each in at_path}
+    """Yield a note for each statement of a shared description that does not hold at a path.
+
+    A container's `env` says "Cannot be updated." In a Deployment it has no `immutable` badge, so a note says where
+    that sentence applies.
+    """
+    present = {badge.name for badge in at_path}
     for badge in stated:
         if badge.name in present:
             continue
@@ -110,20 +131,28 @@ def is_schema_default(badge: BadgeFact) -> bool:
 
 def describe_feature_gate(resolved: tuple[BadgeFact, ...]) -> Iterator[Phrase]:
     """Yield the constraints that give the history and the feature gates among some badges."""
-    badges = {badge.name: badge for badge in resolved}
+    by_name = {}
     for badge in resolved:
+        by_name[badge.name] = badge
         if badge.name in _STABLE:
             yield _STABLE[badge.name].filled(release=badge.release)
         elif badge.name == "history" and badge.history:
             yield _describe_history(badge.history)
-    needed, disabled = badges.get("feature-gate"), badges.get("off-by-default")
-    disabled_gates = disabled.gates if disabled else ()
-    if needed and (other_gates := tuple(gate for gate in needed.gates if gate not in disabled_gates)):
-        stage = next((badge.name for badge in resolved if badge.name in _GATES), "")
-        yield _describe_needed_gates(needed, other_gates, stage)
+
+    needed = by_name.get("feature-gate")
+    disabled = by_name.get("off-by-default")
+    if needed:
+        # A gate that is off by default gets a constraint of its own below.
+        disabled_gates = disabled.gates if disabled else ()
+        other_gates = tuple(gate for gate in needed.gates if gate not in disabled_gates)
+        if other_gates:
+            stage = next((name for name in by_name if name in _GATES), "")
+            yield _describe_needed_gates(needed, other_gates, stage)
     if disabled:
-        yield from (_describe_disabled_gate(disabled, gate) for gate in disabled.gates)
-    if "outdated-status" in badges:
+        for gate in disabled.gates:
+            yield _describe_disabled_gate(disabled, gate)
+
+    if "outdated-status" in by_name:
         yield phrases.OUTDATED_STATUS
 
 
@@ -147,19 +176,23 @@ def _describe_disabled_gate(badge: BadgeFact, gate: str) -> Phrase:
 
 
 def _describe_history(history: StageHistory) -> Phrase:
+    """Return a sentence such as "In Kubernetes: added in 1.27, on by default from 1.29, stable from 1.33"."""
     milestones = {
         "added": history.added,
         "on": history.on_from,
         "stable": history.stable_from,
         "off": history.off_as_of,
     }
-    if history.stable_from and not 0 < history.added < history.on_from < history.stable_from:
+    # Once a field is stable, "on by default" is worth naming only as a step between the other two.
+    has_three_steps = 0 < history.added < history.on_from < history.stable_from
+    if history.stable_from and not has_three_steps:
         del milestones["on"]
     releases = {name: format_release(release) for name, release in milestones.items() if release}
     return _HISTORIES[tuple(releases)].filled(**releases)
 
 
-def _label(badge: BadgeFact, labels: Mapping[str, Phrase]) -> Phrase:
+def _choose_label(badge: BadgeFact, labels: Mapping[str, Phrase]) -> Phrase:
+    """Return the UI string of a badge with its values. A badge that has no special case here takes it from `labels`."""
     if badge.name == "since":
         return phrases.SINCE.filled(release=badge.release)
     if badge.name == "off-by-default":
@@ -168,9 +201,14 @@ def _label(badge: BadgeFact, labels: Mapping[str, Phrase]) -> Phrase:
         return _UNCONFIRMED[badge.name]
     if badge.history and badge.name in _DATED_STAGES:
         return _DATED_STAGES[badge.name].filled(release=badge.release)
-    # A parameter goes into a URL, where quotes would be wrong.
-    formatter = format_value if labels is PARAMETER_LABELS else format_default
-    values = {"value": formatter(badge.value)} if badge.value else {}
+
+    values = {}
+    if badge.value:
+        # A parameter goes into a URL, where quotes would be wrong.
+        formatter = format_value if labels is PARAMETER_LABELS else format_default
+        values["value"] = formatter(badge.value)
+
     if badge.only_in:
         return _IN_KIND[badge.name].filled(kind=badge.only_in, **values)
-    return (_OUTSIDE_TEMPLATES if badge.outside_templates else labels)[badge.name].filled(**values)
+    wordings = _OUTSIDE_TEMPLATES if badge.outside_templates else labels
+    return wordings[badge.name].filled(**values)

@@ -17,12 +17,7 @@ from apiglot.document.fields.badges import (
     is_schema_default,
     label_badges,
 )
-from apiglot.document.fields.constraints import (
-    format_value,
-    list_constraints,
-    list_rules,
-    split_values,
-)
+from apiglot.document.fields.constraints import format_value, list_constraints, list_rules, split_values
 from apiglot.document.nodes import Badge, Details, Phrase
 from apiglot.kubernetes.badges.deciding import BadgeFact
 from apiglot.model.api import Definition, DocumentedValue, Example, Facts, Field, Parameter
@@ -31,90 +26,138 @@ from apiglot.text.blocks import Block, CodeBlock, EnumTable, EnumValue, Paragrap
 from apiglot.text.description import parse_description
 from apiglot.text.lines import normalize_text
 
-# CRDs repeat the same fields in each version and in each embedded type.
-
 
 @lru_cache(maxsize=16_384)
-def build_details(of: Field | Definition | Parameter, resolved: tuple[BadgeFact, ...]) -> Details:
-    """Return the details of a model element, given the badges that hold for it."""
-    if of.default is not UNSET and not any(map(is_schema_default, resolved)):
-        of = replace(of, default=UNSET)
-    badges = label_badges(resolved, PARAMETER_LABELS if isinstance(of, Parameter) else FIELD_LABELS)
-    if not isinstance(of, Parameter) and of.since:
-        badges += (Badge(id="since", label=phrases.SINCE.filled(release=of.since)),)
-    immutable = any(badge.id == "immutable" for badge in badges)
-    blocks, values = split_values(parse_description(of.description).blocks, of)
-    items = tuple(_items(of))
-    documented = next((each for each in (of, *items) if each.values), None)
-    if documented:
-        blocks, values = parse_description(of.description).blocks, tabulate_values(documented)
-    item_texts = (text for each in items for text in (each.title, each.description))
-    item_blocks = tuple(block for text in item_texts for block in parse_description(text).blocks)
-    # If the description has a table of values, it already covers the items' enum.
-    tabulated = (documented,) if documented else (of, of.items) if values else ()
-    item_constraints = tuple(fact for each in items for fact in list_constraints(each, listed=each not in tabulated))
-    item_constraints += tuple(fact for each in items for fact in _annotate(each))
-    item_label = phrases.VALUES_OF_MAP_LABEL if isinstance(of.type, Map) else phrases.ITEMS_LABEL
+def build_details(subject: Field | Definition | Parameter, resolved: tuple[BadgeFact, ...]) -> Details:
+    """Return the details of a field, type or parameter, given the badges that `BadgeResolver` decided on.
+
+    Results are cached, because CRDs repeat the same fields in each version and in each embedded type.
+    """
+    # An overlay or built-in knowledge can replace or remove the schema's default.
+    if subject.default is not UNSET and not any(map(is_schema_default, resolved)):
+        subject = replace(subject, default=UNSET)
+
+    badges = _build_badges(subject, resolved)
+    item_schemas = tuple(_iter_item_schemas(subject))
+    blocks, values, tabulated = _split_description(subject, item_schemas)
+
+    constraints = (
+        *list_constraints(subject, listed=subject not in tabulated),
+        *_iter_annotations(subject),
+        *describe_feature_gate(resolved),
+    )
+    is_immutable = any(badge.id == "immutable" for badge in badges)
+    rules = list_rules(subject, marked=is_immutable)
+
+    # The items of a list and the values of a map have no entry, so their details are part of these.
+    item_blocks: tuple[Block, ...] = ()
+    item_constraints: tuple[Phrase, ...] = ()
+    for schema in item_schemas:
+        item_blocks += parse_description(schema.title).blocks
+        item_blocks += parse_description(schema.description).blocks
+        item_constraints += list_constraints(schema, listed=schema not in tabulated)
+        rules += list_rules(schema, marked=False)
+    for schema in item_schemas:
+        item_constraints += tuple(_iter_annotations(schema))
+    item_label = phrases.VALUES_OF_MAP_LABEL if isinstance(subject.type, Map) else phrases.ITEMS_LABEL
+
     return Details(
-        title=parse_description(of.title).blocks if of.title else (),
-        blocks=blocks + described_examples(of),
+        title=parse_description(subject.title).blocks if subject.title else (),
+        blocks=blocks + described_examples(subject),
         values=values,
-        constraints=(
-            *list_constraints(of, listed=of not in tabulated),
-            *_annotate(of),
-            *describe_feature_gate(resolved),
-        ),
+        constraints=constraints,
         item_label=item_label if item_constraints or item_blocks else None,
         item_blocks=item_blocks,
         item_constraints=item_constraints,
-        rules=(*list_rules(of, marked=immutable), *(rule for each in items for rule in list_rules(each, marked=False))),
+        rules=rules,
         badges=badges,
-        default_json=next((str(each.value) for each in resolved if each.name == "default" and not each.only_in), ""),
+        default_json=_find_default_json(resolved),
     )
 
 
-def _annotate(of: Facts) -> Iterator[Phrase]:
-    """Yield the facts that follow the constraints."""
-    yield from describe_discriminator(of)
-    yield from plain_examples(of)
-    if of.go_type:
-        yield phrases.GO_TYPE.filled(name=of.go_type)
+def _build_badges(subject: Field | Definition | Parameter, resolved: tuple[BadgeFact, ...]) -> tuple[Badge, ...]:
+    """Return the labelled badges, and then the release in which the model first had a field or type."""
+    if isinstance(subject, Parameter):
+        return label_badges(resolved, PARAMETER_LABELS)
+    badges = label_badges(resolved, FIELD_LABELS)
+    if subject.since:
+        badges += (Badge(id="since", label=phrases.SINCE.filled(release=subject.since)),)
+    return badges
 
 
-def _items(of: Facts) -> Iterator[Facts]:
+def _split_description(
+    subject: Field | Definition | Parameter, item_schemas: tuple[Facts, ...]
+) -> tuple[tuple[Block, ...], EnumTable | None, tuple[Facts | None, ...]]:
+    """Return the blocks of the description, the table of valid values, and the schemas whose enum that table shows.
+
+    The table comes from the `values` of a schema, or else from the description, where Kubernetes lists them.
+    """
+    blocks = parse_description(subject.description).blocks
+    for schema in (subject, *item_schemas):
+        if schema.values:
+            return blocks, tabulate_values(schema), (schema,)
+
+    prose, table = split_values(blocks, subject)
+    if table is None:
+        return prose, None, ()
+    # A description does not say whether its table is about the value or about its items.
+    return prose, table, (subject, subject.items)
+
+
+def _find_default_json(resolved: tuple[BadgeFact, ...]) -> str:
+    """Return the default as JSON if it holds in every kind, or else an empty string."""
+    for badge in resolved:
+        if badge.name == "default" and not badge.only_in:
+            return str(badge.value)
+    return ""
+
+
+def _iter_annotations(schema: Facts) -> Iterator[Phrase]:
+    """Yield the facts that follow the constraints: the discriminator, short examples and the Go type."""
+    yield from describe_discriminator(schema)
+    yield from plain_examples(schema)
+    if schema.go_type:
+        yield phrases.GO_TYPE.filled(name=schema.go_type)
+
+
+def _iter_item_schemas(schema: Facts) -> Iterator[Facts]:
     """Yield the schema of the items, then of their items, for nested lists and maps."""
-    while of.items is not None:
-        of = of.items
-        yield of
+    while schema.items is not None:
+        schema = schema.items
+        yield schema
 
 
-def tabulate_values(of: Facts) -> EnumTable | None:
+def tabulate_values(schema: Facts) -> EnumTable | None:
     """Return every valid value with its meaning, or None if no value has one."""
-    if not of.values:
+    if not schema.values:
         return None
-    documented = {each.value: each for each in of.values}
-    rows = (
-        _build_row(documented.get(value) or DocumentedValue(value=value))
-        for value in dict.fromkeys((*of.enum, *documented))
-    )
-    return EnumTable(values=tuple(rows), open=not of.enum)
+    documented = {entry.value: entry for entry in schema.values}
+    rows = []
+    # The enum sets the order. Documented values that it lacks come last.
+    for value in dict.fromkeys((*schema.enum, *documented)):
+        entry = documented.get(value) or DocumentedValue(value=value)
+        rows.append(_build_row(entry))
+    return EnumTable(values=tuple(rows), open=not schema.enum)
 
 
-def _build_row(of: DocumentedValue) -> EnumValue:
-    blocks = (*parse_description(of.title).blocks, *parse_description(of.description).blocks)
+def _build_row(documented: DocumentedValue) -> EnumValue:
+    """Return the row of one value. An opening paragraph stands beside the value, and other blocks below it."""
+    value = format_value(documented.value)
+    blocks = parse_description(documented.title).blocks + parse_description(documented.description).blocks
     if blocks and isinstance(blocks[0], Paragraph):
-        return EnumValue(
-            value=format_value(of.value), text=blocks[0].text, context=blocks[0].context, blocks=blocks[1:]
-        )
-    return EnumValue(value=format_value(of.value), blocks=blocks)
+        opening = blocks[0]
+        return EnumValue(value=value, text=opening.text, context=opening.context, blocks=blocks[1:])
+    return EnumValue(value=value, blocks=blocks)
 
 
-def describe_discriminator(of: Facts) -> Iterator[Phrase]:
+def describe_discriminator(schema: Facts) -> Iterator[Phrase]:
     """Yield the field that selects the type, then the type that each value selects."""
-    if of.discriminator:
-        yield phrases.DISCRIMINATOR.filled(field=of.discriminator.field)
-        for value, name in of.discriminator.mapping:
-            yield phrases.DISCRIMINATOR_VALUE.filled(value=value, type=name.rpartition(".")[2])
+    if not schema.discriminator:
+        return
+    yield phrases.DISCRIMINATOR.filled(field=schema.discriminator.field)
+    for value, full_name in schema.discriminator.mapping:
+        short_name = full_name.rpartition(".")[2]
+        yield phrases.DISCRIMINATOR_VALUE.filled(value=value, type=short_name)
 
 
 def example_blocks(example: Example) -> Iterator[Block]:
@@ -125,23 +168,30 @@ def example_blocks(example: Example) -> Iterator[Block]:
         if isinstance(value, str) and value.strip():
             yield CodeBlock(text=normalize_text(value).strip("\n"))
         else:
-            yield CodeBlock(text=normalize_text(json.dumps(value, indent=2, ensure_ascii=False)), language="json")
+            as_json = json.dumps(value, indent=2, ensure_ascii=False)
+            yield CodeBlock(text=normalize_text(as_json), language="json")
     if example.serialized:
         yield CodeBlock(text=normalize_text(example.serialized).strip("\n"))
     if example.url:
         yield CodeBlock(text=example.url)
 
 
-def described_examples(of: Facts) -> tuple[Block, ...]:
+def described_examples(schema: Facts) -> tuple[Block, ...]:
     """Return the examples that need more than a line. They follow the description."""
-    return tuple(block for each in of.examples if _needs_blocks(each) for block in example_blocks(each))
+    blocks: list[Block] = []
+    for example in schema.examples:
+        if _needs_blocks(example):
+            blocks += example_blocks(example)
+    return tuple(blocks)
 
 
-def plain_examples(of: Facts) -> tuple[Phrase, ...]:
-    """Return the other examples as one constraint."""
-    plain = (each.value for each in of.examples if not _needs_blocks(each))
-    values = tuple(format_value(value) for value in plain if value is not UNSET)
-    return (phrases.EXAMPLE.filled(value=values),) if values else ()
+def plain_examples(schema: Facts) -> tuple[Phrase, ...]:
+    """Return the examples that are only a value, together as one constraint."""
+    values = [example.value for example in schema.examples if not _needs_blocks(example)]
+    texts = tuple(format_value(value) for value in values if value is not UNSET)
+    if not texts:
+        return ()
+    return (phrases.EXAMPLE.filled(value=texts),)
 
 
 def _needs_blocks(example: Example) -> bool:

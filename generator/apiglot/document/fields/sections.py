@@ -1,4 +1,7 @@
-"""Build the section of each type: its details, where it is used, and its fields."""
+"""Build the section of each type: its details, where it is used, and its fields.
+
+A `Definition` of the model becomes a `Section`, and each of its `Field`s becomes an `Entry`.
+"""
 
 from __future__ import annotations
 
@@ -11,9 +14,7 @@ from apiglot.document import phrases
 from apiglot.document.anchors import anchor_id, claim_anchor
 from apiglot.document.fields.back_references import find_back_references
 from apiglot.document.fields.badges import explain_missing_badges
-from apiglot.document.fields.constraints import (
-    fixed_values,
-)
+from apiglot.document.fields.constraints import fixed_values
 from apiglot.document.fields.details import build_details
 from apiglot.document.fields.field_paths import find_field_paths
 from apiglot.document.fields.object_references import ObjectReferences
@@ -52,8 +53,10 @@ class TypeSections:
     ) -> None:
         self._subsets = subsets
         self._badges = badges
-        self._definitions = {each.name: each for each in api.definitions()}
-        self._rest_types = {each.name for page in find_rest_pages(api) for each in page.definitions}
+        self._definitions = {definition.name: definition for definition in api.definitions()}
+        self._rest_types: set[str] = set()
+        for page in find_rest_pages(api):
+            self._rest_types.update(definition.name for definition in page.definitions)
         self._parameter_types = find_parameter_types(api.definitions())
         self._examples = ValueExamples(self._definitions)
         self._subtypes = Subtypes(self._definitions)
@@ -62,40 +65,57 @@ class TypeSections:
         self._references = references
         self._paths = find_field_paths(api.resources, sitemap)
         self._uses = find_back_references(api, sitemap, references, self._paths)
-        self._changed, self._removed = find_changed_fields(api), find_removed_fields(api)
+        self._changed = find_changed_fields(api)
+        self._removed = find_removed_fields(api)
 
     def build(self, definitions: Iterable[Definition], taken: Iterable[str] = ()) -> tuple[Section, ...]:
-        """Return the sections of one page, avoiding the anchors in `taken`."""
+        """Return the sections of one page, avoiding the anchors in `taken`. The first definition is the page's own."""
         definitions = tuple(definitions)
         anchors = {definition.name: self._sitemap.link(definition.name).anchor for definition in definitions}
-        used = {*taken, *anchors.values()}
-        under = {name: anchors[head] for head, reached in group_by_branch(definitions).items() for name in reached}
-        return tuple(
-            Section(
-                anchor=anchors[each.name],
-                title=each.display_name,
-                shared_title="" if each.name in self._rest_types else title_shared_shape(each),
-                former_anchors=tuple(dict.fromkeys(map(anchor_id, each.former_headings))),
-                definition=each.name,
-                target=next(iter_references(each.type), ""),
-                details=self._label_examples(self._type_details(each), each, each),
-                paths=self._paths.get(each.name),
-                under=under.get(each.name, ""),
-                uses=tuple(map(_add_caveat, self._uses[each.name])),
-                type=None if isinstance(each.type, Object) else self._describe_type(each.type, each),
-                fields=tuple(self._build_entries(each, anchors[each.name], used)),
-                subtypes=self._describe_subtypes(each),
-                qualifiers=self._find_qualifiers(each),
-                is_list=is_list(each, definitions[0]),
+        used_anchors = {*taken, *anchors.values()}
+
+        # The table of contents nests a type below the one through which the page's own type first reaches it.
+        parent_anchors = {}
+        for head, reached in group_by_branch(definitions).items():
+            for name in reached:
+                parent_anchors[name] = anchors[head]
+
+        sections = []
+        for definition in definitions:
+            anchor = anchors[definition.name]
+            is_rest = definition.name in self._rest_types
+            is_object = isinstance(definition.type, Object)
+            former_anchors = dict.fromkeys(map(anchor_id, definition.former_headings))
+            section = Section(
+                anchor=anchor,
+                title=definition.display_name,
+                shared_title="" if is_rest else title_shared_shape(definition),
+                former_anchors=tuple(former_anchors),
+                definition=definition.name,
+                target=_find_target(definition.type),
+                details=self._build_type_details(definition),
+                paths=self._paths.get(definition.name),
+                under=parent_anchors.get(definition.name, ""),
+                uses=tuple(map(_add_caveat, self._uses[definition.name])),
+                type=None if is_object else self._describe_type(definition.type, definition),
+                fields=tuple(self._build_entries(definition, anchor, used_anchors)),
+                subtypes=self._describe_subtypes(definition),
+                qualifiers=self._find_qualifiers(definition),
+                is_list=is_list(definition, definitions[0]),
             )
-            for each in definitions
-        )
+            sections.append(section)
+        return tuple(sections)
 
     def _describe_subtypes(self, parent: Definition) -> tuple[TypeText, ...]:
+        """Return the types that the discriminator of a REST type selects, such as `Cat` and `Dog` for `Pet`."""
         if parent.name not in self._rest_types:
             return ()
         names = [name for name in self._subtypes.find(parent.name) if name != parent.name]
-        options = self._describe_type(OneOf(tuple(map(Ref, names))), parent).options if names else ()
+        if not names:
+            return ()
+
+        choice = OneOf(tuple(map(Ref, names)))
+        options = self._describe_type(choice, parent).options
         subtypes = []
         for name, option in zip(names, options, strict=True):
             child = self._definitions[name]
@@ -104,85 +124,123 @@ class TypeSections:
             subtypes.append(replace(option, targets=()) if is_alias else option)
         return tuple(subtypes)
 
-    def _find_qualifiers(self, of: Definition) -> tuple[str, ...]:
-        if of.name not in self._rest_types:
+    def _find_qualifiers(self, definition: Definition) -> tuple[str, ...]:
+        """Return the titles of alternatives that appear in brackets in a REST type's name or in its users' names."""
+        if definition.name not in self._rest_types:
             return ()
-        users = (link for uses in self._uses[of.name] for link in uses.links)
-        return self._sitemap.find_titles((self._sitemap.link(of.name), *users))
+        links = [self._sitemap.link(definition.name)]
+        for uses in self._uses[definition.name]:
+            links += uses.links
+        return self._sitemap.find_titles(links)
 
     def _describe_type(self, type_: Type, owner: Definition) -> TypeText:
         return self._sitemap.type_text(type_, is_rest=owner.name in self._rest_types)
 
     def path_facts(self, resource: Resource) -> Iterator[PathFacts]:
-        """Yield the facts of a kind's fields that depend on their path."""
+        """Yield the facts of a kind's fields that depend on their path.
+
+        `Container.env` is immutable at `spec.containers.env` in a Pod, but not in the template of a Deployment.
+        """
+        kind_type = resource.definitions[0].name
         for path, badges in self._badges.path_overrides(resource).items():
-            field, owner = next(self._find_fields([resource.definitions[0].name], path))
+            field, owner = next(self._find_fields([kind_type], path))
+
+            # Many paths lead to the same field with the same badges.
             key = (owner.name, field.name, badges)
-            if (details := self._path_details.get(key)) is None:
-                details = self._path_details[key] = self._field_details(field, owner, badges)
+            if key not in self._path_details:
+                self._path_details[key] = self._build_field_details(field, owner, badges)
+            details = self._path_details[key]
+
+            stated = self._badges.stated_in_description(field, owner)
             yield PathFacts(
                 path=path,
                 definition=owner.name,
                 badges=details.badges,
                 constraints=details.constraints,
                 default_json=details.default_json,
-                notes=tuple(explain_missing_badges(self._badges.stated_in_description(field, owner), badges)),
+                notes=tuple(explain_missing_badges(stated, badges)),
             )
 
-    def _find_fields(self, names: list[str], path: tuple[str, ...]) -> Iterator[tuple[Field, Definition]]:
+    def _find_fields(self, type_names: list[str], path: tuple[str, ...]) -> Iterator[tuple[Field, Definition]]:
         """Yield each field at a path below the named types, with its owner. Aliases are followed."""
-        for owner in filter(None, map(self._definitions.get, names)):
-            names.extend(name for name in iter_references(owner.type) if name not in names)
+        field_name, rest_of_path = path[0], path[1:]
+        # The loop also visits the names that it appends.
+        for type_name in type_names:
+            owner = self._definitions.get(type_name)
+            if owner is None:
+                continue
+            for aliased in iter_references(owner.type):
+                if aliased not in type_names:
+                    type_names.append(aliased)
+
             for field in owner.fields:
-                if field.name == path[0]:
-                    yield from (
-                        self._find_fields(list(iter_references(field.type)), path[1:]) if path[1:] else [(field, owner)]
-                    )
+                if field.name != field_name:
+                    continue
+                if rest_of_path:
+                    yield from self._find_fields(list(iter_references(field.type)), rest_of_path)
+                else:
+                    yield field, owner
 
-    def _type_details(self, of: Definition) -> Details:
-        if of.since and self._badges.overrides_since(of):
-            of = replace(of, since="")
-        if of.pattern_fields:
-            rules = (rule for rule in of.other_rules if not rule.text.startswith('{"patternProperties":'))
-            of = replace(of, other_rules=tuple(rules))
-        if any(base.startswith(f"{of.name}.choice") for base in of.bases):
-            rules = (rule for rule in of.other_rules if not rule.text.startswith(('{"oneOf":', '{"anyOf":')))
-            of = replace(of, other_rules=tuple(rules))
-        details = build_details(of, self._badges.for_definition(of))
-        bases = (
-            replace(phrases.EXTENDS.filled(type=link.text), link=link) for link in map(self._sitemap.link, of.bases)
-        )
-        return replace(
-            details,
-            constraints=(*bases, *self._refer_to_fields(of), *details.constraints, *self._removed.get(of.name, ())),
-        )
+    def _build_type_details(self, definition: Definition) -> Details:
+        """Return the description, badges and constraints of a type, which its section shows above the fields."""
+        shown = definition
+        if definition.since and self._badges.overrides_since(definition):
+            shown = replace(shown, since="")
+        # Leave out the raw JSON Schema of what the page shows in a better form: as fields, or as links to types.
+        if definition.pattern_fields:
+            shown = _drop_raw_rules(shown, '{"patternProperties":')
+        if any(base.startswith(f"{definition.name}.choice") for base in definition.bases):
+            shown = _drop_raw_rules(shown, '{"oneOf":', '{"anyOf":')
+        details = build_details(shown, self._badges.for_definition(shown))
 
-    def _refer_to_fields(self, of: Definition) -> Iterator[Phrase]:
+        constraints = []
+        for base in definition.bases:
+            link = self._sitemap.link(base)
+            constraints.append(replace(phrases.EXTENDS.filled(type=link.text), link=link))
+        constraints += self._refer_to_fields(definition)
+        constraints += details.constraints
+        constraints += self._removed.get(definition.name, ())
+        details = replace(details, constraints=tuple(constraints))
+        return self._label_examples(details, definition, definition)
+
+    def _refer_to_fields(self, definition: Definition) -> Iterator[Phrase]:
         """Yield the sentence that takes the place of a type's fields, if another type describes them."""
-        if subset := self._subsets.get(of.name):
-            link = self._sitemap.link(subset.of)
-            if subset.without:
-                yield replace(phrases.SAME_FIELDS_EXCEPT.filled(type=link.text, fields=subset.without), link=link)
-            else:
-                yield replace(phrases.SAME_FIELDS.filled(type=link.text), link=link)
+        subset = self._subsets.get(definition.name)
+        if not subset:
+            return
+        link = self._sitemap.link(subset.of)
+        if subset.without:
+            sentence = phrases.SAME_FIELDS_EXCEPT.filled(type=link.text, fields=subset.without)
+        else:
+            sentence = phrases.SAME_FIELDS.filled(type=link.text)
+        yield replace(sentence, link=link)
 
-    def _label_examples(self, details: Details, of: Definition | Field, owner: Definition) -> Details:
+    def _label_examples(self, details: Details, subject: Definition | Field, owner: Definition) -> Details:
         """Add a note for each example of a REST type or field that its schema refuses."""
-        return self._examples.label(details, of) if owner.name in self._rest_types else details
+        if owner.name not in self._rest_types:
+            return details
+        return self._examples.label(details, subject)
 
-    def _field_details(self, field: Field, owner: Definition, badges: tuple[BadgeFact, ...]) -> Details:
+    def _build_field_details(self, field: Field, owner: Definition, badges: tuple[BadgeFact, ...]) -> Details:
+        """Return a field's own details from `build_details`, plus the facts that come from the rest of the API."""
         if field.since and self._badges.overrides_since(owner, field.name):
             field = replace(field, since="")
-        details = build_details(replace(field, description=trim_field_description(field, owner)), badges)
+        trimmed = replace(field, description=trim_field_description(field, owner))
+        details = build_details(trimmed, badges)
         details = self._label_examples(details, field, owner)
+
         if not field.description and isinstance(field.type, Ref) and field.type.name in self._rest_types:
             # Before OpenAPI 3.1 a reference cannot have a description, so authors rely on that of the type.
-            described = parse_description(self._definitions[field.type.name].description).blocks
-            details = replace(details, blocks=described + details.blocks)
+            type_description = parse_description(self._definitions[field.type.name].description)
+            details = replace(details, blocks=type_description.blocks + details.blocks)
+
         for label in self._changed.get((owner.name, field.name), ()):
-            details = replace(details, badges=(*details.badges, Badge(id="changed", label=label)))
-        if kind := self._references.kind(owner, field):
-            details = replace(details, constraints=(phrases.names_kind(kind), *details.constraints))
+            changed_badge = Badge(id="changed", label=label)
+            details = replace(details, badges=(*details.badges, changed_badge))
+
+        if named_kind := self._references.kind(owner, field):
+            details = replace(details, constraints=(phrases.names_kind(named_kind), *details.constraints))
+
         if parameter := self._find_required_parameter(field, owner):
             exception = phrases.UNLESS_INITIALIZED if parameter.may_be_initialized else phrases.UNLESS_OBSERVED
             details = replace(details, constraints=(exception, *details.constraints))
@@ -190,33 +248,47 @@ class TypeSections:
 
     def _find_required_parameter(self, field: Field, owner: Definition) -> RequiredParameter | None:
         """Return the Crossplane CEL requirement of a field, or None. The schema and overlays take precedence."""
-        if field.required or (field.badges and field.badges.required is not None):
+        is_overridden = field.badges is not None and field.badges.required is not None
+        if field.required or is_overridden:
             return None
-        return self._parameter_types.get(owner.name, {}).get(field.name)
+        parameters = self._parameter_types.get(owner.name, {})
+        return parameters.get(field.name)
 
-    def _build_entries(self, owner: Definition, type_anchor: str, used: set[str]) -> Iterator[Entry]:
+    def _build_entries(self, owner: Definition, type_anchor: str, used_anchors: set[str]) -> Iterator[Entry]:
+        """Yield the entry of each field of a type, and add its anchor to `used_anchors`."""
         requirements = find_requirements(owner, self._definitions)
         for field in owner.fields:
-            anchor = claim_anchor(used, f"{type_anchor}-{anchor_id(field.name)}")
+            anchor = claim_anchor(used_anchors, f"{type_anchor}-{anchor_id(field.name)}")
             yield self._build_entry(field, owner, anchor, requirements.get(field.name))
+
         for field in owner.pattern_fields:
-            entry = self._build_entry(field, owner, claim_anchor(used, f"{type_anchor}-{anchor_id(field.name)}"), None)
+            anchor = claim_anchor(used_anchors, f"{type_anchor}-{anchor_id(field.name)}")
+            entry = self._build_entry(field, owner, anchor, None)
             constraints = (phrases.PATTERN_FIELD, *entry.details.constraints)
-            yield replace(entry, details=replace(entry.details, constraints=constraints))
+            details = replace(entry.details, constraints=constraints)
+            yield replace(entry, details=details)
 
     def _build_entry(
         self, field: Field, owner: Definition, anchor: str, requirements: FieldRequirements | None
     ) -> Entry:
-        details = self._field_details(field, owner, self._badges.for_field(field, owner))
-        fixed = fixed_values(owner).get(field.name, "") if field.type == _STRING else ""
-        type_ = TypeText(parts=(Link(text=fixed),), is_value=True) if fixed else self._describe_type(field.type, owner)
+        """Return everything that a page states about one field."""
+        badges = self._badges.for_field(field, owner)
+        details = self._build_field_details(field, owner, badges)
+
+        # A field with one valid value, such as `kind`, shows that value in place of `string`.
+        fixed_value = fixed_values(owner).get(field.name, "") if field.type == _STRING else ""
+        if fixed_value:
+            type_text = TypeText(parts=(Link(text=fixed_value),), is_value=True)
+        else:
+            type_text = self._describe_type(field.type, owner)
+
         is_needed = is_required(field, owner) or self._find_required_parameter(field, owner)
         return Entry(
             anchor=anchor,
             name=field.name,
-            target=next(iter_references(field.type), ""),
+            target=_find_target(field.type),
             shape=_SHAPES.get(type(field.type), ""),
-            type=type_,
+            type=type_text,
             required=phrases.REQUIRED_FIELD if is_needed else None,
             details=details,
             only_in=self._find_side(field),
@@ -225,14 +297,29 @@ class TypeSections:
         )
 
     def _find_side(self, field: Field) -> Literal["", "request", "response"]:
-        """Return the only side of an operation that has a field, going by the field and by its named type."""
-        named = self._definitions.get(field.type.name) if isinstance(field.type, Ref) else None
-        layers = (field, named) if named else (field,)
-        if any(each.read_only for each in layers):
+        """Return "response" if a field or its named type is read-only, and "request" if either is write-only."""
+        named_type = self._definitions.get(field.type.name) if isinstance(field.type, Ref) else None
+        schemas = (field, named_type) if named_type else (field,)
+        if any(schema.read_only for schema in schemas):
             return "response"
-        return "request" if any(_WRITE_ONLY in each.other_rules for each in layers) else ""
+        if any(_WRITE_ONLY in schema.other_rules for schema in schemas):
+            return "request"
+        return ""
 
 
-def _add_caveat(line: Uses) -> Uses:
-    """No schema declares references by name, so a list of them is never known to be complete."""
-    return replace(line, note=phrases.INCOMPLETE) if line.label == phrases.NAMED_BY else line
+def _find_target(type_: Type) -> str:
+    """Return the name of the first definition that a type refers to, or an empty string."""
+    return next(iter_references(type_), "")
+
+
+def _drop_raw_rules(definition: Definition, *prefixes: str) -> Definition:
+    """Return a type without the JSON Schema fragments whose text starts with one of the prefixes."""
+    kept = tuple(rule for rule in definition.other_rules if not rule.text.startswith(prefixes))
+    return replace(definition, other_rules=kept)
+
+
+def _add_caveat(uses: Uses) -> Uses:
+    """Mark a list of references by name as incomplete, because no schema declares such references."""
+    if uses.label == phrases.NAMED_BY:
+        return replace(uses, note=phrases.INCOMPLETE)
+    return uses

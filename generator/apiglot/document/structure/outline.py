@@ -1,10 +1,14 @@
-"""Build the outline: the pages of the reference and their content, before translation."""
+"""Build the outline: the pages of the reference and their content, before translation.
+
+This module decides which pages exist and fills in their headers and indexes. `SiteMap` gives it their paths,
+`TypeSections` the types and fields on them, and `OperationSections` the operations.
+"""
 
 from __future__ import annotations
 
 from collections import Counter, defaultdict
 from collections.abc import Iterable, Iterator, Mapping
-from itertools import chain, groupby
+from itertools import groupby
 
 from msgspec.structs import replace
 
@@ -103,10 +107,13 @@ def build_outline(  # noqa: PLR0913 - all but the model are optional
     settings = settings or ConfigFile()
     contexts = contexts or Contexts(settings.splits)
     shown = copy_named_values(attach_contexts(api, contexts))
-    return _OutlineBuilder(shown, settings, max_page_size, whole or shown, subsets or {}, contexts=contexts).build()
+    builder = _OutlineBuilder(shown, settings, max_page_size, whole or shown, subsets or {}, contexts=contexts)
+    return builder.build()
 
 
 class _OutlineBuilder:
+    """Builds the pages of one API."""
+
     def __init__(  # noqa: PLR0913 - the arguments of `build_outline`
         self,
         api: Api,
@@ -126,24 +133,28 @@ class _OutlineBuilder:
         self._tags = Tags(api)
         self._tagged = list_tagged_operations(api)
         self._groups = {group.name: group for group in settings.groups}
+
         is_compact = settings.layout == "compact"
         external_urls = list_external_urls(settings)
         self._sitemap = SiteMap(api, max_page_size=max_page_size, external_urls=external_urls, is_compact=is_compact)
         self._references = ObjectReferences(api, self._sitemap, settings.names)
         self._releases = Releases(api, self._sitemap)
+
         source = SourceLanguage(locale=settings.source_locale, is_kubernetes=bool(whole.resources))
         self._badges = BadgeResolver(
             api, infer=settings.texts.infer_badges, release=settings.release, is_english=source.has_english
         )
         self._types = TypeSections(api, self._sitemap, self._references, self._badges, subsets=subsets)
         self._operations = OperationSections(api, self._sitemap, self._badges, self._types, self._contexts)
+
         self._definitions = {definition.name: definition for definition in api.definitions()}
+        # An example must be valid for the whole API, including the types and fields that the pages hide.
         self._whole = {definition.name: definition for definition in whole.definitions()}
         if settings.hide:
             self._whole = discourage_hidden_fields(whole, compile_globs(settings.hide))
 
     def build(self) -> Outline:
-        """Every page, partial and redirect."""
+        """Return every page, partial and redirect."""
         pages: tuple[Page, ...] = (
             *self._resource_pages(),
             *self._type_pages(),
@@ -152,14 +163,23 @@ class _OutlineBuilder:
             *self._releases.pages(),
         )
         partials = tuple(sorted(self._build_partials(pages), key=lambda partial: partial.name))
-        legend = build_legend((*pages, *partials), is_kubernetes=any(map(is_built_in_kind, self._api.resources)))
+
+        # The indexes come after those pages, because the legend explains only the badges that occur.
+        is_kubernetes = any(map(is_built_in_kind, self._api.resources))
+        legend = build_legend((*pages, *partials), is_kubernetes=is_kubernetes)
         has_parameters = bool(find_common_names(self._api))
         pages += tuple(self._index_pages(legend, has_parameters=has_parameters))
-        tags = TagSplitter({partial.name: partial.entry.details for partial in partials}, self._max_page_size)
-        pages = tags.split(pages)
+
+        # A REST tag that is too large for one page gets a page for each operation.
+        shared_details = {partial.name: partial.entry.details for partial in partials}
+        tag_splitter = TagSplitter(shared_details, self._max_page_size)
+        pages = tag_splitter.split(pages)
         if has_parameters:
             pages += (build_parameters_page(self._api, pages, self._operations.build_open_entry),)
-        redirects = (*build_redirects(self._api, self._sitemap, (page.src_uri for page in pages)), *tags.redirects)
+
+        src_uris = [page.src_uri for page in pages]
+        redirects = (*build_redirects(self._api, self._sitemap, src_uris), *tag_splitter.redirects)
+        link_targets = find_link_targets(self._api, pages)
         commonmark = find_commonmark_texts(self._api)
         return Outline(
             pages=tuple(sorted(map(add_header, pages), key=lambda page: page.src_uri)),
@@ -167,7 +187,7 @@ class _OutlineBuilder:
             kinds=tuple(self._references.words()),
             commonmark=commonmark,
             illustrated=find_illustrated_texts(self._api, commonmark),
-            link_targets=tuple(sorted(find_link_targets(self._api, pages).items())),
+            link_targets=tuple(sorted(link_targets.items())),
             tag_titles=list_tag_titles(self._api, self._contexts, of_groups=False),
             tag_group_titles=list_tag_titles(self._api, self._contexts, of_groups=True),
             is_compact=self._settings.layout == "compact",
@@ -175,22 +195,29 @@ class _OutlineBuilder:
         )
 
     def _build_partials(self, pages: Iterable[Page]) -> Iterator[Partial]:
-        """The shared parameters, and whether some page shows the first sentence alone."""
-        operations = chain.from_iterable(getattr(page, "operations", ()) for page in pages)
-        entries = (entry for operation in operations for group in operation.groups for entry in group.entries)
-        return self._operations.build_partials({entry.partial for entry in entries if entry.whole})
+        """Return the shared parameters. Each records whether some page repeats it with only its first sentence."""
+        repeated: set[str] = set()
+        for page in pages:
+            for operation in getattr(page, "operations", ()):
+                for group in operation.groups:
+                    repeated.update(entry.partial for entry in group.entries if entry.whole)
+        return self._operations.build_partials(repeated)
 
     def _resource_pages(self) -> Iterator[Page]:
+        """Yield the page of each version of each kind, with its subpages. A family is all versions of one kind."""
         for family in self._sitemap.families:
             for resource in family:
                 page = self._resource_page(resource, family)
                 yield from self._add_subpages(page, self._sitemap.splits[resource.gvk].parts)
 
     def _resource_page(self, resource: Resource, family: Family) -> ResourcePage:
+        """Return the page of one version of a kind, without the types that move to subpages."""
         versions = self._link_versions(family)
-        layout = self._sitemap.splits[resource.gvk]
+        is_preferred = resource is family[0]
+        # Kubernetes' own documents lack the short names, categories and columns that a CRD declares.
         known = known_kind(resource)
-        sections = self._types.build(layout.kept, self._sitemap.taken[resource.gvk])
+        kept_types = self._sitemap.splits[resource.gvk].kept
+        sections = self._types.build(kept_types, self._sitemap.taken[resource.gvk])
         return ResourcePage(
             src_uri=self._sitemap.page(resource),
             template="resource.md.j2",
@@ -213,7 +240,7 @@ class _OutlineBuilder:
             column_names=() if resource.printer_columns else known.columns,
             selectable_fields=resource.selectable_fields,
             versions=versions if len(versions) > 1 else (),
-            canonical="" if resource is family[0] else versions[0].src_uri,
+            canonical="" if is_preferred else versions[0].src_uri,
             further=resource.links,
             changes=self._releases.of_kind(resource.definitions[0].name),
             sections=sort_sections(sections, self._definitions),
@@ -224,9 +251,14 @@ class _OutlineBuilder:
 
     def _add_subpages(self, page: ResourcePage | DefinitionPage, parts: tuple[Subpage, ...]) -> Iterator[Page]:
         """Yield a page with links to the types of its parts, and then the subpage of each part."""
-        yield replace(page, moved=tuple(self._link_moved_types(page, part) for part in parts))
+        moved = tuple(self._link_moved_types(page, part) for part in parts)
+        yield replace(page, moved=moved)
+
         for part in parts:
             sections = self._types.build(part.definitions)
+            if isinstance(page, ResourcePage):
+                sections = sort_sections(sections, self._definitions)
+            inner_parts = [other for other in parts if other.is_below(part)]
             yield SplitPage(
                 src_uri=_locate_part(page, part),
                 template="split.md.j2",
@@ -234,28 +266,39 @@ class _OutlineBuilder:
                 kind=Link(text=page.title, src_uri=page.src_uri),
                 summary=phrases.SPLIT_SUMMARY.filled(field=part.title, kind=page.title),
                 back=phrases.SPLIT_BACK,
-                sections=sort_sections(sections, self._definitions) if isinstance(page, ResourcePage) else sections,
-                moved=tuple(self._link_moved_types(page, inner) for inner in parts if inner.is_below(part)),
+                sections=sections,
+                moved=tuple(self._link_moved_types(page, inner) for inner in inner_parts),
             )
 
     def _link_moved_types(self, page: Page, part: Subpage) -> MovedTypes:
-        links = (self._sitemap.link(definition.name) for definition in part.definitions)
-        above = f"{page.title}.{part.paths[0]}."
+        """Return the links to a subpage and to its types."""
+        # An inline type is named after its path, whose start would be the same in every link.
+        common_prefix = f"{page.title}.{part.paths[0]}."
+        links = []
+        for definition in part.definitions:
+            link = self._sitemap.link(definition.name)
+            links.append(replace(link, text=link.text.removeprefix(common_prefix)))
         return MovedTypes(
             page=Link(text=part.title, src_uri=_locate_part(page, part)),
             count=phrases.MOVED_TYPES.filled(count=str(len(part.definitions))),
-            types=tuple(replace(link, text=link.text.removeprefix(above)) for link in links),
+            types=tuple(links),
         )
 
     def _resource_badges(self, resource: Resource) -> tuple[Badge, ...]:
         return label_badges(self._badges.for_resource(resource), VERSION_LABELS)
 
     def _common_title(self, common: CommonDefinition) -> str:
+        """Return the name of a shared type, with its package if another type has the same name."""
         name = common.definitions[0].short_name
-        return f"{name} ({common.package})" if common.package and self._common_names[name] > 1 else name
+        is_ambiguous = self._common_names[name] > 1
+        if is_ambiguous and common.package:
+            return f"{name} ({common.package})"
+        return name
 
     def _common_badges(self, common: CommonDefinition) -> tuple[Badge, ...]:
-        return tuple(each for each in label_badges(self._badges.for_definition(common.definitions[0])) if each.warning)
+        """Return the badges beside the title of a shared type: only the warnings, such as `deprecated`."""
+        facts = self._badges.for_definition(common.definitions[0])
+        return tuple(badge for badge in label_badges(facts) if badge.warning)
 
     def _is_deprecated(self, resource: Resource) -> bool:
         return any(badge.id == "deprecated" for badge in self._resource_badges(resource))
@@ -270,13 +313,15 @@ class _OutlineBuilder:
         )
 
     def _type_pages(self) -> Iterator[Page]:
+        """Yield the pages of the types that belong to no single kind, with their subpages."""
         for page in self._definition_pages():
             yield from self._add_subpages(page, self._sitemap.type_parts.get(page.src_uri, ()))
 
     def _definition_pages(self) -> Iterator[DefinitionPage]:
+        """Yield a page for each such type. The inline types of a REST tag share one page instead."""
         shared: defaultdict[SharedPage, list[Section]] = defaultdict(list)
         for common in self._api.common:
-            kept = [each for each in common.definitions if not self._sitemap.is_moved(each.name)]
+            kept = [definition for definition in common.definitions if not self._sitemap.is_moved(definition.name)]
             if not kept:
                 continue
             sections = self._types.build(kept)
@@ -298,6 +343,7 @@ class _OutlineBuilder:
                 further=common.links,
                 sections=sections,
             )
+
         for page, types in shared.items():
             label = phrases.INLINE_TYPES.filled(tag=page.tag)
             yield DefinitionPage(
@@ -309,53 +355,79 @@ class _OutlineBuilder:
             )
 
     def _discovery_pages(self) -> Iterator[DiscoveryPage]:
-        own = group_operations_by_page(self._api)
-        sections = {page: self._operations.discovery(operations) for page, operations in own.items()}
+        """Yield the pages of the operations that belong to no kind: Kubernetes' discovery page, and each REST tag.
+
+        An operation with several tags is described on the page of its first tag. The other pages link to it.
+        """
+        described = group_operations_by_page(self._api)
+        sections = {src_uri: self._operations.discovery(operations) for src_uri, operations in described.items()}
         links = link_operations(sections)
-        for page, operations in self._tagged.items():
-            others = sorted(operations[len(own.get(page, ())) :], key=self._tags.rank_operation)
-            template = "operations.md.j2" if page in own else "linked_operations.md.j2"
-            sources = {each.source for each in operations}
+
+        for src_uri, operations in self._tagged.items():
+            is_discovery = src_uri == DISCOVERY
+            if is_discovery:
+                template = "discovery.md.j2"
+            elif src_uri in described:
+                template = "operations.md.j2"
+            else:
+                template = "linked_operations.md.j2"
+
+            # The operations that the page describes are at the start of its list.
+            described_count = len(described.get(src_uri, ()))
+            linked = sorted(operations[described_count:], key=self._tags.rank_operation)
+            sources = {operation.source for operation in operations}
+            first = operations[0]
             yield DiscoveryPage(
-                src_uri=page,
-                template="discovery.md.j2" if page == DISCOVERY else template,
-                title=self._tags.find_title(operations[0]) or "Discovery",
-                has_tag_title=operations[0].is_rest,
-                tag_group=self._tags.find_group(operations[0]),
-                label=phrases.DISCOVERY_TITLE if page == DISCOVERY else None,
-                intro=phrases.DISCOVERY_INTRO if page == DISCOVERY else None,
+                src_uri=src_uri,
+                template=template,
+                title=self._tags.find_title(first) or "Discovery",
+                has_tag_title=first.is_rest,
+                tag_group=self._tags.find_group(first),
+                label=phrases.DISCOVERY_TITLE if is_discovery else None,
+                intro=phrases.DISCOVERY_INTRO if is_discovery else None,
                 blocks=describe_tags(self._api, operations),
-                operations=sections.get(page, ()),
-                linked=tuple(links[each.request] for each in others),
-                source=sources.pop() if len(sources) == 1 else "",
+                operations=sections.get(src_uri, ()),
+                linked=tuple(links[operation.request] for operation in linked),
+                source=first.source if len(sources) == 1 else "",
             )
 
     def _index_pages(self, legend: tuple[LegendRow, ...], *, has_parameters: bool) -> Iterator[Page]:
-        """Every index page."""
-        groups = tuple(self._group_pages())
+        """Yield the index of each API group, that of the shared types, and that of the whole reference."""
+        groups = list(self._group_pages())
         yield from groups
         if self._api.common:
             yield self._definitions_page()
-        others = self._tagged
-        tagged = sorted(others.keys() - {DISCOVERY}, key=lambda page: (self._tags.rank_page(others[page]), page))
-        tags = {Link(text=self._tags.find_title(others[page][0]), src_uri=page): others[page][0] for page in tagged}
+
+        groups.sort(key=self._rank_group)
+        tags = self._link_tags()
         yield ReferencePage(
             src_uri=INDEX,
             template="reference.md.j2",
             title="API groups" if groups else "Contents",
             label=phrases.REFERENCE_TITLE if groups else phrases.CONTENTS,
             intro=phrases.REFERENCE_INTRO,
-            groups=tuple(_group_row(page, self._rank(page)[0]) for page in sorted(groups, key=self._rank)),
+            groups=tuple(_group_row(page, self._find_order(page)) for page in groups),
             definitions=DEFINITIONS if self._api.common else "",
             parameters=PARAMETERS if has_parameters else "",
-            discovery=DISCOVERY if DISCOVERY in others else "",
+            discovery=DISCOVERY if DISCOVERY in self._tagged else "",
             tags=self._add_overviews(tags),
             tag_groups=self._group_tags(tags),
             changes=CHANGES if self._api.releases else "",
             release=name_release(self._api, self._settings.release),
-            featured=choose_featured(sorted(groups, key=self._rank), self._settings.featured_kinds),
+            featured=choose_featured(groups, self._settings.featured_kinds),
             legend=legend,
         )
+
+    def _link_tags(self) -> dict[Link, Operation]:
+        """Return a link to the page of each REST tag, in order, with an operation that tells its source and group."""
+        src_uris = sorted(self._tagged.keys() - {DISCOVERY})
+        src_uris.sort(key=lambda src_uri: self._tags.rank_page(self._tagged[src_uri]))
+        tags = {}
+        for src_uri in src_uris:
+            operation = self._tagged[src_uri][0]
+            link = Link(text=self._tags.find_title(operation), src_uri=src_uri)
+            tags[link] = operation
+        return tags
 
     def _add_overviews(self, tags: Mapping[Link, Operation]) -> tuple[Link, ...]:
         """Put the overview of each API before its tags."""
@@ -363,21 +435,29 @@ class _OutlineBuilder:
         for overview in self._overviews:
             links.append(Link(text=overview.title, src_uri=overview.src_uri))
             links += (link for link, operation in tags.items() if operation.source == overview.source)
+        # The tags of an API without an overview come last.
         return tuple(dict.fromkeys((*links, *tags)))
 
     def _group_tags(self, tags: Mapping[Link, Operation]) -> tuple[TagGroupRow, ...]:
+        """Return the groups of tags. A tag that is in no group is left out."""
         groups: dict[str, list[Link]] = {}
         for link, operation in tags.items():
-            groups.setdefault(self._tags.find_group(operation), []).append(link)
-        return tuple(TagGroupRow(title=title, tags=tuple(links)) for title, links in groups.items() if title)
+            if title := self._tags.find_group(operation):
+                groups.setdefault(title, []).append(link)
+        return tuple(TagGroupRow(title=title, tags=tuple(links)) for title, links in groups.items())
 
-    def _rank(self, page: GroupPage) -> tuple[int, str, str]:
+    def _find_order(self, page: GroupPage) -> int:
+        """Return the `order` that the settings give an API group, or 0."""
         settings = self._groups.get(page.group)
-        return (settings.order if settings else 0, page.title.casefold(), page.group)
+        return settings.order if settings else 0
+
+    def _rank_group(self, page: GroupPage) -> tuple[int, str, str]:
+        return (self._find_order(page), page.title.casefold(), page.group)
 
     def _group_pages(self) -> Iterator[GroupPage]:
-        for group, kinds in groupby(self._sitemap.families, key=lambda family: family[0].group):
-            folder, rows = self._sitemap.folder(group), tuple(map(self._kind_row, kinds))
+        for group, families in groupby(self._sitemap.families, key=lambda family: family[0].group):
+            folder = self._sitemap.folder(group)
+            rows = tuple(map(self._kind_row, families))
             yield GroupPage(
                 src_uri=f"{ROOT}/{folder}/index.md",
                 template="group.md.j2",
@@ -410,30 +490,35 @@ class _OutlineBuilder:
 
     def _definition_row(self, common: CommonDefinition) -> KindRow:
         first = common.definitions[0]
+        link = self._sitemap.link(first.name)
+        shares_page = first.name in self._sitemap.shared_pages
         return KindRow(
             anchor=anchor_id(first.name),
             title=self._common_title(common),
             package=common.package,
             badges=self._common_badges(common),
-            src_uri=self._sitemap.link(first.name).src_uri,
-            section=self._sitemap.link(first.name).anchor if first.name in self._sitemap.shared_pages else "",
+            src_uri=link.src_uri,
+            section=link.anchor if shares_page else "",
             blocks=parse_description(first.description).blocks,
         )
 
     def _link_versions(self, family: Family) -> tuple[VersionLink, ...]:
-        """The served versions of a kind."""
-        return tuple(
-            VersionLink(
+        """Return a link to each served version of a kind."""
+        links = []
+        for resource in family:
+            marks = []
+            if has_stage(resource.version):
+                marks.append(_STAGES[stability(resource.version)])
+            if self._is_deprecated(resource):
+                marks.append(phrases.DEPRECATED_VERSION)
+            link = VersionLink(
                 version=resource.version,
                 src_uri=self._sitemap.page(resource),
                 badges=self._resource_badges(resource),
-                marks=(
-                    *([_STAGES[stability(resource.version)]] if has_stage(resource.version) else ()),
-                    *([phrases.DEPRECATED_VERSION] if self._is_deprecated(resource) else ()),
-                ),
+                marks=tuple(marks),
             )
-            for resource in family
-        )
+            links.append(link)
+        return tuple(links)
 
 
 def _locate_part(page: Page, part: Subpage) -> str:
@@ -442,26 +527,34 @@ def _locate_part(page: Page, part: Subpage) -> str:
 
 def _storage_version(family: Family) -> str:
     """Return the storage version, if the kind has more than one version."""
-    several = len(family) > 1 or bool(family[0].unserved_versions)
-    return next((resource.version for resource in family if resource.storage), "") if several else ""
+    has_several_versions = len(family) > 1 or bool(family[0].unserved_versions)
+    if not has_several_versions:
+        return ""
+    return next((resource.version for resource in family if resource.storage), "")
 
 
 def _subresources(resource: Resource) -> tuple[str, ...]:
     """Return the subresources that a CRD declares. For built-in kinds, the operations show them."""
     if resource.storage is None:
         return ()
-    status = ("status",) if resource.status_subresource else ()
-    scale = resource.scale_subresource
-    if scale is None:
-        return status
-    paths = (scale.spec_replicas_path, scale.status_replicas_path, scale.label_selector_path)
-    return (*status, f"scale ({', '.join(filter(None, paths))})")
+    subresources = []
+    if resource.status_subresource:
+        subresources.append("status")
+    if scale := resource.scale_subresource:
+        paths = (scale.spec_replicas_path, scale.status_replicas_path, scale.label_selector_path)
+        given_paths = ", ".join(path for path in paths if path)
+        subresources.append(f"scale ({given_paths})")
+    return tuple(subresources)
 
 
 def _group_row(page: GroupPage, order: int) -> GroupRow:
+    """Return the row of an API group in the index of the reference."""
+    anchor = anchor_id(page.group or "core")
+    if page.group in RESERVED:
+        # The index has other rows with these names, such as `definitions`.
+        anchor += "~"
     return GroupRow(
-        # A group may be called like one of the rows below the groups.
-        anchor=anchor_id(page.group or "core") + ("~" if page.group in RESERVED else ""),
+        anchor=anchor,
         title=page.title,
         group=page.group,
         src_uri=page.src_uri,

@@ -3,7 +3,11 @@
 Each source overrides the one before it: the description, the schema, built-in knowledge, an overlay.
 
 A field's badges can depend on its context, which is how a kind reaches the field's type: a container's `env` is
-immutable in a Pod, but not in a Deployment's template.
+immutable in a Pod, but not in a Deployment's template. So `BadgeResolver.for_field` works in three steps:
+
+1. `_from_field` collects what holds in any context. `_from_source` reads the description and the schema for it.
+2. `_in_context` corrects that for one context, and applies the overlays.
+3. `_generalize` combines all contexts into the badges of the type's section, such as "immutable in Pod".
 """
 
 from __future__ import annotations
@@ -45,6 +49,7 @@ FieldPath = tuple[str, ...]
 
 _ORDER: tuple[BadgeName, ...] = get_args(BadgeName)
 _FLAGS = {name.replace("_", "-"): name for name, value in asdict(Facts()).items() if value is False}
+"""The boolean attributes of `Facts`, by the name that their badge would have: `{"read-only": "read_only"}`."""
 _FLAGS_OF_BADGES = {name: _FLAGS[name] for name in _ORDER if name in _FLAGS}
 """The attribute of `Facts` that sets a badge, if one has the badge's name."""
 _BADGES_OF_KINDS = frozenset({"deprecated", "off-by-default", *STAGES})
@@ -81,7 +86,7 @@ class BadgeResolver:
     Args:
         api: The model with its overlays.
         infer: Whether descriptions are a source of badges.
-        is_english: Tells the descriptions that inference can read.
+        is_english: Returns whether a description is in English, the only language that inference can read.
         release: The `release` setting.
     """
 
@@ -109,12 +114,14 @@ class BadgeResolver:
         if prerelease:
             is_alpha = prerelease[1] == "alpha" or "alpha" in badges
             _apply(badges, BadgeOverrides(stage="alpha" if is_alpha else "beta"), "schema")
-        return tuple(badge for badge in _finish(badges, definition.badges) if badge.name in _BADGES_OF_KINDS)
+        finished = _finish(badges, definition.badges)
+        return tuple(badge for badge in finished if badge.name in _BADGES_OF_KINDS)
 
     def for_definition(self, definition: Definition) -> tuple[BadgeFact, ...]:
         """Return the badges of a type."""
         badges = self._from_definition(definition)
         if badges:
+            # The section must be true wherever the type is used, so its most embedded use decides.
             contexts = self._kinds_by_context.get(definition.name, ())
             embeddings = [context.embedding for context in contexts]
             _drop_inferred(badges, max(embeddings, default=Embedding.NONE))
@@ -130,6 +137,7 @@ class BadgeResolver:
     def for_operation(self, operation: Operation) -> tuple[BadgeFact, ...]:
         """Return the deprecation and the stage of an operation."""
         badges = self._from_description(operation.description)
+        # As in a template, "immutable" and "read-only" would be about something else.
         _drop_inferred(badges, Embedding.TEMPLATE)
         _apply(badges, BadgeOverrides(deprecated=operation.deprecated or None), "schema")
         return _finish(badges, operation.badges)
@@ -153,11 +161,14 @@ class BadgeResolver:
         placement = self._stages.place(owner.name, field.name, field.description)
         if placement is None:
             return ()
-        unusable = set(list_unusable_releases(placement.subject, ignore_gates=_corrects_gates(field.badges)))
+        ignore_gates = _corrects_gates(field.badges)
+        unusable = set(list_unusable_releases(placement.subject, ignore_gates=ignore_gates))
+
         # A kind that is off by default has no usable field.
         kind = self._stages.place(owner.name) if owner.kinds else None
         if kind:
-            unusable.update(list_unusable_releases(kind.subject, ignore_gates=_corrects_gates(owner.badges)))
+            ignore_gates = _corrects_gates(owner.badges)
+            unusable.update(list_unusable_releases(kind.subject, ignore_gates=ignore_gates))
         return tuple(map(format_release, sorted(unusable)))
 
     def stated_in_description(self, field: Field, owner: Definition) -> tuple[BadgeFact, ...]:
@@ -251,6 +262,7 @@ class BadgeResolver:
 
     def _generalize(self, field: Field, owner: Definition) -> Iterator[BadgeFact]:
         """Combine a field's badges in all contexts into badges that are true wherever its type is used."""
+        # A type that no kind uses, such as one of a REST API, has only the default context.
         kinds_by_context = self._kinds_by_context.get(owner.name) or {BadgeContext(): set()}
         badges_by_context = {context: self._in_context(field, owner, context) for context in kinds_by_context}
         if not any(badges_by_context.values()):
@@ -263,6 +275,7 @@ class BadgeResolver:
             elif badge.name == "off-by-default":
                 yield from generalize_disabled_gates(badges_by_context.values())
             elif badge.name in _NOT_INFERRED[Embedding.BORROWED]:
+                # Only these badges have a wording for "in Pod". Any other one is left out.
                 yield from _qualify(badge, exceptions, kinds_by_context)
 
     def _in_context(self, field: Field, owner: Definition, context: BadgeContext) -> tuple[BadgeFact, ...]:
@@ -271,11 +284,13 @@ class BadgeResolver:
         rules = context.rules_for(field.name)
         if not (stated or rules or field.badges or context.disabled_by):
             return ()
+
         badges = dict(stated)
         inherit_disabled_gates(badges, context.disabled_by)
         _drop_inferred(badges, context.embedding)
         if context.custom and "immutable" in badges and _COPIED_FROM_POD.match(field.description):
             _drop_inferred(badges, Embedding.TEMPLATE)
+
         corrections = rules.corrections if rules else {}
         for overrides in corrections.get("built-in", ()):
             _apply(badges, overrides, "built-in")
@@ -289,10 +304,12 @@ class BadgeResolver:
         return self._stated_cache[key]
 
     def _collect_field_badges(self, field: Field, owner: Definition) -> Badges:
+        """Return the badges that a field's description and schema give, corrected by the built-in tables."""
         default = UNSET if self._has_go_zero_value(field, owner) else field.default
         as_shown = replace(field, description=trim_field_description(field, owner), default=default)
         badges = self._from_source(as_shown, owner.fields)
-        apply_tables(badges, self._stages.place(owner.name, field.name, field.description), field.description)
+        placement = self._stages.place(owner.name, field.name, field.description)
+        apply_tables(badges, placement, field.description)
 
         # The validation rules of a nested object are stored with its type.
         target = self._definitions.get(field.type.name) if isinstance(field.type, Ref) else None
@@ -310,7 +327,8 @@ class BadgeResolver:
 
         An import drops such defaults, but a model that version 0.1.0 imported from OpenAPI v3 still has them.
         """
-        if field.default is UNSET or str(field.default) not in _ZERO_VALUES or owner.name not in self._from_openapi_v3:
+        is_zero = field.default is not UNSET and str(field.default) in _ZERO_VALUES
+        if not is_zero or owner.name not in self._from_openapi_v3:
             return False
         is_custom_resource = bool(owner.kinds or owner.heading)
         is_built_in = owner.name.startswith(KUBERNETES_PREFIXES)
@@ -328,8 +346,10 @@ class BadgeResolver:
         return names
 
     def _from_definition(self, definition: Definition) -> Badges:
+        """Return the badges of a type before its uses and overlays count."""
         badges = self._from_source(definition)
-        if definition.kinds and definition.name.startswith(BUILT_IN_PREFIXES) and "alpha" not in definition.name:
+        is_built_in_kind = bool(definition.kinds) and definition.name.startswith(BUILT_IN_PREFIXES)
+        if is_built_in_kind and "alpha" not in definition.name:
             # "This is an alpha type" is often copied along when a built-in kind graduates.
             badges.pop("alpha", None)
         apply_tables(badges, self._stages.place(definition.name), definition.description)
@@ -359,6 +379,7 @@ class BadgeResolver:
         return self._infer and self._is_english(description)
 
     def _from_description(self, description: str) -> Badges:
+        """Return the badges that the sentences of a description state, apart from a default."""
         badges: Badges = {}
         if self._may_infer(description):
             status = infer_status(description)
@@ -391,7 +412,11 @@ def _has_badge(badges: tuple[BadgeFact, ...], wanted: BadgeFact) -> bool:
 def _qualify(
     badge: BadgeFact, exceptions: list[BadgeContext], kinds_by_context: Mapping[BadgeContext, set[str]]
 ) -> Iterator[BadgeFact]:
-    """Yield a badge with a qualifier that excludes the contexts where it is false, if there is such a qualifier."""
+    """Yield a badge with a qualifier that excludes the contexts where it is false, if there is such a qualifier.
+
+    If Pod is the only kind that uses a type directly, and the exceptions are templates, the result is "immutable in
+    Pod". If several kinds use it directly, the result is "immutable" with `outside_templates`.
+    """
     direct = [context for context in kinds_by_context if not context.embedding]
     direct_kinds: set[str] = set()
     for context in direct:
@@ -410,6 +435,7 @@ def _qualify(
 
 
 def _corrects_gates(overlay: BadgeOverrides | None) -> bool:
+    """Return whether an overlay overrules the feature gates that the built-in tables give."""
     return overlay is not None and (overlay.stage == "stable" or overlay.feature_gate is not None)
 
 
@@ -422,13 +448,14 @@ def _has_immutability_rule(facts: Facts) -> bool:
 
 
 def _drop_inferred(badges: Badges, embedding: Embedding) -> None:
+    """Remove the inferred badges that a description cannot give with this embedding."""
     for name in _NOT_INFERRED[embedding]:
         if name in badges and badges[name].origin == "inferred":
             del badges[name]
 
 
 def _apply(badges: Badges, overrides: BadgeOverrides, origin: Origin) -> None:
-    """Add and remove badges; those that the overrides do not mention stay."""
+    """Add the badges that the overrides set to True, and remove those that they set to False. Others stay."""
 
     def update(name: BadgeName, *, is_present: bool | None, value: Json | None = None) -> None:
         if is_present:
