@@ -8,10 +8,7 @@ from functools import cached_property
 from msgspec.structs import replace
 
 from apiglot.document import phrases
-from apiglot.document.nodes import (
-    Phrase,
-    Text,
-)
+from apiglot.document.nodes import Phrase, Text
 from apiglot.document.wholes import Wholes
 from apiglot.i18n.built_in.labels import find_built_in_label
 from apiglot.i18n.languages.locale_matching import language_tag
@@ -61,8 +58,11 @@ class LocaleTranslations:
         """Return a UI string as plain text. A `str` is the same in every language."""
         if isinstance(phrase, str):
             return phrase
-        if (text := self._phrases.get(phrase)) is None:
-            text = self._phrases[phrase] = self.fill(phrase, self._translate_values(phrase))
+        text = self._phrases.get(phrase)
+        if text is None:
+            values = self._translate_values(phrase)
+            text = self.fill(phrase, values)
+            self._phrases[phrase] = text
         return text
 
     def phrase_in(self, phrase: Phrase, lang: str) -> str:
@@ -74,13 +74,17 @@ class LocaleTranslations:
         return built_in or self.phrase(phrase)
 
     def _translate_values(self, phrase: Phrase) -> dict[str, str]:
-        values = {name: self.punctuation.join(each) for name, each in phrase.values}
+        """Return the text for each placeholder of a UI string. Most values are names, which stay as they are."""
+        values = {name: self.punctuation.join(given) for name, given in phrase.values}
         if values.get("subresource") in phrases.SUBRESOURCE_NAMES:
-            values["subresource"] = self.phrase(phrases.SUBRESOURCE_NAMES[values["subresource"]])
+            subresource = phrases.SUBRESOURCE_NAMES[values["subresource"]]
+            values["subresource"] = self.phrase(subresource)
         if "authors_title" in values:
-            values["authors_title"] = self.translate_title(dict(phrase.values)["authors_title"][0])
-        # A sentence is prose. A title or label keeps the Latin name.
-        if "kind" in values and phrase.msgid.endswith("."):
+            source_title = dict(phrase.values)["authors_title"][0]
+            values["authors_title"] = self.translate_title(source_title)
+        # A sentence may use the local name of a kind. A title or label keeps the Latin name.
+        is_sentence = phrase.msgid.endswith(".")
+        if is_sentence and "kind" in values:
             values["kind"] = self.translations.kind_names.in_prose(values["kind"])
         return values
 
@@ -93,41 +97,54 @@ class LocaleTranslations:
     def translate(self, source: Text, resolve: LinkResolver | None = None, *, has_images: bool = False) -> Text:
         """Return a text in this language, or in its source language if it has no published translation.
 
-        `resolve` is given if the text is CommonMark, and finds the pages that its relative links lead to. Without
-        `has_images`, an image is a link.
+        Args:
+            source: One block of a description, such as a paragraph.
+            resolve: Finds the pages that relative links lead to. It is given only if the text is CommonMark.
+            has_images: Whether the text may show images. Otherwise an image becomes a link.
         """
         if not source.text:
             return source
         shows_images = has_images and self.shows_images
         if self.translations.stays_as_written(source.text, source.context):
-            return replace(source, text=self._read(source, None, resolve, shows_images=shows_images))
-        found = self.translations.lookup(source.text, source.context)
-        translation = None if found.state == "fallback" else found.text
-        return replace(
-            source,
-            text=self._read(source, translation, resolve, shows_images=shows_images),
-            lang=language_tag(found.language) if found.state == "fallback" else "",
-            msgid=source.text,
-            state=found.state,
-            origin=found.origin,
-        )
+            text = self._prepare_markup(source, None, resolve, shows_images=shows_images)
+            return replace(source, text=text)
 
-    def _read(self, source: Text, translation: str | None, resolve: LinkResolver | None, *, shows_images: bool) -> str:
-        """Return a translation, or else the English, as its reader gets it."""
+        found = self.translations.lookup(source.text, source.context)
+        if found.state == "fallback":
+            # The page marks the language of an untranslated text, for screen readers and for its notice.
+            translation, lang = None, language_tag(found.language)
+        else:
+            translation, lang = found.text, ""
+        text = self._prepare_markup(source, translation, resolve, shows_images=shows_images)
+        return replace(source, text=text, lang=lang, msgid=source.text, state=found.state, origin=found.origin)
+
+    def _prepare_markup(
+        self, source: Text, translation: str | None, resolve: LinkResolver | None, *, shows_images: bool
+    ) -> str:
+        """Return a translation, or else the source text, with its markup ready for writers and its URLs replaced."""
         text = source.text if translation is None else translation
         if resolve and isinstance(source, Paragraph) and source.level:
+            # A CommonMark heading. The writer adds its `#` signs, so drop any that the text has.
             text = text.strip("# ")
-        if translation is None:
-            text = settle_unspaced_bold(rewrite_urls(text, self.url_map))
-            return read_inline(text, resolve, None if shows_images else ()) if resolve else text
-        text = read_translation(
-            text, source.text, is_markdown=bool(resolve), resolve=resolve or keep_target, shows_images=shows_images
-        )
-        return rewrite_urls(text, self.url_map)
+
+        if translation is not None:
+            text = read_translation(
+                text, source.text, is_markdown=bool(resolve), resolve=resolve or keep_target, shows_images=shows_images
+            )
+            return rewrite_urls(text, self.url_map)
+
+        text = rewrite_urls(text, self.url_map)
+        text = settle_unspaced_bold(text)
+        if not resolve:
+            return text
+        allowed_images = None if shows_images else ()  # None allows all.
+        return read_inline(text, resolve, allowed_images)
 
     def label_title(self, title: str, *, is_draft: bool) -> str:
         """Return a title, with the draft label if it needs one. It is plain text, so that it reaches the navigation."""
-        return self.punctuation.annotate(title, self.phrase(phrases.DRAFT)) if is_draft else title
+        if not is_draft:
+            return title
+        return self.punctuation.annotate(title, self.phrase(phrases.DRAFT))
 
     def translate_title(self, title: str) -> str:
         """Return the title of a tag or of an alternative in this language."""
@@ -135,7 +152,8 @@ class LocaleTranslations:
         parts = self._look_up_title(title)
         for part in parts:
             title = title.replace(part.source, part.text, 1)
-        return self.label_title(str(title), is_draft=any(part.state == "draft" for part in parts))
+        is_draft = any(part.state == "draft" for part in parts)
+        return self.label_title(str(title), is_draft=is_draft)
 
     def _look_up_title(self, title: str) -> list[Localized]:
         nodes = iter_translatable(parse_description(title).blocks)
@@ -156,6 +174,8 @@ class LocaleTranslations:
         return replace(text, text=present_links(text.text, english, self._translate_link_title))
 
     def _translate_link_title(self, title: LinkTitle) -> tuple[str, str]:
+        """Return the text of a link's title, and its `lang` if it is untranslated. The URL's host is its msgctxt."""
         found = self.translations.lookup(title.text, title.host)
         shown = self.label_title(found.text, is_draft=found.state == "draft")
-        return shown, language_tag(found.language) if found.state == "fallback" else ""
+        lang = language_tag(found.language) if found.state == "fallback" else ""
+        return shown, lang

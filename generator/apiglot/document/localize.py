@@ -2,6 +2,10 @@
 
 A Document has the same node types as its outline. Pages are translated on first use, so the preview can render one
 page without the others.
+
+`Document._localize` copies a node with its children translated. It ends at the blocks of descriptions, and each of
+their texts goes to `LocaleTranslations.translate`. Titles are plain strings, which that walk does not see, so
+`_translate_titles` has a case for each node that has one. UI strings stay `Phrase`s until a writer prints them.
 """
 
 from __future__ import annotations
@@ -74,7 +78,8 @@ class Document:
         self._pages: dict[str, Page] = {}
         self._page_texts: dict[str, tuple[Text, ...]] = {}
         self._blocks: dict[tuple[Block, ...], tuple[Block, ...]] = {}
-        self._is_source = not (locale.translations.has_messages or locale.url_map or outline.commonmark)
+        self._equals_outline = not (locale.translations.has_messages or locale.url_map or outline.commonmark)
+        """Whether there is nothing to translate or rewrite, so that the outline's nodes can be used as they are."""
 
     @property
     def pages(self) -> tuple[Page, ...]:
@@ -91,7 +96,8 @@ class Document:
         Raises:
             KeyError: The reference has no such page.
         """
-        if (page := self._pages.get(src_uri)) is None:
+        page = self._pages.get(src_uri)
+        if page is None:
             page = self.localize_node(self._sources[src_uri])
             if page.label:
                 page = replace(page, title=self.locale.phrase(page.label))
@@ -109,7 +115,9 @@ class Document:
 
     def details(self, entry: Entry) -> Details:
         """Return the details of a field or parameter, even if they are stored in a partial."""
-        return self._shared_details[entry.partial] if entry.partial and not entry.is_open else entry.details
+        if entry.partial and not entry.is_open:
+            return self._shared_details[entry.partial]
+        return entry.details
 
     def resolve_link(self, target: str) -> str:
         """Return the place in the reference that a relative link of a description leads to, or ""."""
@@ -118,13 +126,21 @@ class Document:
 
     @cached_property
     def _lost_headings(self) -> dict[str, str]:
-        """The top of the page, for each heading that a whole translation does not have."""
-        lost = {}
-        for page in self.outline.pages if self.locale.wholes.by_opening else ():
-            kept = (list_anchors(run) for run, _ in self.locale.wholes.split(page.blocks))
-            for anchor in set(list_anchors(page.blocks)).difference(*kept):
-                lost[page_target(page.src_uri, anchor)] = page_target(page.src_uri, "")
-        return lost
+        """A new link target for each heading that a translation lacks: the top of the heading's page.
+
+        A description that is translated as one message can have other headings than its source; see wholes.py.
+        """
+        wholes = self.locale.wholes
+        if not wholes.by_opening:
+            return {}
+        targets = {}
+        for page in self.outline.pages:
+            lost_anchors = set(list_anchors(page.blocks))
+            for shown_blocks, _ in wholes.split(page.blocks):
+                lost_anchors.difference_update(list_anchors(shown_blocks))
+            for anchor in lost_anchors:
+                targets[page_target(page.src_uri, anchor)] = page_target(page.src_uri, "")
+        return targets
 
     def mentions(self, src_uri: str) -> Mentions | None:
         """Return a finder of kind names for one description on a page.
@@ -137,27 +153,32 @@ class Document:
 
     def iter_texts(self, node: object, *, shared: bool = True) -> Iterator[Text]:
         """Yield the texts of a node or a tuple of nodes; `shared=False` skips those of shared parameters."""
-        if not (shared and isinstance(node, Page) and self._pages.get(node.src_uri) is node):
-            return self._walk_texts(node, shared=shared)
-        # Several indexes read all texts of each page.
-        if node.src_uri not in self._page_texts:
-            self._page_texts[node.src_uri] = tuple(self._walk_texts(node, shared=True))
-        return iter(self._page_texts[node.src_uri])
+        # Several indexes read all texts of each page, so those are cached. An edited copy of a page is not.
+        if shared and isinstance(node, Page) and self._pages.get(node.src_uri) is node:
+            if node.src_uri not in self._page_texts:
+                self._page_texts[node.src_uri] = tuple(self._walk_texts(node, shared=True))
+            return iter(self._page_texts[node.src_uri])
+        return self._walk_texts(node, shared=shared)
 
-    def _walk_texts(self, node: object, *, shared: bool) -> Iterator[Text]:
-        pending: list[Any] = [node]
-        while pending:
-            each = pending.pop()
-            if isinstance(each, Paragraph):
-                yield each
-            elif isinstance(each, tuple):
-                pending += reversed(each)
-            elif isinstance(each, Entry):
-                pending.append(self.details(each) if shared else each.details)
-            elif isinstance(each, BLOCK_TYPES):
-                yield from (text for _, text in iter_translatable((each,)))
+    def _walk_texts(self, root: object, *, shared: bool) -> Iterator[Text]:
+        # Children go onto the stack in reverse, so that they come off it in reading order.
+        stack: list[Any] = [root]
+        while stack:
+            node = stack.pop()
+            if isinstance(node, Paragraph):
+                yield node
+            elif isinstance(node, tuple):
+                stack += reversed(node)
+            elif isinstance(node, Entry):
+                stack.append(self.details(node) if shared else node.details)
+            elif isinstance(node, BLOCK_TYPES):
+                for _, text in iter_translatable((node,)):
+                    yield text
             else:
-                pending += [child for name in attributes_with_text(each)[::-1] if (child := getattr(each, name))]
+                for name in reversed(attributes_with_text(node)):
+                    child = getattr(node, name)
+                    if child:
+                        stack.append(child)
 
     def shows_built_in(self, node: object) -> bool:
         """Return whether a node has a built-in translation, which readers must be told is model-written."""
@@ -165,94 +186,138 @@ class Document:
 
     def localize_node(self, node: _T) -> _T:
         """Translate any part of the outline, such as a single section, or a tuple of such parts."""
-        localized: _T = node if self._is_source or not node else self._localize(node)
+        if self._equals_outline or not node:
+            return node
+        localized: _T = self._localize(node)
         return localized
 
     def _localize(self, node: Any) -> Any:
+        """Return the translated copy of a node, or of a tuple of nodes that is not empty."""
         if isinstance(node, tuple):
             if isinstance(node[0], BLOCK_TYPES):
                 return self._translate_blocks(node)
             return tuple(map(self._localize, node))
         if isinstance(node, Entry) and node.partial and not node.is_open:
+            # The description of a shared parameter is translated once, in `partials`.
             return node
         if isinstance(node, BLOCK_TYPES):
-            return next(iter(self._translate_blocks((node,))), node)
+            translated = self._translate_blocks((node,))
+            return translated[0] if translated else node
         if isinstance(node, Example):
             return translate_comments(node, self.locale)
         return self._localize_attributes(node)
 
-    def _translate_link(self, node: Any) -> dict[str, Any]:
-        """Return the attributes of a link in a page's header, translated if an author wrote its title."""
-        if not (isinstance(node, Value) and node.blocks and node.link):
-            return {}
-        title = self.locale.translate_title(node.link.text)
-        return {"text": title, "link": replace(node.link, text=title)}
-
     def _localize_attributes(self, node: Any) -> Any:
-        changes = {name: self._localize(child) for name in attributes_with_text(node) if (child := getattr(node, name))}
-        changes |= self._translate_choices(node) | self._translate_link(node)
-        if isinstance(node, (GroupPage, GroupRow)):
-            changes["title"] = self._translate_group_title(node)
-        elif isinstance(node, (DiscoveryPage, ReferencePage)):
-            changes |= self._translate_tags(node)
-            if "groups" in changes:
-                changes["groups"] = self._sort_groups(changes["groups"])
-            if isinstance(node, OperationPage):
-                title = self.locale.phrase(changes["subject"].operation.title)
-                changes["title"] = f"{title} ({node.part})" if node.part > 1 else title
-                changes["moved"] = link_topics(map(self.page, dict.fromkeys(each.page.src_uri for each in node.moved)))
-        elif isinstance(node, OperationSection) and changes.get("summary"):
-            changes |= self._title_operation(node, changes["summary"])
-        elif isinstance(node, Entry) and node.title:
-            changes["name"] = self._name_alternative(node.title)
-        elif isinstance(node, Topic) and node.alternative:
-            changes["title"] = node.title.filled(name=self._name_alternative(node.alternative))
-        elif isinstance(node, BodyFields) and node.summary and node.summary.title:
-            name = changes["summary"].name
-            changes |= {"name": name, "title": phrases.BODY_ALTERNATIVE.filled(name=name)}
-        elif isinstance(node, Section) and node.qualifiers:
-            changes |= self._translate_qualifiers(node)
+        """Return a copy of a node with its children and its titles translated."""
+        changes = {}
+        for name in attributes_with_text(node):
+            child = getattr(node, name)
+            if child:
+                changes[name] = self._localize(child)
+        changes |= self._translate_choices(node)
+        changes |= self._translate_titles(node, changes)
         return replace(node, **changes) if changes else node
 
+    def _translate_titles(self, node: Any, children: Mapping[str, Any]) -> dict[str, Any]:
+        """Return the attributes of a node that hold an author's title, translated.
+
+        Args:
+            node: A node of the outline.
+            children: Its attributes that are translated already, by name.
+        """
+        changes: dict[str, Any] = {}
+        if isinstance(node, Value) and node.blocks and node.link:
+            # A link in a page's header, whose title an author wrote.
+            title = self.locale.translate_title(node.link.text)
+            changes = {"text": title, "link": replace(node.link, text=title)}
+        elif isinstance(node, (GroupPage, GroupRow)):
+            changes = {"title": self._translate_group_title(node)}
+        elif isinstance(node, (DiscoveryPage, ReferencePage)):
+            changes = self._translate_page_titles(node, children)
+        elif isinstance(node, OperationSection) and children.get("summary"):
+            changes = self._title_operation(node, children["summary"])
+        elif isinstance(node, Entry) and node.title:
+            changes = {"name": self._name_alternative(node.title)}
+        elif isinstance(node, Topic) and node.alternative:
+            name = self._name_alternative(node.alternative)
+            changes = {"title": node.title.filled(name=name)}
+        elif isinstance(node, BodyFields) and node.summary and node.summary.title:
+            name = children["summary"].name
+            changes = {"name": name, "title": phrases.BODY_ALTERNATIVE.filled(name=name)}
+        elif isinstance(node, Section) and node.qualifiers:
+            changes = self._translate_qualifiers(node)
+        return changes
+
+    def _translate_page_titles(
+        self, page: DiscoveryPage | ReferencePage, children: Mapping[str, Any]
+    ) -> dict[str, Any]:
+        """Return the attributes of a page that depend on the translated titles of tags, groups or operations."""
+        changes = self._translate_tags(page)
+        if "groups" in children:
+            changes["groups"] = self._sort_groups(children["groups"])
+        if isinstance(page, OperationPage):
+            title = self.locale.phrase(children["subject"].operation.title)
+            changes["title"] = f"{title} ({page.part})" if page.part > 1 else title
+            # The links to the operation's further pages repeat the translated titles of their topics.
+            further_uris = dict.fromkeys(moved.page.src_uri for moved in page.moved)
+            changes["moved"] = link_topics(map(self.page, further_uris))
+        return changes
+
     def _translate_choices(self, node: Any) -> dict[str, Any]:
-        """Return the attributes of a node that offer choices by their authors' titles, translated."""
+        """Return the attributes of a node that list alternative types or servers, with their titles translated."""
         if isinstance(node, Section) and node.subtypes:
             return {"subtypes": tuple(map(self._translate_options, node.subtypes))}
         if isinstance(node, (Entry, Section)) and node.type and node.type.options:
             return {"type": self._translate_options(node.type)}
-        if isinstance(node, (OperationSection, Topic)) and (connection := node.connection):
-            servers = (replace(each, title=self._name_alternative(each.source_title)) for each in connection.servers)
-            return {"connection": replace(connection, servers=tuple(servers))}
+        if isinstance(node, (OperationSection, Topic)) and node.connection:
+            servers = []
+            for server in node.connection.servers:
+                title = self._name_alternative(server.source_title)
+                servers.append(replace(server, title=title))
+            return {"connection": replace(node.connection, servers=tuple(servers))}
         return {}
 
     def _translate_options(self, type_text: TypeText) -> TypeText:
         title = self._name_alternative(type_text.source_title) if type_text.source_title else ""
-        return replace(type_text, title=title, options=tuple(map(self._translate_options, type_text.options)))
+        options = tuple(map(self._translate_options, type_text.options))
+        return replace(type_text, title=title, options=options)
 
     def _name_alternative(self, title: str) -> str:
-        return " ".join(plain_text(self.locale.translate_title(title)).split())
+        """Return the translation of an alternative's title as one line without markup."""
+        translated = self.locale.translate_title(title)
+        return " ".join(plain_text(translated).split())
 
     def _translate_qualifiers(self, section: Section) -> dict[str, Any]:
-        """Return the attributes of a section that name inline alternatives, with their titles translated."""
+        """Return the attributes of a section that name inline alternatives, with their titles translated.
+
+        In a name such as `Order.payment (By card)`, the part in brackets is translated and the path is not.
+        """
 
         def translate(name: str) -> str:
-            for english in section.qualifiers:
-                name = name.replace(f"({english})", f"({self.locale.translate_title(english)})")
+            for qualifier in section.qualifiers:
+                translated = self.locale.translate_title(qualifier)
+                name = name.replace(f"({qualifier})", f"({translated})")
             return name
 
-        uses = []
-        for line in section.uses:
-            links = tuple(replace(link, text=translate(link.text)) for link in line.links)
-            values = {name: tuple(map(translate, given)) for name, given in line.fold.values} if line.fold else {}
-            uses.append(replace(line, links=links, fold=line.fold and line.fold.filled(**values)))
-        return {"title": translate(section.title), "uses": tuple(uses)}
+        all_uses = []
+        for uses in section.uses:
+            links = tuple(replace(link, text=translate(link.text)) for link in uses.links)
+            fold_title = uses.fold
+            if fold_title:
+                values = {placeholder: tuple(map(translate, names)) for placeholder, names in fold_title.values}
+                fold_title = fold_title.filled(**values)
+            all_uses.append(replace(uses, links=links, fold=fold_title))
+        return {"title": translate(section.title), "uses": tuple(all_uses)}
 
-    def _title_operation(self, node: OperationSection, blocks: tuple[Block, ...]) -> dict[str, Any]:
+    def _title_operation(self, node: OperationSection, translated_summary: tuple[Block, ...]) -> dict[str, Any]:
+        """Return the attributes that give an operation its translated summary as a title."""
         if node.title_source:
             return self._title_from_opening(node)
-        # A title has no room for the further blocks of a whole translation.
-        fits = len(blocks) == 1 and isinstance(blocks[0], Paragraph)
-        summary: Any = (blocks if fits else map_texts(node.summary, self.locale.translate))[0]
+        is_one_paragraph = len(translated_summary) == 1 and isinstance(translated_summary[0], Paragraph)
+        if not is_one_paragraph:
+            # A title has no room for the further blocks of a whole translation, so look up the summary alone.
+            translated_summary = map_texts(node.summary, self.locale.translate)
+        summary: Any = translated_summary[0]
         return self._show_as_title(node, summary, plain_text(summary.text))
 
     def _title_from_opening(self, node: OperationSection) -> dict[str, Any]:
@@ -268,28 +333,44 @@ class Document:
         return changes
 
     def _show_as_title(self, node: OperationSection, summary: Text, text: str) -> dict[str, Any]:
+        """Return the attributes of an operation with this summary. `text` is the summary as a plain title."""
         title = self.locale.label_title(text, is_draft=summary.state == "draft")
-        lang = self.locale.find_title_lang(add_contexts(summary.msgid, (summary.context,))) if summary.lang else ""
+        lang = ""
+        if summary.lang:
+            source_title = add_contexts(summary.msgid, (summary.context,))
+            lang = self.locale.find_title_lang(source_title)
         return {"summary": (summary,), "title": node.title.filled(text=title), "title_lang": lang}
 
     def _translate_blocks(self, blocks: tuple[Block, ...]) -> tuple[Block, ...]:
-        if (result := self._blocks.get(blocks)) is None:
-            result = translate_commonmark(blocks, self.locale, self.outline, self.resolve_link)
-            if any("://" in text for text in iter_texts(result)):
-                result = map_texts(result, self.locale.title_links)
-            self._blocks[blocks] = result
-        return result
+        """Translate one description. The result is cached, because many pages can have the same one."""
+        translated = self._blocks.get(blocks)
+        if translated is None:
+            # This also handles Go comments: it rewrites markup only where the outline lists a text as CommonMark.
+            translated = translate_commonmark(blocks, self.locale, self.outline, self.resolve_link)
+            has_urls = any("://" in text for text in iter_texts(translated))
+            if has_urls:
+                translated = map_texts(translated, self.locale.title_links)
+            self._blocks[blocks] = translated
+        return translated
+
+    @cached_property
+    def _reference_page(self) -> ReferencePage | None:
+        """The untranslated index of the reference."""
+        for page in self.outline.pages:
+            if isinstance(page, ReferencePage):
+                return page
+        return None
 
     @cached_property
     def groups(self) -> tuple[GroupRow, ...]:
         """The groups of the reference, in the order of this language."""
-        rows = next((page.groups for page in self.outline.pages if isinstance(page, ReferencePage)), ())
+        rows = self._reference_page.groups if self._reference_page else ()
         return self._sort_groups(self.localize_node(rows))
 
     @cached_property
     def release(self) -> str:
         """The API and its release, such as `Kubernetes 1.36`; empty if the release is unknown."""
-        return next((page.release for page in self.outline.pages if isinstance(page, ReferencePage)), "")
+        return self._reference_page.release if self._reference_page else ""
 
     def _sort_groups(self, rows: tuple[GroupRow, ...]) -> tuple[GroupRow, ...]:
         """Sort translated titles alphabetically, within the order that the project sets."""
@@ -300,6 +381,7 @@ class Document:
         return tuple(sorted(rows, key=lambda row: (row.order, collation_key(row.title, locale))))
 
     def _translate_group_title(self, node: GroupPage | GroupRow) -> str:
+        """Return the title of an API group in this language, labelled if any part of it is a draft."""
         folder = PurePosixPath(node.src_uri).parent.name
         states = set()
 
@@ -309,50 +391,55 @@ class Document:
             return found.text
 
         title = translate_group_title(node.title, node.group, folder, translate)
-        return self.locale.label_title(title, is_draft="draft" in states and title != node.title)
+        is_draft = "draft" in states and title != node.title
+        return self.locale.label_title(title, is_draft=is_draft)
 
     def _translate_tags(self, page: DiscoveryPage | ReferencePage) -> dict[str, Any]:
         """Return the attributes of a page that have the titles of tags or of their groups, translated."""
-        tags = {str(title): title for title in self.outline.tag_titles}
-        tag_groups = {str(title): title for title in self.outline.tag_group_titles}
+        # A node has a title as a plain string. The outline has a copy that carries its msgctxt; see text/contexts.py.
+        tag_titles = {str(title): title for title in self.outline.tag_titles}
+        group_titles = {str(title): title for title in self.outline.tag_group_titles}
 
-        def translate(title: str, with_contexts: Mapping[str, str] = tags) -> str:
-            return self.locale.translate_title(with_contexts.get(title, title))
+        def translate_tag(title: str) -> str:
+            return self.locale.translate_title(tag_titles.get(title, title))
 
-        def translate_links(links: tuple[Link, ...]) -> tuple[Link, ...]:
-            pages = ((link, self._sources[link.src_uri]) for link in links)
-            return tuple(replace(link, text=translate(link.text)) if _has_tag_title(of) else link for link, of in pages)
+        def translate_group(title: str) -> str:
+            return self.locale.translate_title(group_titles.get(title, title))
+
+        def translate_link(link: Link) -> Link:
+            target = self._sources[link.src_uri]
+            if isinstance(target, DiscoveryPage) and target.has_tag_title:
+                return replace(link, text=translate_tag(link.text))
+            return link
 
         if isinstance(page, OperationPage):
-            return {"tag": translate_links((page.tag,))[0]}
+            return {"tag": translate_link(page.tag)}
+
         if isinstance(page, DiscoveryPage):
             if not page.has_tag_title:
                 return {}
-            lang = self.locale.find_title_lang(tags.get(page.title, page.title))
             return {
-                "title": translate(page.title),
-                "title_lang": lang,
-                "tag_group": translate(page.tag_group, tag_groups),
+                "title": translate_tag(page.title),
+                "title_lang": self.locale.find_title_lang(tag_titles.get(page.title, page.title)),
+                "tag_group": translate_group(page.tag_group),
             }
-        groups = (
-            replace(each, title=translate(each.title, tag_groups), tags=translate_links(each.tags))
-            for each in page.tag_groups
-        )
-        return {"tags": translate_links(page.tags), "tag_groups": tuple(groups)}
 
-
-def _has_tag_title(page: Page) -> bool:
-    return isinstance(page, DiscoveryPage) and page.has_tag_title
+        groups = []
+        for group in page.tag_groups:
+            links = tuple(map(translate_link, group.tags))
+            groups.append(replace(group, title=translate_group(group.title), tags=links))
+        return {"tags": tuple(map(translate_link, page.tags)), "tag_groups": tuple(groups)}
 
 
 def translate_comments(example: Example, locale: LocaleTranslations) -> Example:
     """Return an example with the comments that Apiglot wrote in the language of a locale."""
 
-    def translate(text: str, comments: Comments) -> str:
-        spelled = {english: join_words(words, locale.phrase) for english, words in comments}
-        return replace_comments(
-            text, {english: "".join(part.text for part in parts) for english, parts in spelled.items()}
-        )
+    def translate(manifest: str, comments: Comments) -> str:
+        translations = {}
+        for english, words in comments:
+            parts = join_words(words, locale.phrase)
+            translations[english] = "".join(part.text for part in parts)
+        return replace_comments(manifest, translations)
 
     return replace(
         example,
@@ -369,4 +456,5 @@ def localize(outline: Outline, locale: LocaleTranslations) -> Document:
 @lru_cache(maxsize=16_384)
 def message_id(msgid: str, context: str = "") -> str:
     """Return the short id by which a page's markup refers to a message."""
-    return blake2b(f"{context}\0{msgid}".encode(errors="surrogatepass"), digest_size=4).hexdigest()
+    key = f"{context}\0{msgid}".encode(errors="surrogatepass")
+    return blake2b(key, digest_size=4).hexdigest()

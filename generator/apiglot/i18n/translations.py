@@ -2,6 +2,8 @@
 
 The project's own translation wins, if it is reviewed or a published draft. Then comes one from a shared catalog, then a
 built-in one; otherwise the text stays in its source language.
+
+`Translations.lookup` finds a text of the API, and `Translations.ui` a UI string, which is also called a label.
 """
 
 from __future__ import annotations
@@ -9,12 +11,12 @@ from __future__ import annotations
 import re
 from collections.abc import Iterable, Mapping
 from functools import cached_property
-from typing import Literal
+from typing import Literal, NamedTuple
 
 from apiglot.config import PSEUDO_LOCALE
 from apiglot.i18n.built_in.descriptions import has_built_in
 from apiglot.i18n.catalogs.shared import SharedTranslations
-from apiglot.i18n.extraction.messages import match_pattern
+from apiglot.i18n.extraction.messages import find_msgid, match_pattern
 from apiglot.i18n.extraction.texts import ARCHIVE, UI
 from apiglot.i18n.glossary.kind_names import KindNames
 from apiglot.i18n.glossary.terms import Glossary
@@ -53,6 +55,14 @@ class Localized(Record, frozen=True, kw_only=True, gc=False):
     """The text before translation."""
     origin: TextOrigin = ""
     """Empty if the text is not a translation."""
+
+
+class _Published(NamedTuple):
+    """The translation of a message that pages may show."""
+
+    msgstr: str
+    state: TextState
+    origin: TextOrigin
 
 
 class Translations:
@@ -107,9 +117,11 @@ class Translations:
         self._names = names
         self._entries: dict[MessageKey, tuple[Catalog, PoEntry]] = {}
         self._cache: dict[MessageKey, Localized] = {}
+
         for catalog in self._catalogs:
             if catalog.domain != ARCHIVE:
                 self._index(catalog)
+        # Archives come last, because they only fill gaps.
         for catalog in self._catalogs:
             if catalog.domain == ARCHIVE:
                 self._index_archive(catalog)
@@ -117,18 +129,21 @@ class Translations:
     def _index_archive(self, archive: Catalog) -> None:
         """Add the reviewed translations of texts that no current message covers, for older releases of the API."""
         for (context, text), entry in archive.by_key.items():
-            pattern, _ = match_pattern(text) or (text, {})
-            if entry.is_published and (context, pattern) not in self._entries:
+            if entry.is_published and (context, find_msgid(text)) not in self._entries:
                 self._entries.setdefault((context, text), (archive, entry))
 
     def _index(self, catalog: Catalog) -> None:
-        is_shipped = any(catalog is shipped for shipped in self._shipped)
+        """Add the entries of a catalog. An earlier catalog wins, unless only this one has a published translation."""
+        is_shipped = self._is_shipped(catalog)
         for key, entry in catalog.by_key.items():
             if is_shipped and key in self._api_labels:
                 continue
-            known = self._entries.get(key)
-            if known is None or (entry.is_published and not known[1].is_published):
+            _, earlier = self._entries.get(key, (None, None))
+            if earlier is None or (entry.is_published and not earlier.is_published):
                 self._entries[key] = (catalog, entry)
+
+    def _is_shipped(self, catalog: Catalog | None) -> bool:
+        return any(catalog is shipped for shipped in self._shipped)
 
     def same_as(self, other: Translations) -> bool:
         """Return whether every lookup gives the same result in both."""
@@ -149,13 +164,16 @@ class Translations:
 
     def stays_as_written(self, text: str, context: str = "") -> bool:
         """Return whether a text has no translation and needs none: it is in this language, or only a name."""
-        return self.is_native(text) or (text in self._names and not self.lookup(text, context).origin)
+        if self.is_native(text):
+            return True
+        return text in self._names and not self.lookup(text, context).origin
 
     def lookup(self, text: str, context: str = "") -> Localized:
         """Localize one block of a description. Its braces and percent signs are never read as a format."""
         localized = self._cache.get((context, text))
         if localized is None:
-            localized = self._cache[context, text] = self._localize(text, context)
+            localized = self._localize(text, context)
+            self._cache[context, text] = localized
         return localized
 
     @cached_property
@@ -165,40 +183,61 @@ class Translations:
 
     def list_wholes(self) -> list[Localized]:
         """Return the published translations of the whole descriptions that the API has now."""
-        keys = [key for key, (catalog, _) in self._entries.items() if is_whole(key) and catalog.domain != ARCHIVE]
-        return [self.lookup(text, context) for context, text in keys if self._published((context, text))]
+        wholes = []
+        for key, (catalog, _) in self._entries.items():
+            if is_whole(key) and catalog.domain != ARCHIVE and self._find_published(key):
+                context, text = key
+                wholes.append(self.lookup(text, context))
+        return wholes
 
     def _localize(self, text: str, context: str) -> Localized:
-        pattern, values = match_pattern(text) or (text, {})
+        """Look up a text by its own words, and then by the pattern that it matches.
+
+        "Create a Lamp." has the pattern "Create a {kind}.", whose translation gets `Lamp` filled in.
+        """
+        pattern, names = match_pattern(text) or (text, {})
         is_native = self.is_native(text)
         if not is_native:
-            for key in dict.fromkeys(((context, text), (context, pattern))):
-                published = self._published(key)
-                if published and not self._is_inherited_label(key, published[2]):
-                    msgstr, state, origin = published
-                    shown = self._fill_names(msgstr, values) if values else msgstr
-                    return Localized(text=shown, language=self.locale, state=state, key=key, source=text, origin=origin)
+            msgids = (text,) if pattern == text else (text, pattern)
+            for msgid in msgids:
+                key = (context, msgid)
+                published = self._find_published(key)
+                if not published or self._is_inherited_label(key, published.origin):
+                    continue
+                msgstr, state, origin = published
+                shown = self._fill_names(msgstr, names) if names else msgstr
+                return Localized(text=shown, language=self.locale, state=state, key=key, source=text, origin=origin)
+
+        # A text that needs no translation must not be marked as untranslated.
         state = "translated" if is_native or text in self._names else "fallback"
         return Localized(text=text, language=self.source.of(text), state=state, key=(context, pattern), source=text)
 
     def _is_inherited_label(self, key: MessageKey, origin: TextOrigin) -> bool:
-        """Return whether a text of the API has only the built-in translation of an equal label."""
-        _, entry = self._entries.get(key, (None, None))
-        return key in self._api_labels and origin == "built-in" and not (entry and entry.is_published)
+        """Return whether a text of the API has only the built-in translation of an equal label.
 
-    def _published(self, key: MessageKey) -> tuple[str, TextState, TextOrigin] | None:
-        catalog, entry = self._entries.get(key, (None, None))
-        if entry is not None and entry.is_published_draft:
-            return entry.msgstr, "translated", "built-in"
-        if entry is not None and entry.translated:
-            is_shared = any(catalog is labels for labels in self.shared.labels)
-            return entry.msgstr, "translated", "shared" if is_shared else "project"
-        if entry is not None and key in self._drafts and entry.state == "draft" and not self._gives_way(entry):
-            return entry.msgstr, "draft", "project"
+        Such a translation is not used, because a word such as "Accepted" can mean something else in the API.
+        """
+        if key not in self._api_labels or origin != "built-in":
+            return False
+        _, entry = self._entries.get(key, (None, None))
+        return entry is None or not entry.is_published
+
+    def _find_published(self, key: MessageKey) -> _Published | None:
+        """Return the translation of a message that pages show, in the order of precedence."""
+        if key in self._entries:
+            catalog, entry = self._entries[key]
+            if entry.is_published_draft:
+                # It is model-written and unreviewed, so pages give it the notice of a built-in translation.
+                return _Published(entry.msgstr, "translated", "built-in")
+            if entry.translated:
+                is_shared = any(catalog is labels for labels in self.shared.labels)
+                return _Published(entry.msgstr, "translated", "shared" if is_shared else "project")
+            if key in self._drafts and entry.state == "draft" and not self._gives_way(entry):
+                return _Published(entry.msgstr, "draft", "project")
         if key in self.shared.texts:
-            return self.shared.texts[key], "translated", "shared"
+            return _Published(self.shared.texts[key], "translated", "shared")
         if key in self.built_in:
-            return self.built_in[key], "translated", "built-in"
+            return _Published(self.built_in[key], "translated", "built-in")
         return None
 
     def _gives_way(self, draft: PoEntry) -> bool:
@@ -209,15 +248,18 @@ class Translations:
     def origin(self, key: MessageKey) -> TextOrigin:
         """Return where a message's translation comes from; empty if it has none, or only a draft."""
         catalog, entry = self._entries.get(key, (None, None))
-        if entry is not None and entry.translated and any(catalog is shipped for shipped in self._shipped):
+        if entry is not None and entry.translated and self._is_shipped(catalog):
             return "built-in"
-        published = self._published(key)
-        return published[2] if published and published[1] == "translated" else ""
+        published = self._find_published(key)
+        if published and published.state == "translated":
+            return published.origin
+        return ""
 
     def _fill(self, text: str, values: Mapping[str, object]) -> str:
         return fill_placeholders(text, values, self.locale, self.glossary)
 
     def _fill_names(self, text: str, names: Mapping[str, str]) -> str:
+        """Fill the placeholders of a pattern's translation. An English plural, such as `Lamps`, becomes `Lamp`."""
         singulars = {placeholder: self._singulars.get(name, name) for placeholder, name in names.items()}
         return fill_placeholders(text, singulars, self.locale, self.glossary, self.kind_names)
 
@@ -226,28 +268,39 @@ class Translations:
         localized = self.lookup(msgid, context)
         if localized.state != "draft":
             return localized.text, localized.language
-        key = context, msgid
-        inherited = self.shared.texts.get(key) or (key not in self._api_labels and self.built_in.get(key))
-        return (inherited, self.locale) if inherited else (msgid, self.source.of(msgid))
+
+        key = (context, msgid)
+        inherited = self.shared.texts.get(key)
+        if not inherited and key not in self._api_labels:
+            inherited = self.built_in.get(key)
+        if inherited:
+            return inherited, self.locale
+        return msgid, self.source.of(msgid)
 
     def proposal(self, text: str, context: str = "") -> str:
         """Return the fuzzy translation of an untranslated text, for the live preview; empty if there is none."""
         if self.lookup(text, context).state == "translated":
             return ""
-        pattern, values = match_pattern(text) or (text, {})
+        pattern, names = match_pattern(text) or (text, {})
         entry = self.entry(text, context) or self.entry(pattern, context)
-        return self._fill_names(entry.msgstr, values) if entry is not None and entry.fuzzy else ""
+        if entry is None or not entry.fuzzy:
+            return ""
+        return self._fill_names(entry.msgstr, names)
 
     def find_label(self, key: MessageKey) -> tuple[Catalog, PoEntry] | None:
         """Return a UI string's reviewed or built-in translation, or else its published draft, with its catalog."""
-        found = self._entries.get(key)
-        if found and found[1].is_published:
-            return found
+        _, entry = self._entries.get(key, (None, None))
+        if entry is not None and entry.is_published:
+            return self._entries[key]
+
         for catalog in (*self._shipped, self._built_in_labels):
             inherited = catalog.by_key.get(key)
             if inherited and inherited.translated:
                 return catalog, inherited
-        return found if found and key in self._drafts and not self._gives_way(found[1]) else None
+
+        if entry is not None and key in self._drafts and not self._gives_way(entry):
+            return self._entries[key]
+        return None
 
     @cached_property
     def has_draft_labels(self) -> bool:
@@ -261,21 +314,27 @@ class Translations:
         These are the inherited labels and, in a language without the descriptions of Kubernetes, all built-in text.
         """
         _, entry = self._entries.get(key, (None, None))
-        if (entry is not None and entry.has_text) or self.origin(key) != "built-in":
+        has_own_copy = entry is not None and entry.has_text
+        if has_own_copy or self.origin(key) != "built-in":
             return False
         return key in self._built_in_labels.by_key or not has_built_in(self.locale)
 
     def gettext(self, msgid: str, context: str = "") -> str:
         """Return a UI string with its placeholders unfilled; in English if `find_label` has no translation."""
         found = self.find_label((context, msgid))
-        return found[1].msgstr if found and self.has_messages else msgid
+        if not found or not self.has_messages:
+            return msgid
+        _, entry = found
+        return entry.msgstr
 
     def ngettext(self, singular: str, plural: str, count: int, context: str = "") -> str:
         """Return the form of a UI string for a count, by the rule of the catalog that translates it."""
         if found := self.find_label((context, singular)):
             catalog, entry = found
             index = plural_rule(self.locale, catalog.header).select(abs(count))
-            return entry.forms[min(index, len(entry.plurals))]
+            # An entry can have fewer forms than the rule selects from.
+            last_index = len(entry.plurals)
+            return entry.forms[min(index, last_index)]
         return singular if count == 1 else plural
 
     def ui(self, msgid: str, context: str = "", /, **values: object) -> str:
@@ -284,20 +343,27 @@ class Translations:
 
     def ui_plural(self, singular: str, plural: str, count: int, context: str = "", /, **values: object) -> str:
         """Return a plural UI string with its placeholders filled. `{count}` and `{num}` default to the count."""
-        return self._fill(self.ngettext(singular, plural, count, context), {"count": count, "num": count, **values})
+        text = self.ngettext(singular, plural, count, context)
+        return self._fill(text, {"count": count, "num": count, **values})
 
     def entry(self, msgid: str, context: str = "") -> PoEntry | None:
         """Return the entry of a msgid from any domain, in any state."""
-        found = self._entries.get((context, msgid))
-        return found[1] if found else None
+        _, entry = self._entries.get((context, msgid), (None, None))
+        return entry
 
     def location(self, msgid: str, context: str = "") -> PoPosition | None:
         """Return the position of a text, or of the pattern that it matches, in the locale's PO files."""
-        found = self._entries.get((context, msgid)) or self._entries.get(self.lookup(msgid, context).key)
-        return PoPosition(where=found[0].where, lineno=found[1].lineno) if found else None
+        key = (context, msgid)
+        if key not in self._entries:
+            key = self.lookup(msgid, context).key
+        if key not in self._entries:
+            return None
+        catalog, entry = self._entries[key]
+        return PoPosition(where=catalog.where, lineno=entry.lineno)
 
 
 _KEPT = re.compile(rf"(?:{PLACEHOLDER.pattern})|\]\([^)\s]*\)|<[^<>\s]*>|&[a-z]+;|%(?:\(\w+\))?[a-z]")
+"""What `pseudo` keeps, besides code and URLs: a placeholder, a link's target, a tag, an entity or a `%` directive."""
 _ACCENTED = str.maketrans(
     "AaBCcDdEeGgHhIiJjKkLlNnOoRrSsTtUuWwYyZz",
     "\u00c1\u00e1\u0181\u00c7\u00e7\u00d0\u0111\u00c9\u00e9\u011c\u011d\u0124\u0125\u00cd\u00ed\u0134\u0135"
@@ -315,16 +381,19 @@ def pseudo(text: str) -> str:
     if not text.strip():
         return text
     parts: list[str] = []
-    end = 0
-    letters = 0
+    position = 0
+    prose_length = 0
     for literal in find_literals(text, also=_KEPT):
-        parts += [text[end : literal.start].translate(_ACCENTED), literal.text]
-        letters += literal.start - end
-        end = literal.end
-    parts.append(text[end:].translate(_ACCENTED))
-    letters += len(text) - end
-    padding = _PADDING * max(1, letters // 3) if letters > 1 else ""
-    return f"[{''.join(parts)}{padding and ' '}{padding}]"
+        parts.append(text[position : literal.start].translate(_ACCENTED))
+        parts.append(literal.text)
+        prose_length += literal.start - position
+        position = literal.end
+    parts.append(text[position:].translate(_ACCENTED))
+    prose_length += len(text) - position
+
+    if prose_length > 1:
+        parts.append(" " + _PADDING * max(1, prose_length // 3))
+    return f"[{''.join(parts)}]"
 
 
 class PseudoTranslations(Translations):

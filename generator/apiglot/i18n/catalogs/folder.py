@@ -5,7 +5,7 @@ Reading continues after an error, so that one run reports every unreadable file.
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Iterator
+from collections.abc import Iterable
 from pathlib import Path as FilePath
 
 from apiglot.config import ENGLISH
@@ -51,7 +51,7 @@ class Catalogs(Record, frozen=True, kw_only=True):
 
     def of(self, locale: str) -> tuple[Catalog, ...]:
         """Return the PO files of one locale."""
-        return tuple(found for found in self.catalogs if found.locale == locale)
+        return tuple(catalog for catalog in self.catalogs if catalog.locale == locale)
 
     def glossary(self, locale: str) -> Glossary:
         """Return the glossary of a locale; an empty one if there is none."""
@@ -63,14 +63,17 @@ class Catalogs(Record, frozen=True, kw_only=True):
         Raises:
             CatalogError: Describes the first unreadable file and names the others.
         """
-        if self.errors:
-            first, others = self.errors[0], len(self.errors) - 1
-            if not others:
-                raise first
-            where = first.where.rpartition(":")[0] if first.lineno else first.where
-            message = f"{first.message} (and {others} more: {', '.join(error.where for error in self.errors[1:])})"
-            raise CatalogError(message, where=where, lineno=first.lineno)
-        return self
+        if not self.errors:
+            return self
+        first, *others = self.errors
+        if not others:
+            raise first
+
+        other_places = ", ".join(error.where for error in others)
+        message = f"{first.message} (and {len(others)} more: {other_places})"
+        # `where` ends with the line number, which the new error would add a second time.
+        file = first.where.rpartition(":")[0] if first.lineno else first.where
+        raise CatalogError(message, where=file, lineno=first.lineno)
 
 
 def read_catalogs(project: FilePath, layout: Layout, domain: str = "*", find_keys: FindKeys = lambda _: ()) -> Catalogs:
@@ -80,29 +83,44 @@ def read_catalogs(project: FilePath, layout: Layout, domain: str = "*", find_key
 
     `find_keys` helps to recognize a PO file that is not signed and has no POT file.
     """
-    pots = _list_files(project / layout.folder, f"{domain}.pot")
-    files = [_open_catalog(file, layout.pot_path(file.stem), "") for file in pots]
-    for locale in layout.locales:
-        translations = _list_files((project / layout.po_path(locale, ARCHIVE)).parent, f"{domain}.po")
-        files += [_open_catalog(file, layout.po_path(locale, file.stem), locale) for file in translations]
+    files = _open_catalogs(project, layout, domain)
+
+    # The folder may also have an application's catalogs, and backup copies of ours.
     recognized = select_own_files(files, find_keys)
+    foreign = [file for file in files if file not in recognized]
     copies = find_copies(recognized, find_keys)
     own = [file for file in recognized if file not in copies]
-    readable = [restore_authors(file.parsed, project, layout) for file in own if isinstance(file.parsed, Catalog)]
+    readable_copies = [file.parsed for file in copies if file.locale and isinstance(file.parsed, Catalog)]
 
-    errors = [file.parsed for file in own if isinstance(file.parsed, CatalogError)]
+    readable = []
+    errors = []
+    contents = []
+    for file in own:
+        if isinstance(file.parsed, Catalog):
+            readable.append(restore_authors(file.parsed, project, layout))
+        else:
+            errors.append(file.parsed)
+        if isinstance(file.content, bytes):
+            contents.append((file.where, file.content))
+
     glossaries = []
     for locale in layout.locales:
         where = layout.glossary_path(locale)
-        glossaries += [(locale, found) for found in _read_glossary(project / where, where, errors)]
+        if not (project / where).is_file():
+            continue
+        try:
+            glossaries.append((locale, _read_glossary(project / where, where)))
+        except CatalogError as error:
+            errors.append(error)
+
     return Catalogs(
         pots=tuple(catalog for catalog in readable if not catalog.locale),
         catalogs=tuple(interpret_catalogs(readable)),
         glossaries=tuple(glossaries),
         errors=tuple(errors),
-        contents=tuple((file.where, file.content) for file in own if isinstance(file.content, bytes)),
-        foreign=tuple(file.where for file in files if file not in recognized),
-        copies=tuple(file.parsed for file in copies if file.locale and isinstance(file.parsed, Catalog)),
+        contents=tuple(contents),
+        foreign=tuple(file.where for file in foreign),
+        copies=tuple(readable_copies),
     )
 
 
@@ -111,7 +129,21 @@ def restore_authors(catalog: Catalog, project: FilePath, layout: Layout) -> Cata
     if not catalog.locale or catalog.domain == ARCHIVE:
         return catalog
     listing = read_model_written(project, layout.model_written_path(catalog.locale))
-    return restore_model_written(catalog, listing, is_rebuilt=is_rebuilt_by_tool(catalog)) if listing else catalog
+    if not listing:
+        return catalog
+    return restore_model_written(catalog, listing, is_rebuilt=is_rebuilt_by_tool(catalog))
+
+
+def _open_catalogs(project: FilePath, layout: Layout, domain: str) -> list[CatalogFile]:
+    """Return the POT files of a domain, which have no locale, and then its PO files. The domain can be `*`."""
+    pot_files = _list_files(project / layout.folder, f"{domain}.pot")
+    files = [_open_catalog(file, layout.pot_path(file.stem), "") for file in pot_files]
+    for locale in layout.locales:
+        # All PO files of a locale are in one folder, so any domain leads to it.
+        po_folder = (project / layout.po_path(locale, ARCHIVE)).parent
+        po_files = _list_files(po_folder, f"{domain}.po")
+        files += [_open_catalog(file, layout.po_path(locale, file.stem), locale) for file in po_files]
+    return files
 
 
 def _list_files(folder: FilePath, pattern: str) -> list[FilePath]:
@@ -129,15 +161,12 @@ def _open_catalog(file: FilePath, where: str, locale: str) -> CatalogFile:
         return CatalogFile(where, locale, error)
 
 
-def _read_glossary(file: FilePath, where: str, errors: list[CatalogError]) -> Iterator[Glossary]:
-    if not file.is_file():
-        return
+def _read_glossary(file: FilePath, where: str) -> Glossary:
+    """Parse a glossary, and raise a CatalogError if it is invalid or cannot be read."""
     try:
-        yield parse_glossary(file.read_bytes(), where)
-    except CatalogError as error:
-        errors.append(error)
+        return parse_glossary(file.read_bytes(), where)
     except OSError as error:
-        errors.append(CatalogError(f"cannot be read: {error.strerror}; fix that and run again", where=where))
+        raise CatalogError(f"cannot be read: {error.strerror}; fix that and run again", where=where) from None
 
 
 class Layout(Record, frozen=True, kw_only=True):

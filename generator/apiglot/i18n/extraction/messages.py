@@ -10,7 +10,9 @@ from __future__ import annotations
 
 import io
 import re
+from collections import defaultdict
 from collections.abc import Iterable, Iterator, Mapping, Sequence
+from dataclasses import dataclass, field
 from functools import cache, lru_cache
 from typing import Any
 
@@ -81,25 +83,37 @@ class Message(Record, frozen=True, kw_only=True):
 
 def extract_api_messages(api: Api, contexts: Contexts | None = None) -> tuple[Message, ...]:
     """Return each distinct text of the API in page order: types, then parameters, then operations."""
-    return extract_messages(iter_placed_descriptions(api, contexts) if contexts else iter_descriptions(api))
+    descriptions = iter_placed_descriptions(api, contexts) if contexts else iter_descriptions(api)
+    return extract_messages(descriptions)
 
 
 def iter_placed_descriptions(api: Api, contexts: Contexts, *, every_use: bool = False) -> Iterator[Described]:
     """Yield the texts of an API with their contexts.
 
     A parameter's text has the path of its use in a REST operation if it has a context there, or with `every_use`.
+    Suppose that three operations use `limit`, and one has its own translation. The text is then yielded twice: at the
+    path of the parameter for the two that share a translation, and at the path of the third use.
     """
-    uses: dict[Path, list[tuple[Described, Path]]] = {}
-    for described, use in iter_parameter_uses(api) if every_use or contexts.harvested else ():
-        uses.setdefault(described.path, []).append((described, use))
+    uses_by_path: dict[Path, list[tuple[Described, Path]]] = {}
+    if every_use or contexts.harvested:
+        for described, use_path in iter_parameter_uses(api):
+            uses_by_path.setdefault(described.path, []).append((described, use_path))
 
     for described in iter_descriptions(api):
-        path, msgids = described.path, list_msgids(described.text)
-        own = [each for each in uses.get(path, ()) if every_use or any(contexts.list_harvested(each[1:], msgids))]
-        if not own or len(own) < len(uses[path]):
-            yield described._replace(text=add_contexts(described.text, contexts.list_for(path, msgids)))
-        for used, use in own:
-            yield used._replace(text=add_contexts(used.text, contexts.list_for(path, msgids, use)), path=use)
+        path = described.path
+        msgids = list_msgids(described.text)
+        uses = uses_by_path.get(path, [])
+        separate_uses = []
+        for use, use_path in uses:
+            if every_use or any(contexts.list_harvested([use_path], msgids)):
+                separate_uses.append((use, use_path))
+
+        if not uses or len(separate_uses) < len(uses):
+            text = add_contexts(described.text, contexts.list_for(path, msgids))
+            yield described._replace(text=text)
+        for use, use_path in separate_uses:
+            text = add_contexts(use.text, contexts.list_for(path, msgids, use_path))
+            yield use._replace(text=text, path=use_path)
 
 
 def list_msgids(description: str) -> list[str]:
@@ -115,12 +129,14 @@ def find_msgid(text: str) -> str:
 
 def extract_messages(descriptions: Iterable[Described]) -> tuple[Message, ...]:
     """Return a message for each distinct block of some descriptions, in their order."""
-    found: dict[MessageKey, list[Described]] = {}
+    occurrences: dict[MessageKey, list[Described]] = {}
     for described in descriptions:
         contexts = read_contexts(described.text)
-        for index, text in enumerate(_iter_blocks(described)):
-            found.setdefault((contexts[index] if contexts else "", find_msgid(text.text)), []).append(text)
-    return tuple(_make_api_message(key, texts) for key, texts in found.items())
+        for index, block in enumerate(_iter_blocks(described)):
+            context = contexts[index] if contexts else ""
+            key = (context, find_msgid(block.text))
+            occurrences.setdefault(key, []).append(block)
+    return tuple(_make_api_message(key, blocks) for key, blocks in occurrences.items())
 
 
 def explain_harvested_contexts(messages: Sequence[Message]) -> tuple[Message, ...]:
@@ -128,31 +144,40 @@ def explain_harvested_contexts(messages: Sequence[Message]) -> tuple[Message, ..
     divided = {message.msgid for message in messages if message.msgctxt.startswith(HARVESTED)}
     explained = []
     for message in messages:
+        if message.msgid not in divided:
+            explained.append(message)
+            continue
         # A message that was read back from a POT file has the hint already.
         comment = message.comment.removesuffix(f"\n{SEVERAL_ENTRIES}")
-        explained.append(
-            replace(message, comment=f"{comment}\n{SEVERAL_ENTRIES}") if message.msgid in divided else message
-        )
+        explained.append(replace(message, comment=f"{comment}\n{SEVERAL_ENTRIES}"))
     return tuple(explained)
 
 
 def _make_api_message(key: MessageKey, texts: list[Described]) -> Message:
+    """Return the one message for all occurrences of a text."""
     context, msgid = key
     first = texts[0]
     is_pattern = match_pattern(first.text) is not None
     is_shared = is_pattern or is_shared_text(texts)
-    comment = first.label
+    is_optional = all(text.is_name for text in texts)
+
     if is_pattern:
         comment = explain_placeholders(msgid)
     elif is_shared:
         comment = label_shared_text(texts)
-    is_optional = all(text.is_name for text in texts)
+    else:
+        comment = first.label
+    if is_optional:
+        comment += f"\n{OPTIONAL}"
+
+    places = {text.place for text in texts}
+    paths = dict.fromkeys(text.path for text in texts)
     return Message(
         msgid=msgid,
         msgctxt=context,
-        domain=TextPlace.shared_domain({text.place for text in texts}),
-        comment=f"{comment}\n{OPTIONAL}" if is_optional else comment,
-        paths=tuple(dict.fromkeys(text.path for text in texts)),
+        domain=TextPlace.shared_domain(places),
+        comment=comment,
+        paths=tuple(paths),
         file=locate_shared_text(texts) if is_shared else first.place.file,
         flags=(FLAG,) if is_pattern else (),
         is_optional=is_optional,
@@ -166,26 +191,33 @@ def _iter_blocks(described: Described) -> Iterator[Described]:
     for number, (name, text) in enumerate(labelled, 1):
         label = f"{described.label}, {name}" if len(labelled) > 1 else described.label
         if name.startswith("value ") and text[0].islower():
+            # The meaning of an enum value continues a sentence that starts with the value: "means that ...".
             label += f"\n{CONTINUES_VALUE}"
         yield described._replace(text=text, path=described.path.at(number), label=label)
 
 
 @lru_cache(maxsize=65536, typed=True)
 def _label_blocks(description: str) -> tuple[tuple[str, str], ...]:
+    """Return the name and the text of each block. A name is `paragraph 2`, `list item 1` or `value Retain`."""
     counts: dict[str, int] = {}
-    found = []
+    labelled = []
     for noun, node in iter_translatable(parse_description(description).blocks):
         counts[noun] = counts.get(noun, 0) + 1
-        found.append((noun if noun.startswith("value ") else f"{noun} {counts[noun]}", node.text))
-    return tuple(found)
+        name = noun if noun.startswith("value ") else f"{noun} {counts[noun]}"
+        labelled.append((name, node.text))
+    return tuple(labelled)
 
 
 def unused_splits(api: Api, splits: Splits) -> tuple[str, ...]:
     """Return the sorted paths in `message_contexts` that match no text."""
-    blocks: set[str] = set()
-    for described in iter_descriptions(api) if splits else ():
-        blocks.update(str(text.path) for text in _iter_blocks(described))
-    return tuple(sorted(splits.keys() - blocks - {block.rpartition(":")[0] for block in blocks}))
+    if not splits:
+        return ()
+    block_paths: set[str] = set()
+    for described in iter_descriptions(api):
+        block_paths.update(str(block.path) for block in _iter_blocks(described))
+    # A path without the block's number stands for the whole description.
+    description_paths = {path.rpartition(":")[0] for path in block_paths}
+    return tuple(sorted(splits.keys() - block_paths - description_paths))
 
 
 FLAG = "apiglot-format"
@@ -285,13 +317,15 @@ _EXPLAINED = {
     "subresource": "the name of a subresource, such as status",
 }
 _SUFFIXES = ("List", "Spec", "Status", "Condition")
-_PLACEHOLDER = re.compile(r"\\\{([a-z]+)\\\}")
+_ESCAPED_PLACEHOLDER = re.compile(r"\\\{([a-z]+)\\\}")
+"""A placeholder such as `{kind}`, after `re.escape`."""
 
 
 def _pattern_to_regex(msgid: str) -> str:
+    """Return the regular expression of a pattern: `create a {kind}` becomes `create an? (?P<kind>...)`."""
     escaped = re.escape(msgid).replace(r"\ ", " ")
-    escaped = re.sub(r"(?<![A-Za-z])([aA]) (?=\\\{)", r"\1n? ", escaped)
-    return _PLACEHOLDER.sub(lambda match: _NAMES[match[1]], escaped)
+    with_either_article = re.sub(r"(?<![A-Za-z])([aA]) (?=\\\{)", r"\1n? ", escaped)
+    return _ESCAPED_PLACEHOLDER.sub(lambda match: _NAMES[match[1]], with_either_article)
 
 
 @cache
@@ -302,7 +336,10 @@ def _compile_patterns() -> tuple[tuple[str, re.Pattern[str]], ...]:
 
 @lru_cache(maxsize=65536)
 def match_pattern(text: str) -> tuple[str, Mapping[str, str]] | None:
-    """Return the shared msgid of a text and its placeholder values; None if no pattern matches."""
+    """Return the shared msgid of a text and its placeholder values; None if no pattern matches.
+
+    "create an Ingress" gives `("create a {kind}", {"kind": "Ingress"})`.
+    """
     for row, pattern in _compile_patterns():
         match = pattern.fullmatch(text)
         if match and _names_agree(match.groupdict()):
@@ -319,8 +356,13 @@ def _names_agree(values: Mapping[str, str]) -> bool:
 def map_plural_names(names: Iterable[str]) -> dict[str, str]:
     """Map the English plurals of type names to the names, for texts such as "items is the list of StorageClasses"."""
     known = set(names)
-    plurals = ((plural, name) for name in sorted(known) for plural in (f"{name}s", f"{name}es", f"{name[:-1]}ies"))
-    return {plural: name for plural, name in plurals if plural not in known}
+    singulars = {}
+    for name in sorted(known):
+        for plural in (f"{name}s", f"{name}es", f"{name[:-1]}ies"):
+            # `Endpoints` is a name itself, not the plural of `Endpoint`.
+            if plural not in known:
+                singulars[plural] = name
+    return singulars
 
 
 def explain_placeholders(msgid: str) -> str:
@@ -332,9 +374,13 @@ def explain_placeholders(msgid: str) -> str:
 NamedText = tuple[str, str]
 """(name, text) of a template or module; the name is POSIX and relative to the project."""
 
+_UiString = tuple[MessageKey, str, str]
+"""The key, the English plural and the translators' comment of one occurrence of a UI string."""
+
 _FORMATS = {FLAG: PLACEHOLDER, "python-format": re.compile(r"%\(\w+\)s")}
 """The flag for each placeholder syntax; `{% trans %}` blocks yield the second."""
 _TAGS = ("Translators:",)
+# Babel's notation for the arguments of each function: `((1, "c"), 2)` means a context and then a msgid.
 _TEMPLATE_KEYWORDS: dict[str, Any] = {
     "_": None,
     "gettext": None,
@@ -345,42 +391,59 @@ _TEMPLATE_KEYWORDS: dict[str, Any] = {
 _PYTHON_KEYWORDS: dict[str, Any] = {"N_": None, "NP_": ((1, "c"), 2), "NN_": (1, 2)}
 
 
+@dataclass
+class _UiStringUses:
+    """What the occurrences of one UI string say about it."""
+
+    plural: str = ""
+    files: list[str] = field(default_factory=list)
+    comments: list[str] = field(default_factory=list)
+
+    def add(self, file: str, plural: str, comment: str) -> None:
+        if plural:
+            self.plural = plural
+        if file not in self.files:
+            self.files.append(file)
+        if comment and comment not in self.comments:
+            self.comments.append(comment)
+
+
 def extract_ui_messages(templates: Iterable[NamedText], modules: Iterable[NamedText] = ()) -> tuple[Message, ...]:
     """Return each distinct UI string, ordered by file name and position.
 
     Raises:
         RenderError: A template has a syntax error.
     """
-    found: dict[MessageKey, tuple[list[str], list[str]]] = {}
-    plurals: dict[MessageKey, str] = {}
-    sources = [*((name, _extract_from_template(name, text)) for name, text in templates)]
+    sources = [(name, _extract_from_template(name, text)) for name, text in templates]
     sources += [(name, _extract_from_module(text)) for name, text in modules]
-    for name, words in sorted(sources, key=lambda source: source[0]):
-        for key, plural, comment in words:
-            plurals[key] = plural or plurals.get(key, "")
-            files, comments = found.setdefault(key, ([], []))
-            files += [name] if name not in files else []
-            comments += [comment] if comment and comment not in comments else []
-    return tuple(_make_ui_message(key, plurals[key], files, comments) for key, (files, comments) in found.items())
+    sources.sort(key=lambda source: source[0])
+
+    uses_by_key: defaultdict[MessageKey, _UiStringUses] = defaultdict(_UiStringUses)
+    for name, ui_strings in sources:
+        for key, plural, comment in ui_strings:
+            uses_by_key[key].add(name, plural, comment)
+    return tuple(_make_ui_message(key, uses) for key, uses in uses_by_key.items())
 
 
-def _make_ui_message(key: MessageKey, plural: str, files: list[str], comments: list[str]) -> Message:
+def _make_ui_message(key: MessageKey, uses: _UiStringUses) -> Message:
     context, msgid = key
+    both_forms = f"{msgid} {uses.plural}"
+    flags = [flag for flag, placeholder in _FORMATS.items() if placeholder.search(both_forms)]
     return Message(
         msgid=msgid,
         msgctxt=context,
-        msgid_plural=plural,
+        msgid_plural=uses.plural,
         domain=UI,
-        comment=" ".join(comments),
-        paths=tuple(Path(owner=file) for file in files),
-        file=files[0],
-        flags=tuple(flag for flag, pattern in _FORMATS.items() if pattern.search(f"{msgid} {plural}")),
+        comment=" ".join(uses.comments),
+        paths=tuple(Path(owner=file) for file in uses.files),
+        file=uses.files[0],
+        flags=tuple(flags),
     )
 
 
 # A live preview asks for the same templates after each change of a catalog.
 @lru_cache(maxsize=512)
-def _extract_from_template(name: str, text: str) -> tuple[tuple[MessageKey, str, str], ...]:
+def _extract_from_template(name: str, text: str) -> tuple[_UiString, ...]:
     from jinja2.ext import babel_extract  # noqa: PLC0415 - most runs have no templates to look at
 
     # Babel leaves out a template with a syntax error unless told otherwise.
@@ -394,7 +457,7 @@ def _extract_from_template(name: str, text: str) -> tuple[tuple[MessageKey, str,
 
 
 @lru_cache(maxsize=64)
-def _extract_from_module(text: str) -> tuple[tuple[MessageKey, str, str], ...]:
+def _extract_from_module(text: str) -> tuple[_UiString, ...]:
     from babel.messages.extract import extract_python  # noqa: PLC0415 - see above
 
     return tuple(_run_babel_extractor(extract_python, text, _PYTHON_KEYWORDS, {}))
@@ -402,15 +465,17 @@ def _extract_from_module(text: str) -> tuple[tuple[MessageKey, str, str], ...]:
 
 def _run_babel_extractor(
     method: Any, text: str, keywords: dict[str, Any], options: dict[str, str]
-) -> Iterator[tuple[MessageKey, str, str]]:
+) -> Iterator[_UiString]:
     from babel.messages.extract import extract  # noqa: PLC0415 - see above
 
     file = io.BytesIO(text.encode())
-    found = extract(method, file, keywords, _TAGS, options, strip_comment_tags=True)
-    for _, message, comments, context in found:
+    occurrences = extract(method, file, keywords, _TAGS, options, strip_comment_tags=True)
+    for _, message, comment_lines, context in occurrences:
         msgid, plural = (message, "") if isinstance(message, str) else message
         if msgid:
-            yield (context or "", msgid), plural, " ".join(" ".join(comments).split())
+            key = (context or "", msgid)
+            comment_words = " ".join(comment_lines).split()
+            yield key, plural, " ".join(comment_words)
 
 
 def extract_group_titles(titles: Iterable[str]) -> tuple[Message, ...]:
@@ -431,7 +496,8 @@ def extract_link_titles(descriptions: Iterable[Message], url_map: Mapping[str, s
     """
     titles: dict[LinkTitle, Message] = {}
     for description in descriptions:
-        for title, url in iter_link_titles(rewrite_urls(description.msgid, url_map)):
+        text = rewrite_urls(description.msgid, url_map)
+        for title, url in iter_link_titles(text):
             if title not in titles:
                 titles[title] = Message(
                     msgid=title.text,
@@ -453,24 +519,30 @@ def combine_messages(
     string, such as `Accepted`, is translated once, as the UI string, which is then listed for that text's locales too.
     """
     texts = {message.key: message for message in api}
-    own, shipped = ([_join_label(label, texts.get(label.key)) for label in labels] for labels in (words, package))
-    brought = {message.key for message in shipped}
-    taken = brought | {message.key for message in own}
-    return (
-        *(message for message in own if message.key not in brought),
-        *(message for message in shipped if message.locales != ()),
-        *(message for message in texts.values() if message.key not in taken),
-    )
+    own_labels = [_join_label(label, texts.get(label.key)) for label in words]
+    built_in_labels = [_join_label(label, texts.get(label.key)) for label in package]
+    built_in_keys = {label.key for label in built_in_labels}
+    label_keys = built_in_keys | {label.key for label in own_labels}
+
+    combined = [label for label in own_labels if label.key not in built_in_keys]
+    # `()` means that no locale needs the label, and None that all do.
+    combined += [label for label in built_in_labels if label.locales != ()]
+    combined += [text for text in texts.values() if text.key not in label_keys]
+    return tuple(combined)
 
 
 def _join_label(label: Message, text: Message | None) -> Message:
-    """Return a UI string as the message of an equal text. The title of a group or link is a label too, not a text."""
+    """Return a UI string, extended so that its entry also serves the equal text of the API, if there is one."""
+    # The title of a group or of a link comes with the API's texts, but is a label too.
     if text is None or text.domain == UI:
         return label
-    locales = None
+
+    locales = None  # All locales, if either message concerns all.
     if label.locales is not None and text.locales is not None:
         locales = tuple(dict.fromkeys((*label.locales, *text.locales)))
     if text.is_optional:
         return replace(label, locales=locales)
+
     place = text.comment.partition("\n")[0]
-    return replace(label, locales=locales, comment=f"{label.comment}\n{ALSO_IN_API}{place}".lstrip())
+    comment = f"{label.comment}\n{ALSO_IN_API}{place}".lstrip()
+    return replace(label, locales=locales, comment=comment)

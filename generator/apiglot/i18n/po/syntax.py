@@ -2,6 +2,15 @@
 
 gettext reads tokens, not lines: a comment may follow a string, and an entry may fit on one line. polib and Babel read
 lines, so they reject or misread such files and numeric escapes, and both accept unclosed strings.
+
+There are two passes. `_read_statements` groups the tokens into statements: a comment, or a keyword with its strings.
+`parse_entries` groups those into entries. This entry has four statements:
+
+    #, fuzzy
+    #| msgid "The old text"
+    msgid ""
+    "The text"
+    msgstr "Le texte"
 """
 
 from __future__ import annotations
@@ -24,6 +33,7 @@ _TOKEN = re.compile(
     )""",
     re.VERBOSE,
 )
+"""One token. The prefix `#~` marks a line of an obsolete entry, and `#|` a line of the previous source text."""
 _ESCAPE = re.compile(r"\\(?:([0-7]{1,3})|x([0-9a-fA-F]+)|([\s\S]))")
 # Bytes wait as lone surrogates, which decoded text never contains, until their run is complete.
 _BYTE_BASE = 0xDC00
@@ -32,7 +42,11 @@ ESCAPES = {"n": "\n", "t": "\t", "r": "\r", "a": "\a", "b": "\b", "f": "\f", "v"
 # Weblate's flags have quoted arguments, which may contain commas and spaces.
 _FLAG = re.compile(r'(?:"(?>(?:[^"\\]|\\.)*)"|:\s*|[^,\s])+')
 _FOLLOWS = {"msgctxt": {""}, "msgid": {"", "msgctxt"}, "msgid_plural": {"msgid"}, "msgstr": {"msgid"}}
+"""The keywords that may come directly before each keyword; "" is the start of an entry."""
 _SYNTAX_ERROR = "not a PO file: syntax error on this line or just above; look for a missing quote or keyword"
+
+_Statement = tuple[str, list[str], str, int]
+"""The keyword, its strings, the prefix of its line, and the line number. A comment has the keyword `#`."""
 
 
 @dataclass
@@ -40,27 +54,38 @@ class _PendingEntry:
     """The tokens of the entry being read."""
 
     strings: dict[str, str] = field(default_factory=dict)
+    """The text of each keyword."""
     previous: dict[str, str] = field(default_factory=dict)
+    """The same for the `#|` lines."""
     comments: list[str] = field(default_factory=list)
+    """The comment lines, without their `#`."""
     last_keyword: str = ""
     obsolete: bool = False
     lineno: int = 0
     padding: int = 0
 
     def accepts(self, keyword: str) -> bool:
+        """Return whether the grammar allows a keyword next."""
         if keyword in _FOLLOWS:
             return self.last_keyword in _FOLLOWS[keyword]
-        index = int(keyword[len("msgstr[") : -1])
-        return self.last_keyword == (f"msgstr[{index - 1}]" if index else "msgid_plural")
+        # Any other keyword is a plural form, such as `msgstr[1]`. The forms must be in order.
+        index = int(keyword.removeprefix("msgstr[").removesuffix("]"))
+        if index == 0:
+            return self.last_keyword == "msgid_plural"
+        return self.last_keyword == f"msgstr[{index - 1}]"
 
     def add(self, keyword: str, text: str, lineno: int, *, obsolete: bool) -> None:
-        self.strings[keyword], self.last_keyword = text, keyword
+        self.strings[keyword] = text
+        self.last_keyword = keyword
         if keyword in {"msgctxt", "msgid"}:
-            self.obsolete, self.lineno = obsolete, lineno
+            self.obsolete = obsolete
+            self.lineno = lineno
 
     def build(self) -> PoEntry:
+        """Return the finished entry."""
         notes, extracted, references, flags = [], [], [], []
         for comment in self.comments:
+            # The character after `#` gives the kind of a comment. Without one, it is a translator's note.
             match comment[:1]:
                 case ".":
                     extracted.append(comment[1:].removeprefix(" "))
@@ -101,55 +126,68 @@ def parse_entries(text: str, where: str, encoding: str = "utf-8") -> list[PoEntr
     """
     entries: list[_PendingEntry] = []
     pending = _PendingEntry()
-    for keyword, values, prefix, lineno in _read_statements(text, where):
+    for keyword, strings, prefix, lineno in _read_statements(text, where):
+        # Blank lines mean nothing. An entry ends with the last form of its translation.
         if pending.last_keyword.startswith("msgstr") and not keyword.startswith("msgstr"):
             entries.append(pending)
             pending = _PendingEntry()
+
         if keyword == "#":
-            pending.comments += values
+            pending.comments += strings
         elif prefix.endswith("|"):
-            pending.previous[keyword] = _join_strings(values, encoding, where, lineno)
+            pending.previous[keyword] = _join_strings(strings, encoding, where, lineno)
         elif keyword != "domain":
-            if not values or not pending.accepts(keyword):
+            if not strings or not pending.accepts(keyword):
                 raise CatalogError(_SYNTAX_ERROR, where=where, lineno=lineno)
-            pending.add(keyword, _join_strings(values, encoding, where, lineno), lineno, obsolete=bool(prefix))
-            pending.padding = 0 if any(values) else len(values) - 1
+            value = _join_strings(strings, encoding, where, lineno)
+            pending.add(keyword, value, lineno, obsolete=bool(prefix))
+            # The msgstr comes last, so its count remains; see `PoEntry.padding`.
+            pending.padding = 0 if any(strings) else len(strings) - 1
+
     if pending.last_keyword.startswith("msgstr"):
         entries.append(pending)
     elif pending.last_keyword:
         raise CatalogError("msgid without msgstr; the file seems to be cut off", where=where, lineno=pending.lineno)
     elif entries:
         # A note at the end of the file has no entry of its own, and must not be lost when the file is rewritten.
-        entries[-1].comments += [comment for comment in pending.comments if comment[:1] not in ".:,!="]
+        notes = [comment for comment in pending.comments if comment[:1] not in ".:,!="]
+        entries[-1].comments += notes
     return [entry.build() for entry in entries]
 
 
-def _read_statements(text: str, where: str) -> list[tuple[str, list[str], str, int]]:
-    """Return (keyword, strings, line prefix, line number) of each statement. A comment has the keyword `#`."""
-    statements: list[tuple[str, list[str], str, int]] = []
+def _read_statements(text: str, where: str) -> list[_Statement]:
+    """Return the statements of a PO text. Their strings are still escaped."""
+    statements: list[_Statement] = []
+    # The list of the latest keyword. It is in `statements` already, and grows with each string that follows.
     strings: list[str] | None = None
-    prefix, keyword_prefix, lineno = "", "", 1
+    keyword_prefix = ""
+    line_prefix = ""
+    lineno = 1
     for token in _TOKEN.finditer(text.rstrip(" \t\f\v")):
         kind = token.lastgroup or ""
         value = token[kind]
         if kind == "newline":
-            prefix, lineno = "", lineno + len(value)
+            line_prefix = ""
+            lineno += len(value)
         elif kind == "keyword":
-            strings, keyword_prefix = [], prefix
-            statements.append(("".join(value.split()), strings, prefix, lineno))
-        elif kind == "string" and strings is not None and prefix == keyword_prefix:
+            keyword = "".join(value.split())  # `msgstr [ 0 ]` is valid too.
+            strings = []
+            keyword_prefix = line_prefix
+            statements.append((keyword, strings, line_prefix, lineno))
+        elif kind == "string" and strings is not None and line_prefix == keyword_prefix:
             strings.append(value)
             lineno += value.count("\n")
         elif kind == "comment":
             statements.append(("#", [value.rstrip()], "", lineno))
         elif kind == "prefix":
-            prefix = value
+            line_prefix = value
         elif kind == "continuation":
             lineno += 1
-        else:
-            unclosed = kind == "invalid" and value.startswith('"')
-            message = "not a PO file: a string is not closed; add the closing quote" if unclosed else _SYNTAX_ERROR
+        elif kind == "invalid" and value.startswith('"'):
+            message = "not a PO file: a string is not closed; add the closing quote"
             raise CatalogError(message, where=where, lineno=lineno)
+        else:
+            raise CatalogError(_SYNTAX_ERROR, where=where, lineno=lineno)
     return statements
 
 
@@ -161,14 +199,25 @@ def _join_strings(strings: list[str], encoding: str, where: str, lineno: int) ->
     # A numeric escape is a byte, and the bytes of one character may be in different strings.
     text = "".join(_ESCAPE.sub(_unescape, string) for string in strings)
     try:
-        return _BYTES.sub(lambda run: bytes(ord(byte) - _BYTE_BASE for byte in run[0]).decode(encoding), text)
+        return _BYTES.sub(lambda run: _decode_bytes(run[0], encoding), text)
     except UnicodeDecodeError:
         message = f"a numeric escape is not valid {encoding}; type the character itself"
         raise CatalogError(message, where=where, lineno=lineno) from None
 
 
 def _unescape(escape: re.Match[str]) -> str:
+    """Return the character of an escape sequence. That of a numeric one is the surrogate that stands for its byte."""
     octal, hexadecimal, character = escape.groups()
+    if character == "\n":
+        # The string continues on the next line.
+        return ""
     if character:
-        return "" if character == "\n" else ESCAPES.get(character, character)
-    return chr(_BYTE_BASE + (int(octal, 8) if octal else int(hexadecimal, 16)) % 256)
+        return ESCAPES.get(character, character)
+    number = int(octal, 8) if octal else int(hexadecimal, 16)
+    return chr(_BYTE_BASE + number % 256)
+
+
+def _decode_bytes(surrogates: str, encoding: str) -> str:
+    """Decode a run of the surrogates that `_unescape` returns for numeric escapes."""
+    data = bytes(ord(surrogate) - _BYTE_BASE for surrogate in surrogates)
+    return data.decode(encoding)
