@@ -10,6 +10,7 @@ import json
 import re
 from collections.abc import Callable, Iterable
 from functools import lru_cache, partial
+from itertools import chain
 
 from apiglot.document import phrases
 from apiglot.document.fields.badges import add_short_default, is_about_gate
@@ -37,6 +38,7 @@ _EXPANDED_FIELD = "spec"
 _INLINE_TYPE = re.compile(r"(?<![\w.-])(?:[\w-]+\.)+([\w-]+)", re.ASCII)
 """The name of an inline type. In Japanese, the word for "array" follows it without a space."""
 _LEADING_FIELDS = {"apiVersion": 0, "kind": 1, "metadata": 2}
+"""The positions of the fields that come first in the tree of a kind, as they do in a manifest."""
 _FIRST_MARKER = 0xE000
 """Private-use characters hold the places of values while a UI string is translated."""
 _MARKER = re.compile("([\ue000-\ue00f])")
@@ -50,17 +52,22 @@ class TreeBuilder:
         self._page = page
         self._locale = locale
         self._locate = locate or partial(_locate_on_site, page.src_uri)
+        # Not every kind of page has types.
+        self._sections: tuple[Section, ...] = getattr(page, "sections", ())
 
     def build_types(self) -> TreeTypes:
         """Return the fields of each type on the page, and of each body of an operation, by their anchor."""
-        types = {section.anchor: self._list_rows(section) for section in getattr(self._page, "sections", ())}
-        groups = (group for operation in getattr(self._page, "operations", ()) for group in operation.groups)
-        types |= {body.anchor: self.build_fields(body.entries) for group in groups for body in group.fields}
+        types = {section.anchor: self._list_rows(section) for section in self._sections}
+        for operation in getattr(self._page, "operations", ()):
+            for group in operation.groups:
+                for body in group.fields:
+                    types[body.anchor] = self.build_fields(body.entries)
         return {anchor: fields for anchor, fields in types.items() if fields}
 
     def _list_rows(self, section: Section) -> tuple[TreeField, ...]:
         """Return a type's fields and alternatives. A named list or an alias leads to the type that it stands for."""
-        fields, type_ = self.build_fields(section.fields), section.type
+        fields = self.build_fields(section.fields)
+        type_ = section.type
         if section.subtypes:
             return (*fields, *map(self._build_choice, section.subtypes))
         if type_ is None or not type_.targets:
@@ -70,17 +77,27 @@ class TreeBuilder:
         return fields or (self._build_choice(type_),)
 
     def _build_choice(self, type_: TypeText) -> TreeField:
-        name = "".join(part.text for part in spell_type(count_alternatives(abbreviate(type_)), self._locale.phrase))
-        targets = tuple(filter(None, map(self._find_url, type_.targets)))
-        label = TreeLink(
-            text=name if type_.title else self._locale.phrase(phrases.CHOICE),
-            url=next(filter(None, map(self._find_url, type_.parts)), ""),
+        """Return the row of one alternative. It opens like a field, but has its type where a field has its name."""
+        short_type = count_alternatives(abbreviate(type_))
+        parts = spell_type(short_type, self._locale.phrase)
+        name = "".join(part.text for part in parts)
+        urls = self._find_urls(type_.parts)
+        # An alternative that has a title is shown by that title, so its type goes into the label.
+        label = TreeLink(text=name if type_.title else self._locale.phrase(phrases.CHOICE), url=urls[0] if urls else "")
+        return TreeField(
+            name=name,
+            type=(label,),
+            targets=self._find_urls(type_.targets),
+            choices=self._build_choices(type_),
+            is_choice=True,
+            title=type_.title,
         )
-        choices = self._build_choices(type_)
-        return TreeField(name=name, type=(label,), targets=targets, choices=choices, is_choice=True, title=type_.title)
 
     def _build_choices(self, type_: TypeText) -> tuple[TreeField, ...]:
-        return tuple(map(self._build_choice, type_.options)) if type_.targets else ()
+        """Return the rows of a type's alternatives, if any of them can have fields."""
+        if not type_.targets:
+            return ()
+        return tuple(map(self._build_choice, type_.options))
 
     def build_tree(self, filters: TreeFilters | None = None) -> FieldTree | None:
         """Return the tree of a kind, with `spec` expanded; None for other pages and for a kind without fields."""
@@ -88,13 +105,16 @@ class TreeBuilder:
         if not isinstance(page, ResourcePage) or not page.sections[0].fields:
             return None
         root = page.sections[0]
-        entries = sorted(root.fields, key=lambda each: _LEADING_FIELDS.get(each.name, len(_LEADING_FIELDS)))
-        types = {section.definition: section.fields for section in page.sections}
-        expanded = {
-            entry.name: self.build_fields(types[entry.target])
-            for entry in entries
-            if entry.name == _EXPANDED_FIELD and not entry.shape and types.get(entry.target)
-        }
+        entries = sorted(root.fields, key=lambda entry: _LEADING_FIELDS.get(entry.name, len(_LEADING_FIELDS)))
+
+        # `spec` opens at once if it is a single object, and its fields are on this page.
+        fields_by_type = {section.definition: section.fields for section in page.sections}
+        expanded = {}
+        for entry in entries:
+            children = fields_by_type.get(entry.target)
+            if entry.name == _EXPANDED_FIELD and not entry.shape and children:
+                expanded[entry.name] = self.build_fields(children)
+
         is_release_dependent = filters.varies_by_release(page) if filters else self._has_release_dependent_fields()
         schema = TreeSchema(
             fields=self.build_fields(entries),
@@ -117,79 +137,118 @@ class TreeBuilder:
         return FieldTree(anchor=section.anchor, schema=schema, kind=self._page.title, example=self._build_example())
 
     def _has_release_dependent_fields(self) -> bool:
-        return any(entry.unusable_in for section in getattr(self._page, "sections", ()) for entry in section.fields)
+        entries = chain.from_iterable(section.fields for section in self._sections)
+        return any(entry.unusable_in for entry in entries)
 
     def _list_releases(self) -> tuple[tuple[str, str], ...]:
-        names = map(format_release, reversed(load_tables().releases))
-        return tuple((name, self._locale.phrase(phrases.USABLE_IN.filled(release=name))) for name in names)
+        """Return the name and label of each option in the menu of Kubernetes releases, the newest first."""
+        options = []
+        for release in reversed(load_tables().releases):
+            name = format_release(release)
+            label = self._locale.phrase(phrases.USABLE_IN.filled(release=name))
+            options.append((name, label))
+        return tuple(options)
 
     def _list_gates(self, facts: Details | PathFacts) -> tuple[str, ...]:
-        return tuple(map(self._locale.phrase, filter(is_about_gate, facts.constraints)))
+        """Return the text of each constraint that names a feature gate."""
+        gate_constraints = filter(is_about_gate, facts.constraints)
+        return tuple(map(self._locale.phrase, gate_constraints))
 
     def build_fields(self, entries: Iterable[Entry]) -> tuple[TreeField, ...]:
         """Return the data of fields, parameters or bodies that the page shows."""
         return tuple(map(self._build_field, entries))
 
     def _build_field(self, entry: Entry) -> TreeField:
-        details, type_ = entry.details, count_alternatives(abbreviate(entry.type))
-        summary = first_sentence(details.blocks or details.title)
-        parts, inline = spell_type(type_, self._locale.phrase), self._locale.phrase(phrases.OBJECT)
+        """Return the row of one field, with the first sentence of its description."""
+        details = entry.details
+        type_ = count_alternatives(abbreviate(entry.type))
+        type_parts = spell_type(type_, self._locale.phrase)
+        object_word = self._locale.phrase(phrases.OBJECT)
+
+        sentence = first_sentence(details.blocks or details.title)
+        summary = TreeText(
+            text=plain_text(sentence.text),
+            lang=sentence.lang,
+            state=sentence.state,
+            origin=sentence.origin,
+            label=self._locale.phrase(phrases.DRAFT) if sentence.state == "draft" else "",
+            original=original_id(sentence),
+        )
+        has_more_text = bool(details.blocks) and details.blocks != (sentence,)
+
         return TreeField(
             name=entry.name,
             url=self._locate(self._page.src_uri, entry.anchor),
-            type=tuple(TreeLink(text=_shorten_type(part, entry, inline), url=self._find_url(part)) for part in parts),
-            english_type=self._build_english_type(entry, type_, parts),
+            type=self._link_type(type_parts, entry, object_word),
+            english_type=self._build_english_type(entry, type_, type_parts),
             shapes=tuple("[]" if shape == "list" else "{}" for shape in type_.shapes),
             item_type=_name_item_type(type_, entry),
             value=str(type_) if type_.is_value else "",
-            targets=tuple(filter(None, map(self._find_url, type_.targets))),
+            targets=self._find_urls(type_.targets),
             required=self._locale.phrase(entry.required or ""),
             default=_format_default(details.default_json),
             requirements=entry.requirements,
             badges=self._build_badges(details),
             gates=self._list_gates(details),
             unusable_in=entry.unusable_in,
-            summary=TreeText(
-                text=plain_text(summary.text),
-                lang=summary.lang,
-                state=summary.state,
-                origin=summary.origin,
-                label=self._locale.phrase(phrases.DRAFT) if summary.state == "draft" else "",
-                original=original_id(summary),
-            ),
-            has_more=details.has_more or details.blocks not in ((), (summary,)),
+            summary=summary,
+            has_more=details.has_more or has_more_text,
             only_in=entry.only_in,
             choices=self._build_choices(type_),
         )
 
     def _build_english_type(self, entry: Entry, type_: TypeText, shown: tuple[Link, ...]) -> tuple[TreeLink, ...]:
-        if not type_.shapes and not any(part.src_uri for part in type_.parts):
+        """Return a type as the tree script of 0.2.0 parses it, or nothing if that script can read the `shown` parts."""
+        has_links = any(part.src_uri for part in type_.parts)
+        if not type_.shapes and not has_links:
             return ()
         parts = spell_in_go_style(type_) if "map" in type_.shapes else type_.parts
         if parts == shown:
             return ()
-        return tuple(TreeLink(text=_shorten_type(part, entry, "object"), url=self._find_url(part)) for part in parts)
+        return self._link_type(parts, entry, "object")
+
+    def _link_type(self, parts: tuple[Link, ...], entry: Entry, object_word: str) -> tuple[TreeLink, ...]:
+        """Return the parts of a field's type with their URLs. `object_word` replaces the name of an inline type."""
+        links = []
+        for part in parts:
+            text = _hide_inline_name(part.text, entry, object_word) if part.src_uri else part.text
+            links.append(TreeLink(text=text, url=self._find_url(part)))
+        return tuple(links)
 
     def _find_url(self, link: Link) -> str:
-        return link.url or (link.src_uri and self._locate(link.src_uri, link.anchor))
+        if link.url or not link.src_uri:
+            return link.url
+        return self._locate(link.src_uri, link.anchor)
+
+    def _find_urls(self, links: Iterable[Link]) -> tuple[str, ...]:
+        """Return the URLs of the links that lead somewhere."""
+        urls = map(self._find_url, links)
+        return tuple(filter(None, urls))
 
     def _build_badges(self, facts: Details | PathFacts) -> tuple[TreeBadge, ...]:
-        return build_badges(add_short_default(facts.badges, facts.default_json), self._locale)
+        # The tree shows no constraints, so a default has to be a badge.
+        badges = add_short_default(facts.badges, facts.default_json)
+        return build_badges(badges, self._locale)
 
     def _build_paths(self) -> dict[str, TreePath]:
-        return {
-            ".".join(each.path): TreePath(
-                badges=self._build_badges(each),
-                gates=self._list_gates(each),
-                note=join_parts(map(self._locale.phrase, each.notes)),
-            )
-            for each in (self._page.path_facts if isinstance(self._page, ResourcePage) else ())
-        }
+        """Return the badges that replace a field's own at some paths of a kind, by dotted path."""
+        if not isinstance(self._page, ResourcePage):
+            return {}
+        paths = {}
+        for facts in self._page.path_facts:
+            note = join_parts(map(self._locale.phrase, facts.notes))
+            dotted_path = ".".join(facts.path)
+            paths[dotted_path] = TreePath(badges=self._build_badges(facts), gates=self._list_gates(facts), note=note)
+        return paths
 
     def _build_example(self) -> TreeExample | None:
-        if not isinstance(self._page, ResourcePage) or not (example := self._page.example):
+        """Return the example of a kind: its manifest, or else its skeleton below a header."""
+        page = self._page
+        if not isinstance(page, ResourcePage) or not page.example:
             return None
-        api_version, kind = format_scalar(self._page.gvk.api_version), format_scalar(self._page.gvk.kind)
+        example = page.example
+        api_version = format_scalar(page.gvk.api_version)
+        kind = format_scalar(page.gvk.kind)
         header = f"apiVersion: {api_version}\nkind: {kind}\nmetadata:  # ObjectMeta\n"
         return TreeExample(
             anchor=example.anchor,
@@ -202,40 +261,53 @@ class TreeBuilder:
 
 def build_badges(badges: Iterable[Badge], locale: LocaleTranslations) -> tuple[TreeBadge, ...]:
     """Return badges in one locale."""
-    return tuple(
-        TreeBadge(
-            id=each.id,
-            label=_split_label(each.label, locale),
-            warning=each.warning,
-            note=locale.phrase(each.note or ""),
-        )
-        for each in badges
-    )
+    tree_badges = []
+    for badge in badges:
+        label = _split_label(badge.label, locale)
+        note = locale.phrase(badge.note or "")
+        tree_badges.append(TreeBadge(id=badge.id, label=label, warning=badge.warning, note=note))
+    return tuple(tree_badges)
 
 
 def _split_label(phrase: Phrase, locale: LocaleTranslations) -> tuple[str, ...]:
-    """Return the text of a UI string and its values in turn."""
+    """Return a translated UI string as text and values in turn, so that the browser can show the values as code.
+
+    "default {value} in {kind}" gives `("default ", "1", " in ", "Pod")`.
+    """
     if not phrase.values:
         return (locale.phrase(phrase),)
-    markers = {name: chr(number) for number, (name, _) in enumerate(phrase.values, _FIRST_MARKER)}
-    values = {markers[name]: given for name, given in phrase.values}
-    parts = [""]
-    for piece in _MARKER.split(locale.fill(phrase, markers)):
-        if piece not in values:
-            parts[-1] += piece
-        for index, value in enumerate(values.get(piece, ())):
-            parts[-1] += ", " if index else ""
-            parts += [value, ""]
-    return tuple(parts if parts[-1] else parts[:-1])
+
+    # A translation can move its placeholders. Fill them with markers to find out where they are.
+    markers = {}
+    values_by_marker = {}
+    for code_point, (name, values) in enumerate(phrase.values, _FIRST_MARKER):
+        markers[name] = chr(code_point)
+        values_by_marker[chr(code_point)] = values
+    translated = locale.fill(phrase, markers)
+
+    parts = []
+    text = ""
+    for piece in _MARKER.split(translated):
+        if piece not in values_by_marker:
+            text += piece
+            continue
+        for index, value in enumerate(values_by_marker[piece]):
+            if index > 0:
+                text = ", "
+            parts += [text, value]
+            text = ""
+    if text:
+        parts.append(text)
+    return tuple(parts)
 
 
 def _format_default(default_json: str) -> str:
+    """Return a scalar default as YAML, and an empty string for any other."""
     is_scalar = default_json not in {"", "null"} and not default_json.startswith(("[", "{"))
-    return format_inline(Json(json.loads(default_json))) if is_scalar else ""
-
-
-def _shorten_type(part: Link, entry: Entry, word: str) -> str:
-    return _hide_inline_name(part.text, entry, word) if part.src_uri else part.text
+    if not is_scalar:
+        return ""
+    default = Json(json.loads(default_json))
+    return format_inline(default)
 
 
 def _name_item_type(type_: TypeText, entry: Entry) -> str:
@@ -245,12 +317,19 @@ def _name_item_type(type_: TypeText, entry: Entry) -> str:
 
 
 def _hide_inline_name(text: str, entry: Entry, word: str = "object") -> str:
-    """Call an inline type `object`. It is named after its path, which the tree already shows."""
-    name = _INLINE_TYPE.search(text) if "." in text else None
-    return text.replace(name[0], word) if name and name[1] == entry.name else text
+    """Call an inline type `object`. It is named after its path, which the tree already shows.
+
+    For the field `bulb`, `[]Lamp.spec.bulb` becomes `[]object`. The name of another field's type stays.
+    """
+    match = _INLINE_TYPE.search(text) if "." in text else None
+    if match is None:
+        return text
+    type_name, last_step = match[0], match[1]
+    return text.replace(type_name, word) if last_step == entry.name else text
 
 
 def _locate_on_site(start: str, src_uri: str, anchor: str) -> str:
+    """Return the URL of a page's anchor on Apiglot's own site, relative to the page `start`."""
     path = "" if src_uri == start else _relative_page_url(src_uri, start)
     return f"{path}#{anchor}" if anchor else path
 

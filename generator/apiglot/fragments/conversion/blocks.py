@@ -2,7 +2,13 @@
 
 CommonMark has no `???` and `!!!` containers, and it decides differently which list items and definitions get
 paragraphs. Generated pages nest by four spaces and separate blocks by blank lines, so this module splits them by
-indentation and passes the text to inline.py. Any other layout raises UnsupportedSyntaxError.
+indentation and passes the text to inline.py. Any other layout raises UnsupportedSyntaxError, and the caller then
+gives the whole page to Python-Markdown. So each check here means "Python-Markdown might read this differently".
+
+A field is one item of a definition list. Its first line becomes a `<dt>`, and the indented rest a `<dd>`:
+
+    `socket` `string` {#LampSpec-socket}
+    :   The socket of the bulb.
 """
 
 from __future__ import annotations
@@ -27,6 +33,7 @@ _BLOCK = re.compile(rf"{_FENCE}|.+(?:\n.+|\n\n+ .+)*")
 """A code block, or lines that start at the margin with everything that is indented below them."""
 _HEADING = re.compile(r"(#{1,6}) (\S.*)")
 _CONTAINER = re.compile(r'(\?\?\?\+?|!!!) ([a-z][a-z0-9-]*(?: [a-z][a-z0-9-]*)*) "([^\s#](?:.*\S)?|)"(?=\n\n|\Z)')
+"""The first line of an admonition, `!!! note "Title"`, or of a collapsible section, `??? more "Title"`."""
 _LIST_MARKER = re.compile(r"(?:-|[0-9]+\.) (?=\S)")
 _LIST_ITEM = re.compile(r"\n(?=\S)")
 _NESTED_LIST = re.compile(rf"\n(?={_LIST_MARKER.pattern})")
@@ -37,8 +44,10 @@ _BLOCK_SYNTAX = re.compile(
 )
 """The start of a line that Python-Markdown or one of its extensions may read as more than text."""
 _CONTINUATION = re.compile(r"\[|\*?[^\W\d_]")
+"""A safe start for a further line of a paragraph: a link, or a letter that may be emphasized."""
 _TABLE_RULE = re.compile(r"\|(?:---\|)+")
 _TABLE_CELL = re.compile(r"((?:[^\\`|]|\\[^`]|`[^`\\]+`(?!`))*)\|")
+"""A cell with its closing bar. A bar that is escaped or in a code span does not close it."""
 _COMMENT = "<!-- -->"
 _DEFINITION = ":   "
 
@@ -49,10 +58,14 @@ def convert_blocks(text: str) -> str:
     Raises:
         UnsupportedSyntaxError: The text uses syntax that the built-in templates do not emit.
     """
-    blocks = [
-        ("", _highlight(block["code"], block["language"])) if block["fence"] else _convert_block(block[0])
-        for block in _BLOCK.finditer(text)
-    ]
+    blocks = []
+    for block in _BLOCK.finditer(text):
+        if block["fence"]:
+            blocks.append(("", _highlight(block["code"], block["language"])))
+        else:
+            blocks.append(_convert_block(block[0]))
+
+    # Neighbouring definitions share one <dl>, and neighbouring list items one <ul> or <ol>.
     html: list[str] = []
     for kind, run in groupby(blocks, itemgetter(0)):
         parts = [part for _, part in run]
@@ -67,72 +80,100 @@ def convert_blocks(text: str) -> str:
 
 @lru_cache(maxsize=8192)
 def _convert_block(block: str) -> tuple[str, str]:
-    """Return the kind of a block that merges with its neighbours, and its HTML.
+    """Return the kind of a block and its HTML. The kind is "definition", "list", or "" for one that stands alone.
 
     A list stays Markdown, because its HTML depends on the items around it. Results are cached: shared parameters and
     embedded types repeat on many pages.
     """
     first, _, rest = block.partition("\n")
     if rest.startswith(_DEFINITION):
-        return "definition", f"{_convert_line('dt', _require_text(first))}\n{_convert_definition(rest)}"
+        term = _convert_line("dt", _require_text(first))
+        return "definition", f"{term}\n{_convert_definition(rest)}"
     if _LIST_MARKER.match(first):
         return "list", block
+
     if heading := _HEADING.fullmatch(block):
-        if split_attributes(heading[2], " ")[0].endswith(("#", "\\")):
-            raise UnsupportedSyntaxError(block)
-        return "", _convert_line(f"h{len(heading[1])}", heading[2])
-    if container := _CONTAINER.match(block):
-        return "", _convert_container(container, _dedent(block[container.end() :]))
-    if first.startswith("|"):
-        return "", _convert_table(block)
-    return "", block if block == _COMMENT else _convert_paragraph("p", block)
+        html = _convert_heading(heading)
+    elif container := _CONTAINER.match(block):
+        body = _dedent(block[container.end() :])
+        html = _convert_container(container, body)
+    elif first.startswith("|"):
+        html = _convert_table(block)
+    elif block == _COMMENT:
+        html = block
+    else:
+        html = _convert_paragraph("p", block)
+    return "", html
+
+
+def _convert_heading(heading: re.Match[str]) -> str:
+    hashes, line = heading.groups()
+    title, _ = split_attributes(line, " ")
+    # Python-Markdown drops closing hashes, and has its own rule for a final backslash.
+    if title.endswith(("#", "\\")):
+        raise UnsupportedSyntaxError(heading[0])
+    return _convert_line(f"h{len(hashes)}", line)
 
 
 def _convert_line(tag: str, line: str) -> str:
+    """Convert a heading, term or cell, whose attribute list is at the end of the line: `Title {#id}`."""
     text, attributes = split_attributes(line, " ")
     html = convert_inline(text)
-    # Python-Markdown may take other braces, before the first element or after the last, for the attribute list.
-    if text != text.strip() or (" {" in text and " {" in html.partition("<")[0] + html.rpartition(">")[2]):
+    if text != text.strip():
         raise UnsupportedSyntaxError(line)
+    if " {" in text:
+        # Python-Markdown may take other braces, before the first element or after the last, for the attribute list.
+        before_elements = html.partition("<")[0]
+        after_elements = html.rpartition(">")[2]
+        if " {" in before_elements + after_elements:
+            raise UnsupportedSyntaxError(line)
     return f"<{tag}{attributes}>{html}</{tag}>"
 
 
 def _convert_paragraph(tag: str, block: str, children: str = "") -> str:
+    """Convert lines of text, whose attribute list is on a line below them. `children` is HTML to follow the text."""
     text, attributes = split_attributes(block, "\n")
     first, *others = text.split("\n")
     _require_text(first)
-    if not all(_CONTINUATION.match(_require_text(line)) for line in others):
-        raise UnsupportedSyntaxError(block)
+    for line in others:
+        _require_text(line)
+        if not _CONTINUATION.match(line):
+            raise UnsupportedSyntaxError(block)
     return f"<{tag}{attributes}>{convert_inline(text)}{children}</{tag}>"
 
 
 @lru_cache(maxsize=8192)
 def _convert_definition(definition: str) -> str:
+    """Return the `<dd>` of a definition. As in Python-Markdown, a single paragraph gets no `<p>`."""
     body = _dedent(definition.removeprefix(_DEFINITION))
     if body == _COMMENT:
         return f"<dd>{body}</dd>"
-    if not _LIST_MARKER.match(body) and not body.startswith(("???", "|", _COMMENT)):
+    starts_with_text = not _LIST_MARKER.match(body) and not body.startswith(("???", "|", _COMMENT))
+    if starts_with_text:
         if "\n\n" not in body:
             return _convert_paragraph("dd", body)
-        _require_text(body.partition("\n")[0])
+        first_line = body.partition("\n")[0]
+        _require_text(first_line)
     return f"<dd>\n{convert_blocks(body)}\n</dd>"
 
 
 def _convert_container(header: re.Match[str], body: str) -> str:
-    marker, classes, title = header.groups()
-    title, content = convert_inline(title), convert_blocks(body)
+    """Convert an admonition (`!!!`), or a collapsible section that is closed (`???`) or open (`???+`)."""
+    marker, classes, title_source = header.groups()
+    title = convert_inline(title_source)
+    content = convert_blocks(body)
     if marker == "!!!":
-        heading = title and f'<p class="admonition-title">{title}</p>\n'
+        heading = f'<p class="admonition-title">{title}</p>\n' if title else ""
         return f'<div class="admonition {classes}">\n{heading}{content}\n</div>'
     if not title:
         raise UnsupportedSyntaxError(header[0])
-    is_open = ' open="open"' if marker.endswith("+") else ""
-    return f'<details class="{classes}"{is_open}>\n<summary>{title}</summary>\n{content}\n</details>'
+    open_attribute = ' open="open"' if marker.endswith("+") else ""
+    return f'<details class="{classes}"{open_attribute}>\n<summary>{title}</summary>\n{content}\n</details>'
 
 
 @lru_cache(maxsize=1024)
 def _convert_list(source: str) -> str:
-    """Convert a list that has blank lines between all its items or between none."""
+    """Convert a list that has blank lines between all its items (a loose list) or between none."""
     items = _LIST_ITEM.split(source)
     is_loose = "\n\n" in source
     if f"    {_DEFINITION}" in source:
@@ -140,6 +181,7 @@ def _convert_list(source: str) -> str:
         raise UnsupportedSyntaxError(source)
     if is_loose and not all(item.endswith("\n") for item in items[:-1]):
         raise UnsupportedSyntaxError(source)
+
     html = []
     for item in items:
         marker = _LIST_MARKER.match(item)
@@ -148,25 +190,32 @@ def _convert_list(source: str) -> str:
         body = _dedent(item[marker.end() :].rstrip("\n"))
         if is_loose:
             text, _, rest = body.partition("\n\n")
-            html.append(f"<li>\n{_convert_paragraph('p', text)}\n{convert_blocks(rest)}</li>")
+            paragraph = _convert_paragraph("p", text)
+            html.append(f"<li>\n{paragraph}\n{convert_blocks(rest)}</li>")
         else:
+            # Without blank lines, only a nested list can follow the item's text.
             text, *nested = _NESTED_LIST.split(body, maxsplit=1)
-            html.append(_convert_paragraph("li", text, "".join(map(_convert_list, nested))))
+            nested_html = _convert_list(nested[0]) if nested else ""
+            html.append(_convert_paragraph("li", text, nested_html))
     tag = "ul" if source.startswith("-") else "ol"
     return "\n".join((f"<{tag}>", *html, f"</{tag}>"))
 
 
 def _convert_table(block: str) -> str:
-    head, *lines = block.split("\n")
-    if not lines[1:] or not _TABLE_RULE.fullmatch(lines[0]):
+    """Convert a table that has a header, a rule without alignments, and at least one row."""
+    header, _, rest = block.partition("\n")
+    rule, *rows = rest.split("\n")
+    if not rows or not _TABLE_RULE.fullmatch(rule):
         raise UnsupportedSyntaxError(block)
-    columns = lines[0].count("---")
-    body = "".join(_convert_row("td", line, columns) for line in lines[1:])
-    return f"<table>\n<thead>\n{_convert_row('th', head, columns)}</thead>\n<tbody>\n{body}</tbody>\n</table>"
+    columns = rule.count("---")
+    body = "".join(_convert_row("td", row, columns) for row in rows)
+    head = _convert_row("th", header, columns)
+    return f"<table>\n<thead>\n{head}</thead>\n<tbody>\n{body}</tbody>\n</table>"
 
 
 def _convert_row(tag: str, line: str, columns: int) -> str:
-    cells, position = [], 1
+    cells = []
+    position = 1  # After the opening bar.
     while cell := _TABLE_CELL.match(line, position):
         cells.append(_convert_line(tag, cell[1].strip(" ")))
         position = cell.end()
@@ -176,6 +225,7 @@ def _convert_row(tag: str, line: str, columns: int) -> str:
 
 
 def _require_text(line: str) -> str:
+    """Return a line if it can only be read as text, and otherwise raise UnsupportedSyntaxError."""
     if not line or _BLOCK_SYNTAX.match(line) or line[-1].isspace():
         raise UnsupportedSyntaxError(line)
     return line
@@ -190,6 +240,7 @@ def _dedent(text: str) -> str:
 
 @lru_cache(maxsize=1024)
 def _highlight(code: str, language: str) -> str:
+    """Return a code block with the markup that pymdownx.highlight gives it."""
     lexer = _find_lexer(language)
     code = code.strip("\n") + "\n"
     html = pygments.highlight(code, lexer, _formatter()) if lexer else escape(code, quote=False)
@@ -198,8 +249,10 @@ def _highlight(code: str, language: str) -> str:
 
 @cache
 def _find_lexer(language: str) -> Lexer | None:
+    if language in {"", "text"}:
+        return None
     try:
-        return None if language in {"", "text"} else get_lexer_by_name(language)
+        return get_lexer_by_name(language)
     except ClassNotFound:
         return None
 

@@ -26,7 +26,11 @@ class MkDocsWriter:
         return self._render(page.template, src_uri, page=page)
 
     def render_partials(self) -> Iterator[tuple[str, str]]:
-        """Yield the path and Markdown of each file that pages include."""
+        """Yield the path and Markdown of each file that pages include.
+
+        A partial is the description of a shared parameter. If a page repeats that parameter, a second file has only
+        the first sentence.
+        """
         for partial in self.document.partials:
             path = f"{PARTIALS}/{partial.name}.md"
             yield path, self._render("partial.md.j2", path, entry=partial.entry)
@@ -41,5 +45,6 @@ class MkDocsWriter:
         yield from self.render_partials()
 
     def _render(self, template: str, src_uri: str, **context: object) -> str:
+        """Render a template, which gets the nodes in `context`, and `md` to format them for the page at `src_uri`."""
         md = PageMarkdown(src_uri, self.document, self._cache, self._jinja)
         return render_template(self._jinja, template, src_uri, md=md, **context)

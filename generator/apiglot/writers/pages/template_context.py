@@ -1,6 +1,7 @@
 """The `md` object of page templates, which formats nodes as Markdown for MkDocs.
 
-Its public methods are a stable interface, documented in the guide to templates.
+Its public methods are a stable interface, documented in the guide to templates. A template decides what comes where,
+and `md` formats each piece: `{{ md.badges(entry.details.badges) }}`. The escaping itself is in writers/markdown.py.
 """
 
 from __future__ import annotations
@@ -68,6 +69,7 @@ from apiglot.text.blocks import (
     CodeBlock,
     EnumTable,
     Fold,
+    Item,
     ListBlock,
     Paragraph,
     Quote,
@@ -90,6 +92,7 @@ _FIRST_MARKER = 0xE000
 """Private-use characters hold the places of values while a UI string is escaped."""
 _STYLED_BADGES = frozenset({"since", "deprecated", "draft"})
 """Badges with a CSS class of their own."""
+_DIFF_TAGS = {"removed": "del", "added": "ins"}
 _RELATIVE_LINK = re.compile(r"\]\((?!#|https?:)")
 _COMMON_LINK = "](#\0)"
 """Stands for the relative link to the common query parameters in markup that pages in several folders share."""
@@ -123,7 +126,9 @@ class PageMarkdown(ReleasedLayouts):
     def all(self, blocks: Iterable[Block]) -> str:
         """Format a whole description."""
         blocks = tuple(blocks)
-        return markdown.blocks(blocks, self._prose()) + self.draft_source(blocks) if blocks else ""
+        if not blocks:
+            return ""
+        return markdown.blocks(blocks, self._prose()) + self.draft_source(blocks)
 
     def body(self, details: Details) -> str:
         """Format the schema's title and the description."""
@@ -135,9 +140,10 @@ class PageMarkdown(ReleasedLayouts):
         Pass `expanded` inside a collapsible section whose title is that sentence. The English of drafts is then open,
         and includes the title.
         """
-        rest = split_first_sentence(details.blocks)[1]
+        _, rest = split_first_sentence(details.blocks)
         source = self.draft_source(details.blocks if expanded else rest, expanded=expanded)
-        return self._schema_title(details) + (markdown.blocks(rest, self._prose()) + source).lstrip("\n")
+        text = markdown.blocks(rest, self._prose()) + source
+        return self._schema_title(details) + text.lstrip("\n")
 
     def summary(self, blocks: tuple[Block, ...]) -> str:
         """Format the first sentence as the paragraph below a page's title."""
@@ -145,9 +151,15 @@ class PageMarkdown(ReleasedLayouts):
         text = markdown.linked(first.text, self._prose())
         if first.state == "draft":
             original = source_of(first, self._locale.translations.source)
-            source = original if first is blocks[0] else first_sentence((original,))
-            text = self._marks.label_draft(first, text, markdown.embedded(source, prose=self._unlinked))
-        return f"{text}\n{self._marks.block(first, 'summary')}\n" if text else ""
+            is_whole_paragraph = first is blocks[0]
+            if not is_whole_paragraph:
+                original = first_sentence((original,))
+            source = markdown.embedded(original, prose=self._unlinked)
+            text = self._marks.label_draft(first, text, source)
+        if not text:
+            return ""
+        attributes = self._marks.block(first, "summary")
+        return f"{text}\n{attributes}\n"
 
     def introduction(self, page: ResourcePage | DefinitionPage) -> tuple[str, str]:
         """Format a page's description after the first sentence: the part to show, and the part to collapse.
@@ -155,18 +167,25 @@ class PageMarkdown(ReleasedLayouts):
         A paragraph that one of the page's notices quotes is left out.
         """
         details = page.sections[0].details
-        quoted = {block for notice in page.notices for block in notice.blocks}
-        others = (block for block in details.blocks[1:] if block not in quoted)
-        start = details.blocks[:1]
-        if quoted.intersection(start):
-            start = (first_sentence(start),)
-        shown, collapsed = split_introduction((*start, *others))
-        return (self._schema_title(details) + self.all(shown)).rstrip("\n"), self.all(collapsed)
+        quoted: set[Block] = set()
+        for notice in page.notices:
+            quoted.update(notice.blocks)
+
+        opening = details.blocks[:1]
+        if quoted.intersection(opening):
+            # Keep its first sentence, or `split_introduction` would drop that of the next paragraph instead.
+            opening = (first_sentence(opening),)
+        others = [block for block in details.blocks[1:] if block not in quoted]
+
+        shown, collapsed = split_introduction((*opening, *others))
+        shown_text = self._schema_title(details) + self.all(shown)
+        return shown_text.rstrip("\n"), self.all(collapsed)
 
     def introduction_badges(self, page: ResourcePage | DefinitionPage) -> str:
         """Format the badges of a page's own type, apart from those beside the title."""
         in_title = {badge.id for badge in page.badges}
-        return self.badges(tuple(badge for badge in page.sections[0].details.badges if badge.id not in in_title))
+        type_badges = page.sections[0].details.badges
+        return self.badges(tuple(badge for badge in type_badges if badge.id not in in_title))
 
     @staticmethod
     def without_badges(section: Section) -> Section:
@@ -218,6 +237,7 @@ class PageMarkdown(ReleasedLayouts):
         return markdown.front_matter({name: value for name, value in values.items() if value})
 
     def _prose(self) -> markdown.ProseOptions:
+        """Return the options for one description: how to link the kinds and pages that it mentions, and mark it."""
         mentions = self._document.mentions(self.src_uri)
         return markdown.ProseOptions(mentions, self.uri, self._link_to_page, self._marks, self.punctuation)
 
@@ -225,7 +245,9 @@ class PageMarkdown(ReleasedLayouts):
         """Return the URL of a link in a description. A partial has no folder of its own, and so no such links."""
         if not (self._document.has_page(src_uri) and self._document.has_page(self.src_uri)):
             return ""
-        return self.href(Link(text="", src_uri=src_uri, anchor=anchor)) or self.uri(src_uri)
+        link = Link(text="", src_uri=src_uri, anchor=anchor)
+        # `href` is empty for the top of this page.
+        return self.href(link) or self.uri(src_uri)
 
     def _flatten(self, blocks: Iterable[Block], **options: bool) -> Iterator[str]:
         """Yield everything in a description as parts of one line."""
@@ -240,21 +262,30 @@ class PageMarkdown(ReleasedLayouts):
                     yield self.punctuation.semicolon.join(lines)
                 case ListBlock(items=items):
                     for item in items:
-                        yield from filter(None, [self._with_source(item, **options)])
-                        yield from self._flatten(item.blocks, **options)
+                        yield from self._flatten_item(item, **options)
                 case Quote() | Fold():
                     yield from self._flatten(unwrap(block), **options)
                 case EnumTable(values=values):
                     for value in values:
-                        yield f"{markdown.code_span(value.value)} {self._with_source(value, **options)}".strip()
+                        meaning = self._with_source(value, **options)
+                        yield f"{markdown.code_span(value.value)} {meaning}".strip()
                         yield from self._flatten(value.blocks, **options)
+
+    def _flatten_item(self, item: Item, **options: bool) -> Iterator[str]:
+        """Yield the text of a list item, if it has one, and then what is nested in it."""
+        text = self._with_source(item, **options)
+        if text:
+            yield text
+        yield from self._flatten(item.blocks, **options)
 
     def _schema_title(self, details: Details) -> str:
         return f"**{self.inline(details.title)}**\n\n" if details.title else ""
 
     def _embedded(self, text: Text, source: str = "", **options: bool) -> str:
+        """Format a text for use inside a line. A draft gets its label, with the markup in `source` as its original."""
         prose = self._unlinked._replace(link=self._link_to_page)
-        return self._marks.label_draft(text, markdown.embedded(text, prose=prose, **options), source)
+        markup = markdown.embedded(text, prose=prose, **options)
+        return self._marks.label_draft(text, markup, source)
 
     def _with_source(self, text: Text, **options: bool) -> str:
         """Format a text where no collapsible section fits, so that the English of a draft is on the same line."""
@@ -272,7 +303,8 @@ class PageMarkdown(ReleasedLayouts):
 
     def list_title(self, section: Section) -> str:
         """Format a type's first sentence, or its name, as a quoted title."""
-        return f'"{self._embedded(first_sentence(section.details.blocks, section.title))}"'
+        sentence = first_sentence(section.details.blocks, section.title)
+        return f'"{self._embedded(sentence)}"'
 
     def first_sentence(self, entry: Entry) -> str:
         """Format the first sentence of a parameter whose full description is elsewhere on the page."""
@@ -284,7 +316,9 @@ class PageMarkdown(ReleasedLayouts):
     def first_line(self, entry: Entry) -> str:
         """Format a parameter's description that has only one sentence."""
         text = self._with_source(first_sentence(entry.details.blocks))
-        return text or (self.phrase(entry.body_text) if entry.body_text else "")
+        if not text and entry.body_text:
+            return self.phrase(entry.body_text)
+        return text
 
     def rule_title(self, rule: Rule, otherwise: str) -> str:
         """Format the first paragraph of a rule's message, or else `otherwise`, as a quoted title."""
@@ -295,8 +329,9 @@ class PageMarkdown(ReleasedLayouts):
     def rule_rest(self, rule: Rule) -> str:
         """Format the part of a rule's message that `rule_title` leaves out."""
         has_title = bool(rule.message) and isinstance(rule.message[0], Paragraph)
-        rest = markdown.blocks(rule.message[1:] if has_title else rule.message, self._unlinked)
-        return (rest + self.draft_source(rule.message, expanded=True)).lstrip("\n")
+        rest = rule.message[1:] if has_title else rule.message
+        text = markdown.blocks(rest, self._unlinked) + self.draft_source(rule.message, expanded=True)
+        return text.lstrip("\n")
 
     def quoted(self, phrase: Phrase | str) -> str:
         """Format a UI string as a quoted title."""
@@ -305,19 +340,23 @@ class PageMarkdown(ReleasedLayouts):
     def sample_title(self, group: ParameterGroup, example: Entry) -> str:
         """Format the quoted title of an example's panel, which ends with the example's name."""
         name = phrases.EXAMPLE_TITLE if example.name == "example" else example.name
-        return markdown.details_title(SEPARATOR.join(map(self.title, (group.title or group.label, name))))
+        group_title = self.title(group.title or group.label)
+        return markdown.details_title(f"{group_title}{SEPARATOR}{self.title(name)}")
 
     def choice_title(self, group: ParameterGroup, sample: Entry) -> str:
         """Format the quoted title of a sample. Its name is emphasized, and a menu shows only that."""
         name = phrases.EXAMPLE_TITLE if sample.name == "example" else sample.name
         parts = [self._plain(group.title or group.label), self._emphasize(self.title(name))]
-        if any(entry.type != sample.type for entry in group.entries):
+        has_other_media_types = any(entry.type != sample.type for entry in group.entries)
+        if has_other_media_types:
             parts.append(self.type(sample.type))
-        return f'"{SEPARATOR.join(filter(None, parts))}"'
+        title = SEPARATOR.join(part for part in parts if part)
+        return f'"{title}"'
 
     def alternative_title(self, fields: BodyFields) -> str:
         """Format the quoted title of an alternative. Its name is emphasized, and a tab shows only that."""
-        return f'"{self.filled(phrases.BODY_ALTERNATIVE, name=self._emphasize(fields.name))}"'
+        title = self.filled(phrases.BODY_ALTERNATIVE, name=self._emphasize(fields.name))
+        return f'"{title}"'
 
     @staticmethod
     def labels(anchor: str, *classes: str, **labels: str) -> str:
@@ -342,7 +381,10 @@ class PageMarkdown(ReleasedLayouts):
 
     @staticmethod
     def _emphasize(name: str) -> str:
-        text = markdown.escape_text(" ".join(name.split())).replace("{", "\\{").replace("}", "\\}")
+        one_line = " ".join(name.split())
+        text = markdown.escape_text(one_line)
+        # Braces could be read as an attribute list.
+        text = text.replace("{", "\\{").replace("}", "\\}")
         return f"**{text}**" if text else ""
 
     def _parameter_summary(self, entry: Entry) -> Paragraph:
@@ -354,23 +396,38 @@ class PageMarkdown(ReleasedLayouts):
         """Format a UI string with its values as code."""
         if isinstance(phrase, str):
             return self.name_cell(phrase)
-        if (text := self._cache.get(phrase)) is None:
-            link = phrase.link
-            values = {}
-            for name, given in phrase.values:
-                shown = (self.link(link) if link and link.text == each else self.code(each) for each in given)
-                values[name] = self.punctuation.join(shown)
-            text = self.filled(phrase, **values)
-            if link is None:
-                self._cache[phrase] = text
+        cached = self._cache.get(phrase)
+        if cached is not None:
+            return cached
+
+        link = phrase.link
+        markup_by_name = {}
+        for name, values in phrase.values:
+            spans = []
+            for value in values:
+                if link and link.text == value:
+                    spans.append(self.link(link))
+                else:
+                    spans.append(self.code(value))
+            markup_by_name[name] = self.punctuation.join(spans)
+        text = self.filled(phrase, **markup_by_name)
+
+        # All pages share the cache, and a link is relative to this one.
+        if link is None:
+            self._cache[phrase] = text
         return text
 
     def filled(self, phrase: Phrase, **values: str) -> str:
         """Format a UI string with values that are already markup."""
+        # The translation must be escaped and the values must not, so markers hold their places until the end.
         markers = {name: chr(_FIRST_MARKER + index) for index, name in enumerate(values)}
+        translated = self._locale.fill(phrase, markers)
         # UI strings also appear in terms and cells, where bars and braces are syntax.
-        text = self._escape_phrase(self._locale.fill(phrase, markers))
-        return text.translate({ord(marker): values[name] for name, marker in markers.items()}) if values else text
+        escaped = self._escape_phrase(translated)
+        if not values:
+            return escaped
+        values_by_code_point = {ord(marker): values[name] for name, marker in markers.items()}
+        return escaped.translate(values_by_code_point)
 
     def title(self, phrase: Phrase | str) -> str:
         """Return a UI string as unescaped text, to pass to `heading` or `text`."""
@@ -383,10 +440,10 @@ class PageMarkdown(ReleasedLayouts):
 
     def constraints(self, constraints: Iterable[Phrase]) -> str:
         """Format constraints on one line."""
-        phrases = list(map(self.phrase, constraints))
+        texts = list(map(self.phrase, constraints))
         if is_right_to_left(self._locale.translations.locale):
-            return join_by_direction(phrases, SEPARATOR)
-        return SEPARATOR.join(phrases)
+            return join_by_direction(texts, SEPARATOR)
+        return SEPARATOR.join(texts)
 
     def sentences(self, sentences: Iterable[Phrase]) -> str:
         """Format UI strings as one paragraph."""
@@ -398,7 +455,9 @@ class PageMarkdown(ReleasedLayouts):
 
     def legend_term(self, row: LegendRow) -> str:
         """Format a badge of the legend as it appears beside a field."""
-        return self._strong(self.phrase(row.badge.label)) if row.badge.id == "required" else self._badge(row.badge)
+        if row.badge.id == "required":
+            return self._strong(self.phrase(row.badge.label))
+        return self._badge(row.badge)
 
     def values(self, row: Property) -> str:
         """Format the values of a page property."""
@@ -408,21 +467,33 @@ class PageMarkdown(ReleasedLayouts):
         """Format one value of a page property or notice."""
         text = self.title(value.text)
         title = value.blocks[0] if len(value.blocks) == 1 else None
+        # A paragraph has a state if it was looked up in the catalogs.
         if value.link and isinstance(title, Paragraph) and title.state:
             shown = self._marked_link(title, value.link)
         elif value.link:
             shown = self._text_link(text, value.link)
+        elif value.style == "code":
+            shown = self.code(text)
         else:
-            shown = self.code(text) if value.style == "code" else self.name_cell(text)
+            shown = self.name_cell(text)
+
         if value.style == "strong":
             shown = self._strong(shown)
-        return self.punctuation.annotate(shown, self.punctuation.join(map(self.phrase, value.notes)))
+        notes = self.punctuation.join(map(self.phrase, value.notes))
+        return self.punctuation.annotate(shown, notes)
 
     def _badge(self, badge: Badge) -> str:
-        if (text := self._cache.get(badge)) is None:
-            classes = [*(["warn"] if badge.warning else []), *_STYLED_BADGES & {badge.id}]
+        """Format a badge as emphasis, which the theme styles: `*immutable*`, or `*alpha*{.warn}` for a warning."""
+        text = self._cache.get(badge)
+        if text is None:
+            classes = []
+            if badge.warning:
+                classes.append("warn")
+            if badge.id in _STYLED_BADGES:
+                classes.append(badge.id)
             attributes = markdown.attr(classes=classes, title=self.title(badge.note or ""))
-            text = self._cache[badge] = f"*{self.phrase(badge.label)}*{attributes}"
+            text = f"*{self.phrase(badge.label)}*{attributes}"
+            self._cache[badge] = text
         return text
 
     @staticmethod
@@ -476,11 +547,12 @@ class PageMarkdown(ReleasedLayouts):
         classes = ("operation", "webhook") if operation.is_webhook else ("operation",)
         original = self._identify_title(operation)
         attributes = self.attr(operation.anchor, *classes, lang=operation.title_lang, data_original=original)
-        return f"{self.heading(self.operation_title(operation), 2)} {attributes}"
+        heading = self.heading(self.operation_title(operation), 2)
+        return f"{heading} {attributes}"
 
     def _identify_title(self, operation: OperationSection) -> str:
         """Return the `original_id` of the summary that an operation has as its title."""
-        return "".join(self.original_id(each) for each in operation.summary if isinstance(each, Paragraph))
+        return "".join(self.original_id(block) for block in operation.summary if isinstance(block, Paragraph))
 
     # Links and rows
 
@@ -512,12 +584,16 @@ class PageMarkdown(ReleasedLayouts):
     def parameters(self, group: ParameterGroup, write: Callable[[PageMarkdown, ParameterGroup], str]) -> str:
         """Call the macro `write` for a group of parameters, reusing its result across pages where possible."""
         if group.role:
+            # The groups of a REST operation are never cached.
             return write(self, group)
+
         common_link = f"]({self.uri(PARAMETERS)})"
-        if (text := self._cache.get(group)) is None:
+        text = self._cache.get(group)
+        if text is None:
             text = write(self, group).replace(common_link, _COMMON_LINK)
             # Links to other pages are relative, and an inline description may mention a kind.
-            if all(entry.partial for entry in group.entries) and not _RELATIVE_LINK.search(text):
+            has_only_partials = all(entry.partial for entry in group.entries)
+            if has_only_partials and not _RELATIVE_LINK.search(text):
                 self._cache[group] = text
         return text.replace(_COMMON_LINK, common_link)
 
@@ -530,20 +606,28 @@ class PageMarkdown(ReleasedLayouts):
     @staticmethod
     def added_blocks(main: Entry, other: Entry) -> tuple[Block, ...]:
         """Return what one wording of a parameter adds to the main one; nothing if it differs in any other way."""
-        has_same_facts = main.details == replace(other.details, blocks=main.details.blocks, badges=main.details.badges)
-        return find_continuation(main.details.blocks, other.details.blocks) if has_same_facts else ()
+        # Compare everything but the descriptions and the badges.
+        other_facts = replace(other.details, blocks=main.details.blocks, badges=main.details.badges)
+        if other_facts != main.details:
+            return ()
+        return find_continuation(main.details.blocks, other.details.blocks)
 
     def reuse(self, write: Callable[[PageMarkdown, Entry], str], entry: Entry) -> str:
         """Call a macro once per page for all entries with the same name and details. It must not print anchors."""
         key = (write, entry.name, entry.details, entry.body_text)
-        if (text := self._reused.get(key)) is None:
-            text = self._reused[key] = write(self, entry)
+        text = self._reused.get(key)
+        if text is None:
+            text = write(self, entry)
+            self._reused[key] = text
         return text
 
     def kind_links(self, row: GroupRow) -> str:
         """Format the kinds of a group, each with its badges."""
-        badges = dict(row.kind_badges)
-        kinds = (f"{self.link(kind)} {self.badges(badges.get(kind.text, ()))}".rstrip() for kind in row.kinds)
+        badges_by_kind = dict(row.kind_badges)
+        kinds = []
+        for kind in row.kinds:
+            badges = self.badges(badges_by_kind.get(kind.text, ()))
+            kinds.append(f"{self.link(kind)} {badges}".rstrip())
         return self.punctuation.join(kinds)
 
     def links(self, links: Iterable[Link]) -> str:
@@ -552,13 +636,19 @@ class PageMarkdown(ReleasedLayouts):
 
     def type(self, type_text: TypeText | None) -> str:
         """Format a type as code, linked to its section."""
-        pieces: list[str] = []
+        if not type_text:
+            return ""
+        all_parts = spell_type(type_text, self._locale.phrase)
+        pieces = []
         # Adjacent code spans would merge their backticks, so parts without a link share one span.
-        for _, group in groupby(spell_type(type_text, self._locale.phrase) if type_text else (), self.href):
+        for _, group in groupby(all_parts, key=self.href):
             parts = list(group)
             text = "".join(part.text for part in parts)
-            linked = self._link_type(replace(parts[0], text=text.strip()))
-            pieces += (" " * text.startswith(" "), linked, " " * text.endswith(" "))
+            span = self._link_type(replace(parts[0], text=text.strip()))
+            # The spaces between words stay outside the span.
+            before = " " if text.startswith(" ") else ""
+            after = " " if text.endswith(" ") else ""
+            pieces.append(f"{before}{span}{after}")
         return "".join(pieces)
 
     def _link_type(self, part: Link) -> str:
@@ -578,9 +668,10 @@ class PageMarkdown(ReleasedLayouts):
         names = []
         for option in map(abbreviate, type_text.options):
             is_distinct = option.title and titles.count(option.title) == 1
-            names.append(
-                self._text_link(make_literal(option.title), option.parts[0]) if is_distinct else self.type(option)
-            )
+            if is_distinct:
+                names.append(self._text_link(make_literal(option.title), option.parts[0]))
+            else:
+                names.append(self.type(option))
         return self.punctuation.label(self.phrase(phrases.ALTERNATIVES), self.punctuation.join(names))
 
     def partial(self, name: str) -> str:
@@ -603,28 +694,34 @@ class PageMarkdown(ReleasedLayouts):
     def paths(self, paths: FieldPaths) -> str:
         """Format the paths at which a kind contains a type."""
         phrase = phrases.IN_KIND_MORE if paths.more else phrases.IN_KIND
-        kind, links = self.text(paths.kind), self.links(paths.paths)
-        return self.filled(phrase, kind=kind, paths=links, count=str(paths.more))
+        return self.filled(phrase, kind=self.text(paths.kind), paths=self.links(paths.paths), count=str(paths.more))
 
     def change(self, row: ChangeRow) -> str:
         """Format one change of a release, linked to the changed element."""
         sentence = self.phrase(row.sentence)
         if row.link:
-            code, linked = self.code(row.link.text), self.link(row.link)
+            # Link the name where the sentence has it, and otherwise put it in front.
+            code = self.code(row.link.text)
+            linked = self.link(row.link)
             if code and code in sentence:
                 sentence = sentence.replace(code, linked, 1)
             else:
                 sentence = self.punctuation.label(linked, sentence)
-        level = self._badge(Badge(id="level", label=row.level, warning=True)) + " " if row.level else ""
-        users = f" · {self._plain(row.users)}" if row.users else ""
-        return f"{level}{sentence}{users}"
+        if row.level:
+            level = self._badge(Badge(id="level", label=row.level, warning=True))
+            sentence = f"{level} {sentence}"
+        if row.users:
+            sentence += f" · {self._plain(row.users)}"
+        return sentence
 
     def plain_facts(self, counts: Iterable[Phrase]) -> str:
         """Format UI strings on one line, with their values as plain text."""
         return SEPARATOR.join(map(self._plain, counts))
 
     def _plain(self, phrase: Phrase) -> str:
-        return self.filled(phrase, **{name: self.text(self.punctuation.join(values)) for name, values in phrase.values})
+        """Format a UI string with its values as text instead of code."""
+        texts = {name: self.text(self.punctuation.join(values)) for name, values in phrase.values}
+        return self.filled(phrase, **texts)
 
     def kind_name(self, title: Link) -> str:
         """Format a kind or type with its API version, for a heading."""
@@ -636,14 +733,24 @@ class PageMarkdown(ReleasedLayouts):
 
     def word_diff(self, parts: Iterable[TextPart]) -> str:
         """Format a changed source text with `del` and `ins` elements."""
-        parts, translations = tuple(parts), self._locale.translations
-        tags = {"removed": "del", "added": "ins"}
-        shown = ((self.text(part.text), tags.get(part.state)) for part in parts)
-        text = " ".join(f"<{tag}>{text}</{tag}>" if tag else text for text, tag in shown)
-        current = " ".join(part.text for part in parts if part.state != "removed")
-        if translations.is_native(current):
-            return text
-        return f'<span lang="{language_tag(translations.source.of(current))}">{text}</span>'
+        pieces = []
+        current_words = []
+        for part in parts:
+            piece = self.text(part.text)
+            if tag := _DIFF_TAGS.get(part.state):
+                piece = f"<{tag}>{piece}</{tag}>"
+            pieces.append(piece)
+            if part.state != "removed":
+                current_words.append(part.text)
+        markup = " ".join(pieces)
+
+        # The text is not translated, so it needs a `lang` on a page in another language.
+        translations = self._locale.translations
+        current_text = " ".join(current_words)
+        if translations.is_native(current_text):
+            return markup
+        lang = language_tag(translations.source.of(current_text))
+        return f'<span lang="{lang}">{markup}</span>'
 
     @staticmethod
     def method_attribute(operation: OperationSection) -> str:
@@ -674,11 +781,15 @@ class PageMarkdown(ReleasedLayouts):
     @staticmethod
     def setups(operations: Iterable[OperationSection]) -> tuple[Setup, ...]:
         """Return the preparations that the commands of some operations need, each once."""
-        return tuple(dict.fromkeys(each.setup for each in operations if each.setup))
+        setups = [operation.setup for operation in operations if operation.setup]
+        return tuple(dict.fromkeys(setups))
 
     def uses(self, uses: Uses) -> str:
         """Format the links to the places that use a type, followed by their caveat."""
-        return self.links(uses.links) + (self.punctuation.stop + self.phrase(uses.note) if uses.note else "")
+        text = self.links(uses.links)
+        if uses.note:
+            text += self.punctuation.stop + self.phrase(uses.note)
+        return text
 
     def title_badges(self, page: ResourcePage | DefinitionPage) -> str:
         """Format the badges that follow a page's title and version, with a leading space."""
@@ -686,9 +797,13 @@ class PageMarkdown(ReleasedLayouts):
             return ""
         # MkDocs derives a heading's id from its text. Keep the id that the title has without badges.
         version = page.gvk.version if isinstance(page, ResourcePage) else page.version
-        slug = re.sub(r"[-\s]+", "-", re.sub(r"[^a-z0-9_\s-]", "", f"{page.title} {version}".lower()).strip())
-        taken = not slug or any(section.anchor == slug for section in page.sections)
-        return f" {self.badges(page.badges)} {self.attr(f'{slug}_1' if taken else slug)}"
+        title = f"{page.title} {version}".lower()
+        words = re.sub(r"[^a-z0-9_\s-]", "", title).strip()
+        slug = re.sub(r"[-\s]+", "-", words)
+        # It numbers an id that is empty or taken.
+        if not slug or any(section.anchor == slug for section in page.sections):
+            slug += "_1"
+        return f" {self.badges(page.badges)} {self.attr(slug)}"
 
     def deprecated_operations(self, operations: Iterable[OperationSection]) -> str:
         """Format the quoted title of the collapsible section for deprecated operations."""
@@ -698,4 +813,5 @@ class PageMarkdown(ReleasedLayouts):
     def more_link(self, whole: WholeText) -> str:
         """Format the link from a parameter's first sentence to its full description."""
         phrase = phrases.MORE_OF.filled(operation=self.title(whole.operation))
-        return f"{markdown.link(self.title(phrase), f'#{whole.anchor}')}{self.attr('', 'again')}"
+        link = markdown.link(self.title(phrase), f"#{whole.anchor}")
+        return link + self.attr("", "again")
