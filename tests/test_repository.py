@@ -24,7 +24,15 @@ from tests.commands.conftest import git
 from tests.conftest import EXTENDED
 
 ROOT = Path(__file__).parent.parent
-DOCUMENTS = ("README.md", "ARCHITECTURE.md", "CONTRIBUTING.md", "CHANGELOG.md", "MEASUREMENTS.md", "RELEASING.md")
+DOCUMENTS = (
+    "README.md",
+    "TOUR.md",
+    "ARCHITECTURE.md",
+    "CONTRIBUTING.md",
+    "CHANGELOG.md",
+    "MEASUREMENTS.md",
+    "RELEASING.md",
+)
 MACHINE_PATH = re.compile(r"(?<![\w.$}~/])/(?:work|root|opt)/\w|\.\./shared/(?:data|design|findings)\b")
 NAMES_THE_DATA = {".ci/run"}
 """Only this script may look for the test data beside the repository."""
