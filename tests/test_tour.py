@@ -62,11 +62,7 @@ def record_calls(watched: dict[CodeType, str]) -> Iterator[tuple[set[str], set[s
 
 
 def test_the_examples_give_the_values_that_the_tour_shows():
-    # The examples can use what the text has introduced, from the module that it links to.
     names = {"LAMP_YAML": read_code_block("yaml"), "LIGHT_PO": read_code_block("po")}
-    for name, module in list_named_functions().items():
-        function_or_class = name.partition(".")[0]
-        names[function_or_class] = getattr(module, function_or_class)
     # doctest would take a closing fence for output.
     without_fences = re.sub(r"^```.*", "", TOUR, flags=re.MULTILINE)
     examples = doctest.DocTestParser().get_doctest(without_fences, names, "TOUR.md", "TOUR.md", 0)

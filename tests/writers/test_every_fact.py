@@ -225,7 +225,9 @@ def test_every_schema_keyword_reaches_the_document(attribute):
     subjects = [each for each in (SPEC, *SPEC.fields) if getattr(each, attribute) != unset]
 
     assert subjects, f"give a field of the fixture a value for {attribute}"
-    assert all(details_of(each) != details_of(replace(each, **{attribute: unset})) for each in subjects)
+    for subject in subjects:
+        without = replace(subject, **{attribute: unset})
+        assert details_of(subject) != details_of(without), f"show {attribute} as a badge or a constraint"
 
 
 def test_the_fixture_has_a_value_for_every_attribute_of_every_node():
