@@ -1,10 +1,20 @@
-"""Convert a whole generated page, and give MkDocs what its own conversion would: links, anchors and contents."""
+"""Convert a whole generated page, and give MkDocs what its own conversion would: links, anchors and contents.
+
+MkDocs converts a page with Python-Markdown, which is slow. Generated pages use little of its syntax, so they can take
+a fast route:
+
+1. `install_fast_pages` gives MkDocs a `FastPage` for each page of the reference.
+2. MkDocs calls `FastPage.render`, which calls `PageConverter.convert`.
+3. That expands the snippets, has `convert_blocks` write the HTML, and then finishes the headings and the links.
+
+Whatever the fast route cannot reproduce raises `UnsupportedSyntaxError`, and Python-Markdown converts that page.
+"""
 
 from __future__ import annotations
 
 import posixpath
 import re
-from collections.abc import Callable, Iterator
+from collections.abc import Callable, Iterator, Mapping
 from functools import cached_property
 from html import escape, unescape
 from typing import Any
@@ -35,29 +45,56 @@ _SUPPORTED_OPTIONS = {
     _SNIPPETS: ("base_path", "check_paths", "restrict_base_path"),
     "pymdownx.superfences": ("custom_fences",),
 }
+"""The extensions that the fast route reproduces, each with the options that a site may set."""
+_SUPPORTED_PERMALINKS = frozenset({True, False, "#", "¶"})
+_DEFAULT_TOC_DEPTH = 6
 _INERT_EXTENSIONS = ("abbr", "footnotes", "md_in_html", "pymdownx.tabbed")
 """Extensions that act only on block syntax which the fast route rejects."""
 _BLANK_LINE = re.compile(r"\n +(?=\n)")
+"""A line that has only spaces, with the line break before it."""
 _NEEDS_PREPROCESSING = ("8<-", "\t", "\r", "\0", "\x02", "\x03")
+"""A snippet marker that was not expanded, and the characters that Python-Markdown replaces or removes first."""
+
 # The converter escapes `<` and `>` in text and admits no raw HTML, so these match only tags that it has just written.
+# The lookahead requires a `>` before any `<`: it accepts `<a id="x">` and rejects `<code>a id="x"</code>`.
 _HREF = re.compile(r' href="([^"<>]*)"(?=[^<>]*>)')
 _ID = re.compile(r' id="([^"<>]*)"(?=[^<>]*>)')
 _HEADING = re.compile(r"<h([1-6])([^>]*)>(.*)</h\1>")
+
+_AnchorLinks = dict[File, dict[str, str]]
+"""For each linked file, the anchors that a page links to, each with its first link. MkDocs checks that they exist."""
+
 _log = get_plugin_logger("apiglot")
 
 
 def supports_config(config: MkDocsConfig) -> bool:
     """Return whether the fast route reproduces the site's Markdown extensions and their options."""
     for name in config.markdown_extensions:
-        if name in _INERT_EXTENSIONS:
-            continue
-        if name not in _SUPPORTED_OPTIONS:
+        options = config.mdx_configs.get(name, {})
+        if not _supports_extension(name, options):
             return False
-        for option, value in config.mdx_configs.get(name, {}).items():
-            if option not in _SUPPORTED_OPTIONS[name] and (option, value) != ("anchor_linenums", False):
-                return False
-    toc = config.mdx_configs.get("toc", {})
-    return isinstance(toc.get("toc_depth", 6), int) and toc.get("permalink", False) in {True, False, "#", "¶"}
+
+    toc_options = config.mdx_configs.get("toc", {})
+    # The depth can also be a range, such as "2-4".
+    has_plain_depth = isinstance(toc_options.get("toc_depth", _DEFAULT_TOC_DEPTH), int)
+    return has_plain_depth and toc_options.get("permalink", False) in _SUPPORTED_PERMALINKS
+
+
+def _supports_extension(name: str, options: Mapping[str, Any]) -> bool:
+    """Return whether the fast route gives the same HTML as an extension with these options.
+
+    >>> _supports_extension("toc", {"permalink": True}), _supports_extension("toc", {"baselevel": 2})
+    (True, False)
+    """
+    if name in _INERT_EXTENSIONS:
+        return True
+    if name not in _SUPPORTED_OPTIONS:
+        return False
+    for option, value in options.items():
+        has_no_effect = (option, value) == ("anchor_linenums", False)
+        if option not in _SUPPORTED_OPTIONS[name] and not has_no_effect:
+            return False
+    return True
 
 
 class PageConverter:
@@ -65,10 +102,15 @@ class PageConverter:
 
     def __init__(self, config: MkDocsConfig) -> None:
         self._config = config
-        self._toc = config.mdx_configs.get("toc", {})
+        self._toc_options = config.mdx_configs.get("toc", {})
         self._snippets: dict[str, str] = {}
-        fences = config.mdx_configs.get("pymdownx.superfences", {}).get("custom_fences", ())
-        self._rejected = (*_NEEDS_PREPROCESSING, *(f"```{fence['name'].strip('*')}" for fence in fences))
+
+        # A custom fence, such as `mermaid`, has its own formatter. The name `*` stands for every fence.
+        superfences_options = config.mdx_configs.get("pymdownx.superfences", {})
+        self._unsupported_markers = list(_NEEDS_PREPROCESSING)
+        for fence in superfences_options.get("custom_fences", ()):
+            language = fence["name"].strip("*")
+            self._unsupported_markers.append(f"```{language}")
 
     def clear_snippets(self) -> None:
         """Forget the included files, which may have changed during a live preview."""
@@ -80,23 +122,28 @@ class PageConverter:
         Raises:
             UnsupportedSyntaxError: Python-Markdown has to convert this page. The page is unchanged.
         """
-        source = expand_snippets(f"\n{page.markdown}\n", self.include)
-        if rejected := next((each for each in self._rejected if each in source), None):
-            raise UnsupportedSyntaxError(rejected)
-        html = convert_blocks(_BLANK_LINE.sub("\n", source))
+        source = self._prepare_source(page)
+        html = convert_blocks(source)
+
+        # Explicit ids are collected first, so that no heading gets one of them as its automatic id.
         anchors = set(map(unescape, _ID.findall(html)))
-        headings: list[Any] = []
-        html = _HEADING.sub(lambda heading: self._finish_heading(heading, anchors, headings), html)
-        links: dict[File, dict[str, str]] = {}
-        pieces = _HREF.split(html)
-        hrefs = {
-            href: f' href="{_resolve_link(href, page.file, files, links)}"' for href in dict.fromkeys(pieces[1::2])
-        }
-        pieces[1::2] = [hrefs[href] for href in pieces[1::2]]
-        page.content = "".join(pieces)
-        page.toc = get_toc(nest_toc_tokens(headings))
-        page.present_anchor_ids = anchors
-        page.links_to_anchors = links
+        headings = _HeadingFinisher(self._toc_options, anchors)
+        html = _HEADING.sub(headings.finish, html)
+        html, anchor_links = _rewrite_links(html, page.file, files)
+
+        # The page is changed last, because any step above may reject it.
+        page.content = html
+        page.toc = get_toc(nest_toc_tokens(headings.toc_entries))
+        page.present_anchor_ids = headings.anchors
+        page.links_to_anchors = anchor_links
+
+    def _prepare_source(self, page: Page) -> str:
+        """Return a page's Markdown with its snippets expanded and its blank lines emptied."""
+        source = expand_snippets(f"\n{page.markdown}\n", self.include)
+        for marker in self._unsupported_markers:
+            if marker in source:
+                raise UnsupportedSyntaxError(marker)
+        return _BLANK_LINE.sub("\n", source)
 
     @cached_property
     def _snippet_parser(self) -> markdown.Markdown:
@@ -109,43 +156,114 @@ class PageConverter:
             self._snippets[snippet.directive] = "\n".join(lines)
         return self._snippets[snippet.directive]
 
-    def _finish_heading(self, heading: re.Match[str], anchors: set[str], headings: list[Any]) -> str:
-        """Give a heading its id and permalink, and list it in `headings`."""
+
+class _HeadingFinisher:
+    """Does the work of the `toc` extension for the headings of one page.
+
+    For example, a heading whose id is taken gets a number:
+
+    >>> headings = _HeadingFinisher({"permalink": "#", "permalink_title": ""}, anchors={"spec"})
+    >>> _HEADING.sub(headings.finish, "<h2>Spec</h2>")
+    '<h2 id="spec_1">Spec<a class="headerlink" href="#spec_1">#</a></h2>'
+    >>> headings.toc_entries
+    [{'level': 2, 'id': 'spec_1', 'name': 'Spec'}]
+
+    Attributes:
+        anchors: The ids on the page, including those that headings have been given.
+        toc_entries: The finished headings that belong in the table of contents.
+    """
+
+    def __init__(self, toc_options: Mapping[str, Any], anchors: set[str]) -> None:
+        self._options = toc_options
+        self.anchors = anchors
+        self.toc_entries: list[Any] = []
+
+    def finish(self, heading: re.Match[str]) -> str:
+        """Return a heading with its id and permalink, and add it to `toc_entries`."""
         level, attributes, content = heading.groups()
         if "data-toc-label" in attributes:
             raise UnsupportedSyntaxError(attributes)
         name = strip_tags(content)
-        if explicit := _ID.search(f"{attributes}>"):
-            anchor = explicit[1]
+
+        # The pattern looks for the end of the tag.
+        explicit_id = _ID.search(f"{attributes}>")
+        if explicit_id:
+            anchor = explicit_id[1]
         else:
-            anchor = unique(self._toc.get("slugify", slugify)(unescape(name), "-"), anchors)
+            anchor = self._add_anchor(name)
             attributes += f' id="{escape(anchor)}"'
-        if int(level) <= self._toc.get("toc_depth", 6):
-            headings.append({"level": int(level), "id": anchor, "name": name})
-        if symbol := self._toc.get("permalink"):
-            title = self._toc.get("permalink_title", "Permanent link")
-            tooltip = f' title="{escape(title)}"' if title else ""
-            symbol = "&para;" if symbol is True else symbol
-            content += f'<a class="headerlink" href="#{escape(anchor)}"{tooltip}>{symbol}</a>'
-        return f"<h{level}{attributes}>{content}</h{level}>"
+
+        if int(level) <= self._options.get("toc_depth", _DEFAULT_TOC_DEPTH):
+            self.toc_entries.append({"level": int(level), "id": anchor, "name": name})
+        permalink = self._format_permalink(anchor)
+        return f"<h{level}{attributes}>{content}{permalink}</h{level}>"
+
+    def _add_anchor(self, name: str) -> str:
+        """Return an unused id for a heading. `unique` also adds it to `anchors`."""
+        make_slug = self._options.get("slugify", slugify)
+        slug = make_slug(unescape(name), "-")
+        return unique(slug, self.anchors)
+
+    def _format_permalink(self, anchor: str) -> str:
+        """Return the link from a heading to itself, or an empty string if the site has no permalinks."""
+        symbol = self._options.get("permalink")
+        if not symbol:
+            return ""
+        if symbol is True:
+            symbol = "&para;"
+        title = self._options.get("permalink_title", "Permanent link")
+        tooltip = f' title="{escape(title)}"' if title else ""
+        return f'<a class="headerlink" href="#{escape(anchor)}"{tooltip}>{symbol}</a>'
 
 
-def _resolve_link(href: str, source: File, files: Files, links: dict[File, dict[str, str]]) -> str:
-    """Return the URL for a link between Markdown files, and record its anchor in `links` for validation."""
-    path, separator, anchor = href.partition("#")
-    target: File | None = source
-    if path:
-        if urlsplit(path).scheme:
-            return href
-        target = files.src_uris.get(
-            posixpath.normpath(posixpath.join(posixpath.dirname(source.src_uri), unquote(path)))
-        )
+def _rewrite_links(html: str, source: File, files: Files) -> tuple[str, _AnchorLinks]:
+    """Return a page's HTML with URLs in place of the paths of Markdown files, and the anchors that it links to."""
+    # Splitting leaves the value of each `href` at an odd index, and the HTML around them at the even ones.
+    pieces = _HREF.split(html)
+    hrefs = pieces[1::2]
+
+    # A page repeats many of its links, so each distinct one is resolved once.
+    anchor_links: _AnchorLinks = {}
+    attributes = {}
+    for href in dict.fromkeys(hrefs):
+        url = _resolve_link(href, source, files, anchor_links)
+        attributes[href] = f' href="{url}"'
+
+    pieces[1::2] = [attributes[href] for href in hrefs]
+    return "".join(pieces), anchor_links
+
+
+def _resolve_link(href: str, source: File, files: Files, anchor_links: _AnchorLinks) -> str:
+    """Return the URL for a link in the `source` file, and record its anchor in `anchor_links`.
+
+    For example, `pod.md#spec` in `job.md` becomes `../pod/#spec`. An external link and `#spec` stay as they are.
+    """
+    path, _, anchor = href.partition("#")
+    is_external = bool(path and urlsplit(path).scheme)
+    if is_external:
+        return href
+
+    target = _find_linked_file(path, source, files)
     if target is None or target.inclusion.is_excluded():
         # MkDocs reports a broken link at the configured level, with a suggestion.
         raise UnsupportedSyntaxError(href)
     if anchor:
-        links.setdefault(target, {}).setdefault(anchor, href)
-    return f"{get_relative_url(target.url, source.url)}{separator if anchor else ''}{anchor}" if path else href
+        links_to_target = anchor_links.setdefault(target, {})
+        links_to_target.setdefault(anchor, href)
+
+    if not path:
+        return href
+    url = get_relative_url(target.url, source.url)
+    return f"{url}#{anchor}" if anchor else url
+
+
+def _find_linked_file(path: str, source: File, files: Files) -> File | None:
+    """Return the file at a path relative to `source`, or None. An empty path is `source` itself."""
+    if not path:
+        return source
+    folder = posixpath.dirname(source.src_uri)
+    target_uri = posixpath.normpath(posixpath.join(folder, unquote(path)))
+    return files.src_uris.get(target_uri)
 
 
 class FastPage(Page):
@@ -162,7 +280,9 @@ class FastPage(Page):
         """Convert the page's Markdown to HTML."""
         if self.restore and self.restore(self, files):
             return
-        if "generated_by" in self.meta and "title" in self.meta:
+        # Without a title in the front matter, MkDocs takes the one that its own conversion finds.
+        can_take_fast_route = "generated_by" in self.meta and "title" in self.meta
+        if can_take_fast_route:
             try:
                 self._converter.convert(self, files)
             except UnsupportedSyntaxError as error:
@@ -178,17 +298,24 @@ def install_fast_pages(files: Files, config: MkDocsConfig, converter: PageConver
     if not supports_config(config):
         _log.info("The Markdown extensions of this site rule out the fast conversion of generated pages.")
         return
-    titles = dict(_nav_titles(config.nav))
+    titles = dict(_iter_nav_titles(config.nav))
     for file in files.documentation_pages():
         if file.page is None and file.src_uri.startswith("reference/"):
             file.page = FastPage(titles.get(file.src_uri), file, config, converter)
 
 
-def _nav_titles(nav: object) -> Iterator[tuple[str, str]]:
-    """Yield (path, title) from the `nav` setting: MkDocs applies these titles only to pages that it creates."""
+def _iter_nav_titles(nav: object) -> Iterator[tuple[str, str]]:
+    """Yield (path, title) from the `nav` setting: MkDocs applies these titles only to pages that it creates.
+
+    >>> list(_iter_nav_titles(["index.md", {"API": [{"Pods": "/reference/pod.md"}]}]))
+    [('reference/pod.md', 'Pods')]
+    """
     if isinstance(nav, list):
         for item in nav:
-            yield from _nav_titles(item)
+            yield from _iter_nav_titles(item)
     elif isinstance(nav, dict):
         for title, target in nav.items():
-            yield from [(target.lstrip("/"), title)] if isinstance(target, str) else _nav_titles(target)
+            if isinstance(target, str):
+                yield target.lstrip("/"), title
+            else:
+                yield from _iter_nav_titles(target)

@@ -7,7 +7,7 @@ name. This step therefore runs after those, and gives the same result for every 
 
 from __future__ import annotations
 
-from collections.abc import Iterable
+from collections.abc import Mapping
 from typing import Any, TypeVar
 
 from msgspec.structs import asdict, replace
@@ -40,168 +40,337 @@ _NULL = Json(None)
 _NO_FACTS = Facts()
 _UNSET_FACTS = asdict(_NO_FACTS)
 _ABOUT_CONSTANT = frozenset({"enum", "title", "description", "example", "nullable", "xml"})
+"""The facts that a null or constant alternative may state. With any other, it stays an alternative."""
 _SCALAR_NAMES = {str: "string", bool: "boolean", int: "integer", float: "number"}
 
 
 def resolve_idioms(api: Api) -> Api:
     """Return the model with its idioms resolved and its inline alternatives labelled. This is idempotent."""
-    pages = find_rest_pages(api)
-    if not pages and not any(operation.is_rest for operation in api.discovery):
+    rest_pages = find_rest_pages(api)
+    if not rest_pages and not any(operation.is_rest for operation in api.discovery):
         return api
-    resolver = _Resolver(each for page in pages for each in page.definitions[1:])
-    resolved = {id(page): resolver.resolve_page(page) for page in pages}
-    return replace(
-        api,
-        common=tuple(resolved.get(id(page), page) for page in api.common),
-        discovery=tuple(resolver.resolve_operation(each) if each.is_rest else each for each in api.discovery),
-        parameters=tuple(map(resolver.resolve_value, api.parameters)),
-    )
+
+    # The first definition of a page is the named type. The others were written inline in it.
+    inline_types: dict[str, Definition] = {}
+    for page in rest_pages:
+        for definition in page.definitions[1:]:
+            inline_types[definition.name] = definition
+
+    resolved_pages = {id(page): _resolve_page(page, inline_types) for page in rest_pages}
+    common = tuple(resolved_pages.get(id(page), page) for page in api.common)
+
+    # Only a page drops the types that were merged into it, so this resolver's `merged_types` are not needed.
+    resolver = _Resolver(inline_types)
+    operations = tuple(map(resolver.resolve_operation, api.discovery))
+    parameters = tuple(map(resolver.resolve_value, api.parameters))
+    return replace(api, common=common, discovery=operations, parameters=parameters)
 
 
 def read_discriminator(value: Any) -> Discriminator | None:
-    """Convert the `discriminator` of Swagger 2 or OpenAPI 3. Return None if it is malformed."""
+    """Convert the `discriminator` of Swagger 2 or OpenAPI 3. Return None if it is malformed.
+
+    >>> read_discriminator("kind").field
+    'kind'
+    >>> read_discriminator({"propertyName": "kind", "mapping": {"cat": "#/components/schemas/Cat"}}).mapping
+    (('cat', 'Cat'),)
+    """
     match value:
         case str():
             return Discriminator(field=value)
-        case {"propertyName": str(field)} if isinstance(mapping := value.get("mapping") or {}, dict):
-            names = ((str(choice), str(target).rpartition("/")[2]) for choice, target in mapping.items())
-            return Discriminator(field=field, mapping=tuple(sorted(names)))
+        case {"propertyName": str(field)}:
+            mapping = value.get("mapping") or {}
+            if not isinstance(mapping, dict):
+                return None
+            type_names = []
+            for choice, reference in mapping.items():
+                type_name = str(reference).rpartition("/")[2]
+                type_names.append((str(choice), type_name))
+            return Discriminator(field=field, mapping=tuple(sorted(type_names)))
     return None
 
 
+def _resolve_page(page: CommonDefinition, inline_types: Mapping[str, Definition]) -> CommonDefinition:
+    """Resolve the definitions of a page, and drop the inline types that were merged and are no longer used."""
+    definitions = []
+    merged_names: set[str] = set()
+    used_names: set[str] = set()
+    for original in page.definitions:
+        definition, merged_types = _resolve_definition(original, inline_types)
+        definitions.append(definition)
+        merged_names.update(merged.name for merged in merged_types)
+        used_names.update(used_types(definition))
+
+    dropped_names = merged_names - used_names
+    kept = tuple(definition for definition in definitions if definition.name not in dropped_names)
+    return replace(page, definitions=label_alternatives(kept))
+
+
+def _resolve_definition(
+    definition: Definition, inline_types: Mapping[str, Definition]
+) -> tuple[Definition, list[Definition]]:
+    """Return a resolved definition, and the inline types that were merged into it or into its fields."""
+    resolver = _Resolver(inline_types)
+    fields = tuple(map(resolver.resolve_value, definition.fields))
+    pattern_fields = tuple(map(resolver.resolve_value, definition.pattern_fields))
+    resolved = resolver.resolve_value(definition)
+
+    # A merged type loses its section, so links to its anchor have to lead to this definition.
+    merged_headings = [merged.short_name for merged in resolver.merged_types]
+    former_headings = (*resolved.former_headings, *merged_headings)
+    resolved = replace(resolved, fields=fields, pattern_fields=pattern_fields, former_headings=former_headings)
+    return resolved, resolver.merged_types
+
+
 class _Resolver:
-    """Rewrites each value whose type has alternatives."""
+    """Rewrites each value whose type has alternatives.
 
-    def __init__(self, inline_types: Iterable[Definition]) -> None:
-        self._inline = {each.name: each for each in inline_types}
-        self._merged: list[Definition] = []
+    Attributes:
+        merged_types: The inline types whose facts have moved into the values that this resolver returned, in order.
+            The list only grows, so each definition gets a resolver of its own.
+    """
 
-    def resolve_page(self, page: CommonDefinition) -> CommonDefinition:
-        definitions = list(map(self._resolve_definition, page.definitions))
-        used = {name for each in definitions for name in used_types(each)}
-        gone = {each.name for each in self._merged} - used
-        self._merged = []
-        kept = tuple(each for each in definitions if each.name not in gone)
-        return replace(page, definitions=label_alternatives(kept))
+    def __init__(self, inline_types: Mapping[str, Definition]) -> None:
+        self._inline_types = inline_types
+        self.merged_types: list[Definition] = []
 
     def resolve_operation(self, operation: Operation) -> Operation:
+        """Resolve the body, the responses and their headers. An operation of Kubernetes is returned as it is."""
+        if not operation.is_rest:
+            return operation
         body = operation.body and self._resolve_payload(operation.body)
-        responses = (
-            replace(self._resolve_payload(each), headers=tuple(map(self.resolve_value, each.headers)))
-            for each in operation.responses
-        )
-        return replace(operation, body=body, responses=tuple(responses))
+        responses = tuple(map(self._resolve_response, operation.responses))
+        return replace(operation, body=body, responses=responses)
 
     def resolve_value(self, value: _Value) -> _Value:
+        """Resolve a field, a parameter or a definition's own type. These records hold both a type and its facts."""
         type_, resolved = self._resolve(value.type, value)
-        return resolved if type_ is value.type else replace(resolved, type=type_)
+        if type_ is value.type:
+            return resolved
+        return replace(resolved, type=type_)
 
-    def _resolve_definition(self, definition: Definition) -> Definition:
-        before = len(self._merged)
-        fields = tuple(map(self.resolve_value, definition.fields))
-        patterns = tuple(map(self.resolve_value, definition.pattern_fields))
-        definition = self.resolve_value(definition)
-        headings = (*definition.former_headings, *(each.short_name for each in self._merged[before:]))
-        return replace(definition, fields=fields, pattern_fields=patterns, former_headings=headings)
+    def _resolve_response(self, response: Response) -> Response:
+        resolved = self._resolve_payload(response)
+        headers = tuple(map(self.resolve_value, response.headers))
+        return replace(resolved, headers=headers)
 
     def _resolve_payload(self, payload: _Payload) -> _Payload:
+        """Resolve the type of a body or response and those of its media types, or the type of one media type."""
         if not isinstance(payload, MediaType):
-            payload = replace(payload, content=tuple(map(self._resolve_payload, payload.content)))
+            content = tuple(map(self._resolve_payload, payload.content))
+            payload = replace(payload, content=content)
         if payload.type is None:
             return payload
         type_, facts = self._resolve(payload.type, payload.facts or _NO_FACTS)
-        return replace(payload, type=type_, facts=None if facts == _NO_FACTS else facts)
+        return replace(payload, type=type_, facts=_omit_if_empty(facts))
 
     def _resolve(self, type_: Type, facts: _Facts) -> tuple[Type, _Facts]:
+        """Resolve a type and the facts beside it. What does not change is returned as the same object."""
         facts = _move_discriminator(facts)
         match type_:
-            case Array(inner) | Map(inner):
-                resolved, items = self._resolve(inner, facts.items or _NO_FACTS)
-                if resolved is not inner or items is not (facts.items or _NO_FACTS):
-                    return type(type_)(resolved), replace(facts, items=None if items == _NO_FACTS else items)
+            case Array(item_type) | Map(item_type):
+                item_facts = facts.items or _NO_FACTS
+                new_item_type, new_item_facts = self._resolve(item_type, item_facts)
+                if new_item_type is not item_type or new_item_facts is not item_facts:
+                    container = type(type_)
+                    return container(new_item_type), replace(facts, items=_omit_if_empty(new_item_facts))
             case OneOf():
                 return self._resolve_choice(type_, facts)
         return type_, facts
 
     def _resolve_choice(self, choice: OneOf, facts: _Facts) -> tuple[Type, _Facts]:
-        inline = {each: self._inline.get(each.name) for each in choice.options if isinstance(each, Ref)}
-        found: dict[Type, Definition] = {option: each for option, each in inline.items() if each}
-        nulls = [each for each in found.values() if _is_null(each)]
-        others = [option for option in choice.options if found.get(option) not in nulls]
-        if not others:
+        """Take null out of a choice, and simplify what remains.
+
+        The cases, in the order in which they are tested:
+
+            Alternatives        Result
+            null                unchanged
+            "s" | "m" | null    a nullable string with the enum "s", "m"
+            Cat | Dog           unchanged
+            Cat | Dog | null    a nullable Cat | Dog
+            Cat | null          a nullable Cat
+        """
+        inline_options = self._find_inline_options(choice)
+        nulls = [definition for definition in inline_options.values() if _is_null(definition)]
+        remaining = [option for option in choice.options if inline_options.get(option) not in nulls]
+        # Without null, the value would have no type at all.
+        if not remaining:
             return choice, facts
+
         if nulls:
-            facts = self._merge_values(replace(facts, nullable=True), nulls)
-        constants = [found[option] for option in others if option in found and _is_constant(found[option])]
-        if len(constants) == len(others) and not facts.enum:
-            enum = tuple(dict.fromkeys(value for each in constants for value in each.enum))
-            nullable = facts.nullable or any(each.nullable for each in constants)
-            facts = replace(facts, enum=enum, nullable=nullable, any_of=False)
-            return _infer_type(constants), self._merge_values(facts, constants)
+            facts = replace(facts, nullable=True)
+            facts = self._merge_documented_values(nulls, facts)
+
+        # The enum of the constants must not replace one that the value states itself.
+        constants = _list_constants(remaining, inline_options)
+        if len(constants) == len(remaining) and not facts.enum:
+            return self._merge_constants(constants, facts)
+
+        # An ordinary choice, with neither idiom.
         if not nulls:
             return choice, facts
-        if len(others) > 1:
-            return OneOf(tuple(others)), facts
-        return self._merge_only_option(others[0], found.get(others[0]), replace(facts, any_of=False))
 
-    def _merge_values(self, facts: _Facts, options: list[Definition]) -> _Facts:
-        self._merged += options
-        values = (
-            DocumentedValue(value=next(iter(each.enum), _NULL), title=each.title, description=each.description)
-            for each in options
-            if each.title or each.description
-        )
-        return replace(facts, values=(*values, *facts.values))
+        if len(remaining) > 1:
+            return OneOf(tuple(remaining)), facts
+
+        # The choice only served to allow null.
+        (only_option,) = remaining
+        facts = replace(facts, any_of=False)
+        return self._merge_only_option(only_option, inline_options.get(only_option), facts)
+
+    def _find_inline_options(self, choice: OneOf) -> dict[Type, Definition]:
+        """Return the definition of each alternative that was written inline."""
+        definitions: dict[Type, Definition] = {}
+        for option in choice.options:
+            if isinstance(option, Ref) and option.name in self._inline_types:
+                definitions[option] = self._inline_types[option.name]
+        return definitions
+
+    def _merge_constants(self, constants: list[Definition], facts: _Facts) -> tuple[Type, _Facts]:
+        """Turn a choice between constants into an enum."""
+        values: list[Json] = []
+        for constant in constants:
+            values += constant.enum
+        distinct_values = tuple(dict.fromkeys(values))
+        is_nullable = facts.nullable or any(constant.nullable for constant in constants)
+        facts = replace(facts, enum=distinct_values, nullable=is_nullable, any_of=False)
+        facts = self._merge_documented_values(constants, facts)
+        return _infer_type(constants), facts
+
+    def _merge_documented_values(self, options: list[Definition], facts: _Facts) -> _Facts:
+        """Keep the titles and descriptions of null or constant alternatives as the meanings of their values."""
+        self.merged_types += options
+        documented = []
+        for option in options:
+            if _is_described(option):
+                # Only `{nullable: true}` has no enum.
+                value = option.enum[0] if option.enum else _NULL
+                documented.append(DocumentedValue(value=value, title=option.title, description=option.description))
+        return replace(facts, values=(*documented, *facts.values))
 
     def _merge_only_option(self, type_: Type, option: Definition | None, facts: _Facts) -> tuple[Type, _Facts]:
-        """Move the constraints of a scalar or list to the value itself, unless that would replace one."""
+        """Move the constraints of a scalar or list to the value itself, unless that would replace one.
+
+        Args:
+            type_: The only alternative besides null.
+            option: Its definition, if it was written inline.
+            facts: The facts of the value that has the choice.
+        """
+        # A named type and an object keep their own sections.
         if option is None or option.documented_fields or option.bases:
             return self._resolve(type_, facts)
-        own, stated = _list_stated(option), _list_stated(facts)
-        if "description" in own:
-            texts = dict.fromkeys(filter(None, (stated.pop("description", ""), option.description)))
-            own["description"] = copy_origins("\n\n".join(texts), facts.description, option.description)
-        if any(own[name] != stated[name] for name in own.keys() & stated.keys()):
+
+        option_facts = _collect_stated_facts(option)
+        value_facts = _collect_stated_facts(facts)
+        # Two descriptions are no conflict, because both can be shown.
+        if "description" in option_facts:
+            option_facts["description"] = _join_descriptions(facts.description, option.description)
+            value_facts.pop("description", None)
+
+        stated_by_both = option_facts.keys() & value_facts.keys()
+        has_conflict = any(option_facts[name] != value_facts[name] for name in stated_by_both)
+        if has_conflict:
             return type_, facts
-        self._merged.append(option)
-        return self._resolve(option.type, replace(facts, **own))
+
+        self.merged_types.append(option)
+        return self._resolve(option.type, replace(facts, **option_facts))
+
+
+def _omit_if_empty(facts: Facts) -> Facts | None:
+    return None if facts == _NO_FACTS else facts
+
+
+def _join_descriptions(first: str, second: str) -> str:
+    """Return two descriptions as paragraphs of one, without an empty or repeated paragraph."""
+    paragraphs = dict.fromkeys(text for text in (first, second) if text)
+    return copy_origins("\n\n".join(paragraphs), first, second)
 
 
 def _move_discriminator(facts: _Facts) -> _Facts:
-    """Formats 1 and 2 keep a discriminator in `other_rules`, and so may an overlay that was written for them."""
+    """Move a discriminator from `other_rules` to its own attribute.
+
+    Formats 1 and 2 keep it in `other_rules`, and so may an overlay that was written for them.
+    """
     for rule in facts.other_rules:
-        if rule.text.startswith('{"discriminator"') and (found := read_discriminator(rule.value["discriminator"])):
-            rules = tuple(each for each in facts.other_rules if each != rule)
-            return replace(facts, discriminator=found, other_rules=rules)
+        if not rule.text.startswith('{"discriminator"'):
+            continue
+        discriminator = read_discriminator(rule.value["discriminator"])
+        if discriminator:
+            other_rules = tuple(other for other in facts.other_rules if other != rule)
+            return replace(facts, discriminator=discriminator, other_rules=other_rules)
     return facts
 
 
-def _list_stated(facts: Facts) -> dict[str, Any]:
+def _collect_stated_facts(facts: Facts) -> dict[str, Any]:
+    """Return the facts that differ from their defaults, by name."""
     return {name: getattr(facts, name) for name, unset in _UNSET_FACTS.items() if getattr(facts, name) != unset}
 
 
+def _is_described(option: Definition) -> bool:
+    return bool(option.title or option.description)
+
+
+def _states_only_values(option: Definition) -> bool:
+    """Return whether an alternative has no fields, and no constraint that an enum would lose."""
+    return not option.fields and _collect_stated_facts(option).keys() <= _ABOUT_CONSTANT
+
+
 def _is_null(option: Definition) -> bool:
-    """OpenAPI 3.0 has no null type, so generators write `{nullable: true}` for it."""
-    if option.fields or not _list_stated(option).keys() <= _ABOUT_CONSTANT:
+    """Return whether an alternative stands for null."""
+    if not _states_only_values(option):
         return False
-    return option.enum == (_NULL,) or (option.nullable and not option.enum and option.type == AnyType())
+    if option.enum:
+        return option.enum == (_NULL,)
+    # OpenAPI 3.0 has no null type, so generators write `{nullable: true}` for it.
+    return option.nullable and option.type == AnyType()
 
 
 def _is_constant(option: Definition) -> bool:
     """Return whether an alternative is one value, or several that have no text of their own."""
-    if option.fields or not option.enum or not _list_stated(option).keys() <= _ABOUT_CONSTANT:
+    if not option.enum or not _states_only_values(option):
         return False
-    is_described = bool(option.title or option.description)
-    return isinstance(option.type, Scalar | AnyType | Object) and (len(option.enum) == 1 or not is_described)
+    if not isinstance(option.type, Scalar | AnyType | Object):
+        return False
+    # A text about several values is not the meaning of any one of them.
+    return len(option.enum) == 1 or not _is_described(option)
+
+
+def _list_constants(options: list[Type], inline_options: Mapping[Type, Definition]) -> list[Definition]:
+    """Return the definitions of the alternatives that are inline constants."""
+    constants = []
+    for option in options:
+        definition = inline_options.get(option)
+        if definition and _is_constant(definition):
+            constants.append(definition)
+    return constants
 
 
 def _infer_type(constants: list[Definition]) -> Type:
-    """Return the declared types of constants, or else the types of their values."""
-    types: dict[Type, None] = {}
-    for option in constants:
-        for value in (each.value for each in option.enum if each != _NULL):
-            name = _SCALAR_NAMES.get(type(value))
-            types[Scalar(name) if name and option.type == AnyType() else option.type] = None
-    if Scalar("number") in types:
-        types.pop(Scalar("integer"), None)
-    return OneOf(tuple(types)) if len(types) > 1 else next(iter(types), AnyType())
+    """Return the declared types of constants, or else the types of their values.
+
+    >>> untyped = Definition(name="Scale", type=AnyType(), enum=(Json(1), Json(1.5), Json(None)))
+    >>> _infer_type([untyped]) == Scalar("number")
+    True
+    """
+    types: list[Type] = []
+    for constant in constants:
+        for value in constant.enum:
+            if value == _NULL:
+                continue
+            type_ = _find_value_type(value, constant.type)
+            if type_ not in types:
+                types.append(type_)
+
+    # Every integer is a number.
+    if Scalar("number") in types and Scalar("integer") in types:
+        types.remove(Scalar("integer"))
+    if len(types) > 1:
+        return OneOf(tuple(types))
+    return types[0] if types else AnyType()
+
+
+def _find_value_type(value: Json, declared: Type) -> Type:
+    """Return the declared type of a constant, or the scalar type of its value if none is declared."""
+    scalar_name = _SCALAR_NAMES.get(type(value.value))
+    if scalar_name and declared == AnyType():
+        return Scalar(scalar_name)
+    return declared

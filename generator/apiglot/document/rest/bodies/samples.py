@@ -1,10 +1,21 @@
-"""List the samples of a body: the author's examples, generated ones, or a skeleton that is labelled as such."""
+"""List the samples of a body: the author's examples, generated ones, or a skeleton that is labelled as such.
+
+`BodySamples` takes these steps for each media type of a body:
+
+1. `ExampleReader` writes the author's examples and checks them against the schema.
+2. If the body has alternatives, such as a cat or a dog, each example is matched with one of them.
+3. `_SampleGenerator` makes a sample for each alternative that has no valid example.
+
+All steps share a `ShapeFinder`, which tells the fields that a type can have, and a `Serializer`, which writes a value
+in the syntax of the media type. A `Converter` turns types into JSON Schema. There is one for each side, because
+requests and responses have different fields.
+"""
 
 from __future__ import annotations
 
 import json
 from collections.abc import Mapping
-from typing import Any
+from typing import Any, NamedTuple
 
 from msgspec import UNSET
 from msgspec.structs import replace
@@ -32,65 +43,100 @@ _MAX_ALTERNATIVES = 12
 """The number of generated samples of one media type."""
 
 
+class _CachedChoices(NamedTuple):
+    """The samples of a body, with the records that they were made from.
+
+    The caches of this module identify records by `id()`, because hashing one would visit all of its content. Python
+    may reuse the id of a freed object, so this entry keeps the records, and the facts inside them, alive.
+    """
+
+    choices: Choices
+    operation: Operation
+    payload: Body | Response
+
+
 class BodySamples:
     """Builds the samples of one API. Keep one instance: it remembers converted types and finished samples."""
 
     def __init__(self, definitions: Mapping[str, Definition]) -> None:
         self._finder = ShapeFinder(definitions)
         self._converters = {side: Converter(definitions, side) for side in _SIDES}
-        self._abridger = Abridger(self._finder, self._converters["response"])
+        self._generator = _SampleGenerator(self._finder, self._converters)
         self._budget = ExampleBudget()
-        self._composed: dict[tuple[Side, Type, int, Type | None], Composed | None] = {}
-        self._choices: dict[tuple[int, int], tuple[Choices, Operation, Body | Response]] = {}
+        self._cache: dict[tuple[int, int], _CachedChoices] = {}
 
     def list_choices(self, operation: Operation, payload: Body | Response) -> Choices:
         """Return the samples that a reader can choose from, for the request body or one response of an operation."""
-        # The records are kept, so that their ids stay unique.
         key = (id(operation), id(payload))
-        if key not in self._choices:
-            self._choices[key] = (self._find_choices(operation, payload), operation, payload)
-        return self._choices[key][0]
+        if key not in self._cache:
+            choices = self._build_choices(operation, payload)
+            self._cache[key] = _CachedChoices(choices, operation, payload)
+        return self._cache[key].choices
 
     def build(
         self, operation: Operation, payload: Body | Response, media: MediaType | None = None
     ) -> BodySample | None:
         """Return the default sample of a body or of one of its formats, or None if there is no text to show."""
         samples = self.list_choices(operation, payload).samples
-        offered = [each for each in samples if media is None or each.media_type == media.name]
-        sample = _choose_default(offered, find_side(operation, payload))
-        return sample if sample and sample.origin != "none" else None
+        offered = [sample for sample in samples if media is None or sample.media_type == media.name]
+        default = _choose_default(offered, find_side(operation, payload))
+        if default is None or default.origin == "none":
+            return None
+        return default
 
     def find_accepted_type(self, operation: Operation) -> str:
         """Return the media type of the default success response, or "" if a client has no choice of media types."""
-        successes = [self.list_choices(operation, each) for each in operation.responses if is_success(each, operation)]
-        names = [each.default.media_type for each in successes if each.default]
-        names += (sample.media_type for each in successes for sample in each.samples)
-        concrete = [name for name in names if "*" not in name]
-        return concrete[0] if concrete and len(set(names)) > 1 else ""
+        default_types = []
+        offered_types: list[str] = []
+        for response in operation.responses:
+            if not is_success(response, operation):
+                continue
+            choices = self.list_choices(operation, response)
+            if choices.default:
+                default_types.append(choices.default.media_type)
+            offered_types += [sample.media_type for sample in choices.samples]
+
+        has_choice = len(set(offered_types)) > 1
+        if not has_choice:
+            return ""
+        # A range such as `image/*` does not select a format.
+        concrete_types = [name for name in default_types + offered_types if "*" not in name]
+        return concrete_types[0] if concrete_types else ""
 
     def list_examples(self, operation: Operation, payload: Body | Response) -> list[BodySample]:
         """Return only the author's examples of a body, each with its verdict."""
         side = find_side(operation, payload)
-        serializers = self._list_serializers(operation, payload)
-        return [sample for serializer in serializers for sample in self._read_examples(payload, serializer, side)]
+        examples = []
+        for serializer in self._list_serializers(operation, payload):
+            examples += self._read_examples(payload, serializer, side)
+        return examples
 
     def find_stated_value(self, type_: Type, facts: Facts) -> Any:
         """Return a valid value for a request that has no invented parts, or UNSET."""
-        composed = ValueComposer(self._finder, self._converters["request"]).compose_parameter(type_, facts)
-        return composed.value if composed and not composed.has_placeholders else UNSET
+        composer = ValueComposer(self._finder, self._converters["request"])
+        composed = composer.compose_parameter(type_, facts)
+        if composed is None or composed.has_placeholders:
+            return UNSET
+        return composed.value
 
     def list_needed_fields(self, type_: Type, facts: Facts) -> list[Field]:
         """Return the fields that a request must set in the first alternative of an object, or else its first field."""
-        for shape in self._finder.list_shapes(type_, facts)[:1]:
-            fields = [field for field in shape.fields.values() if not self._converters["request"].is_absent(field)]
-            return [field for field in fields if field.name in shape.required] or fields[:1]
-        return []
+        shapes = self._finder.list_shapes(type_, facts)
+        if not shapes:
+            return []
+        first_shape = shapes[0]
+        fields = _list_sent_fields(first_shape, self._converters["request"])
+        required_fields = [field for field in fields if field.name in first_shape.required]
+        return required_fields or fields[:1]
 
     def list_blank_parts(self, operation: Operation, body: Body, media_type: str) -> tuple[FormValue, ...]:
         """Return the parts that a form needs, for a command whose values the reader supplies."""
-        serializer = next(each for each in self._list_serializers(operation, body) if each.media.name == media_type)
-        blank = {field.name: "" for field in self.list_needed_fields(serializer.type, serializer.facts)}
-        written = serializer.write(serializer.add_files(blank), invented=blank)
+        serializers = self._list_serializers(operation, body)
+        serializer = next(candidate for candidate in serializers if candidate.media.name == media_type)
+        needed_fields = self.list_needed_fields(serializer.type, serializer.facts)
+        blank_form = {field.name: "" for field in needed_fields}
+        form_with_files = serializer.add_files(blank_form)
+        written = serializer.write(form_with_files, invented=blank_form)
         return written.parts if written else ()
 
     def is_file(self, type_: Type, facts: Facts) -> bool:
@@ -98,85 +144,175 @@ class BodySamples:
         return self._finder.is_file(type_, facts)
 
     def _list_serializers(self, operation: Operation, payload: Body | Response) -> list[Serializer]:
+        """Return a serializer for each media type of a body, the preferred one first."""
         formats = {media.name: media for media in operation.list_content(payload)}
-        # Swagger 2 may have an example in a format that `produces` does not list, or list no format at all.
-        implied = [example.media_type for example in payload.examples if example.media_type]
-        if not formats and (payload.type or payload.examples):
-            implied = implied or ["application/json"]
-        for name in implied:
-            formats.setdefault(name, MediaType(name=name, type=payload.type, facts=payload.facts))
-        encodings = payload.encoding if isinstance(payload, Body) else ()
-        return [Serializer(self._finder, formats[name], encodings) for name in sorted(formats, key=rank_media_type)]
 
-    def _find_choices(self, operation: Operation, payload: Body | Response) -> Choices:
+        # Swagger 2 may have an example in a format that `produces` does not list, or list no format at all.
+        for example in payload.examples:
+            if example.media_type:
+                formats.setdefault(example.media_type, _imply_format(example.media_type, payload))
+        if not formats and (payload.type or payload.examples):
+            formats["application/json"] = _imply_format("application/json", payload)
+
+        encodings = payload.encoding if isinstance(payload, Body) else ()
+        ranked_names = sorted(formats, key=rank_media_type)
+        return [Serializer(self._finder, formats[name], encodings) for name in ranked_names]
+
+    def _build_choices(self, operation: Operation, payload: Body | Response) -> Choices:
+        """Collect the examples and the generated samples of all media types of a body."""
         side = find_side(operation, payload)
         samples: list[BodySample] = []
         omitted = 0
         for serializer in self._list_serializers(operation, payload):
             alternatives = list_alternatives(self._finder, serializer.shapes)
-            examples, uncovered = self._assign(self._read_examples(payload, serializer, side), alternatives, side)
-            wanted: list[BodyAlternative | None] = [*uncovered[:_MAX_ALTERNATIVES]]
-            if not alternatives and not any(example.is_valid for example in examples):
-                wanted = [None]
-            generated = list(filter(None, (self._generate(serializer, side, alternative) for alternative in wanted)))
-            samples += examples + generated or [BodySample(media_type=serializer.media.name, origin="none", text="")]
-            omitted = max(omitted, len(uncovered) - _MAX_ALTERNATIVES)
-        return Choices(samples=tuple(samples), default=_choose_default(samples, side), omitted=omitted)
+            examples = self._read_examples(payload, serializer, side)
+            examples, uncovered = self._match_examples(examples, alternatives, side)
+
+            # None stands for the whole of a body that has no alternatives.
+            to_generate: list[BodyAlternative | None] = []
+            if alternatives:
+                to_generate += uncovered[:_MAX_ALTERNATIVES]
+                omitted = max(omitted, len(uncovered) - _MAX_ALTERNATIVES)
+            elif not any(example.is_valid for example in examples):
+                to_generate.append(None)
+
+            format_samples = list(examples)
+            for alternative in to_generate:
+                if generated := self._generator.generate(serializer, side, alternative):
+                    format_samples.append(generated)
+            # A media type with nothing to show, such as that of a file, is still one of the choices.
+            if not format_samples:
+                format_samples.append(BodySample(media_type=serializer.media.name, origin="none", text=""))
+            samples += format_samples
+
+        default = _choose_default(samples, side)
+        return Choices(samples=tuple(samples), default=default, omitted=omitted)
 
     def _read_examples(self, payload: Body | Response, serializer: Serializer, side: Side) -> list[BodySample]:
         """Return the examples of a format, then those of its schema. Those of a named type count if none is usable."""
-        reader = ExampleReader(self._finder, self._converters[side], self._budget)
-        stated = [example for example in payload.examples if example.media_type in (serializer.media.name, "")]
-        samples = [reader.read(example, serializer) for example in (*stated, *list_schema_examples(serializer.facts))]
-        named = self._converters[side].definitions.get(getattr(serializer.type, "name", ""))
-        if named and not any(sample.is_valid and sample.is_sendable for sample in samples):
-            samples += (reader.read(example, serializer, is_borrowed=True) for example in list_schema_examples(named))
+        converter = self._converters[side]
+        reader = ExampleReader(self._finder, converter, self._budget)
+        # An example without a media type applies to all of them.
+        examples = [example for example in payload.examples if example.media_type in (serializer.media.name, "")]
+        examples += list_schema_examples(serializer.facts)
+        samples = [reader.read(example, serializer) for example in examples]
+
+        type_name = getattr(serializer.type, "name", "")
+        named_type = converter.definitions.get(type_name)
+        if named_type and not any(map(_is_usable, samples)):
+            for example in list_schema_examples(named_type):
+                samples.append(reader.read(example, serializer, is_borrowed=True))
         return samples
 
-    def _assign(
+    def _match_examples(
         self, examples: list[BodySample], alternatives: list[BodyAlternative], side: Side
     ) -> tuple[list[BodySample], list[BodyAlternative]]:
-        """Return the examples with their alternatives, and the alternatives that still need a sample."""
+        """Return the examples labelled with their alternatives, and the alternatives that have no valid example."""
         converter = self._converters[side]
-        assigned, uncovered = [], list(alternatives)
+        labelled = []
+        uncovered = list(alternatives)
         for example in examples:
-            has_data = isinstance(example.value, dict | list) or example.language == "json"
-            found = identify_alternative(alternatives, example.value, converter, self._budget) if has_data else None
-            if found in uncovered and example.is_valid:
-                uncovered.remove(found)
-            if found:
-                name, title = (example.name, "") if example.name else (found.name, found.title)
-                assigned.append(replace(example, name=name, title=title, alternative=found.definition))
-            else:
-                assigned.append(example)
-        return assigned, uncovered
+            alternative = None
+            if _has_structured_data(example):
+                alternative = identify_alternative(alternatives, example.value, converter, self._budget)
+            if alternative is None:
+                labelled.append(example)
+                continue
+            labelled.append(_label_example(example, alternative))
+            if alternative in uncovered and example.is_valid:
+                uncovered.remove(alternative)
+        return labelled, uncovered
 
-    def _generate(self, serializer: Serializer, side: Side, alternative: BodyAlternative | None) -> BodySample | None:
+
+class _ValueKey(NamedTuple):
+    """What a composed value depends on. Bodies and media types that agree in this share one value."""
+
+    side: Side
+    body_type: Type
+    facts_id: int
+    """The `id()` of the facts beside the type, which `_CachedChoices` keeps alive."""
+    alternative_type: Type | None
+
+
+class _SampleGenerator:
+    """Makes samples from the schema, where the author has no valid example."""
+
+    def __init__(self, finder: ShapeFinder, converters: Mapping[Side, Converter]) -> None:
+        self._finder = finder
+        self._converters = converters
+        self._abridger = Abridger(finder, converters["response"])
+        self._values: dict[_ValueKey, Composed | None] = {}
+
+    def generate(self, serializer: Serializer, side: Side, alternative: BodyAlternative | None) -> BodySample | None:
+        """Return a sample of one alternative of a body, or of the whole body if `alternative` is None.
+
+        If no valid value is found, a JSON body gets a skeleton. The result is None if there is nothing to show, as for
+        a file, or if the value cannot be written in the media type's syntax.
+        """
         shapes = alternative.shapes if alternative else serializer.shapes
-        is_unknown = len(shapes) == 1 and isinstance(shapes[0].type, AnyType) and not shapes[0].fields
-        if not shapes or is_unknown or shapes[0].type == FILE or serializer.syntax == "other":
+        if not _describes_data(shapes) or serializer.syntax == "other":
             return None
-        sample = BodySample(
-            media_type=serializer.media.name,
-            origin="skeleton",
-            text="",
-            name=alternative.name if alternative else "",
-            title=alternative.title if alternative else "",
-            alternative=alternative.definition if alternative else "",
-        )
-        composed = self._compose(serializer, side, alternative)
-        if composed is None:
-            if serializer.syntax != "json":
-                return None
-            return self._fill_skeleton(sample, shapes[0], side, is_item=bool(alternative and alternative.is_item))
 
+        sample = BodySample(media_type=serializer.media.name, origin="skeleton", text="")
+        if alternative:
+            sample = replace(sample, name=alternative.name, title=alternative.title, alternative=alternative.definition)
+
+        composed = self._compose_value(serializer, side, alternative)
+        if composed is not None:
+            return self._write_value(sample, composed, serializer, shapes[0], side)
+        if serializer.syntax == "json":
+            is_item = alternative is not None and alternative.is_item
+            return self._write_skeleton(sample, shapes[0], side, is_item=is_item)
+        return None
+
+    def _compose_value(
+        self, serializer: Serializer, side: Side, alternative: BodyAlternative | None
+    ) -> Composed | None:
+        """Return the data of a sample, or None if no valid request was found.
+
+        A request has to be valid, because the reader sends it. A response is only read, and so may be abridged.
+        """
+        alternative_type = alternative.type if alternative else None
+        key = _ValueKey(side, serializer.type, id(serializer.facts), alternative_type)
+        if key in self._values:
+            return self._values[key]
+
+        shapes = alternative.shapes if alternative else ()
+        composed: Composed | None
+        if side == "response":
+            first_shape = shapes[0] if shapes else None
+            composed = self._abridger.compose_body(serializer.type, serializer.facts, first_shape)
+        else:
+            composer = ValueComposer(self._finder, self._converters[side])
+            composed = composer.compose_body(serializer.type, serializer.facts, shapes)
+        self._values[key] = composed
+        return composed
+
+    def _write_value(
+        self, sample: BodySample, composed: Composed, serializer: Serializer, shape: Shape, side: Side
+    ) -> BodySample | None:
+        """Return an empty `sample` filled with a composed value, or None if the media type cannot express the value."""
         value = serializer.add_files(composed.value)
-        top = next(iter(self._finder.list_item_shapes(shapes[0])), shapes[0])
         is_abridged = side == "response" and composed.is_shortened and MORE in str(value)
-        written = serializer.write_abridged(value) if is_abridged else serializer.write(value, composed.invented_fields)
-        if written is None and not serializer.has_lost_xml_names and (text := serializer.write_without_root(value)):
-            written, sample = Written(text), replace(sample, has_unnamed_root=True)
-        return written and replace(
+        if is_abridged:
+            written = serializer.write_abridged(value)
+        else:
+            written = serializer.write(value, composed.invented_fields)
+
+        # XML gets a placeholder for a root element that the document does not name. If only the model has lost the
+        # name, the placeholder would misrepresent the document.
+        has_unnamed_root = False
+        if written is None and not serializer.has_lost_xml_names:
+            text = serializer.write_without_root(value)
+            if text:
+                written = Written(text)
+                has_unnamed_root = True
+        if written is None:
+            return None
+
+        top_shape = self._unwrap_collection(shape)
+        has_exclusive_fields = side == "response" and bool(find_excluded_fields(top_shape))
+        return replace(
             sample,
             origin="generated",
             text=written.text,
@@ -187,52 +323,107 @@ class BodySamples:
             is_unchecked=composed.is_unchecked,
             is_shortened=composed.is_shortened and not is_abridged,
             is_abridged=is_abridged,
-            has_exclusive_fields=side == "response" and bool(find_excluded_fields(top)),
+            has_exclusive_fields=has_exclusive_fields,
+            has_unnamed_root=has_unnamed_root,
         )
 
-    def _compose(self, serializer: Serializer, side: Side, alternative: BodyAlternative | None) -> Composed | None:
-        key = (side, serializer.type, id(serializer.facts), alternative.type if alternative else None)
-        if key in self._composed:
-            return self._composed[key]
-        shapes = alternative.shapes if alternative else ()
-        composed: Composed | None
-        if side == "response":
-            composed = self._abridger.compose_body(serializer.type, serializer.facts, next(iter(shapes), None))
-        else:
-            composer = ValueComposer(self._finder, self._converters[side])
-            composed = composer.compose_body(serializer.type, serializer.facts, shapes)
-        self._composed[key] = composed
-        return composed
+    def _write_skeleton(self, sample: BodySample, shape: Shape, side: Side, *, is_item: bool) -> BodySample:
+        """Return an empty `sample` filled with field names and their types, such as `"id": <integer | string>`.
 
-    def _fill_skeleton(self, sample: BodySample, shape: Shape, side: Side, *, is_item: bool) -> BodySample:
-        is_list = is_item or isinstance(shape.type, Array)
-        if is_list and not is_item:
-            shape = next(iter(self._finder.list_item_shapes(shape)), shape)
-        fields = [field for field in shape.fields.values() if not self._converters[side].is_absent(field)]
-        shown = [field for index, field in enumerate(fields) if index < MAX_LINES or field.name in shape.required]
-        rows = [f"  {json.dumps(field.name, ensure_ascii=False)}: <{self._name_types(field)}>" for field in shown]
-        text = "{\n" + ",\n".join(rows) + "\n}" if rows else f"<{name_type(shape.type)}>"
-        return replace(sample, text=f"[{text}]" if is_list else text, is_shortened=len(shown) < len(fields))
+        `is_item` says that the body is a list, and `shape` that of its items.
+        """
+        is_list = is_item
+        if not is_item and isinstance(shape.type, Array):
+            is_list = True
+            shape = self._unwrap_collection(shape)
+
+        fields = _list_sent_fields(shape, self._converters[side])
+        rows = []
+        for index, field in enumerate(fields):
+            if index < MAX_LINES or field.name in shape.required:
+                quoted_name = json.dumps(field.name, ensure_ascii=False)
+                rows.append(f"  {quoted_name}: <{self._name_types(field)}>")
+
+        if rows:
+            text = "{\n" + ",\n".join(rows) + "\n}"
+        else:
+            text = f"<{name_type(shape.type)}>"
+        if is_list:
+            text = f"[{text}]"
+        return replace(sample, text=text, is_shortened=len(rows) < len(fields))
+
+    def _unwrap_collection(self, shape: Shape) -> Shape:
+        """Return the first shape of a list's items or of a map's values. Any other shape is returned as it is."""
+        item_shapes = self._finder.list_item_shapes(shape)
+        return item_shapes[0] if item_shapes else shape
 
     def _name_types(self, field: Field) -> str:
-        names = (name_type(shape.type) for shape in self._finder.list_shapes(field.type, field))
-        return " | ".join(dict.fromkeys(names))
+        """Return the types that a field can have, such as `integer | string`."""
+        shapes = self._finder.list_shapes(field.type, field)
+        distinct_names = dict.fromkeys(name_type(shape.type) for shape in shapes)
+        return " | ".join(distinct_names)
+
+
+def _imply_format(media_type: str, payload: Body | Response) -> MediaType:
+    """Return a format that an operation does not list, with the schema of the body."""
+    return MediaType(name=media_type, type=payload.type, facts=payload.facts)
+
+
+def _list_sent_fields(shape: Shape, converter: Converter) -> list[Field]:
+    """Return the fields that the converter's side sends. For example, a request has no read-only fields."""
+    return [field for field in shape.fields.values() if not converter.is_absent(field)]
+
+
+def _describes_data(shapes: tuple[Shape, ...]) -> bool:
+    """Return whether a schema says enough for a sample. That of a file does not, nor one that allows any value."""
+    if not shapes:
+        return False
+    first_shape = shapes[0]
+    allows_anything = len(shapes) == 1 and isinstance(first_shape.type, AnyType) and not first_shape.fields
+    return not allows_anything and first_shape.type != FILE
+
+
+def _is_usable(sample: BodySample) -> bool:
+    return sample.is_valid and sample.is_sendable
+
+
+def _has_structured_data(example: BodySample) -> bool:
+    """Return whether an example's value can be compared with a schema. A string of XML, for instance, cannot."""
+    return isinstance(example.value, dict | list) or example.language == "json"
+
+
+def _label_example(example: BodySample, alternative: BodyAlternative) -> BodySample:
+    """Record the alternative of an example. An example that has no name takes that of the alternative."""
+    if example.name:
+        return replace(example, title="", alternative=alternative.definition)
+    return replace(example, name=alternative.name, title=alternative.title, alternative=alternative.definition)
 
 
 def _choose_default(samples: list[BodySample], side: Side) -> BodySample | None:
-    """Return the sample that a panel opens with.
+    """Return the sample that a panel opens with. Among samples of the same rank, the first one wins."""
+    if side == "request":
+        return min(samples, key=_rank_request, default=None)
+    media_types = [sample.media_type for sample in samples]
+    return min(samples, key=lambda sample: _rank_response(sample, media_types), default=None)
+
+
+def _rank_request(sample: BodySample) -> tuple[int, ...]:
+    """Return a sort key that puts the best request first. It lists a sample's drawbacks, the worst one first.
 
     An example that was written for a request comes first, even if it is stale. A generated request comes before a
-    wrong example of its type. For a response, any example of the author comes first. A stale one keeps the preferred
-    media type, because that also sets the `Accept` header of the command.
+    wrong example of its type, which is not sendable.
     """
-    media_types = [sample.media_type for sample in samples]
+    is_generated = sample.origin != "author"
+    return not sample.is_sendable, is_generated, sample.is_borrowed, not sample.is_valid, not sample.text
 
-    def rank(sample: BodySample) -> tuple[int, ...]:
-        if side == "request":
-            is_generated = sample.origin != "author"
-            return not sample.is_sendable, is_generated, sample.is_borrowed, not sample.is_valid, not sample.text
-        position = media_types.index(sample.media_type)
-        return not sample.text, not sample.example, sample.has_unnamed_root, position, bool(sample.violation)
 
-    return min(samples, key=rank, default=None)
+def _rank_response(sample: BodySample, media_types: list[str]) -> tuple[int, ...]:
+    """Return a sort key that puts the best response first. `media_types` are in the order of preference.
+
+    Any example of the author comes before a generated sample. A stale one keeps the preferred media type, because that
+    also sets the `Accept` header of the command.
+    """
+    is_generated = not sample.example
+    media_type_position = media_types.index(sample.media_type)
+    is_stale = bool(sample.violation)
+    return not sample.text, is_generated, sample.has_unnamed_root, media_type_position, is_stale
