@@ -63,6 +63,10 @@ class Heading(Record, frozen=True, kw_only=True):
     """The link and HTML title of each section of the article."""
 
 
+_PrintedArticle = tuple[Heading, str]
+"""An article's entry in the table of contents, and its HTML for a print view."""
+
+
 class PrintView(Record, frozen=True, kw_only=True):
     """One page to print."""
 
@@ -114,17 +118,35 @@ def build_print_views(articles: Iterable[Article], limit: int = MAX_BYTES) -> It
 
 def _build_group_views(index: Article, kinds: list[dict[str, Article]], limit: int) -> Iterator[PrintView]:
     everything = {number: article for kind in kinds for number, article in kind.items()}
-    whole = _build_view(f"{index.url}print/", index, everything)
-    if len(whole.html.encode()) <= limit:
-        yield whole
+    group_url = f"{index.url}print/"
+    printed = _collect_within_limit(_print_articles(group_url, everything), limit)
+    if printed is not None:
+        yield _build_view(group_url, index, printed)
         return
+
+    # The group is too large for one view, so its view is only a table of contents for those of its kinds.
     views = []
+    contents: list[Heading] = []
     for kind in kinds:
         first = next(iter(kind.values()))
-        views.append(_build_view(f"{whole.url}{_anchor_prefix(first.url)}/", first, kind))
-    contents = [_link_to_view(each, relative_url(view.url, whole.url)) for view in views for each in view.contents]
-    yield replace(whole, contents=tuple(contents), html="")
+        kind_url = f"{group_url}{_anchor_prefix(first.url)}/"
+        view = _build_view(kind_url, first, list(_print_articles(kind_url, kind)))
+        views.append(view)
+        contents += [_link_to_view(heading, relative_url(kind_url, group_url)) for heading in view.contents]
+    yield replace(_build_view(group_url, index, []), contents=tuple(contents))
     yield from views
+
+
+def _collect_within_limit(printed: Iterable[_PrintedArticle], limit: int) -> list[_PrintedArticle] | None:
+    """Return all articles, or None as soon as they have more than `limit` bytes."""
+    collected = []
+    size = 0
+    for heading, html in printed:
+        size += len(html.encode())
+        if size > limit:
+            return None
+        collected.append((heading, html))
+    return collected
 
 
 def _number_by_kind(pages: dict[str, Article]) -> list[dict[str, Article]]:
@@ -143,19 +165,24 @@ def _link_to_view(heading: Heading, url: str) -> Heading:
     )
 
 
-def _build_view(url: str, subject: Article, articles: dict[str, Article]) -> PrintView:
-    prefixes = {article.url: _anchor_prefix(article.url) for article in articles.values()}
-    printed = [_print_article(number, article, url, prefixes) for number, article in articles.items()]
+def _build_view(url: str, subject: Article, printed: list[_PrintedArticle]) -> PrintView:
     return PrintView(
         url=url,
         back=subject.url,
         title=number_marks(_find_title(subject.html), None),
         contents=tuple(heading for heading, _ in printed),
-        html="".join(_shorten_repeats(printed)),
+        html="".join(html for _, html in printed),
     )
 
 
-def _shorten_repeats(printed: Iterable[tuple[Heading, str]]) -> Iterator[str]:
+def _print_articles(view_url: str, articles: dict[str, Article]) -> Iterator[_PrintedArticle]:
+    """Print the articles of one view on demand, because a whole group can take tens of megabytes."""
+    prefixes = {article.url: _anchor_prefix(article.url) for article in articles.values()}
+    printed = (_print_article(number, article, view_url, prefixes) for number, article in articles.items())
+    return _shorten_repeats(printed)
+
+
+def _shorten_repeats(printed: Iterable[_PrintedArticle]) -> Iterator[_PrintedArticle]:
     """Yield the articles. A parameter that an earlier one describes keeps its first sentence, and gets a link."""
     links: dict[str, str] = {}
 
@@ -165,7 +192,7 @@ def _shorten_repeats(printed: Iterable[tuple[Heading, str]]) -> Iterator[str]:
 
     for heading, html in printed:
         shortened = _PARAMETER.sub(shorten, html)
-        yield shortened
+        yield heading, shortened
         title = Markup(heading.title).striptags()  # noqa: S704 - only its text is used
         for parameter in _PARAMETER.finditer(shortened):
             link = f'<a class="again" href="#{parameter["anchor"]}">{heading.number} - {escape(title)}</a>'
@@ -177,7 +204,7 @@ def _allow_line_breaks(request: re.Match[str]) -> str:
     return request[1] + request[2].replace("/", "/<wbr>")
 
 
-def _print_article(number: str, article: Article, view_url: str, prefixes: dict[str, str]) -> tuple[Heading, str]:
+def _print_article(number: str, article: Article, view_url: str, prefixes: dict[str, str]) -> _PrintedArticle:
     prefix, html = prefixes[article.url], _PERMALINK.sub("", number_marks(article.html, None))
     anchors = _ID.findall(html) if article.former_urls else []
     aliases = "".join(
