@@ -215,8 +215,18 @@ def _rule(rule: dict[str, Any]) -> Iterator[tuple[str, str]]:
     yield from ((key, str(value)) for key, value in rule.items() if key != "optionalOldSelf")
 
 
+def _is_at_most_one_of_one(combination: Any) -> bool:
+    """Whether a combination is Istio's "at most one of" for a single field, which every object satisfies."""
+    match combination:
+        case [{"not": {"anyOf": [absent]}}, {"required": [_]} as present]:
+            return absent == present
+    return False
+
+
 def _leaves(combination: Any) -> Iterator[str]:
     """The names, values and patterns in a combination; the types of int-or-string aside."""
+    if _is_at_most_one_of_one(combination):
+        return
     if isinstance(combination, dict):
         for key, value in combination.items():
             if key not in ("type", "format"):

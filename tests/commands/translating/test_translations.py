@@ -84,10 +84,10 @@ def test_twenty_one_word_edits_touch_twenty_messages_a_locale(official: Path, ap
 
     for locale in ("uk", "ko"):
         changed = git(official, "diff", "-U0", "--", f"locales/{locale}").splitlines()
-        # A long list of references is wrapped, as gettext does it.
-        changed = [line for line in changed if not line.startswith("+#: msgid-")]
+        # A long list of references is wrapped, as gettext does it, so only the line with the checksum is counted.
+        changed = [line for line in changed if not line.startswith(("+#:", "-#:")) or " msgid-" in line]
         kinds = [
-            re.split(r' "|, | model/| for English', line)[0] for line in changed if re.match(r"[+-](?![+-])", line)
+            re.split(r' "|, |(?<=#:) | for English', line)[0] for line in changed if re.match(r"[+-](?![+-])", line)
         ]
         # Each message gets its new English and checksum, the fuzzy flag, the previous English, a note and a record.
         expected = ("-msgid", "+msgid", "-#:", "+#:", "+#", "+#| msgid", f"+# {OUTDATED}", "+# Written")
