@@ -215,10 +215,12 @@ def test_scattered_files_survive_any_sequence_of_commands(run, project, tmp_path
     for step, command in enumerate(chance.choices(commands, k=12)):
         folders = sorted(path for top in (project, tmp_path / "host") for path in (top, *top.rglob("*/")))
         folders = [path for path in folders if path.is_dir() and "templates" not in path.parts]
-        for folder in chance.sample(folders, 25):
+        for number, folder in enumerate(chance.sample(folders, 25)):
             suffix = chance.choice(sorted(contents))
+            # With a shared name, a page in docs/ could need the place of a file in site/, and the build would refuse.
+            stem = f"mine{step}-{number}"
             name = chance.choice(
-                [f"mine{step}{suffix}", f"mine{step}/index{suffix}", ".DS_Store", "Thumbs.db", "._a.yaml", "._a.po"]
+                [f"{stem}{suffix}", f"{stem}/index{suffix}", ".DS_Store", "Thumbs.db", "._a.yaml", "._a.po"]
             )
             foreign[(folder / name).relative_to(tmp_path).as_posix()] = chance.choice(contents[suffix])
         write(tmp_path, foreign)

@@ -139,7 +139,10 @@ class Walk:
     def check_operation(self, item, method, file, place, pointer):
         operation = item[method]
         self.expect(operation, [place], pointer, "summary")
-        self.expect(operation, [place], pointer)
+        # Without a summary, a description of one sentence is the title, which has no final period.
+        title = place.elements[0].text_content().removesuffix("¶")
+        if operation.get("description", "").strip() != f"{title}.":
+            self.expect(operation, [place], pointer)
         request = Place(place.url, [each for each in place.elements if "request" in each.classes])
         answer = Place(place.url, [each for each in place.elements if "response" in each.classes])
         body = request.find_entries(lambda term: "body" in term.classes)

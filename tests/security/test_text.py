@@ -40,6 +40,7 @@ class Regions(HTMLParser):
         """Anchor to anchor, where a text that stands elsewhere is led to."""
         self._at = TOP
         self._skipped = 0
+        self._previous_class = ""
         article = html[html.index("<article") : html.rindex("</article>")]
         self.feed(article)
         self.close()
@@ -48,7 +49,10 @@ class Regions(HTMLParser):
         attributes = dict(attrs)
         if attributes.get("class") == "again":
             self.again[self._at] = (attributes["href"] or "").removeprefix("#")
-        if self._skipped or "headerlink" in (attributes.get("class") or ""):
+        # "Read more" stands between two paragraphs of a kind's description.
+        is_read_more = tag == "summary" and self._previous_class == "more continued-text"
+        self._previous_class = attributes.get("class") or ""
+        if self._skipped or is_read_more or "headerlink" in self._previous_class:
             self._skipped += 1
         anchor = attributes.get("id") or ""
         if (tag in HEADS - {"h1"} and anchor) or "-response-" in anchor:
@@ -118,7 +122,10 @@ def _wrong_section(
         yield f"{definition.name}: {first.text[:80]}"
     # The whole description of a page's own type precedes its fields.
     region = TOP if top and section.fields else section.anchor
-    for piece in expected.pieces(rest):
+    # A kind's notice of deprecation stands above its description.
+    notices = [block for block in rest if top and getattr(block, "text", "").startswith("Deprecated:")]
+    others = [block for block in rest if block not in notices]
+    for piece in (*expected.pieces(notices), *expected.pieces(others)):
         if piece not in regions.text(region):
             yield f"{definition.name}: {piece[:80]}"
     fields = {field.name: field for field in definition.fields}
