@@ -176,7 +176,7 @@ def _build_view(url: str, subject: Article, printed: list[_PrintedArticle]) -> P
 
 
 def _print_articles(view_url: str, articles: dict[str, Article]) -> Iterator[_PrintedArticle]:
-    """Print the articles of one view on demand, because a whole group can take tens of megabytes."""
+    """Print the articles of one view on demand, so that a view which exceeds the limit is not printed whole."""
     prefixes = {article.url: _anchor_prefix(article.url) for article in articles.values()}
     printed = (_print_article(number, article, view_url, prefixes) for number, article in articles.items())
     return _shorten_repeats(printed)
