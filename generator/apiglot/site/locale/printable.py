@@ -29,12 +29,14 @@ _DETAILS = re.compile(r"<details(?![^<>]* open\b)")
 _PERMALINK = re.compile(r'<a class="headerlink"[^<>]*>[^<]*</a>')
 _TITLE = re.compile(r"<h1([^<>]*)>(.*?)</h1>", re.DOTALL)
 _SECTION = re.compile(r'<h2 id="([^"]*)"[^<>]*>(.*?)</h2>', re.DOTALL)
+_SUBHEADING_TAG = re.compile(r"<(?P<slash>/?)h(?P<level>[2-5])")
 _UNDESCRIBED = re.compile(
     r'<dt id="(?P<type>[^"]*)-(?P<name>apiVersion|kind|metadata)">.*</dt>\s*<dd>(?=(?:<!-- -->)?</dd>)'
 )
 _PARAMETER = re.compile(
     r'(?P<term><dt class="param" id="(?P<anchor>[^"]*)">.*</dt>\s*)<dd>\s*'
-    r"(?P<text><details open[^<>]*>\s*<summary>(?P<summary>.*)</summary>(?s:(?!</?dd>).)*</details>)\s*</dd>"
+    r"(?P<text><details open[^<>]*>\s*<summary>(?P<summary>.*)</summary>"
+    r"[^<]*(?:<(?!/?dd>)[^<]*)*</details>)\s*</dd>"  # Any text and tags but `<dd>` and `</dd>`.
 )
 _REQUEST_PATH = re.compile(r'( data-method="[^"]*"[^<>]*><code>[^<]*</code> <code>)([^<]*)')
 
@@ -185,23 +187,42 @@ def _print_articles(view_url: str, articles: dict[str, Article]) -> Iterator[_Pr
 def _shorten_repeats(printed: Iterable[_PrintedArticle]) -> Iterator[_PrintedArticle]:
     """Yield the articles. A parameter that an earlier one describes keeps its first sentence, and gets a link."""
     links: dict[str, str] = {}
-
-    def shorten(parameter: re.Match[str]) -> str:
-        link = links.get(parameter["text"])
-        return f"{parameter['term']}<dd>{parameter['summary']}\n{link}</dd>" if link else parameter[0]
-
     for heading, html in printed:
-        shortened = _PARAMETER.sub(shorten, html)
+        shortened, new_anchors = _shorten_parameters(html, links)
         yield heading, shortened
         title = Markup(heading.title).striptags()  # noqa: S704 - only its text is used
-        for parameter in _PARAMETER.finditer(shortened):
-            link = f'<a class="again" href="#{parameter["anchor"]}">{heading.number} - {escape(title)}</a>'
-            links.setdefault(parameter["text"], link)
+        for description, anchor in new_anchors.items():
+            links[description] = f'<a class="again" href="#{anchor}">{heading.number} - {escape(title)}</a>'
+
+
+def _shorten_parameters(html: str, links: Mapping[str, str]) -> tuple[str, dict[str, str]]:
+    """Shorten each parameter whose description is in `links`.
+
+    Returns:
+        The HTML, and for every other description, the anchor of the first parameter that has it.
+    """
+    new_anchors: dict[str, str] = {}
+
+    def shorten(parameter: re.Match[str]) -> str:
+        description = parameter["text"]
+        if description in links:
+            return f"{parameter['term']}<dd>{parameter['summary']}\n{links[description]}</dd>"
+        new_anchors.setdefault(description, parameter["anchor"])
+        return parameter[0]
+
+    shortened = _PARAMETER.sub(shorten, html)
+    return shortened, new_anchors
 
 
 def _allow_line_breaks(request: re.Match[str]) -> str:
     """Let the path of a request wrap after its slashes. On other pages, content.js does this."""
     return request[1] + request[2].replace("/", "/<wbr>")
+
+
+def _demote_heading(tag: re.Match[str]) -> str:
+    """Turn `<h2` into `<h3`, and so on, because the title of a printed article is an `<h2>`."""
+    level = int(tag["level"]) + 1
+    return f"<{tag['slash']}h{level}"
 
 
 def _print_article(number: str, article: Article, view_url: str, prefixes: dict[str, str]) -> _PrintedArticle:
@@ -220,8 +241,7 @@ def _print_article(number: str, article: Article, view_url: str, prefixes: dict[
     html = _DETAILS.sub("<details open", html)
     html = _REQUEST_PATH.sub(_allow_line_breaks, html)
     sections = tuple((f"#{anchor}", title) for anchor, title in _SECTION.findall(html))
-    for level in (5, 4, 3, 2):
-        html = html.replace(f"<h{level}", f"<h{level + 1}").replace(f"</h{level}", f"</h{level + 1}")
+    html = _SUBHEADING_TAG.sub(_demote_heading, html)
     title, found = _find_title(html), _TITLE.search(html)
     attributes, body = (found[1], html[: found.start()] + html[found.end() :]) if found else ("", html)
     printed = (
