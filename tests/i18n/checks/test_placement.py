@@ -37,6 +37,8 @@ def test_a_changed_sign_gets_a_warning(locale, english, text):
         ("uk", CYCLE, "Гріє 5 секунд і відпочиває 30 хвилин."),
         ("ko", CYCLE, "30분 동안 가열하고 5초 동안 쉰다."),
         ("ja", CYCLE, "5秒加熱し、30分休止します。"),
+        ("ja", CYCLE, "５秒加熱し、３０分休止します。"),
+        ("fa", "Wait 5 seconds, at most 2 minutes.", "۲ ثانیه صبر کنید، حداکثر ۵ دقیقه."),
         ("ko", "At least 3 and at most 9 cups.", "9컵 이상 3컵 이하이다."),
         ("uk", "Adds 4 cups in 15s.", "Додає 15 чашок за 4 секунди."),
         ("ko", "Between 1 and 30 seconds.", "30초에서 1초 사이이다."),

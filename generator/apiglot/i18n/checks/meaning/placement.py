@@ -109,7 +109,7 @@ def check_placement(pair: Pair, passages: Sequence[AlignedSentences], context: C
     exchanged = _find_exchanged(whole, passages, context.language)
     if exchanged:
         first, second = exchanged
-        matches = _NUMBER.finditer(translation.raw)
+        matches = _NUMBER.finditer(translation.prose)
         earliest = next(match for match in matches if _normalize_number(match[0]) in exchanged)
         yield hit("number-misplaced", *earliest.span(), first=first, second=second)
 
@@ -119,7 +119,7 @@ def _check_lost_signs(english: SentenceRange, translation: SentenceRange, langua
     minus_word = MINUS_WORDS.get(language, "minus|negative")
     minus = rf"(?:{_DASH}|(?:{minus_word}) ?)"
     for digits in dict.fromkeys(_NEGATIVE.findall(english.prose)):
-        # The digits must be a whole number: 1 is not found in `v1`, `0.1` or `10`.
+        # 1 is not found in `v1`, `0.1` or `10`.
         number = re.search(rf"(?<![A-Za-z0-9.]){digits}(?![0-9])", translation.prose)
         if not number:
             continue
