@@ -192,3 +192,14 @@ def test_paper_keeps_the_notice_about_model_written_translations(tabs, root: Pat
             shown.emulate_media(media="print")
 
             assert shown.locator(".notice", has_text="언어 모델").first.is_visible()
+
+
+def test_footer_has_the_title_of_the_site_as_plain_text(tabs, root: Path, tmp_path: Path):
+    project = Project.from_sources(root / "tests/specs/ferry.yaml", settings={"title": "Bob's R&D <API>"})
+    project.build(site_dir=tmp_path / "site")
+
+    with serving(tmp_path / "site") as address, tabs.lent(address) as tab:
+        shown = tab.open("en/reference/harbour/print/")
+        footer = shown.evaluate("getComputedStyle(document.documentElement).getPropertyValue('--print-title')")
+
+    assert "Bob's R&D <API>" in footer.replace("\\3c ", "<")
