@@ -43,6 +43,9 @@ WIDTH = 79
 """The default of the gettext tools and of Poedit. They wrap references at it even if they do not wrap strings."""
 _NEEDS_ESCAPE = re.compile(f"[{re.escape(''.join(_ESCAPED))}]")
 
+_StringFormatter = Callable[[str, str], list[str]]
+"""Takes a keyword and its string, and returns their lines, as `format_string` does."""
+
 
 @lru_cache(maxsize=512)
 def read_po(data: bytes, where: str, domain: str, locale: str = "") -> Catalog:
@@ -68,7 +71,7 @@ def _parse(data: bytes, where: str) -> list[PoEntry]:
 
 
 def _build_catalog(entries: list[PoEntry], where: str, domain: str, locale: str) -> Catalog:
-    head = next((entry for entry in entries if entry.key == ("", "") and not entry.obsolete), PoEntry(msgid=""))
+    head = _find_header_entry(entries)
     header = _parse_header(head.msgstr)
     language = dict(header).get("Language", "")
     if locale and names_other_language(language, locale):
@@ -78,9 +81,22 @@ def _build_catalog(entries: list[PoEntry], where: str, domain: str, locale: str)
     return Catalog(domain=domain, locale=locale, where=where, header=header, notes=head.notes, entries=messages)
 
 
+def _find_header_entry(entries: Iterable[PoEntry]) -> PoEntry:
+    """Return the entry that has no msgid and no msgctxt, or an empty one if the file has no header."""
+    for entry in entries:
+        if entry.key == ("", "") and not entry.obsolete:
+            return entry
+    return PoEntry(msgid="")
+
+
 def _parse_header(text: str) -> Header:
-    fields = (line.partition(":") for line in text.split("\n"))
-    return tuple({name.strip(): value.strip() for name, colon, value in fields if colon}.items())
+    """Return the fields of a header. A field that is stated twice gets its last value."""
+    fields = {}
+    for line in text.split("\n"):
+        name, colon, value = line.partition(":")
+        if colon:
+            fields[name.strip()] = value.strip()
+    return tuple(fields.items())
 
 
 def _decode(data: bytes, where: str) -> tuple[str, str]:
@@ -106,25 +122,34 @@ def _decode(data: bytes, where: str) -> tuple[str, str]:
 
 
 def _declared_encoding(data: bytes) -> str:
+    """Return the charset in a file's header, or UTF-8 if it is missing, unknown or unfit for a PO file."""
     charset = _CHARSET.search(data)
+    if charset is None:
+        return "utf-8"
     try:
-        name = codecs.lookup(charset[1].decode()).name if charset else "utf-8"
-        return name if b"\\n".decode(name) == "\\n" else "utf-8"
+        name = codecs.lookup(charset[1].decode()).name
+        # PO syntax is ASCII. This rules out UTF-16, and Python's codecs that interpret escapes themselves.
+        keeps_escapes = b"\\n".decode(name) == "\\n"
     except (LookupError, UnicodeError):
         return "utf-8"
+    return name if keeps_escapes else "utf-8"
 
 
 def _reject_duplicates(entries: Iterable[PoEntry], where: str) -> None:
     seen: dict[MessageKey, PoEntry] = {}
     for entry in entries:
-        if not entry.obsolete and (first := seen.setdefault(entry.key, entry)) is not entry:
+        if entry.obsolete:
+            continue
+        first = seen.setdefault(entry.key, entry)
+        if first is not entry:
             message = f"duplicate of the message on line {first.lineno}; keep one of the two"
             raise DuplicateMessageError(message, where=where, lineno=entry.lineno)
 
 
 def format_po(catalog: Catalog) -> str:
     """Return the canonical text of a catalog."""
-    return "\n".join(map(format_entry, (header_entry(catalog), *catalog.entries)))
+    entries = (header_entry(catalog), *catalog.entries)
+    return "\n".join(map(format_entry, entries))
 
 
 def header_entry(catalog: Catalog) -> PoEntry:
@@ -135,9 +160,11 @@ def header_entry(catalog: Catalog) -> PoEntry:
 
 def format_string(keyword: str, text: str) -> list[str]:
     """Return the canonical lines of a keyword, such as `msgid`, and its string."""
-    if "\n" not in text[:-1]:
+    is_one_line = "\n" not in text[:-1]
+    if is_one_line:
         return [f"{keyword} {quote(text)}"]
-    return [f'{keyword} ""', *map(quote, re.findall(r".*\n|.+", text))]
+    lines_with_breaks = re.findall(r".*\n|.+", text)
+    return [f'{keyword} ""', *map(quote, lines_with_breaks)]
 
 
 def quote(text: str) -> str:
@@ -145,41 +172,74 @@ def quote(text: str) -> str:
     return '"' + _NEEDS_ESCAPE.sub(lambda match: _ESCAPED[match[0]], text) + '"'
 
 
-def format_entry(entry: PoEntry, format_string: Callable[[str, str], list[str]] = format_string) -> str:
-    """Return the text of one entry, which is canonical unless another `format_string` is given."""
-    lines = []
-    if entry.notes:
-        lines += [f"# {line}".rstrip() for line in _LINE_BREAK.split(entry.notes)]
-    if entry.comment:
-        lines += [f"#. {line}".rstrip() for line in _LINE_BREAK.split(entry.comment)]
-    for position, reference in enumerate(entry.references):
-        if position and _MARK.fullmatch(reference) and len(f"{lines[-1]} {reference}".encode()) <= WIDTH:
-            lines[-1] += f" {reference}"
-        else:
-            lines.append(f"#: {_LINE_BREAK.sub(' ', reference)}")
+def format_entry(entry: PoEntry, format_lines: _StringFormatter = format_string) -> str:
+    """Return the text of one entry.
+
+    Args:
+        entry: The entry to write.
+        format_lines: Breaks each string into lines. The default gives the canonical form.
+    """
+    lines = _format_comment("#", entry.notes)
+    lines += _format_comment("#.", entry.comment)
+    lines += _format_references(entry.references)
     if entry.flags:
-        lines.append(f"#, {', '.join(entry.flags)}")
+        lines.append("#, " + ", ".join(entry.flags))
     if entry.previous:
-        lines += [f"{'#~|' if entry.obsolete else '#|'} {line}" for line in format_string("msgid", entry.previous)]
-    body = _format_guarded(entry) if entry.padding and not entry.has_text else _format_body(entry, format_string)
-    lines += [f"#~ {line}" for line in body] if entry.obsolete else body
-    return "\n".join(lines) + "\n"
+        prefix = "#~|" if entry.obsolete else "#|"
+        lines += [f"{prefix} {line}" for line in format_lines("msgid", entry.previous)]
+
+    is_guarded = entry.padding and not entry.has_text
+    body = _format_guarded(entry) if is_guarded else _format_body(entry, format_lines)
+    if entry.obsolete:
+        body = [f"#~ {line}" for line in body]
+    return "\n".join(lines + body) + "\n"
 
 
-def _format_body(entry: PoEntry, format_string: Callable[[str, str], list[str]]) -> list[str]:
-    body = format_string("msgctxt", entry.msgctxt) if entry.msgctxt else []
-    body += format_string("msgid", entry.msgid)
+def _format_comment(prefix: str, comment: str) -> list[str]:
+    if not comment:
+        return []
+    return [f"{prefix} {line}".rstrip() for line in _LINE_BREAK.split(comment)]
+
+
+def _format_references(references: Iterable[str]) -> list[str]:
+    """Return one line for each place. A mark joins the line before it, if it fits there."""
+    lines: list[str] = []
+    for reference in references:
+        if lines and _MARK.fullmatch(reference):
+            joined = f"{lines[-1]} {reference}"
+            if len(joined.encode()) <= WIDTH:
+                lines[-1] = joined
+                continue
+        lines.append("#: " + _LINE_BREAK.sub(" ", reference))
+    return lines
+
+
+def _format_body(entry: PoEntry, format_lines: _StringFormatter) -> list[str]:
+    body = format_lines("msgctxt", entry.msgctxt) if entry.msgctxt else []
+    body += format_lines("msgid", entry.msgid)
     if not entry.msgid_plural:
-        return body + format_string("msgstr", entry.msgstr)
-    body += format_string("msgid_plural", entry.msgid_plural)
+        return body + format_lines("msgstr", entry.msgstr)
+    body += format_lines("msgid_plural", entry.msgid_plural)
     for index, form in enumerate(entry.forms):
-        body += format_string(f"msgstr[{index}]", form)
+        body += format_lines(f"msgstr[{index}]", form)
     return body
 
 
 def _format_guarded(entry: PoEntry) -> list[str]:
-    """Return the strings of an empty entry so that it shares no line with the one it displaced."""
-    indented = " " * entry.padding + ' ""'
-    body = _format_body(entry, format_string)
-    body = [line.replace(' ""', indented) if line.startswith("msgstr") else line for line in body]
-    return body + ['""'] * entry.padding
+    """Return the strings of an untranslated entry with extra spaces and empty lines, which gettext ignores.
+
+    Without them, Git could merge the translation of a removed entry into this one; see displacement.py.
+    With a `padding` of 2, the result has two more spaces and two more lines:
+
+        msgid "The socket."
+        msgstr   ""
+        ""
+        ""
+    """
+    extra_spaces = " " * entry.padding
+    body = []
+    for line in _format_body(entry, format_string):
+        is_msgstr = line.startswith("msgstr")
+        body.append(line.replace(' ""', f'{extra_spaces} ""') if is_msgstr else line)
+    extra_lines = ['""'] * entry.padding
+    return body + extra_lines
