@@ -59,6 +59,8 @@ from apiglot.text.description import parse_description
 from apiglot.text.inline import page_target, plain_text
 
 _T = TypeVar("_T")
+_Changes = dict[str, Any]
+"""The attributes to replace in a node, by name: `{"title": "Освітлення"}` for the page of the group Lighting."""
 
 
 class Document:
@@ -208,8 +210,12 @@ class Document:
         return self._localize_attributes(node)
 
     def _localize_attributes(self, node: Any) -> Any:
-        """Return a copy of a node with its children and its titles translated."""
-        changes = {}
+        """Return a copy of a node with its children and its titles translated.
+
+        Descriptions are blocks, which `attributes_with_text` finds in any node. Titles are plain strings, so each type
+        of node that has one is a case in `_translate_choices` or `_translate_titles`.
+        """
+        changes: _Changes = {}
         for name in attributes_with_text(node):
             child = getattr(node, name)
             if child:
@@ -218,14 +224,14 @@ class Document:
         changes |= self._translate_titles(node, changes)
         return replace(node, **changes) if changes else node
 
-    def _translate_titles(self, node: Any, children: Mapping[str, Any]) -> dict[str, Any]:
+    def _translate_titles(self, node: Any, children: Mapping[str, Any]) -> _Changes:
         """Return the attributes of a node that hold an author's title, translated.
 
         Args:
             node: A node of the outline.
             children: Its attributes that are translated already, by name.
         """
-        changes: dict[str, Any] = {}
+        changes: _Changes = {}
         if isinstance(node, Value) and node.blocks and node.link:
             # A link in a page's header, whose title an author wrote.
             title = self.locale.translate_title(node.link.text)
@@ -248,9 +254,7 @@ class Document:
             changes = self._translate_qualifiers(node)
         return changes
 
-    def _translate_page_titles(
-        self, page: DiscoveryPage | ReferencePage, children: Mapping[str, Any]
-    ) -> dict[str, Any]:
+    def _translate_page_titles(self, page: DiscoveryPage | ReferencePage, children: Mapping[str, Any]) -> _Changes:
         """Return the attributes of a page that depend on the translated titles of tags, groups or operations."""
         changes = self._translate_tags(page)
         if "groups" in children:
@@ -263,7 +267,7 @@ class Document:
             changes["moved"] = link_topics(map(self.page, further_uris))
         return changes
 
-    def _translate_choices(self, node: Any) -> dict[str, Any]:
+    def _translate_choices(self, node: Any) -> _Changes:
         """Return the attributes of a node that list alternative types or servers, with their titles translated."""
         if isinstance(node, Section) and node.subtypes:
             return {"subtypes": tuple(map(self._translate_options, node.subtypes))}
@@ -287,7 +291,7 @@ class Document:
         translated = self.locale.translate_title(title)
         return " ".join(plain_text(translated).split())
 
-    def _translate_qualifiers(self, section: Section) -> dict[str, Any]:
+    def _translate_qualifiers(self, section: Section) -> _Changes:
         """Return the attributes of a section that name inline alternatives, with their titles translated.
 
         In a name such as `Order.payment (By card)`, the part in brackets is translated and the path is not.
@@ -309,7 +313,7 @@ class Document:
             all_uses.append(replace(uses, links=links, fold=fold_title))
         return {"title": translate(section.title), "uses": tuple(all_uses)}
 
-    def _title_operation(self, node: OperationSection, translated_summary: tuple[Block, ...]) -> dict[str, Any]:
+    def _title_operation(self, node: OperationSection, translated_summary: tuple[Block, ...]) -> _Changes:
         """Return the attributes that give an operation its translated summary as a title."""
         if node.title_source:
             return self._title_from_opening(node)
@@ -320,11 +324,11 @@ class Document:
         summary: Any = translated_summary[0]
         return self._show_as_title(node, summary, plain_text(summary.text))
 
-    def _title_from_opening(self, node: OperationSection) -> dict[str, Any]:
+    def _title_from_opening(self, node: OperationSection) -> _Changes:
         """Return the attributes of an operation whose title is the first sentence of a translated text."""
         blocks = self._translate_blocks(parse_description(node.title_source).blocks)
         sentence = find_opening_sentence(blocks)
-        changes: dict[str, Any] = {"summary": ()}
+        changes: _Changes = {"summary": ()}
         if sentence:
             changes = self._show_as_title(node, sentence, format_title(sentence))
         if not node.blocks and not is_only_title(blocks):
@@ -332,7 +336,7 @@ class Document:
             changes["blocks"] = blocks
         return changes
 
-    def _show_as_title(self, node: OperationSection, summary: Text, text: str) -> dict[str, Any]:
+    def _show_as_title(self, node: OperationSection, summary: Text, text: str) -> _Changes:
         """Return the attributes of an operation with this summary. `text` is the summary as a plain title."""
         title = self.locale.label_title(text, is_draft=summary.state == "draft")
         lang = ""
@@ -394,7 +398,7 @@ class Document:
         is_draft = "draft" in states and title != node.title
         return self.locale.label_title(title, is_draft=is_draft)
 
-    def _translate_tags(self, page: DiscoveryPage | ReferencePage) -> dict[str, Any]:
+    def _translate_tags(self, page: DiscoveryPage | ReferencePage) -> _Changes:
         """Return the attributes of a page that have the titles of tags or of their groups, translated."""
         # A node has a title as a plain string. The outline has a copy that carries its msgctxt; see text/contexts.py.
         tag_titles = {str(title): title for title in self.outline.tag_titles}

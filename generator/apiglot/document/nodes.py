@@ -107,13 +107,12 @@ class Property(Record, frozen=True, kw_only=True):
     values: tuple[Value, ...]
     separator: str = ", "
     """The default stands for the comma of the page's language."""
+    secondary: bool = False
+    """Whether few readers need it, so that a page may collapse it."""
 
     def join_values(self, values: Iterable[str], punctuation: Punctuation) -> str:
         """Return the formatted values on one line."""
         return punctuation.join(values) if self.separator == ", " else self.separator.join(values)
-
-    secondary: bool = False
-    """Whether few readers need it, so that a page may collapse it."""
 
 
 class Notice(Record, frozen=True, kw_only=True):

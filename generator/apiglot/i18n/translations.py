@@ -1,9 +1,18 @@
 """Look up the translations of one locale by their source text.
 
-The project's own translation wins, if it is reviewed or a published draft. Then comes one from a shared catalog, then a
-built-in one; otherwise the text stays in its source language.
-
 `Translations.lookup` finds a text of the API, and `Translations.ui` a UI string, which is also called a label.
+Each takes the first translation that exists, and otherwise leaves the text in its source language:
+
+    Translation                                      `lookup`    `text`    `ui`
+    The project's entry, if `PoEntry.is_published`   1st         1st       1st
+    The project's other drafts, if in `drafts`       2nd         never     4th
+    One from a shared catalog                        3rd         2nd       2nd
+    A built-in one                                   4th         3rd       3rd
+
+`text` is for outputs that cannot mark a draft. A label has no room for that mark either, so its draft comes last.
+
+An entry is published if it is reviewed (`translated`), or is a model-written draft (`is_published_draft`). Built-in
+translations come with Apiglot; their catalogs are the "shipped" ones. An "inherited" translation is shared or built in.
 """
 
 from __future__ import annotations
@@ -155,7 +164,7 @@ class Translations:
 
     @property
     def has_messages(self) -> bool:
-        """Whether the locale can show anything but source texts. Only the first of an English project cannot."""
+        """Whether the locale can have translations. It is false only for the source locale, if that is English."""
         return self.source.needs_catalogs(self.locale)
 
     def is_native(self, text: str) -> bool:
@@ -241,7 +250,11 @@ class Translations:
         return None
 
     def _gives_way(self, draft: PoEntry) -> bool:
-        """Return whether a draft is only what Apiglot supplied, and an inherited translation is shown in its place."""
+        """Return whether a draft stays unpublished because Apiglot filled it in, and no one has edited it since.
+
+        That is always so for a copy of a built-in translation. A draft that was assembled from known sentences gives
+        way only to an inherited translation.
+        """
         is_inherited = draft.key in self.shared.texts or draft.key in self.built_in
         return is_unedited_copy(draft) or (is_inherited and is_unedited_sentence_draft(draft))
 

@@ -260,13 +260,18 @@ class Parameter(Facts, frozen=True, kw_only=True):
     @property
     def slot(self) -> tuple[str, str]:
         """The location and the name. An operation has one parameter for each."""
-        return self.location, self.name.lower() if self.location == "header" else self.name
+        # The names of headers are case-insensitive.
+        name = self.name.lower() if self.location == "header" else self.name
+        return self.location, name
 
     @property
     def serialization(self) -> tuple[str, bool]:
         """The style and the explode flag, with the defaults of OpenAPI filled in."""
-        style = self.style or ("form" if self.location in ("query", "cookie") else "simple")
-        return style, style in ("form", "deepObject", "cookie") if self.explode is None else self.explode
+        default_style = "form" if self.location in ("query", "cookie") else "simple"
+        style = self.style or default_style
+        explodes_by_default = style in ("form", "deepObject", "cookie")
+        explode = explodes_by_default if self.explode is None else self.explode
+        return style, explode
 
 
 class MediaType(Record, frozen=True, kw_only=True):

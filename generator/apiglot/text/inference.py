@@ -31,16 +31,20 @@ _THING = (
 )
 _THIS = rf"(?:this|the|an?) (?:[\w`]+[ -]level |optional,? |alpha |beta |deprecated )*{_THING}"
 
-# `Deprecated: use B`, `Deprecated in favor of B`, `DEPRECATED This field ...`, `This field is deprecated`, `The `x`
-# property has been deprecated`, `x is a deprecated alias`; not `Deprecated versions are ...`.
 _DEPRECATED = re.compile(
+    # `Deprecated: use B`, `Note: obsolete.`; not `Deprecated versions are ...`.
     r"(?i:\W{0,4}(?:note:? )?(?:that )?@?(?:deprecated(?:\W{0,2}[:.;,)*!\]]| [-(]|$)|obsolete[:.]))"
+    # `Deprecated in favor of B`, `Deprecated since 1.2`.
     r"|\W{0,4}(?i:@?deprecated) (?i:in favou?r|for removal|for the|in v?\d|in (?:the|this)|since|as of|as it|from v?\d"
     r"|by|and|but|because|due to|use|please|now|will|with|starting)\b"
+    # `DEPRECATED This field ...`; not `DEPRECATED means ...`, which explains an enum value.
     r"|\W{0,4}DEPRECATED (?!(?:means|indicates|is|are)\b)\w"
+    # `This field is deprecated`, `This option is ignored, and is obsolete`.
     rf"|(?i:[\W_]{{0,3}}(?:note:? )?(?:that )?(?:{_THIS}|this) (?:is|was|has been) "
     r"(?:[\w ]+, and )?(?:now |also )?(?:is )?(?:deprecated|obsolete)\b)"
+    # `x is a deprecated alias`.
     r"|(?i:\S+ is (?:a|the) deprecated (?:field|alias|name|property|option)\b)"
+    # `It should be considered deprecated`.
     r"|(?i:.*\bshould be considered (?:as )?deprecated\b)",
 )
 # `GitRepo is deprecated`, as the first sentence of a comment, which begins with the field's name.
@@ -83,9 +87,14 @@ _AFTER = rf"(?: (?:after|on|upon|once|since) {_CREATED})?"
 _CHANGED = r"(?:cannot|can ?not|can't|may not|must not) be (?:updated|changed|modified|altered|edited)(?: or removed)?"
 _ITSELF = r"(?:(?:this|the) (?:field|value|property|option|parameter|setting|name)|this|it|field|value)"
 _SET = r"(?:(?:it(?: is| has been)?|the (?:object|resource) (?:is|has been)|being) )?(?:set|created|specified|defined)"
-# `This field is immutable.`, `Cannot be updated.`, `Once set, it cannot be changed.`; not `is immutable when ...`.
 _IMMUTABLE = re.compile(
-    rf"{_THIS} is immutable\b|\W?immutable{_AFTER}(?:[.:)\]]|$)|.*\band (?:is |are )?(?:immutable|{_CHANGED}){_AFTER}\."
+    # `This field is immutable.`
+    rf"{_THIS} is immutable\b"
+    # `Immutable.`, `Immutable after creation.`
+    rf"|\W?immutable{_AFTER}(?:[.:)\]]|$)"
+    # `It is required and cannot be changed.`
+    rf"|.*\band (?:is |are )?(?:immutable|{_CHANGED}){_AFTER}\."
+    # `Cannot be updated.`, `Once set, it cannot be changed.`; not `It is immutable when ...`.
     rf"|(?:(?:once|when|after) {_SET}, )?(?:{_ITSELF} )?(?:is immutable|{_CHANGED})(?=[.,;]|$| (?:once|after|later)\b)",
     re.IGNORECASE,
 )

@@ -204,8 +204,9 @@ def _choose_label(badge: BadgeFact, labels: Mapping[str, Phrase]) -> Phrase:
 
     values = {}
     if badge.value:
+        is_parameter = labels is PARAMETER_LABELS
         # A parameter goes into a URL, where quotes would be wrong.
-        formatter = format_value if labels is PARAMETER_LABELS else format_default
+        formatter = format_value if is_parameter else format_default
         values["value"] = formatter(badge.value)
 
     if badge.only_in:

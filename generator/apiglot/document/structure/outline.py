@@ -83,6 +83,7 @@ from apiglot.sources.assembly import go_import
 from apiglot.text.description import parse_description
 
 _STAGES = {"": phrases.STABLE_VERSION, "alpha": phrases.ALPHA_VERSION, "beta": phrases.BETA_VERSION}
+"""The label of a version by its `stability`, which is empty for a stable version such as `v1`."""
 
 
 def build_outline(  # noqa: PLR0913 - all but the model are optional

@@ -28,9 +28,14 @@ from pygments.util import ClassNotFound
 from apiglot.fragments.conversion.attributes import UnsupportedSyntaxError, split_attributes
 from apiglot.fragments.conversion.inline import convert_inline
 
-_FENCE = r"(?P<fence>`{3,})(?P<language>[A-Za-z0-9+-]*)\n(?P<code>(?:(?! *(?P=fence)).*\n)+)(?P=fence)(?=\n\n|\n?\Z)"
-_BLOCK = re.compile(rf"{_FENCE}|.+(?:\n.+|\n\n+ .+)*")
-"""A code block, or lines that start at the margin with everything that is indented below them."""
+_FENCE = (
+    r"(?P<fence>`{3,})(?P<language>[A-Za-z0-9+-]*)\n"  # The opening line, such as ```yaml.
+    r"(?P<code>(?:(?! *(?P=fence)).*\n)+)"  # Lines that do not start with that fence.
+    r"(?P=fence)(?=\n\n|\n?\Z)"  # The closing fence, before a blank line or the end.
+)
+_TEXT_BLOCK = r".+(?:\n.+|\n\n+ .+)*"
+"""Consecutive lines. A blank line ends them, unless the next line is indented, as in a list item of two paragraphs."""
+_BLOCK = re.compile(f"{_FENCE}|{_TEXT_BLOCK}")
 _HEADING = re.compile(r"(#{1,6}) (\S.*)")
 _CONTAINER = re.compile(r'(\?\?\?\+?|!!!) ([a-z][a-z0-9-]*(?: [a-z][a-z0-9-]*)*) "([^\s#](?:.*\S)?|)"(?=\n\n|\Z)')
 """The first line of an admonition, `!!! note "Title"`, or of a collapsible section, `??? more "Title"`."""
@@ -39,8 +44,13 @@ _LIST_ITEM = re.compile(r"\n(?=\S)")
 _NESTED_LIST = re.compile(rf"\n(?={_LIST_MARKER.pattern})")
 _NOT_INDENTED = re.compile(r"\n(?! {4}|\n)")
 _BLOCK_SYNTAX = re.compile(
-    r"[\s#>|:]|<(?!https?://|span |del>|ins>|em>|strong>)|[-+*](?: |$)|\d+\.(?: |$)|[-*_= ]+$"
-    r"|```|~~~|!!!|\?\?\?|===|///|\*?\[[^\]]*\] ?:|\[TOC\]"
+    r"[\s#>|:]"  # Indented code, a heading, a quotation, a table or a definition.
+    r"|<(?!https?://|span |del>|ins>|em>|strong>)"  # HTML, apart from autolinks and these inline tags.
+    r"|[-+*](?: |$)|\d+\.(?: |$)"  # A list item.
+    r"|[-*_= ]+$"  # A rule, or the underline of a heading.
+    r"|```|~~~|!!!|\?\?\?|===|///"  # A code block, an admonition, a tab or another container.
+    r"|\*?\[[^\]]*\] ?:"  # The definition of a link, a footnote or an abbreviation.
+    r"|\[TOC\]"
 )
 """The start of a line that Python-Markdown or one of its extensions may read as more than text."""
 _CONTINUATION = re.compile(r"\[|\*?[^\W\d_]")

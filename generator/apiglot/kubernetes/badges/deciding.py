@@ -59,6 +59,8 @@ _NOT_INFERRED: dict[Embedding, tuple[BadgeName, ...]] = {
     Embedding.BORROWED: ("immutable", "read-only", "default"),
 }
 """The badges that a description cannot give in an embedded type, because it was written for the type's own kind."""
+_QUALIFIABLE: tuple[BadgeName, ...] = ("immutable", "read-only", "default")
+"""The badges that have a wording for one kind, such as "immutable in Pod"."""
 _ZERO_VALUES = frozenset({'""', "0", "false"})
 # CRD authors copy single fields of Container together with their comments.
 _COPIED_FROM_POD = re.compile(r"(?=.*\b(?i:containers?|pod)\b).*\bCannot be updated\.", re.DOTALL)
@@ -274,8 +276,8 @@ class BadgeResolver:
                 yield badge
             elif badge.name == "off-by-default":
                 yield from generalize_disabled_gates(badges_by_context.values())
-            elif badge.name in _NOT_INFERRED[Embedding.BORROWED]:
-                # Only these badges have a wording for "in Pod". Any other one is left out.
+            elif badge.name in _QUALIFIABLE:
+                # Any other badge that has exceptions is left out.
                 yield from _qualify(badge, exceptions, kinds_by_context)
 
     def _in_context(self, field: Field, owner: Definition, context: BadgeContext) -> tuple[BadgeFact, ...]:
@@ -398,6 +400,7 @@ def _choose_candidates(badges_by_context: Mapping[BadgeContext, tuple[BadgeFact,
     """Return one badge of each name in display order, from a context that is not embedded if there is one."""
     direct = [context for context in badges_by_context if not context.embedding]
     candidates: Badges = {}
+    # A later badge replaces an earlier one of its name, so the direct contexts come again at the end.
     for context in (*badges_by_context, *direct):
         for badge in badges_by_context[context]:
             candidates[badge.name] = badge

@@ -280,7 +280,7 @@ def _omit_if_empty(facts: Facts) -> Facts | None:
 
 
 def _join_descriptions(first: str, second: str) -> str:
-    """Return two descriptions as paragraphs of one, without an empty or repeated paragraph."""
+    """Return two descriptions as paragraphs of one. If they are equal, or one is empty, return only one."""
     paragraphs = dict.fromkeys(text for text in (first, second) if text)
     return copy_origins("\n\n".join(paragraphs), first, second)
 

@@ -582,7 +582,11 @@ class PageMarkdown(ReleasedLayouts):
         return self._marks.label_draft(title, markup, source)
 
     def parameters(self, group: ParameterGroup, write: Callable[[PageMarkdown, ParameterGroup], str]) -> str:
-        """Call the macro `write` for a group of parameters, reusing its result across pages where possible."""
+        """Call the macro `write` for a group of parameters, reusing its result across pages where possible.
+
+        Every List operation has the same query parameters, and their Markdown differs only in the relative link to the
+        page of common parameters. The cache has `_COMMON_LINK` in place of that link, and each page fills in its own.
+        """
         if group.role:
             # The groups of a REST operation are never cached.
             return write(self, group)
