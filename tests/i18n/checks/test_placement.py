@@ -37,6 +37,7 @@ def test_a_changed_sign_gets_a_warning(locale, english, text):
         ("uk", CYCLE, "Гріє 5 секунд і відпочиває 30 хвилин."),
         ("ko", CYCLE, "30분 동안 가열하고 5초 동안 쉰다."),
         ("ja", CYCLE, "5秒加熱し、30分休止します。"),
+        ("uk", "UTF-8 takes 100 bytes. UTF-16 takes 200 bytes.", "В UTF-8 200 байтів. В UTF-16 100 байтів."),
         ("ja", CYCLE, "５秒加熱し、３０分休止します。"),
         ("fa", "Wait 5 seconds, at most 2 minutes.", "۲ ثانیه صبر کنید، حداکثر ۵ دقیقه."),
         ("ko", "At least 3 and at most 9 cups.", "9컵 이상 3컵 이하이다."),

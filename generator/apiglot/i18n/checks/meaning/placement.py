@@ -109,7 +109,7 @@ def check_placement(pair: Pair, passages: Sequence[AlignedSentences], context: C
     exchanged = _find_exchanged(whole, passages, context.language)
     if exchanged:
         first, second = exchanged
-        matches = _NUMBER.finditer(translation.prose)
+        matches = _find_numbers(translation)
         earliest = next(match for match in matches if _normalize_number(match[0]) in exchanged)
         yield hit("number-misplaced", *earliest.span(), first=first, second=second)
 
@@ -292,8 +292,13 @@ def _collect_numbers(text: SentenceRange) -> set[str]:
     >>> sorted(_collect_numbers(SentenceRange(0, prose, prose, prose.lower())))
     ['0.5', '50000']
     """
-    without_names = _NAME_WITH_DIGITS.sub(" ", text.prose)
-    return set(map(_normalize_number, _NUMBER.findall(without_names)))
+    return {_normalize_number(match[0]) for match in _find_numbers(text)}
+
+
+def _find_numbers(text: SentenceRange) -> Iterator[re.Match[str]]:
+    """Yield each number with its position. Names are blanked out first, or `UTF-8 200` would have the number 8200."""
+    without_names = _NAME_WITH_DIGITS.sub(lambda name: " " * len(name[0]), text.prose)
+    return _NUMBER.finditer(without_names)
 
 
 def _normalize_number(number: str) -> str:
