@@ -3,16 +3,14 @@
 `Translations.lookup` finds a text of the API, and `Translations.ui` a UI string, which is also called a label.
 Each takes the first translation that exists, and otherwise leaves the text in its source language:
 
-    Translation                                      `lookup`    `text`    `ui`
-    The project's entry, if `PoEntry.is_published`   1st         1st       1st
-    The project's other drafts, if in `drafts`       2nd         never     4th
-    One from a shared catalog                        3rd         2nd       2nd
-    A built-in one                                   4th         3rd       3rd
+    Translation                                      `lookup`    `ui`
+    The project's entry, if `PoEntry.is_published`   1st         1st
+    A draft that `publish_drafts` adds               2nd         4th, since a label has no room to be marked as a draft
+    One from a shared catalog                        3rd         2nd
+    A built-in one                                   4th         3rd
 
-`text` is for outputs that cannot mark a draft. A label has no room for that mark either, so its draft comes last.
-
-An entry is published if it is reviewed (`translated`), or is a model-written draft (`is_published_draft`). Built-in
-translations come with Apiglot; their catalogs are the "shipped" ones. An "inherited" translation is shared or built in.
+`_index` and `_gives_way` have the exceptions, in which a draft is passed over. An "inherited" translation is shared or
+built in, and the "shipped" catalogs are Apiglot's own catalogs of labels.
 """
 
 from __future__ import annotations

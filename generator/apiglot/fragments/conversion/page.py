@@ -53,7 +53,7 @@ _INERT_EXTENSIONS = ("abbr", "footnotes", "md_in_html", "pymdownx.tabbed")
 _BLANK_LINE = re.compile(r"\n +(?=\n)")
 """A line that has only spaces, with the line break before it."""
 _NEEDS_PREPROCESSING = ("8<-", "\t", "\r", "\0", "\x02", "\x03")
-"""A snippet marker that was not expanded, and the control characters that are left to Python-Markdown."""
+"""A snippet marker that was not expanded, and the control characters that Python-Markdown may treat specially."""
 
 # The converter escapes `<` and `>` in text and admits no raw HTML, so these match only tags that it has just written.
 # The lookahead requires a `>` before any `<`: it accepts `<a id="x">` and rejects `<code>a id="x"</code>`.

@@ -128,7 +128,7 @@ def _declared_encoding(data: bytes) -> str:
         return "utf-8"
     try:
         name = codecs.lookup(charset[1].decode()).name
-        # PO syntax is ASCII. This rules out UTF-16, and Python's codecs that interpret escapes themselves.
+        # PO syntax is ASCII. This rules out codecs such as UTF-16 and Python's `unicode_escape`.
         keeps_escapes = b"\\n".decode(name) == "\\n"
     except (LookupError, UnicodeError):
         return "utf-8"
@@ -202,7 +202,7 @@ def _format_comment(prefix: str, comment: str) -> list[str]:
 
 
 def _format_references(references: Iterable[str]) -> list[str]:
-    """Return one line for each place. A mark joins the line before it, if it fits there."""
+    """Return one line for each place. A mark joins the line before it, if it fits: `#: lamp.yaml added-later`."""
     lines: list[str] = []
     for reference in references:
         if lines and _MARK.fullmatch(reference):
