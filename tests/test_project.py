@@ -17,7 +17,7 @@ from click.testing import CliRunner
 @pytest.fixture(autouse=True)
 def sources(root, tmp_path, monkeypatch):
     for name in ("before.yaml", "crd.yaml"):
-        shutil.copy(root / "tests/compat/releases/9a36c76/project" / name, tmp_path)
+        shutil.copy(root / "tests/compat/releases/0.1.0-second/project" / name, tmp_path)
     monkeypatch.chdir(tmp_path)
 
 

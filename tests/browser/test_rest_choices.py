@@ -243,9 +243,7 @@ def test_an_override_that_lists_the_statuses_hides_no_response(tabs, root, tmp_p
     for command in (["init", "shop"], ["--project", "shop", "import", "api.json"]):
         run_apiglot(tmp_path, *command)
     (tmp_path / "shop/templates/parts").mkdir(parents=True)
-    shutil.copy(
-        root / "tests/compat/released_templates/4d2452df/parts/responses.md.j2", tmp_path / "shop/templates/parts"
-    )
+    shutil.copy(root / "tests/compat/released_templates/0.2.0/parts/responses.md.j2", tmp_path / "shop/templates/parts")
     run_apiglot(tmp_path / "shop", "build")
 
     with serving(tmp_path / "shop/site") as served, tabs.lent(served) as tab:

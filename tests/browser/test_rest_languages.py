@@ -168,7 +168,7 @@ def test_a_page_that_continues_an_operation_has_every_language(tabs, tmp_path):
 
 
 def test_the_template_of_the_previous_release_gets_languages_and_the_field(tabs, root, tmp_path):
-    released = (root / "tests/compat/released_templates/f880c3cf/parts/exchange.md.j2").read_text()
+    released = (root / "tests/compat/released_templates/0.6.0/parts/exchange.md.j2").read_text()
     run_apiglot(tmp_path, "init", ".")
     write_files(tmp_path, {"api.json": json.dumps(SEEDS), "templates/parts/exchange.md.j2": released})
     run_apiglot(tmp_path, "import", "api.json")

@@ -1,11 +1,18 @@
 """Freeze a project as a release writes it, with a record of that release's interface.
 
-Usage: python -m tests.compat.freeze NAME VENV CHECKOUT
+Usage: python -m tests.compat.freeze VERSION VENV CHECKOUT
 
-VENV has the release installed, and CHECKOUT is its source tree. The results, releases/NAME and
-released_templates/NAME, are never edited. For 0.4.0 and 0.5.0, releases/NAME also has a REST project in `rest`, one
-with waiting translations in `waiting`, and a site that uses only the plugin in `plugin`. For 0.5.0, it has
-translated documents in `documents`, a Japanese source in `japanese`, and acknowledged REST changes in `gate`.
+VENV has the release installed, and CHECKOUT is its source tree. The results, releases/VERSION and
+released_templates/VERSION, are never edited. Two releases have the version 0.1.0, so their folders are 0.1.0-first
+and 0.1.0-second. The releases up to 0.8.0 have no tag; their commits are:
+
+    0.1.0-first   0e8087c     0.3.0  1e8844d2     0.6.0  f880c3cf
+    0.1.0-second  9a36c76     0.4.0  9e212059     0.7.0  dea6eb29
+    0.2.0         4d2452df    0.5.0  ab4d462d     0.8.0  1769bcb4
+
+For 0.4.0 and 0.5.0, releases/VERSION also has a REST project in `rest`, one with waiting translations in `waiting`,
+and a site that uses only the plugin in `plugin`. For 0.5.0, it has translated documents in `documents`, a Japanese
+source in `japanese`, and acknowledged REST changes in `gate`.
 
 From 0.6.0 on, there is only `project`, the smallest one with each thing that is new in the release's formats.
 From 0.7.0 on, a module such as project_0_7.py makes it.

@@ -15,7 +15,7 @@ from tests.compat.test_waiting_translations import STEPS, list_reviewed, read_te
 
 pytestmark = pytest.mark.slow
 
-FROZEN = HERE / "releases/f880c3cf/project"
+FROZEN = HERE / "releases/0.6.0/project"
 DOCUMENT = "translated/uk/api.yaml"
 
 

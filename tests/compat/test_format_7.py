@@ -27,7 +27,7 @@ from tests.compat.test_waiting_translations import STEPS, list_reviewed
 
 pytestmark = pytest.mark.slow
 
-FROZEN = HERE / "releases/dea6eb29/project"
+FROZEN = HERE / "releases/0.7.0/project"
 DOCUMENT = "translated/uk/api.yaml"
 
 

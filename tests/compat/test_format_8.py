@@ -19,7 +19,7 @@ from tests.compat.test_waiting_translations import list_reviewed
 
 pytestmark = pytest.mark.slow
 
-FROZEN = HERE / "releases/1769bcb4/project"
+FROZEN = HERE / "releases/0.8.0/project"
 
 
 @pytest.fixture(scope="module", params=[(), ("sync", "check")], ids=["as stored", "upgraded"])

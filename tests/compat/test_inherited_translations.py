@@ -11,7 +11,7 @@ import pytest
 from tests.compat.freeze import CORRECTED, HERE, SHARED
 from tests.compat.test_releases import run
 
-FROZEN = HERE / "releases/1e8844d2/project"
+FROZEN = HERE / "releases/0.3.0/project"
 COMMON = "locales/uk/LC_MESSAGES/common.po"
 
 

@@ -58,7 +58,7 @@ def render(project):
 
 @pytest.fixture(scope="module")
 def upgraded(tmp_path_factory):
-    project = copy_release("4d2452df", tmp_path_factory.mktemp("overlays"))
+    project = copy_release("0.2.0", tmp_path_factory.mktemp("overlays"))
     upgrade(project)
     return project
 

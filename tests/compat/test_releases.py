@@ -20,13 +20,13 @@ from tests.compat.surface import describe_api, list_flags
 BOILERPLATE = re.compile(
     r"Ü (?:Standard metadata of the|The version of the schema|The REST resource|More info: \S+/api-conventions\.md#)"
 )
-"""0e8087c described apiVersion, kind and metadata in every kind. No language has shown these texts since."""
+"""The first release described apiVersion, kind and metadata in every kind. No language shows these texts now."""
 RELEASES = sorted(path.name for path in (HERE / "releases").iterdir())
 WITH_LAMPS = [name for name in RELEASES if (HERE / "releases" / name / "project/crd.yaml").exists()]
 """The releases up to 0.5.0, whose projects have the same API. Each later project has a test file of its own."""
 UPGRADE = ("update", "import crd.yaml api.json", "update")
-NEWEST = "1769bcb4"
-WITH_MOST_FIELDS = "ab4d462d"
+NEWEST = "0.8.0"
+WITH_MOST_FIELDS = "0.5.0"
 """The last release with lamps, whose project fills more fields of the reports than the later, smaller ones."""
 with_lamps = pytest.mark.parametrize("release", WITH_LAMPS, indirect=True)
 
@@ -188,7 +188,7 @@ def test_the_site_keeps_its_urls_translations_and_customizations(interface, proj
     for url, translations in interface["translations"].items():
         page = follow_redirect(site / url)
         content = page.text_content()
-        # 0e8087c printed long URLs in full; they now have a title.
+        # The first release printed long URLs in full; they now have a title.
         for link in page.xpath("//a[starts-with(@href, 'https://')]"):
             link.text = link.get("href")
         content += page.text_content()
@@ -206,7 +206,8 @@ def test_the_site_keeps_its_urls_translations_and_customizations(interface, proj
 @pytest.mark.slow
 def test_a_program_for_the_python_api_runs(release, tmp_path):
     sources = (release / "project/before.yaml", release / "project" / name_source(release / "project"))
-    command = [sys.executable, HERE / f"programs/release_{release.name}.py", *sources]
+    version = re.sub(r"\W", "_", release.name)
+    command = [sys.executable, HERE / f"programs/release_{version}.py", *sources]
 
     result = subprocess.run(command, cwd=tmp_path, capture_output=True, text=True, check=False)
 

@@ -8,7 +8,7 @@ import yaml
 from tests.compat.freeze import HERE
 from tests.compat.test_releases import run
 
-FROZEN = HERE / "releases/ab4d462d/gate"
+FROZEN = HERE / "releases/0.5.0/gate"
 
 
 def commit(repository):

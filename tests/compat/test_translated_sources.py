@@ -11,7 +11,7 @@ from tests.compat.test_waiting_translations import STEPS, assert_urls_are_kept, 
 
 pytestmark = pytest.mark.slow
 
-FROZEN = HERE / "releases/ab4d462d"
+FROZEN = HERE / "releases/0.5.0"
 OUTPUTS = {"documents": "translated/**/*.[jy]*", "japanese": "tea.en.yaml"}
 
 

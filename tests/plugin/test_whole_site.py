@@ -23,7 +23,7 @@ def project(tmp_path):
 
 @pytest.fixture
 def earlier(tmp_path):
-    return shutil.copytree(ROOT / "tests/compat/releases/9a36c76/project", tmp_path / "earlier")
+    return shutil.copytree(ROOT / "tests/compat/releases/0.1.0-second/project", tmp_path / "earlier")
 
 
 def test_locale_settings_are_derived_from_mkdocs_yml(tmp_path):

@@ -206,7 +206,7 @@ def test_each_format_of_a_body_has_its_own_anchor_in_hugo():
 
 @pytest.mark.parametrize("name", ["exchange", "operation", "parameter", "responses", "commands", ""])
 def test_a_template_of_the_previous_release_shows_every_sample_and_field(root, tmp_path, name):
-    released = root / "tests/compat/released_templates/1e8844d2"
+    released = root / "tests/compat/released_templates/0.3.0"
     if name:
         (tmp_path / "parts").mkdir()
         (tmp_path / f"parts/{name}.md.j2").write_text((released / f"parts/{name}.md.j2").read_text())

@@ -127,7 +127,7 @@ def test_equal_headers_and_bodies_appear_once_and_keep_their_anchors():
 
 
 @pytest.mark.parametrize("text", ["No room called {name} exists", "Moves to /rooms/{id}", "{#a .b}", "a } b"])
-@pytest.mark.parametrize("release", ["", "4d2452df"])
+@pytest.mark.parametrize("release", ["", "0.2.0"])
 def test_braces_in_a_response_are_text(root, text, release):
     overrides = [root / "tests/compat/released_templates" / release] if release else []
 
@@ -152,7 +152,7 @@ def test_a_response_keeps_its_tables_code_and_lists():
 
 
 def test_a_released_template_keeps_the_cells_and_code_of_a_response(root):
-    released = root / "tests/compat/released_templates/4d2452df"
+    released = root / "tests/compat/released_templates/0.2.0"
 
     text = text_of(render(describe_pets(responses={"409": {"description": TABLE}}), PAGE, released))
 
@@ -208,7 +208,7 @@ def test_small_inline_types_share_a_page_to_which_their_urls_redirect():
     assert {"addpetbody", "addPet.body", "addPet.body-name", "addPet.response.200"} <= set(anchors)
 
 
-@pytest.mark.parametrize("release", ["0e8087c", "9a36c76", "4d2452df", "1e8844d2"])
+@pytest.mark.parametrize("release", ["0.1.0-first", "0.1.0-second", "0.2.0", "0.3.0"])
 def test_an_override_of_the_definition_template_reaches_the_shared_page(tmp_path, root, release):
     inline = {"description": "A pet to add. It needs a name.", "properties": {"name": {"type": "string"}}}
     document, page = describe_pets(inline, {"200": json_body(inline)}), "definitions/pets-inline-types"
@@ -223,7 +223,7 @@ def test_an_override_of_the_definition_template_reaches_the_shared_page(tmp_path
     assert text_of(plain) == text_of(render(document, page, tmp_path))
 
 
-@pytest.mark.parametrize("release", ["4d2452df", "1e8844d2"])
+@pytest.mark.parametrize("release", ["0.2.0", "0.3.0"])
 def test_an_older_section_macro_adds_no_empty_section_to_the_shared_page(tmp_path, root, release):
     inline = {"properties": {"name": {"type": "string"}}}
     document, page = describe_pets(inline, {"200": json_body(inline)}), "definitions/pets-inline-types"

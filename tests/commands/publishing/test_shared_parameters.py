@@ -199,7 +199,7 @@ def test_an_operation_that_joins_an_imported_tag_moves_nothing(start):
 
 def test_the_released_common_page_has_a_parameter_with_a_link(start):
     parameters = [query("after", "See [the first one](#tag/T0).")]
-    released = (ROOT / "tests/compat/released_templates/dea6eb29/parameters.md.j2").read_text()
+    released = (ROOT / "tests/compat/released_templates/0.7.0/parameters.md.j2").read_text()
     shop = start({"shop.json": describe_shop(parameters, parameters), "templates/parameters.md.j2": released})
 
     shop.run("import", shop.root / "shop.json", "--update")

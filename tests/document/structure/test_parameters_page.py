@@ -29,7 +29,7 @@ def test_the_template_of_0_8_still_shows_the_wording_of_a_single_operation():
     document = document_of(outline, Translations("uk", [catalog]))
 
     built_in = to_html(render(document, "site")[PARAMETERS], "site")
-    overridden = to_html(render(document, "site", RELEASED / "1769bcb4")[PARAMETERS], "site")
+    overridden = to_html(render(document, "site", RELEASED / "0.8.0")[PARAMETERS], "site")
 
     assert "q.coupons" in overridden.xpath("//@id")
     assert "Код." in overridden.text_content()

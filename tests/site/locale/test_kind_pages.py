@@ -72,7 +72,7 @@ def test_whole_description_precedes_the_fields(project: Path):
 @pytest.mark.parametrize("template", ["resource.md.j2", "parts/head.md.j2"])
 def test_released_override_prints_the_description_once(project: Path, root: Path, tmp_path: Path, template: str):
     copy = shutil.copytree(project, tmp_path / "project", ignore=shutil.ignore_patterns("site"))
-    released = root / "tests/compat/released_templates/1e8844d2" / template
+    released = root / "tests/compat/released_templates/0.3.0" / template
     write_files(copy / "templates", {template: released.read_text(encoding="utf-8")})
     done("--project", copy, "generate")
 
