@@ -284,7 +284,7 @@ def test_only_the_modules_that_parse_a_file_claim_to_have_taken_it_in(root):
     claiming = {f"{each.parent.name}/{each.name}" if each.stem == "planning" else each.name for each in modules}
 
     assert claiming - {"plan.py", "outputs.py"} == {
-        *("updating.py", "draft_store.py", "archiving.py"),  # Apiglot's catalogs
+        *("catalog_merge.py", "draft_store.py", "archiving.py"),  # Apiglot's catalogs
         *("model_writing.py", "opening.py", "adopting.py", "harvesting.py"),  # YAML that keeps its comments
         *("separating.py", "own_files.py"),  # the same
         "merging/planning.py",  # the files of a merge conflict, which are parsed and whose versions git has

@@ -1,11 +1,11 @@
 """A project's files and state: settings, model, catalogs, samples and sources, each read on first use.
 
 model_state.py    the settings, the model and its outline; abridging.py reduces the model to what pages show
-languages.py      the catalogs and the messages of that model
-state.py          `ProjectState`, which combines the two, and which commands take
+messages.py       the messages of that model; languages.py adds their catalogs and translations
+state.py          `ProjectState`, which combines model and languages, and which commands take
 documents.py      the Document of one locale
 source_files.py   the files of the sources; source_prose.py finds their prose
-text_origins.py   the texts of the model that each place of a source became
+text_origins.py   the texts of the model that each place of a source became; source_paths.py looks them up
 public_prose.py   the prose of the sources without hidden parts, for downloads
 samples.py        the sample manifests of the `examples` setting
 model_writing.py  plans the files of the model folder

@@ -16,12 +16,12 @@ from apiglot.text.description import strip_internal_notes
 from apiglot.workspace.model_state import ModelState
 from apiglot.workspace.source_prose import EnglishProse, SourceProse
 
-_OVERVIEW = ("info", "tag", "server", "variable", "security scheme")
-"""`texts.drop_internal` leaves the texts of these alone."""
+_OVERVIEW_KINDS = ("info", "tag", "server", "variable", "security scheme")
+"""`texts.drop_internal` does not apply to these parts of a document."""
 
 
 class PublicProse(SourceProse):
-    """The REST documents of a project, for readers."""
+    """The REST documents of a project, as the site offers them for download."""
 
     def __init__(self, project: ModelState, files: Iterable[InputFile], other_files: Iterable[InputFile] = ()) -> None:
         """Take the files of one source. The names of its types also depend on `other_files`, read on demand."""
@@ -39,11 +39,13 @@ class PublicProse(SourceProse):
         return withhold_hidden(api, compile_globs(hide)) if hide else Withheld(api=api)
 
     def _get_hide_rules(self) -> tuple[str, ...]:
-        return self._project.config.hide if self.shown.api != self._project.internal.api else ()
+        """Return the `hide` setting, or no rules if it matches nothing in the model."""
+        hides_something = self.shown.api != self._project.internal.api
+        return self._project.config.hide if hides_something else ()
 
     def _read(self, place: ProsePlace, document: ProseDocument) -> EnglishProse:
         prose = super()._read(place, document)
-        if self._project.config.texts.drop_internal and place.owner.kind not in _OVERVIEW:
-            english = copy_syntax(prose.english, strip_internal_notes(prose.english))
-            return prose if english == prose.english else EnglishProse(place, english)
+        if self._project.config.texts.drop_internal and place.owner.kind not in _OVERVIEW_KINDS:
+            stripped = copy_syntax(prose.english, strip_internal_notes(prose.english))
+            return prose if stripped == prose.english else EnglishProse(place, stripped)
         return prose

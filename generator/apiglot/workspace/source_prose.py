@@ -4,14 +4,14 @@ The model leaves out what pages do not show, such as the API's title or the desc
 shows all of it, so a project with a `source` output has further messages.
 
 A text has two addresses. Its "place" is in the document, such as the description of `components.schemas.Pet`. Its
-"path" is in the model, and is what overlays and message contexts name. text_origins.py maps one to the other, so an
-overlay that rewords Pet also rewords it in the exported document. "English" means the source text, in any language.
+"path" is in the model, and is what overlays and message contexts name. source_paths.py maps one to the other, so an
+overlay that rewords Pet also rewords it in the exported document.
 """
 
 from __future__ import annotations
 
 from collections import Counter, defaultdict
-from collections.abc import Iterable, Iterator, Mapping
+from collections.abc import Iterable, Iterator, Mapping, Sequence
 from functools import cached_property
 from typing import NamedTuple
 
@@ -36,7 +36,7 @@ from apiglot.sources.importing import trace_documents
 from apiglot.sources.positions import Positions
 from apiglot.sources.prose.examples import list_example_strings
 from apiglot.sources.prose.files import FileSet
-from apiglot.sources.prose.places import DISPLAY_NAME, REF, ProseDocument, ProsePlace, Trail, is_localized_path
+from apiglot.sources.prose.places import REF, ProseDocument, ProsePlace, Trail, is_localized_path
 from apiglot.sources.prose.withholding import InternalParts, locate_unpublished
 from apiglot.sources.reading.documents import InputFile
 from apiglot.sources.schemas.keywords import INTERNAL
@@ -45,9 +45,8 @@ from apiglot.text.commonmark import CommonMark
 from apiglot.text.contexts import add_contexts
 from apiglot.text.description import parse_description
 from apiglot.text.origins import Origin, get_origins
-from apiglot.workspace.abridging import abridge_model
 from apiglot.workspace.model_state import ModelState
-from apiglot.workspace.text_origins import index_paths, index_texts
+from apiglot.workspace.source_paths import SourcePaths, is_shared_by_operations
 
 _PART = "document."
 """The start of the part in the path of a message that only a source has."""
@@ -55,7 +54,7 @@ _EXAMPLE_HINT = "Optional: a value in an example of the translated document."
 
 
 class EnglishProse(NamedTuple):
-    """The English at one place of a source."""
+    """The source text at one place of a source."""
 
     place: ProsePlace
     english: str
@@ -73,6 +72,10 @@ class EnglishProse(NamedTuple):
         texts = list(iter_texts(parse_description(self.english).blocks))
         return list(zip(self.contexts or [""] * len(texts), texts, strict=True))
 
+    def with_contexts(self, contexts: Sequence[str]) -> EnglishProse:
+        """Return a copy with another msgctxt for each block."""
+        return self._replace(contexts=tuple(contexts) if any(contexts) else ())
+
 
 class SourceProse:
     """The OpenAPI documents and CRDs of a project.
@@ -87,7 +90,7 @@ class SourceProse:
         file_set = FileSet(self._files, project.config.limits)
         self.documents = [ProseDocument(root, file_set, project.config.texts.prose_keys) for root in file_set.roots]
         self._prose: dict[ProseDocument, list[EnglishProse]] = {}
-        self._applied: set[Path] = set()
+        self._paths = SourcePaths(project, lambda: self._positions)
 
     @cached_property
     def _positions(self) -> Positions:
@@ -96,13 +99,13 @@ class SourceProse:
     @cached_property
     def internal_parts(self) -> dict[ProseDocument, InternalParts]:
         """The parts that a copy leaves out, for each document that may have some."""
-        show_internal, hide = self._project.config.show_internal, self._get_hide_rules()
-        obeys_marks = show_internal is not True
+        hide = self._get_hide_rules()
+        obeys_marks = self._project.config.show_internal is not True  # The setting can also be "used-types".
 
         def may_have_internal_parts(document: ProseDocument) -> bool:
             if hide:
                 return True
-            return obeys_marks and _has_marks(document)
+            return obeys_marks and _has_internal_marks(document)
 
         affected = [document for document in self.documents if may_have_internal_parts(document)]
         if not affected:
@@ -121,16 +124,19 @@ class SourceProse:
         if document not in self._prose:
             internal = self.internal_parts.get(document)
             places = document.collect_places(internal.is_removed if internal else None)
-            found = (self._read(place, document) for place in places)
-            texts = [prose for prose in found if prose.english.strip() or prose.place.text.strip()]
+            corrected = (self._read(place, document) for place in places)
+            # An overlay can fill an empty description, or empty one.
+            texts = [prose for prose in corrected if prose.english.strip() or prose.place.text.strip()]
             self._prose[document] = [self._add_harvested_contexts(prose, document) for prose in texts]
         return self._prose[document]
 
     def list_examples(self, document: ProseDocument) -> dict[MessageKey, ProsePlace]:
         """Return the strings in a document's examples by their messages, except in examples with internal parts."""
         internal = self.internal_parts.get(document)
+        if document.root.kind != "document":  # A CRD.
+            return {}
         examples = {}
-        for node in document.iter_nodes() if document.root.kind == "document" else ():
+        for node in document.iter_nodes():
             for place in list_example_strings(node):
                 if internal is None or internal.is_unchanged(place.file, place.pointer):
                     examples[create_example_key(place)] = place
@@ -142,9 +148,9 @@ class SourceProse:
         return prose.build_path((name_document(document),) if has_siblings else ())
 
     def list_links(self, prose: EnglishProse) -> list[Path]:
-        """Return the texts of the model that a text of a document became."""
-        place, msgids = prose.place, set(list_msgids(prose.english))
-        paths = _find_tag_title(place) or self._sort_paths(self._shown_paths.get(place.origin, ()), place)
+        """Return the paths of the model's texts that came from a text of a document, and share a message with it."""
+        msgids = set(list_msgids(prose.english))
+        paths = self._paths.list_shown_paths(prose.place)
         return [path for path in paths if not msgids.isdisjoint(self._iter_msgids(path))]
 
     def locate_in_kind(self, prose: EnglishProse) -> tuple[str, ...]:
@@ -154,31 +160,33 @@ class SourceProse:
             return ()
         # `versions/0/schema/openAPIV3Schema` belongs to the version at `versions/0/name`.
         start = schema.pointer.index("openAPIV3Schema")
-        kind = self._kinds.get(Origin(schema.file.path, (*schema.pointer[: start - 1], "name")))
-        return tuple(map(str, (kind, *schema.pointer[start + 1 :]))) if kind else ()
+        version_pointer = schema.pointer[: start - 1]
+        root_type = self._root_types.get(Origin(schema.file.path, (*version_pointer, "name")))
+        if not root_type:
+            return ()
+        return (str(root_type), *map(str, schema.pointer[start + 1 :]))
 
     @cached_property
-    def _kinds(self) -> Mapping[Origin, str]:
+    def _root_types(self) -> Mapping[Origin, str]:
         """The root type for the name of each version of a CRD. In an XRD, the composite wins over its claim."""
-        resources = sorted(self._positions.api.resources, key=lambda each: "claim" not in each.categories)
-        return {origin: each.definitions[0].name for each in resources for origin in get_origins(each.version)}
+        claims_first = sorted(self._positions.api.resources, key=lambda resource: "claim" not in resource.categories)
+        root_types = {}
+        for resource in claims_first:
+            for origin in get_origins(resource.version):
+                root_types[origin] = resource.definitions[0].name
+        return root_types
 
     def _add_harvested_contexts(self, prose: EnglishProse, document: ProseDocument) -> EnglishProse:
+        """Give each block the context that a harvest recorded for it, unless the settings give it one."""
         contexts = self._project.contexts
         msgids = list_msgids(prose.english) if contexts.harvested else ()
         if not contexts.has_harvested(msgids):
             return prose
         harvested = contexts.list_harvested([self.locate(prose, document), *self.list_links(prose)], msgids)
-        combined = tuple(context or other for (context, _), other in zip(prose.list_blocks(), harvested, strict=True))
-        return prose._replace(contexts=combined if any(combined) else ())
-
-    @cached_property
-    def _shown_paths(self) -> Mapping[Origin, list[Path]]:
-        """The model paths of each place, including those on pages. A REST parameter has one for each operation."""
-        project, whole = self._project, self._positions.api
-        public = project.withhold_internal(whole).api
-        shown = abridge_model(public, project.config, project.edited_types).api
-        return index_paths(self._positions, (whole, shown), project.imported, by_use=True)
+        configured = [context for context, _ in prose.list_blocks()]
+        return prose.with_contexts(
+            [setting or recorded for setting, recorded in zip(configured, harvested, strict=True)]
+        )
 
     def _iter_msgids(self, path: Path) -> Iterator[str]:
         for text in self._model_texts.get(path, ()):
@@ -189,17 +197,11 @@ class SourceProse:
         """The texts at each path of the project's model, which can differ from the sources."""
         texts: defaultdict[Path, list[str]] = defaultdict(list)
         for api in (mark_commonmark(self._project.api, self._rest_sources), self._project.visible.api):
-            for described, path in (*((each, each.path) for each in iter_descriptions(api)), *iter_parameter_uses(api)):
+            for described in iter_descriptions(api):
+                texts[described.path].append(described.text)
+            for described, path in iter_parameter_uses(api):
                 texts[path].append(described.text)
         return texts
-
-    def _sort_paths(self, paths: Iterable[Path], place: ProsePlace) -> list[Path]:
-        """Return the paths of a place, with the texts that are written there before their copies."""
-        return sorted(paths, key=lambda path: not self._is_written_at(path, place))
-
-    def _is_written_at(self, path: Path, place: ProsePlace) -> bool:
-        owner = self._positions.types.get(path.owner)
-        return owner is not None and any(each.contains(place.owner.origin) for each in get_origins(owner.name))
 
     @cached_property
     def _document_counts(self) -> Counter[str]:
@@ -209,7 +211,7 @@ class SourceProse:
         """Return the texts that overlays change, but that have no place in any source."""
         for document in self.documents:
             self.list_prose(document)
-        return sorted(self._corrections.keys() - self._applied)
+        return self._paths.list_unused_corrections()
 
     def extract_other_messages(self, known: Iterable[Message]) -> tuple[Message, ...]:
         """Return the messages of the sources that are not among those of the model, or are optional only there."""
@@ -236,35 +238,34 @@ class SourceProse:
         for document in self.documents:
             names = _index_names(document)
             for prose in self.list_prose(document):
-                if not is_localized_path(prose.place, self._project.config.source_locale):
-                    place = TextPlace(domain=COMMON, file="model/api.yaml")
-                    text, is_name = add_contexts(prose.english, prose.contexts), _is_generated_title(prose, names)
-                    descriptions.append(
-                        Described(text, self.locate(prose, document), place, prose.place.label, is_name)
-                    )
+                if is_localized_path(prose.place, self._project.config.source_locale):
+                    continue
+                text = add_contexts(prose.english, prose.contexts)
+                path = self.locate(prose, document)
+                place = TextPlace(domain=COMMON, file="model/api.yaml")
+                is_name = _is_generated_title(prose, names)
+                descriptions.append(Described(text, path, place, prose.place.label, is_name))
         return descriptions
 
     def _read(self, place: ProsePlace, document: ProseDocument) -> EnglishProse:
         """Return the text of a place, with an overlay's correction and the contexts of `message_contexts`."""
         splits = self._project.config.splits
-        if not splits and not self._corrections:
+        if not splits and not self._paths.corrections:
             return EnglishProse(place, self._mark_syntax(place.text, place, document))
 
-        paths = self._list_paths(place)
-        path = paths[0] if paths and not _is_shared_by_operations(paths) else None
-        english = place.text
-        if corrected := self._find_corrected_path(place, paths):
-            english = self._corrections[corrected]
-            self._applied.update(each for each in paths if self._corrections.get(each) == english)
-        prose = EnglishProse(place, self._mark_syntax(english, place, document))
-        if path is None or not splits:
+        paths = self._paths.list_stored_paths(place)
+        text = self._paths.apply_correction(place, paths)
+        prose = EnglishProse(place, self._mark_syntax(text, place, document))
+        # A context for one operation must not reach the others through a shared component.
+        if not splits or not paths or is_shared_by_operations(paths):
             return prose
-        contexts = tuple(find_context(splits, path.at(number + 1)) for number in range(len(prose.list_blocks())))
-        return prose._replace(contexts=contexts if any(contexts) else ())
+        block_numbers = range(1, len(prose.list_blocks()) + 1)
+        return prose.with_contexts([find_context(splits, paths[0].at(number)) for number in block_numbers])
 
     def _mark_syntax(self, text: str, place: ProsePlace, document: ProseDocument) -> str:
         """Give a text the syntax that the model gives it, so that both have the same messages."""
         is_rest = place.file.document.source in self._rest_sources and document.find_syntax(place) == "commonmark"
+        # A REST document can embed Kubernetes types, whose texts are Go comments: `components.schemas.io.k8s...`.
         is_embedded = any(step.startswith("io.k8s.") for step in place.owner.trail[:3])
         return CommonMark(text) if is_rest and not is_embedded else text
 
@@ -272,78 +273,9 @@ class SourceProse:
     def _rest_sources(self) -> frozenset[str]:
         return list_rest_sources(self._project.imported)
 
-    def _list_paths(self, place: ProsePlace) -> list[Path]:
-        """Return the texts of the model that were imported from a place, or that an overlay can add there."""
-        text = _squeeze(place.text)
-        paths = []
-        for path in _find_tag_title(place) or self._sort_paths(self._stored_paths.get(place.origin, ()), place):
-            imported = _squeeze(self._imported_texts.get(path, ""))
-            # The import joins some texts, and `drop_internal` shortens them.
-            is_start = text and imported and (imported.startswith(text) or text.startswith(imported))
-            if imported == text or (is_start and place.key == "description"):
-                paths.append(path)
-        return [] if place.owner.kind == "path" and not text else paths
 
-    def _find_corrected_path(self, place: ProsePlace, paths: list[Path]) -> Path | None:
-        """Return the model path whose overlay text replaces the text of a place, or None.
-
-        A response that several operations share has one place but several paths. It changes only if overlays give all
-        of them the same text.
-        """
-        uses = paths
-        if not _is_shared_by_operations(paths):
-            # Inline items have two paths: as a type, and as a part of their field.
-            own = [*paths[:1], *(path for path in paths if self._is_written_at(path, place))]
-            if corrected := next((path for path in own if path in self._corrections), None):
-                return corrected
-            is_parent_file = REF in place.owner.trail and "allOf" in place.owner.trail
-            uses = [path for path in paths if path not in own] if is_parent_file else []
-        texts = {self._corrections.get(path) for path in uses}
-        return uses[0] if len(texts) == 1 and None not in texts else None
-
-    @cached_property
-    def _stored_paths(self) -> Mapping[Origin, list[Path]]:
-        """The model paths of each place, as overlays name them. A parameter has the path of its key."""
-        return index_paths(self._positions, [self._positions.api], self._project.imported, by_use=False)
-
-    @cached_property
-    def _imported_texts(self) -> Mapping[Path, str]:
-        return index_texts(self._project.imported)
-
-    @cached_property
-    def _corrections(self) -> Mapping[Path, str]:
-        """The texts that overlays change or add, by their path in the model."""
-        if not self._project.overlays:
-            return {}
-        corrected = index_texts(self._project.api)
-        return {path: text for path, text in corrected.items() if text != self._imported_texts.get(path)}
-
-
-def _is_shared_by_operations(paths: list[Path]) -> bool:
-    """Return whether the paths of a place are copies in several operations, or in several responses of one."""
-    if not paths or not paths[0].owner.startswith(("operations/", "operations.")):
-        return False
-    users = {path.owner for path in paths if path.field == paths[0].field}
-    codes = {path.part.split(".")[1] for path in paths if path.part.startswith("response.")}
-    return len(users) > 1 or len(codes) > 1
-
-
-def _has_marks(document: ProseDocument) -> bool:
+def _has_internal_marks(document: ProseDocument) -> bool:
     return any(INTERNAL.encode() in file.document.data for file in document.list_files())
-
-
-def _find_tag_title(place: ProsePlace) -> list[Path]:
-    """Return the path of a tag's title if a place is for one. A tag that is only used has a title too."""
-    match (*(step for step in place.owner.trail if step != REF), place.key):
-        case ("tags", name, key) if key == DISPLAY_NAME:
-            part = f"tag.{name}.title"
-        case ("tags", name, "summary") if DISPLAY_NAME not in place.owner.value:
-            part = f"tag.{name}.title"
-        case (key,) if key.endswith(DISPLAY_NAME):
-            part = f"tag.{place.text}.title"
-        case _:
-            return []
-    return [Path(owner=f"sources/{place.owner.file.document.source}", part=part)]
 
 
 def _index_names(document: ProseDocument) -> dict[Trail, str]:
@@ -392,23 +324,33 @@ def iter_recorded_messages(pots: Iterable[Catalog]) -> Iterator[Message]:
     The texts that equal a label are all included, since their entries do not say whether the model has them.
     """
     for pot in pots:
-        for entry in pot.entries if pot.domain == UI else ():
-            if place := entry.comment.partition(ALSO_IN_API)[2]:
-                yield Message(msgid=entry.msgid, domain=COMMON, comment=place.partition("\n")[0])
-        for entry in pot.entries if pot.domain == COMMON else ():
-            paths = tuple(map(parse_reference, entry.references))
-            if paths and all(path.owner.startswith("sources/") and path.part.startswith(_PART) for path in paths):
-                flags = (FLAG,) if FLAG in entry.flags else ()
-                yield Message(
-                    msgid=entry.msgid,
-                    msgctxt=entry.msgctxt,
-                    domain=COMMON,
-                    comment=entry.comment,
-                    paths=paths,
-                    file="model/api.yaml",
-                    flags=flags,
-                    is_optional=OPTIONAL in entry.comment or is_example(entry.key),
-                )
+        if pot.domain == UI:
+            yield from _iter_texts_equal_to_labels(pot)
+        elif pot.domain == COMMON:
+            yield from _iter_source_only_messages(pot)
+
+
+def _iter_texts_equal_to_labels(pot: Catalog) -> Iterator[Message]:
+    for entry in pot.entries:
+        _, _, api_comment = entry.comment.partition(ALSO_IN_API)
+        if api_comment:
+            yield Message(msgid=entry.msgid, domain=COMMON, comment=api_comment.partition("\n")[0])
+
+
+def _iter_source_only_messages(pot: Catalog) -> Iterator[Message]:
+    for entry in pot.entries:
+        paths = tuple(map(parse_reference, entry.references))
+        if paths and all(path.owner.startswith("sources/") and path.part.startswith(_PART) for path in paths):
+            yield Message(
+                msgid=entry.msgid,
+                msgctxt=entry.msgctxt,
+                domain=COMMON,
+                comment=entry.comment,
+                paths=paths,
+                file="model/api.yaml",
+                flags=(FLAG,) if FLAG in entry.flags else (),
+                is_optional=OPTIONAL in entry.comment or is_example(entry.key),
+            )
 
 
 def create_example_key(place: ProsePlace) -> MessageKey:
@@ -421,7 +363,3 @@ def name_document(document: ProseDocument) -> str:
     metadata = document.root.value.get("metadata")
     name = metadata.get("name") if isinstance(metadata, dict) else None
     return str(name or document.root.file.path.stem)
-
-
-def _squeeze(text: str) -> str:
-    return " ".join(text.split())

@@ -11,6 +11,7 @@ from __future__ import annotations
 
 from collections import defaultdict
 from collections.abc import Iterable, Iterator
+from itertools import chain
 
 from msgspec.structs import replace
 
@@ -22,15 +23,18 @@ from apiglot.i18n.extraction.texts import (
     iter_parameter_texts,
     iter_parameter_use,
 )
-from apiglot.model.api import Api, Definition, Field
+from apiglot.model.api import Api, Definition, Field, Operation, Parameter
 from apiglot.model.types import Array, Map
 from apiglot.sources.positions import Positions
 from apiglot.text.origins import Origin, get_origins
 
+_LocatedText = tuple[Path, Iterable[Origin]]
+"""The path of a text in the model, and its positions in the sources."""
+
 
 def index_texts(api: Api) -> dict[Path, str]:
     """Return every text of a model, with the boilerplate that pages omit."""
-    return {each.path: each.text for each in iter_descriptions(api)} | find_untrimmed_descriptions(api)
+    return {described.path: described.text for described in iter_descriptions(api)} | find_untrimmed_descriptions(api)
 
 
 def index_paths(positions: Positions, views: Iterable[Api], stored: Api, *, by_use: bool) -> dict[Origin, list[Path]]:
@@ -42,60 +46,104 @@ def index_paths(positions: Positions, views: Iterable[Api], stored: Api, *, by_u
         stored: The project's model, which has the keys of the parameters.
         by_use: Give a REST parameter its path in each operation instead of its key.
     """
-    paths: defaultdict[Origin, dict[Path, None]] = defaultdict(dict)
+    paths_by_origin: defaultdict[Origin, list[Path]] = defaultdict(list)
     for view in views:
-        for path, origins in (*_iter_origins(view), *_iter_parameter_origins(positions, view, stored, by_use=by_use)):
+        located = chain(
+            _locate_texts(view),
+            _locate_schema_descriptions(view),
+            _locate_reason_phrases(view),
+            _locate_parameters(positions, view, stored, by_use=by_use),
+        )
+        for path, origins in located:
             for origin in origins:
-                paths[origin][path] = None
-    return {origin: list(found) for origin, found in paths.items()}
+                paths_by_origin[origin].append(path)
+    return {origin: list(dict.fromkeys(paths)) for origin, paths in paths_by_origin.items()}
 
 
-def _iter_origins(api: Api) -> Iterator[tuple[Path, Iterable[Origin]]]:
-    """Yield the path of each text, except those of parameters, with its positions in the sources."""
+def _locate_texts(api: Api) -> Iterator[_LocatedText]:
+    """Locate the texts that messages are extracted from, except those of parameters."""
     untrimmed = find_untrimmed_descriptions(api)
-    for each in iter_api_texts(replace(api, parameters=())):
-        text = untrimmed.get(each.path, each.text)
-        yield each.path, get_origins(text) if text else get_origins(text)[:1]
-    # An inline object has the place of its field, which comes first.
-    values: dict[Path, Field | Definition] = {}
+    for described in iter_api_texts(replace(api, parameters=())):
+        text = untrimmed.get(described.path, described.text)
+        origins = get_origins(text)
+        # Like a missing description, an empty one has a single place where an overlay's text can go.
+        yield described.path, origins if text else origins[:1]
+
+
+def _locate_schema_descriptions(api: Api) -> Iterator[_LocatedText]:
+    """Locate the descriptions that an overlay can add to types, to fields and to their items."""
+    # An inline object has the same place as its field. The field's path comes first.
+    schemas: dict[Path, Field | Definition] = {}
     for definition in api.definitions():
-        values |= {Path(owner=definition.name, field=each.name): each for each in definition.documented_fields}
-    values |= {Path(owner=each.name): each for each in api.definitions()}
-    for path, value in values.items():
-        if not value.description:
-            yield path, _locate_description(value.name)
-    for path, value in values.items():
-        type_, keys = value.type, []
-        while isinstance(type_, Array | Map):
-            key, type_ = ("items", type_.items) if isinstance(type_, Array) else ("additionalProperties", type_.values)
-            keys.append(key)
-            yield replace(path, part=".".join(["items"] * len(keys))), _locate_description(value.name, *keys)
+        for field in definition.documented_fields:
+            schemas[Path(owner=definition.name, field=field.name)] = field
+    for definition in api.definitions():
+        schemas[Path(owner=definition.name)] = definition
+
+    for path, schema in schemas.items():
+        if not schema.description:
+            yield path, _locate_description(schema.name)
+    for path, schema in schemas.items():
+        yield from _locate_item_descriptions(path, schema)
+
+
+def _locate_item_descriptions(path: Path, schema: Field | Definition) -> Iterator[_LocatedText]:
+    """Locate each level of nested items. In a list of maps, the part `items.items` is `items/additionalProperties`."""
+    type_ = schema.type
+    keys = []
+    while isinstance(type_, Array | Map):
+        if isinstance(type_, Array):
+            keys.append("items")
+            type_ = type_.items
+        else:
+            keys.append("additionalProperties")
+            type_ = type_.values
+        part = ".".join(["items"] * len(keys))
+        yield replace(path, part=part), _locate_description(schema.name, *keys)
+
+
+def _locate_reason_phrases(api: Api) -> Iterator[_LocatedText]:
+    """Locate the descriptions of responses that only repeat HTTP's phrase, such as "OK". They have no messages."""
     for operation in api.operations():
-        for response in (each for each in operation.responses if each.is_reason):
-            path = Path(owner=f"operations/{operation.id}", part=f"response.{response.code}")
-            yield path, get_origins(response.description)
+        for response in operation.responses:
+            if response.is_reason:
+                path = Path(owner=f"operations/{operation.id}", part=f"response.{response.code}")
+                yield path, get_origins(response.description)
 
 
-def _iter_parameter_origins(
-    positions: Positions, view: Api, stored: Api, *, by_use: bool
-) -> Iterator[tuple[Path, Iterable[Origin]]]:
-    """Do the same for parameters. They are matched with the `stored` ones by request, location and name."""
-    names = {each.key: (each.location, each.name) for each in stored.parameters}
-    keys = {(each.request, *names[key]): key for each in stored.operations() for key in each.parameters}
-    shown = {each.key: each for each in view.parameters}
+def _locate_parameters(positions: Positions, view: Api, stored: Api, *, by_use: bool) -> Iterator[_LocatedText]:
+    """Locate the texts of parameters. The traced import may give them other keys than the `stored` model has."""
+    stored_keys = _index_parameter_keys(stored)
+    shown = {parameter.key: parameter for parameter in view.parameters}
     for operation in view.operations():
-        own_keys = positions.operations[operation.request].parameters
-        for own_key, parameter in zip(own_keys, positions.parameters.get(operation.request, ()), strict=False):
+        traced_keys = positions.operations[operation.request].parameters
+        traced_parameters = positions.parameters.get(operation.request, ())
+        for traced_key, parameter in zip(traced_keys, traced_parameters, strict=False):
             if by_use and operation.is_rest:
-                # Pages add the texts of inline alternatives, as the values of an enum.
-                texts = {path: each.text for each, path in iter_parameter_use(shown.get(own_key, parameter), operation)}
-                texts |= {path: each.text for each, path in iter_parameter_use(parameter, operation)}
-                yield from ((path, get_origins(text)) for path, text in texts.items())
-            elif key := keys.get((operation.request, parameter.location, parameter.name)):
-                for each in iter_parameter_texts(replace(parameter, key=key)):
-                    yield each.path, get_origins(each.text)
+                yield from _locate_parameter_use(parameter, shown.get(traced_key, parameter), operation)
+            elif key := stored_keys.get((operation.request, parameter.location, parameter.name)):
+                for described in iter_parameter_texts(replace(parameter, key=key)):
+                    yield described.path, get_origins(described.text)
                 if not parameter.description:
                     yield Path(owner=f"parameters/{key}"), _locate_description(parameter.name)
+
+
+def _index_parameter_keys(api: Api) -> dict[tuple[str, str, str], str]:
+    """Return the key of each parameter by request, location and name, such as `("GET /pets", "query", "limit")`."""
+    parameters = {parameter.key: parameter for parameter in api.parameters}
+    keys: dict[tuple[str, str, str], str] = {}
+    for operation in api.operations():
+        for key in operation.parameters:
+            keys[operation.request, parameters[key].location, parameters[key].name] = key
+    return keys
+
+
+def _locate_parameter_use(traced: Parameter, shown: Parameter, operation: Operation) -> Iterator[_LocatedText]:
+    """Locate a parameter's texts in one operation. Pages add those of inline alternatives, as the values of an enum."""
+    texts = {path: described.text for described, path in iter_parameter_use(shown, operation)}
+    texts |= {path: described.text for described, path in iter_parameter_use(traced, operation)}
+    for path, text in texts.items():
+        yield path, get_origins(text)
 
 
 def _locate_description(name: str, *keys: str) -> list[Origin]:

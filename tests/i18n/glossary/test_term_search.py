@@ -3,7 +3,7 @@
 import pytest
 from apiglot.i18n.glossary.term_search import TermSearch
 from apiglot.i18n.glossary.terms import Glossary
-from apiglot.workspace.languages import shipped_catalogs
+from apiglot.workspace.messages import shipped_catalogs
 
 
 @pytest.mark.parametrize(

@@ -4,8 +4,8 @@ from __future__ import annotations
 
 from collections.abc import Collection, Iterator, Sequence
 
+from apiglot.commands.translating.catalog_merge import merge_project
 from apiglot.commands.translating.selectors import Selectors
-from apiglot.commands.translating.updating import merge_project
 from apiglot.config import FILE_NAME
 from apiglot.errors import ConfigError, QueryError
 from apiglot.i18n.extraction.texts import ARCHIVE

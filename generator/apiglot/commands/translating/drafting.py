@@ -13,8 +13,8 @@ from collections.abc import Callable, Sequence
 from dataclasses import dataclass, field
 
 from apiglot.bundled import bundled_path
+from apiglot.commands.translating.catalog_merge import merge_project, plan_catalogs
 from apiglot.commands.translating.draft_store import LOCK_TIMEOUT, DraftStore
-from apiglot.commands.translating.updating import merge_project, plan_catalogs
 from apiglot.config import language_of
 from apiglot.errors import ConfigError
 from apiglot.files.locking import write_project

@@ -13,12 +13,13 @@ from __future__ import annotations
 import posixpath
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from pathlib import Path
+from typing import NamedTuple
 
 from msgspec.structs import replace
 
-from apiglot.commands.translating.separating import Separation
+from apiglot.commands.translating.catalog_merge import merge_project, plan_catalogs
+from apiglot.commands.translating.separating import Separated, Separation
 from apiglot.commands.translating.twins import Twins
-from apiglot.commands.translating.updating import merge_project, plan_catalogs
 from apiglot.errors import ConfigError
 from apiglot.files.plan import Plan, merge_plans, plan_files, read_files
 from apiglot.harvest.api_index import ApiIndex
@@ -39,6 +40,7 @@ from apiglot.i18n.checks.finding import CheckContext
 from apiglot.i18n.extraction.texts import ARCHIVE
 from apiglot.i18n.po.entries import Catalog, MessageKey, PoEntry
 from apiglot.i18n.review.drafts import SkippedDraft, accept_drafts, selector_names
+from apiglot.model.api import Api
 from apiglot.workspace.state import ProjectState
 
 
@@ -81,61 +83,102 @@ def plan_harvest(  # noqa: PLR0913 - the last three are options of the command
         ConfigError: a page does not exist, or the project does not have the locale.
         CatalogError: a catalog or the attribution file cannot be read.
     """
-    languages, api = project.languages, project.visible.api
-    languages.require_target(locale)
-    credited = read_attributions(project.root, project.config.paths.locales, locale)
+    api = project.visible.api
+    root, folder = project.root, project.config.paths.locales
+    project.languages.require_target(locale)
+    credited = read_attributions(root, folder, locale)
+    harvester, twins, loaded, skipped = _read_pages(project, api, locale, pages, source_pages, accept=accept)
+
+    readings = Readings(root, folder, locale)
+    separation = Separation(project, locale, merge_project(project), twins)
+    separated = separation.separate(harvester.finish(), harvester.seen, readings.stored)
+    project = separated.project  # It has the new message contexts.
+
+    candidates = rank_candidates(separated.reports)
+    filled = _fill_catalogs(separated.merged.catalogs, locale, candidates)
+    if accept:
+        edits = rank_candidates(report for report in separated.reports if report.page in twins.edited_names)
+        filled = _apply_edits(filled, edits, project.languages.check_context(locale))
+    result = replace(_create_report(separated, locale, filled, loaded, twins), skipped=skipped)
+    replaceable = _index_replaceable_pages(loaded, result.pages)
+    if accept:
+        filled, result = _accept_pages(filled, result, project.languages.check_context(locale))
+
+    catalogs = tuple(filled.get(catalog.where, catalog) for catalog in separated.merged.catalogs)
+    changes = plan_catalogs(project, replace(separated.merged, catalogs=catalogs))
+    replaceable |= twins.list_referenced_files(replaceable)
+    changes = merge_plans(changes, plan_record(root, folder, locale, replaceable))
+    changes = merge_plans(changes, separated.plan, readings.plan_adding(separation.partial))
+    if candidates and attribution is not None and attribution not in credited:
+        changes = merge_plans(changes, _plan_attribution(project, locale, attribution))
+    return changes, result
+
+
+class _ReadPages(NamedTuple):
+    harvester: DocumentHarvester
+    twins: Twins
+    loaded: list[HarvestedPage]
+    """The pages and documents that the harvester was given, in the order of its reports."""
+    skipped: int
+    """The number of files that were left out because Apiglot generated them."""
+
+
+def _read_pages(  # noqa: PLR0913 - the arguments of `plan_harvest`
+    project: ProjectState, api: Api, locale: str, pages: Iterable[Path], source_pages: Iterable[Path], *, accept: bool
+) -> _ReadPages:
+    languages = project.languages
     messages = (*languages.messages, *languages.optional_messages)
     pages, source_pages = tuple(pages), tuple(source_pages)
     twins = Twins(project, locale, pages, source_pages)
-    reviewed = {entry.key for file in languages.catalogs.of(locale) for entry in file.entries if entry.is_published}
+    reviewed: set[MessageKey] = set()
+    for catalog in languages.catalogs.of(locale):
+        reviewed.update(entry.key for entry in catalog.entries if entry.is_published)
     harvester = DocumentHarvester(api, messages, languages.check_context(locale), twins.index_kinds(), reviewed)
-    found = list(load_pages(pages, source_pages, ApiIndex(api), documents=twins.paths))
-    loaded = [page for page in found if not _is_skipped(page, project, locale, accept=accept)]
+
+    all_pages = list(load_pages(pages, source_pages, ApiIndex(api), documents=twins.paths))
+    loaded = [page for page in all_pages if not _is_skipped(page, project, locale, accept=accept)]
     for page in loaded:
         harvester.add_file(page)
-    found += twins.generated
-    documents = twins.add_to(harvester)
-    found, loaded = found + documents, loaded + documents
+    skipped = len(all_pages) - len(loaded) + len(twins.generated)
+    loaded += twins.add_to(harvester)
+    return _ReadPages(harvester, twins, loaded, skipped)
 
-    readings = Readings(project.root, project.config.paths.locales, locale)
-    separation = Separation(project, locale, merge_project(project), twins)
-    separated = separation.separate(harvester.finish(), harvester.seen, readings.stored)
-    project, merged, reports = separated.project, separated.merged, separated.reports
-    languages = project.languages
 
-    candidates = rank_candidates(reports)
-    filled = {
-        catalog.where: catalog.mapped(lambda entry: store_candidates(entry, candidates.get(entry.key, ())))
-        for catalog in merged.catalogs
-        if catalog.locale == locale and catalog.domain != ARCHIVE
-    }
-    if accept:
-        edits = rank_candidates(page for page in reports if page.page in twins.edited_names)
-        filled = _apply_edits(filled, edits, languages.check_context(locale))
-    entries = {entry.key: entry for catalog in filled.values() for entry in catalog.entries}
-    reports = tuple(replace(page, texts=tuple(mark_kept(text, entries) for text in page.texts)) for page in reports)
-    recorded = read_harvested(project.root, project.config.paths.locales, locale)
-    earlier = {entry.key: entry for catalog in merged.catalogs if catalog.where in filled for entry in catalog.entries}
-    kept = {key: entry for key, entry in earlier.items() if entry.msgstr == entries[key].msgstr}
-    unused_edits = tuple(_find_unused_edits(zip(loaded, reports, strict=True), recorded, twins.edited_names, kept))
-    reports = tuple(map(_explain_refusal, loaded, reports))
-    skipped = len(found) - len(loaded)
-    result = Harvest(
-        locale=locale, pages=reports, skipped=skipped, divided=separated.divided, unused_edits=unused_edits
+def _fill_catalogs(
+    catalogs: Iterable[Catalog], locale: str, candidates: Mapping[MessageKey, Sequence[Candidate]]
+) -> dict[str, Catalog]:
+    """Return a locale's catalogs by path, with the candidates stored in their entries."""
+    filled = {}
+    for catalog in catalogs:
+        if catalog.locale == locale and catalog.domain != ARCHIVE:
+            filled[catalog.where] = catalog.mapped(lambda entry: store_candidates(entry, candidates.get(entry.key, ())))
+    return filled
+
+
+def _create_report(
+    separated: Separated, locale: str, filled: Mapping[str, Catalog], pages: Sequence[HarvestedPage], twins: Twins
+) -> Harvest:
+    """Report which texts of the pages reached the `filled` catalogs."""
+    before = _index_entries(catalog for catalog in separated.merged.catalogs if catalog.where in filled)
+    after = _index_entries(filled.values())
+    unchanged = {key: entry for key, entry in before.items() if entry.msgstr == after[key].msgstr}
+    reports = []
+    for report in separated.reports:
+        texts = tuple(mark_kept(text, after) for text in report.texts)
+        reports.append(replace(report, texts=texts))
+
+    recorded = read_harvested(separated.project.root, separated.project.config.paths.locales, locale)
+    unused_edits = _find_unused_edits(zip(pages, reports, strict=True), recorded, twins.edited_names, unchanged)
+    return Harvest(
+        locale=locale,
+        pages=tuple(map(_explain_refusal, pages, reports)),
+        divided=separated.divided,
+        unused_edits=tuple(unused_edits),
     )
-    if accept:
-        filled, result = _accept_pages(filled, result, languages.check_context(locale))
-    changes = plan_catalogs(project, replace(merged, catalogs=tuple(filled.get(c.where, c) for c in merged.catalogs)))
-    replaceable = {
-        page.digest: page.name for page, report in zip(loaded, reports, strict=True) if _is_replaceable(page, report)
-    }
-    replaceable |= twins.list_referenced_files(replaceable)
-    changes = merge_plans(changes, plan_record(project.root, project.config.paths.locales, locale, replaceable))
-    changes = merge_plans(changes, separated.plan, readings.plan_adding(separation.partial))
-    if candidates and attribution is not None and attribution not in credited:
-        credit = _plan_attribution(project, locale, attribution)
-        changes = merge_plans(changes, credit)
-    return changes, result
+
+
+def _index_entries(catalogs: Iterable[Catalog]) -> dict[MessageKey, PoEntry]:
+    return {entry.key: entry for catalog in catalogs for entry in catalog.entries}
 
 
 def _apply_edits(
@@ -148,17 +191,20 @@ def _apply_edits(
         if entry.obsolete or not candidates or entry.msgstr == candidates[0].msgstr:
             return entry
         # The edits have just been quoted as alternatives.
-        emptied = entry.without_text().without_alternatives(*(each.msgstr for each in candidates))
+        emptied = entry.without_text().without_alternatives(*(candidate.msgstr for candidate in candidates))
         return store_candidates(emptied, candidates).with_alternatives(*entry.forms)
 
-    def choose(old: Catalog, drafts: Catalog, accepted: Catalog) -> Catalog:
-        rows = zip(old.entries, drafts.entries, accepted.entries, strict=True)
-        return replace(old, entries=tuple(entry if result.fuzzy else draft for entry, draft, result in rows))
+    def keep_acceptable(old: Catalog, edited: Catalog, trial: Catalog) -> Catalog:
+        entries = []
+        for old_entry, edited_entry, trial_entry in zip(old.entries, edited.entries, trial.entries, strict=True):
+            entries.append(old_entry if trial_entry.fuzzy else edited_entry)
+        return replace(old, entries=tuple(entries))
 
     # Accept the edits on trial. An entry whose edit would stay fuzzy keeps its old text.
     corrected = [catalog.mapped(correct) for catalog in catalogs.values()]
     accepted, _ = accept_drafts(corrected, lambda _, entry: entry.key in edits, {context.locale: context})
-    return dict(zip(catalogs, map(choose, catalogs.values(), corrected, accepted), strict=True))
+    results = map(keep_acceptable, catalogs.values(), corrected, accepted)
+    return dict(zip(catalogs, results, strict=True))
 
 
 def _is_skipped(page: HarvestedPage, project: ProjectState, locale: str, *, accept: bool) -> bool:
@@ -179,7 +225,8 @@ def _find_unused_edits(
     # A page has a shorter name if it is given by itself, instead of with its folder.
     file_names = set(map(posixpath.basename, (*recorded.values(), *edited)))
     for page, report in pages:
-        if page.digest and page.digest not in recorded and posixpath.basename(page.name) in file_names:
+        has_new_content = page.digest and page.digest not in recorded
+        if has_new_content and posixpath.basename(page.name) in file_names:
             yield from (f"{page.name}: {text.label}" for text in report.texts if not is_stored(text, entries))
 
 
@@ -195,26 +242,31 @@ def _accept_pages(
     candidates = rank_candidates(result.pages)
 
     def is_published(catalog: Catalog, entry: PoEntry) -> bool:
-        texts = [each.msgstr for each in candidates.get(entry.key, ()) if each.is_published and each.is_usable]
+        usable = [candidate for candidate in candidates.get(entry.key, ()) if candidate.is_usable]
+        texts = [candidate.msgstr for candidate in usable if candidate.is_published]
         return entry.msgstr in texts and is_harvested(catalog, entry)
 
+    # A team has already published the texts of its own document, so warnings do not hold those back.
     accepted, _ = accept_drafts(catalogs.values(), is_published, {result.locale: context}, doubtful=True)
     accepted, skipped = accept_drafts(accepted, is_harvested, {result.locale: context})
     count = _count_fuzzy(catalogs.values()) - _count_fuzzy(accepted)
-    reasons = {each.key: each for each in skipped}
-    reports = tuple(
-        replace(page, texts=tuple(_mark_skipped(text, reasons) for text in page.texts)) for page in result.pages
-    )
-    result = replace(result, pages=reports, accepted=count, unaccepted=len(skipped))
+    reasons = {draft.key: draft for draft in skipped}
+    reports = []
+    for page in result.pages:
+        texts = tuple(_mark_skipped(text, reasons) for text in page.texts)
+        reports.append(replace(page, texts=texts))
+    result = replace(result, pages=tuple(reports), accepted=count, unaccepted=len(skipped))
     return dict(zip(catalogs, accepted, strict=True)), result
 
 
 def _mark_skipped(outcome: Outcome, skipped: Mapping[MessageKey, SkippedDraft]) -> Outcome:
     """Report a description as doubtful if a part of it was not accepted, and so stays off the pages."""
-    held = next((skipped[each.key] for each in outcome.found if each.key in skipped), None)
-    if held is None or outcome.state != "taken":
-        return outcome
-    return replace(outcome, state="doubtful", why=held.detail or held.reason)
+    if outcome.state == "taken":
+        for candidate in outcome.found:
+            if candidate.key in skipped:
+                draft = skipped[candidate.key]
+                return replace(outcome, state="doubtful", why=draft.detail or draft.reason)
+    return outcome
 
 
 def _count_fuzzy(catalogs: Iterable[Catalog]) -> int:
@@ -229,11 +281,19 @@ def _explain_refusal(page: HarvestedPage, report: PageReport) -> PageReport:
     return replace(report, problem=f"most of its texts have no place in the API, so no export replaces it; {advice}")
 
 
+def _index_replaceable_pages(pages: Sequence[HarvestedPage], reports: Sequence[PageReport]) -> dict[str, str]:
+    """Return the name of each page that an export may replace, by its digest."""
+    return {
+        page.digest: page.name for page, report in zip(pages, reports, strict=True) if _is_replaceable(page, report)
+    }
+
+
 def _is_replaceable(page: HarvestedPage, report: PageReport) -> bool:
     """Return whether an export may replace a page: most of its texts must belong to a part of the API."""
     if not page.digest:
         return False
     if not report.texts:
+        # An index has no texts to lose. A reference page has some, which were not recognized.
         return not page.is_reference
     orphans = sum(text.state == "orphan" for text in report.texts)
     return orphans < len(report.texts) - orphans

@@ -20,8 +20,8 @@ from typing import NamedTuple
 
 from msgspec.structs import replace
 
+from apiglot.commands.translating.catalog_merge import list_catalog_messages
 from apiglot.commands.translating.twins import Twins
-from apiglot.commands.translating.updating import list_catalog_messages
 from apiglot.files.plan import Plan, plan_files
 from apiglot.harvest.dividing import (
     UNTRANSLATED,
@@ -59,22 +59,38 @@ class Separated(NamedTuple):
     """The number of messages that were divided."""
 
 
+class _Evidence(NamedTuple):
+    """The readings by which messages are divided."""
+
+    readings: Mapping[Spot, str]
+    """The translation that this harvest found at each spot, without white space, or `UNTRANSLATED`."""
+    edited: Collection[Spot]
+    """The spots whose reading is a person's edit of a document that Apiglot generated."""
+    earlier: set[Reading]
+    """The digests of the readings of earlier harvests."""
+
+
 class Separation:
     """Compares the translations that the places of each message were given.
 
     Attributes:
-        partial: What was read of the messages that have further places, for a later harvest of those.
+        partial: The readings of messages that also have unread spots. The caller stores them for later harvests.
     """
 
     def __init__(self, project: ProjectState, locale: str, merged: Merged, twins: Twins) -> None:
         self.partial: set[Reading] = set()
-        self._project, self._locale, self._merged, self._twins = project, locale, merged, twins
+        self._project = project
+        self._locale = locale
+        self._merged = merged
+        self._twins = twins
         self._entries = _index_entries(merged.catalogs, locale)
         self._occurrences: dict[MessageKey, list[Occurrence]] = {}
         for key, occurrence in (*twins.iter_occurrences(), *_iter_model_occurrences(project)):
             self._occurrences.setdefault(key, []).append(occurrence)
-        self._keys = {each.spot: key for key, occurrences in self._occurrences.items() for each in occurrences}
-        self._taken = set(self._occurrences) | {key for catalog in merged.catalogs for key in catalog.by_key}
+        self._keys_by_spot: dict[Spot, MessageKey] = {}
+        for key, occurrences in self._occurrences.items():
+            self._keys_by_spot |= {occurrence.spot: key for occurrence in occurrences}
+        self._used_keys = set(self._occurrences) | {key for catalog in merged.catalogs for key in catalog.by_key}
 
     def separate(self, reports: tuple[PageReport, ...], seen: Iterable[Spot], earlier: set[Reading]) -> Separated:
         """Divide the messages that need it.
@@ -85,20 +101,21 @@ class Separation:
             earlier: The `partial` of earlier harvests.
         """
         # A CRD is read through the model, which can have one message for places that the source tells apart.
-        reports = _move_candidates(reports, self._keys)
-        found, edited = self._collect_translations(reports, seen)
+        reports = _move_candidates(reports, self._keys_by_spot)
+        evidence = self._collect_evidence(reports, seen, earlier)
         divisions = {}
         for key, occurrences in self._occurrences.items():
             context, _ = key
             # The places that share a context of the settings do so on purpose.
-            is_configured = context in self._project.contexts.splits.values()
-            if not is_configured and (division := self._divide(key, occurrences, found, edited, earlier)):
+            if context in self._project.contexts.splits.values():
+                continue
+            if division := self._divide(key, occurrences, evidence):
                 divisions[key] = division
 
-        keys: dict[Spot, MessageKey] = {}
+        new_keys: dict[Spot, MessageKey] = {}
         for (_, msgid), division in divisions.items():
-            keys |= {spot: (context, msgid) for spot, context in division.contexts.items()}
-        reports = _move_candidates(reports, keys)
+            new_keys |= {spot: (context, msgid) for spot, context in division.contexts.items()}
+        reports = _move_candidates(reports, new_keys)
         project = self._add_contexts(divisions) if divisions else self._project
         plan = self._plan_file(project) if divisions else Plan()
         return Separated(project, self._merge(project.languages, divisions, reports), reports, plan, len(divisions))
@@ -122,80 +139,80 @@ class Separation:
             return self._merged
         return merge_catalogs(pots, catalogs, messages, languages.layout, languages.find_earlier_text)
 
-    def _collect_translations(
-        self, reports: Sequence[PageReport], seen: Iterable[Spot]
-    ) -> tuple[dict[Spot, str], set[Spot]]:
-        """Return the translation of each block that was read, and those that are edits of a generated document."""
+    def _collect_evidence(
+        self, reports: Sequence[PageReport], seen: Iterable[Spot], earlier: set[Reading]
+    ) -> _Evidence:
         candidates: dict[Spot, list[Candidate]] = {}
         edited = set()
         for page in reports:
-            for candidate in (candidate for text in page.texts for candidate in text.found):
-                candidates.setdefault(candidate.spot, []).append(candidate)
-                if page.page in self._twins.edited_names:
-                    edited.add(candidate.spot)
+            for text in page.texts:
+                for candidate in text.found:
+                    candidates.setdefault(candidate.spot, []).append(candidate)
+                    if page.page in self._twins.edited_names:
+                        edited.add(candidate.spot)
 
-        found = dict.fromkeys(seen, UNTRANSLATED)
+        readings = dict.fromkeys(seen, UNTRANSLATED)
         for spot, alternatives in candidates.items():
-            ((best, *_), *_) = rank_candidates_of(alternatives).values()
+            ranking = next(iter(rank_candidates_of(alternatives).values()))
+            best = ranking[0]
             if best.previous and spot not in edited:
-                found.pop(spot, None)  # It translates another text, and so says nothing about this one.
+                readings.pop(spot, None)  # It translates an earlier source text, and so says nothing about this one.
             else:
-                text = reduce_text(best.msgstr)
-                found[spot] = UNTRANSLATED if text == reduce_text(best.key[1]) else text
-        return found, edited
+                _, msgid = best.key
+                translation = reduce_text(best.msgstr)
+                readings[spot] = UNTRANSLATED if translation == reduce_text(msgid) else translation
+        return _Evidence(readings, edited, earlier)
 
-    def _divide(
-        self,
-        key: MessageKey,
-        occurrences: Sequence[Occurrence],
-        found: Mapping[Spot, str],
-        edited: Collection[Spot],
-        earlier: set[Reading],
-    ) -> Division | None:
+    def _divide(self, key: MessageKey, occurrences: Sequence[Occurrence], evidence: _Evidence) -> Division | None:
         """Return the new contexts of one message, or None if it needs none. This also adds to `partial`."""
-        readings = read_occurrences(occurrences, found)
+        readings = read_occurrences(occurrences, evidence.readings)
         if not readings:
             return None
-        entry, (_, msgid) = self._entries.get(key), key
-        stored = reduce_text(entry.msgstr) if entry and has_own_text(entry) and not entry.has_english else UNTRANSLATED
+        _, msgid = key
+        stored = self._get_stored_translation(key)
+        unread = [spot for spot in _list_expected_spots(occurrences, evidence) if spot not in readings]
+        edits = [spot for spot in readings if spot in evidence.edited]
 
-        # A text of the model is no further place if the documents that it comes from were read.
-        in_sources = [each.spot for each in occurrences if each.links is not None]
-        in_model = [each.spot for each in occurrences if each.links is None]
-        is_from_sources = any(spot in found for spot in in_sources)
-        unread = [spot for spot in (in_sources if is_from_sources else in_model) if spot not in readings]
-        edits = [spot for spot in readings if spot in edited]
         # Pages can be harvested one at a time, so a later run needs to know what this one read.
         if unread and not edits:
-            self.partial.update(sign_reading(spot.place, msgid, found[spot]) for spot in readings if spot in found)
+            for spot in readings:
+                if spot in evidence.readings:  # The others were read through their links.
+                    self.partial.add(sign_reading(spot.place, msgid, evidence.readings[spot]))
+        readings = _recall_readings(occurrences, msgid, stored, evidence.earlier) | readings
 
-        # Earlier runs kept only digests. They can confirm the catalog's text, or that a spot was untranslated.
-        known: dict[Spot, str] = {}
-        for spot in (each.spot for each in occurrences):
-            for text in (stored, UNTRANSLATED):
-                if sign_reading(spot.place, msgid, text) in earlier:
-                    known.setdefault(spot, text)
-        readings = read_occurrences(occurrences, known) | readings
         if edits:
             # The other places of a generated document have the translation of the catalog.
             readings |= dict.fromkeys(unread, stored)
-            stored = stored if stored in readings.values() else UNTRANSLATED
+            if stored not in readings.values():
+                # Every place was edited. `divide_message` would take `stored` for a translator's choice, and keep it.
+                stored = UNTRANSLATED
 
-        division = divide_message(key, occurrences, readings, stored, self._taken)
+        division = divide_message(key, occurrences, readings, stored, self._used_keys)
         if division:
             # Only `--accept` lets an edit replace the text that it corrects.
             division.inheriting.update(division.contexts[spot] for spot in edits)
         return division
 
+    def _get_stored_translation(self, key: MessageKey) -> str:
+        """Return the translator's text in the catalog, in the form of a reading."""
+        entry = self._entries.get(key)
+        if entry and has_own_text(entry) and not entry.has_english:
+            return reduce_text(entry.msgstr)
+        return UNTRANSLATED
+
     def _add_contexts(self, divisions: Mapping[MessageKey, Division]) -> ProjectState:
+        """Return a copy of the project that has the new contexts, but still the stored catalogs."""
         mixed = self._find_mixed_links()
         changes: dict[Spot, MessageKey] = {}
-        for (old, msgid), (contexts, _) in divisions.items():
+        for key, division in divisions.items():
+            _, msgid = key
+            contexts = division.contexts
             changes |= {spot: (context, msgid) for spot, context in contexts.items() if spot not in mixed}
-            for spot, _, links in self._occurrences[old, msgid]:
-                # A place of a source needs no entry if the text that it became has one, and then follows that text.
-                if contexts[spot] in (contexts.get(link) for link in links or () if link not in mixed):
-                    changes[spot] = ("", msgid)
+            for occurrence in self._occurrences[key]:
+                # A spot of a source inherits the context of its links, so the same context need not be recorded for it.
+                inherited = [contexts.get(link) for link in occurrence.links or () if link not in mixed]
+                if contexts[occurrence.spot] in inherited:
+                    changes[occurrence.spot] = ("", msgid)
         project = copy(self._project)
         project.contexts = self._project.contexts.reassign(changes)
         project.languages = ProjectLanguages(project)
@@ -204,11 +221,12 @@ class Separation:
 
     def _find_mixed_links(self) -> set[Spot]:
         """Return the blocks of the model that stand for places with different messages. They keep their context."""
-        keys: dict[Spot, set[MessageKey]] = {}
+        keys_by_link: dict[Spot, set[MessageKey]] = {}
         for key, occurrences in self._occurrences.items():
-            for link in (link for each in occurrences for link in each.links or ()):
-                keys.setdefault(link, set()).add(key)
-        return {link for link, found in keys.items() if len(found) > 1}
+            for occurrence in occurrences:
+                for link in occurrence.links or ():
+                    keys_by_link.setdefault(link, set()).add(key)
+        return {link for link, keys in keys_by_link.items() if len(keys) > 1}
 
     def _plan_file(self, project: ProjectState) -> Plan:
         path = f"{project.config.paths.model}/{HARVESTED_CONTEXTS}"
@@ -216,6 +234,26 @@ class Separation:
         existing = {} if content is None else {path: content}
         text = format_harvested_contexts(project.contexts, project.model_texts.get(HARVESTED_CONTEXTS, ""))
         return plan_files({path: text}, existing, taken_in=existing)
+
+
+def _list_expected_spots(occurrences: Sequence[Occurrence], evidence: _Evidence) -> list[Spot]:
+    """Return the spots that a complete harvest reads: those of the sources if it read any, else those of the model."""
+    in_sources = [occurrence.spot for occurrence in occurrences if occurrence.links is not None]
+    if any(spot in evidence.readings for spot in in_sources):
+        return in_sources
+    return [occurrence.spot for occurrence in occurrences if occurrence.links is None]
+
+
+def _recall_readings(
+    occurrences: Sequence[Occurrence], msgid: str, stored: str, earlier: set[Reading]
+) -> dict[Spot, str]:
+    """Return the readings of earlier runs. Their digests can only confirm the `stored` text, or that there was none."""
+    confirmed: dict[Spot, str] = {}
+    for occurrence in occurrences:
+        for text in (stored, UNTRANSLATED):
+            if sign_reading(occurrence.spot.place, msgid, text) in earlier:
+                confirmed.setdefault(occurrence.spot, text)
+    return read_occurrences(occurrences, confirmed)
 
 
 def _index_entries(catalogs: Iterable[Catalog], locale: str) -> dict[MessageKey, PoEntry]:
@@ -243,9 +281,11 @@ def _add_entries(catalog: Catalog, divisions: Mapping[MessageKey, Division], *, 
         if entry.obsolete or entry.key not in divisions:
             entries.append(entry)
             continue
-        contexts, inheriting = divisions[entry.key]
-        for context in dict.fromkeys((entry.msgctxt, *filter(None, contexts.values()))):
-            if not is_harvested or context in inheriting or (context == entry.msgctxt and not has_own_text(entry)):
+        division = divisions[entry.key]
+        new_contexts = [context for context in division.contexts.values() if context]
+        for context in dict.fromkeys((entry.msgctxt, *new_contexts)):
+            is_untranslated_original = context == entry.msgctxt and not has_own_text(entry)
+            if not is_harvested or context in division.inheriting or is_untranslated_original:
                 entries.append(replace(entry, msgctxt=context))
             else:
                 entries.append(PoEntry(msgctxt=context, msgid=entry.msgid))
@@ -258,10 +298,13 @@ def _move_candidates(reports: Iterable[PageReport], keys: Mapping[Spot, MessageK
     def move(candidate: Candidate) -> Candidate:
         if candidate.spot not in keys:
             return candidate
-        context, msgid = keys[candidate.spot][0], candidate.key[1]
-        return replace(candidate, key=create_whole_key(msgid, context) if is_whole(candidate.key) else (context, msgid))
+        context, _ = keys[candidate.spot]
+        _, msgid = candidate.key
+        key = create_whole_key(msgid, context) if is_whole(candidate.key) else (context, msgid)
+        return replace(candidate, key=key)
 
     def move_all(page: PageReport) -> PageReport:
-        return replace(page, texts=tuple(replace(text, found=tuple(map(move, text.found))) for text in page.texts))
+        texts = [replace(text, found=tuple(map(move, text.found))) for text in page.texts]
+        return replace(page, texts=tuple(texts))
 
     return tuple(map(move_all, reports))

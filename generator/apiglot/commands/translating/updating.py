@@ -4,13 +4,12 @@ This is gettext's xgettext and msgmerge in one step: a new description gets an e
 translation as fuzzy. The optional steps follow in this order: `--review`, `--proposals`, `--accept`, drafts from known
 sentences, and `--fix`.
 
-A "label" is a UI string. "Hints" are the generated comments, references and flags of an entry. The "archive" is the PO
-file of a locale's obsolete entries.
+A "label" is a UI string. catalog_merge.py has the merge itself, and plans the files.
 """
 
 from __future__ import annotations
 
-from collections.abc import Callable, Collection, Iterable, Iterator, Mapping, Sequence
+from collections.abc import Callable, Iterable, Iterator, Sequence
 from functools import partial
 from pathlib import Path
 from typing import Literal, NamedTuple, TypeVar
@@ -19,8 +18,14 @@ from msgspec.structs import replace
 
 from apiglot.bundled import bundled_path
 from apiglot.commands.publishing.labels import find_labels, find_unlisted_labels, find_unused_labels
-from apiglot.commands.translating.lost_drafts import check_lost_drafts, find_lost_drafts
-from apiglot.commands.translating.mixed_entries import repair_mixed_entries
+from apiglot.commands.translating.catalog_merge import (
+    find_settled_files,
+    merge_project,
+    plan_catalogs,
+    read_marked_labels,
+    read_recorded_labels,
+)
+from apiglot.commands.translating.lost_drafts import check_lost_drafts
 from apiglot.commands.translating.reviewing import (
     ReviewItem,
     TermUse,
@@ -38,37 +43,25 @@ from apiglot.commands.translating.reviewing import (
     warn_of_several_languages,
 )
 from apiglot.commands.translating.selectors import TERM_PREFIX, Selection, Selectors
-from apiglot.config import FILE_NAME
-from apiglot.errors import ApiglotError, CatalogError, ConfigError
-from apiglot.files.plan import Plan, plan_files, read_tree, refuse_to_overwrite
+from apiglot.errors import ApiglotError, ConfigError
+from apiglot.files.plan import Plan, plan_files, read_tree
 from apiglot.i18n.built_in.descriptions import read_built_in_catalogs
 from apiglot.i18n.catalogs.folder import Layout, read_catalogs
-from apiglot.i18n.catalogs.model_written import format_model_written, read_model_written
-from apiglot.i18n.catalogs.round_trips import has_same_translations, is_rebuilt_by_tool
 from apiglot.i18n.checks.finding import CheckContext
 from apiglot.i18n.checks.formatting import apply_safe_fixes
 from apiglot.i18n.checks.unread_copies import check_unread_copies
-from apiglot.i18n.extraction.messages import Message
-from apiglot.i18n.extraction.texts import ARCHIVE, UI
-from apiglot.i18n.extraction.urls import offer_urls
+from apiglot.i18n.extraction.texts import UI
 from apiglot.i18n.glossary.tbx import export_tbx
-from apiglot.i18n.merging.merge import Merged, MergeReport, merge_catalogs
+from apiglot.i18n.merging.merge import Merged, MergeReport
 from apiglot.i18n.merging.proposals import with_proposals
 from apiglot.i18n.merging.provenance import carry_record
-from apiglot.i18n.merging.sentence_drafts import add_sentence_drafts, annotate_known_sentences
+from apiglot.i18n.merging.sentence_drafts import add_sentence_drafts
 from apiglot.i18n.merging.supplied import is_supplied
-from apiglot.i18n.merging.unused_labels import read_unused_labels, set_aside_labels
-from apiglot.i18n.po.files import Catalog, MessageKey, PoEntry, format_po, read_po
-from apiglot.i18n.po.formats import FORMAT, read_format
-from apiglot.i18n.po.updating import differ_only_in_hints, update_po
-from apiglot.i18n.review.built_in_review import annotate_inherited
+from apiglot.i18n.po.files import Catalog, MessageKey, PoEntry, read_po
 from apiglot.i18n.review.drafts import SkippedDraft, accept_drafts
 from apiglot.record import Record
-from apiglot.workspace.languages import ProjectLanguages
 from apiglot.workspace.state import ProjectState
 
-Arriving = Mapping[str, Collection[MessageKey]]
-"""The messages that are about to get a text, by locale."""
 _Located = TypeVar("_Located", ReviewItem, TermUse)
 
 
@@ -135,8 +128,9 @@ def plan_update(project: ProjectState, options: UpdateOptions | None = None) -> 
     locales = tuple(dict.fromkeys(options.locales)) or languages.targets
 
     unused_labels = _choose_unused_labels(project, anew=options.mark_labels)
-    review = _review(project, options, locales, unused_labels)
-    result, requested = review.result, review.selection
+    review = _merge_and_review(project, options, locales, unused_labels)
+    result = review.result
+    requested = review.selection  # Of the drafts that this run writes, `--accept` may approve only these.
     offered: tuple[tuple[str, int], ...] = ()
     if options.proposals is not None:
         result = _add_proposals(result, options.proposals, locales)
@@ -156,13 +150,12 @@ def plan_update(project: ProjectState, options: UpdateOptions | None = None) -> 
         result = replace(result, catalogs=_change_locales(result, locales, _apply_fixes))
 
     plan = plan_catalogs(project, result, locales=options.locales, start_archives=options.start_archives)
+    built_in_counts = {locale: len(languages.built_in(locale).keys() - unused_labels) for locale in languages.targets}
     return Update(
         plan=plan,
         report=result.report,
         offered=offered,
-        built_in=tuple(
-            (locale, len(languages.built_in(locale).keys() - unused_labels)) for locale in languages.targets
-        ),
+        built_in=tuple(built_in_counts.items()),
         skipped=skipped,
         term_uses=tuple(_add_line_numbers(review.term_uses, project, plan)),
         places=tuple(_add_line_numbers(places, project, plan)),
@@ -171,7 +164,8 @@ def plan_update(project: ProjectState, options: UpdateOptions | None = None) -> 
 
 
 def _warn_of_catalogs(project: ProjectState) -> Iterator[str]:
-    yield from (f"{each.file}: {each.advice}" for each in check_unread_copies(project.languages.catalogs))
+    for finding in check_unread_copies(project.languages.catalogs):
+        yield f"{finding.file}: {finding.advice}"
     for locale in project.languages.targets:
         for finding in check_lost_drafts(project.root, project.languages.catalogs, locale):
             yield f"{finding.file}: {finding.advice}"
@@ -186,32 +180,39 @@ class _Review(NamedTuple):
     term_uses: list[TermUse]
 
 
-def _review(
+def _merge_and_review(
     project: ProjectState, options: UpdateOptions, locales: Sequence[str], unused_labels: set[MessageKey]
 ) -> _Review:
     """Merge the catalogs, and add the copies that `--review` asks for."""
     values = options.review
     merge = partial(merge_project, project, unused_labels=unused_labels, restore_drafts=options.draft)
     # A locale with complete built-in labels has no entries for them, unless someone asks or it has them as drafts.
-    drafted = [locale for locale in locales if options.draft and has_drafted_labels(project, locale)]
-    names_labels = any(Path(value).name in {UI, f"{UI}.po"} for value in values)
-    missing = {locale: find_unlisted_labels(project, locale) for locale in (locales if names_labels else drafted)}
-    result = merge(missing if names_labels else None)
+    drafting_locales = [locale for locale in locales if options.draft and has_drafted_labels(project, locale)]
+    selects_ui_file = any(Path(value).name in {UI, f"{UI}.po"} for value in values)
+    if selects_ui_file:
+        # `--review ui` selects the entries of a file, so each label needs one first.
+        unlisted_labels = {locale: find_unlisted_labels(project, locale) for locale in locales}
+        result = merge(unlisted_labels)
+    else:
+        unlisted_labels = {locale: find_unlisted_labels(project, locale) for locale in drafting_locales}
+        result = merge()
+
     selectors = Selectors(project, result.catalogs, locales, unused_labels)
     by_term = selectors.select_all([value for value in values if value.startswith(TERM_PREFIX)], "--review")
     by_name = selectors.select_all([value for value in values if not value.startswith(TERM_PREFIX)], "--review")
     selection = by_term | by_name
+
     # A selected built-in label needs an entry before it can be copied, which takes a second merge.
-    labels = {}
+    labels_to_add = {}
     for locale in locales:
         left_out = project.languages.shipped_labels(locale).by_key.keys() - unused_labels
-        labels[locale] = {key for key in left_out if (locale, key) in selection}
+        labels_to_add[locale] = {key for key in left_out if (locale, key) in selection}
     new_drafts: Selection = set()
-    for locale in drafted:
-        labels[locale] |= missing[locale]
-        new_drafts.update((locale, key) for key in missing[locale])
-    if names_labels or any(labels.values()):
-        result = merge(labels)
+    for locale in drafting_locales:
+        labels_to_add[locale] |= unlisted_labels[locale]
+        new_drafts.update((locale, key) for key in unlisted_labels[locale])
+    if selects_ui_file or any(labels_to_add.values()):
+        result = merge(labels_to_add)
 
     catalogs = copy_for_review(project, result.catalogs, selection | new_drafts)
     catalogs = tuple(publish_copies(catalog, new_drafts) for catalog in catalogs)
@@ -238,6 +239,7 @@ def _accept(
         return result, (), ()
     selectors = Selectors(project, result.catalogs, locales)
     selections = {value: selectors.select(value, "--accept") for value in options.accept}
+    # After a typo is corrected, `--accept "the sentence"` publishes its former translations again.
     still_valid: Selection = set()
     for text in selectors.copied_texts:
         outdated, published = find_corrected(result.catalogs, selections[text])
@@ -248,8 +250,9 @@ def _accept(
     selected = set().union(*selections.values())
     held = dict(find_held_drafts(project, result.catalogs, requested))
     if not options.locales:
-        named = (selections[value] for value in selections.keys() - selectors.copied_texts)
-        held.update(find_held_model_written(result.catalogs, selected.difference(*named)))
+        by_name = (selections[value] for value in selections.keys() - selectors.copied_texts)
+        only_by_sentence = selected.difference(*by_name)
+        held.update(find_held_model_written(result.catalogs, only_by_sentence))
 
     catalogs, skipped = accept_drafts(
         result.catalogs,
@@ -269,10 +272,12 @@ def _choose_unused_labels(project: ProjectState, *, anew: bool) -> set[MessageKe
     """Return the unused labels: either found `anew`, or the recorded ones except those that a page shows by now."""
     if not project.languages.targets:
         return set()
-    marked, recorded = _read_marked_labels(project.languages), _read_recorded_labels(project.languages)
+    marked = read_marked_labels(project.languages)
+    recorded = read_recorded_labels(project.languages)
     try:
         if anew:
             return find_unused_labels(project)
+        # No marked label has become a text of the API, or has appeared on a page.
         if not marked or marked == recorded.difference(find_labels(project)):
             return marked
         # Only the search that `update` makes may call a catalog stale.
@@ -282,164 +287,15 @@ def _choose_unused_labels(project: ProjectState, *, anew: bool) -> set[MessageKe
         return recorded
 
 
-def _read_marked_labels(languages: ProjectLanguages) -> set[MessageKey]:
-    return read_unused_labels(languages.catalogs, languages.messages, languages.own_labels)
-
-
-def _read_recorded_labels(languages: ProjectLanguages) -> set[MessageKey]:
-    """Return the labels that the last update found unused, unless a text of the API has the same message by now."""
-    recorded = _read_marked_labels(languages)
-    if not recorded:
-        return recorded
-    texts = (*languages.api_messages, *languages.titles, *languages.source_messages)
-    return recorded - {text.key for text in texts if not text.is_optional}
-
-
 def _add_line_numbers(places: Iterable[_Located], project: ProjectState, plan: Plan) -> Iterator[_Located]:
     contents = dict(project.languages.catalogs.contents)
     contents.update((file.path, file.content) for file in (*plan.added, *plan.changed))
     for place in places:
-        yield replace(place, line=place.line or read_po(contents[place.file], place.file, "").by_key[place.key].lineno)
-
-
-def merge_project(
-    project: ProjectState,
-    arriving: Arriving | None = None,
-    unused_labels: set[MessageKey] | None = None,
-    *,
-    restore_drafts: bool = False,
-) -> Merged:
-    """Merge a project's messages into its catalogs, in memory. See `list_catalog_messages` and lost_drafts.py."""
-    languages = project.languages
-    languages.require_same_source_language()
-    stored = languages.catalogs.readable()
-    catalogs = repair_mixed_entries(project.root, stored)
-    arriving = dict(arriving or {})
-    for locale in languages.targets if restore_drafts else ():
-        lost = find_lost_drafts(project.root, stored, locale)
-        if lost.entries:
-            # The stored archive comes later, so that its header stays.
-            catalogs = (lost, *catalogs)
-            arriving[locale] = {*arriving.get(locale, ()), *lost.by_key}
-    messages = list_catalog_messages(languages, catalogs, arriving, unused_labels)
-    return merge_catalogs(stored.pots, catalogs, messages, languages.layout, languages.find_earlier_text)
-
-
-def list_catalog_messages(
-    languages: ProjectLanguages,
-    catalogs: Sequence[Catalog],
-    arriving: Arriving | None = None,
-    unused_labels: set[MessageKey] | None = None,
-) -> list[Message]:
-    """Return the messages to merge into some PO files, with the unused labels set aside.
-
-    Args:
-        languages: The project's messages and stored catalogs.
-        catalogs: The PO files.
-        arriving: An optional title or a built-in label that is about to get a text also gets an entry.
-        unused_labels: The UI strings that the site does not show. Default: those that the last update recorded.
-    """
-    unused = _read_recorded_labels(languages) if unused_labels is None else unused_labels
-    messages = offer_urls(languages.list_messages(arriving) if arriving else languages.messages, languages.offered_urls)
-    if not arriving:
-        return set_aside_labels(messages, unused, catalogs, languages.own_labels)
-    titles = {
-        title.key for title in languages.optional_messages if any(title.key in keys for keys in arriving.values())
-    }
-    return set_aside_labels(messages, unused - titles, catalogs, languages.own_labels)
-
-
-def plan_catalogs(
-    project: ProjectState, result: Merged, *, locales: Sequence[str] = (), start_archives: bool = False
-) -> Plan:
-    """Plan writing the result of a merge. A PO file whose messages did not change is left alone.
-
-    Args:
-        project: The project.
-        result: Its catalogs after the merge.
-        locales: If given, the files of other locales are not rewritten just to refresh their hints.
-        start_archives: See `UpdateOptions`.
-
-    Raises:
-        CatalogError: A POT file has a translation, which writing it would delete.
-        OutputError: A catalog would replace one of another program.
-    """
-    languages = project.languages
-    _refuse_translated_pots(languages.catalogs.pots)
-    # The bytes that the merge saw, so that a later save is noticed and not overwritten.
-    existing = dict(languages.catalogs.contents)
-    desired = {pot.where: format_po(pot).encode() for pot in result.pots}
-    _refuse_collisions(project, {catalog.where for catalog in (*result.pots, *result.catalogs)})
-    has_same_messages = all(existing.get(path) == content for path, content in desired.items())
-    desired |= {path: existing[path] for path in _find_settled_files(languages, result)}
-
-    for locale in languages.targets:
-        built_in, shared = languages.built_in(locale), languages.shared(locale).texts
-        catalogs = [catalog for catalog in result.catalogs if catalog.locale == locale]
-        memory = languages.collect_sentences(locale, catalogs)
-        catalogs += _list_empty_archive(languages, locale, catalogs, start=start_archives)
-        keeps_hints = has_same_messages and bool(locales) and locale not in locales
-        for catalog in catalogs:
-            if catalog.where in desired:
-                continue
-            annotated = annotate_known_sentences(annotate_inherited(catalog, built_in, shared), memory, built_in)
-            before = existing.get(catalog.where)
-            after = update_po(before, annotated)
-            if keeps_hints and before and before != after and differ_only_in_hints(before, after):
-                after = before
-            desired[catalog.where] = after
-
-        path = languages.layout.model_written_path(locale)
-        if listing := read_model_written(project.root, path):
-            existing[path] = listing
-        if listing := format_model_written(catalogs, listing):
-            desired[path] = listing
-
-    return plan_files(desired, existing, remove=existing, taken_in=existing)
-
-
-def _list_empty_archive(
-    languages: ProjectLanguages, locale: str, catalogs: Sequence[Catalog], *, start: bool
-) -> list[Catalog]:
-    """Return the archive of a locale that has nothing to put in it, if the file exists or is to be started."""
-    if any(catalog.domain == ARCHIVE for catalog in catalogs):
-        return []
-    existing = next((catalog for catalog in languages.catalogs.of(locale) if catalog.domain == ARCHIVE), None)
-    archive = languages.layout.po(locale, ARCHIVE, (), existing)
-    is_free = archive.where not in languages.catalogs.foreign
-    return [archive] if existing or (start and is_free) else []
-
-
-def _find_settled_files(languages: ProjectLanguages, result: Merged) -> Iterator[str]:
-    """Yield the PO files that another tool wrote and that need no change. Its next export would undo a rewrite."""
-    stored, contents = languages.catalogs, dict(languages.catalogs.contents)
-    keys = {pot.domain: pot.by_key.keys() for pot in stored.pots if read_format(pot) == FORMAT}
-    unchanged = {pot.domain for pot in result.pots if keys.get(pot.domain) == pot.by_key.keys()}
-    for old in stored.catalogs:
-        if old.domain in unchanged:
-            file = read_po(contents[old.where], old.where, old.domain, old.locale)
-            is_migrated = file.by_key.keys() != old.by_key.keys()
-            if not is_migrated and is_rebuilt_by_tool(file) and has_same_translations(old, result.catalogs):
-                yield old.where
-
-
-def _refuse_translated_pots(pots: Sequence[Catalog]) -> None:
-    for pot in pots:
-        for entry in pot.entries:
-            if entry.has_text and not entry.has_english:
-                raise CatalogError(
-                    "has a translation, but a POT file keeps none; move the text to the PO file of its language. "
-                    "If a Git merge put it here, it may translate an earlier msgid",
-                    where=f"{pot.where}:{entry.lineno}",
-                )
-
-
-def _refuse_collisions(project: ProjectState, paths: Collection[str]) -> None:
-    refuse_to_overwrite(
-        [path for path in project.languages.catalogs.foreign if path in paths],
-        f"is not Apiglot's, but Apiglot needs its name; set `paths: {{locales: api-locales}}` in {FILE_NAME}, "
-        "and move Apiglot's own catalogs there",
-    )
+        if place.line:
+            yield place
+        else:
+            entry = read_po(contents[place.file], place.file, "").by_key[place.key]
+            yield replace(place, line=entry.lineno)
 
 
 def plan_glossary_export(project: ProjectState) -> Plan:
@@ -457,14 +313,14 @@ def _add_sentence_drafts(result: Merged, project: ProjectState, locales: Sequenc
     languages = project.languages
     memories = {locale: languages.collect_sentences(locale, result.catalogs) for locale in locales}
     inherited = {locale: languages.inherited(locale) for locale in locales}
-    settled = set(_find_settled_files(languages, result))
-    kept = {old.where: old.by_key for old in languages.catalogs.catalogs if only_new}
+    settled = set(find_settled_files(languages, result))
+    skipped_keys = {old.where: old.by_key for old in languages.catalogs.catalogs} if only_new else {}
 
     def draft(catalog: Catalog) -> Catalog:
         if catalog.where in settled:
             return catalog
         return add_sentence_drafts(
-            catalog, memories[catalog.locale], inherited[catalog.locale], kept.get(catalog.where, ())
+            catalog, memories[catalog.locale], inherited[catalog.locale], skipped_keys.get(catalog.where, ())
         )
 
     return _replace_catalogs(result, _change_locales(result, locales, draft), "drafted")
@@ -486,9 +342,12 @@ def _change_locales(
 
 
 def _add_proposals(result: Merged, folder: str, locales: Sequence[str]) -> Merged:
-    root = Path(folder) if folder else bundled_path()
-    found = read_catalogs(root, Layout(locales=tuple(locales))) if folder else read_built_in_catalogs(tuple(locales))
-    other = found.readable()
+    if folder:
+        root = Path(folder)
+        other = read_catalogs(root, Layout(locales=tuple(locales))).readable()
+    else:
+        root = bundled_path()
+        other = read_built_in_catalogs(tuple(locales)).readable()
     if not other.pots:
         raise ConfigError("contains no locales/*.pot; pass the directory of an Apiglot project", where=str(root))
     catalogs = with_proposals(result.pots, result.catalogs, other.pots, other.catalogs)
@@ -515,10 +374,12 @@ def _replace_catalogs(
             is_changed = old.state != new.state or is_supplied(old) != is_supplied(new)
             if is_changed and new.has_text:
                 changed.setdefault(after.locale, []).append(new.msgid)
-    locales = tuple(
-        replace(each, **{step: (*getattr(each, step), *changed.get(each.locale, ()))}) for each in result.report.locales
-    )
-    return replace(result, catalogs=catalogs, report=replace(result.report, locales=locales))
+    reports = []
+    for report in result.report.locales:
+        # Each step has a field of the same name in the report.
+        msgids = (*getattr(report, step), *changed.get(report.locale, ()))
+        reports.append(replace(report, **{step: msgids}))
+    return replace(result, catalogs=catalogs, report=replace(result.report, locales=tuple(reports)))
 
 
 def contexts(project: ProjectState) -> Iterator[CheckContext]:

@@ -25,7 +25,7 @@ from apiglot.i18n.catalogs.shared import list_shared_files, read_shared_catalogs
 from apiglot.kubernetes.examples.samples import SampleManifest
 from apiglot.model.overlays.overlay import FOLDER as OVERLAYS
 from apiglot.site.records import CONFIG_FILE, config_path
-from apiglot.workspace.languages import list_targets
+from apiglot.workspace.messages import list_targets
 from apiglot.workspace.samples import find_sample_files, read_samples
 from apiglot.writers.pages.snippets import is_partial
 

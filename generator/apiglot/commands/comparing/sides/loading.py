@@ -41,7 +41,8 @@ from apiglot.model.storage.files import load_model
 from apiglot.record import Record
 from apiglot.sources import ImportOptions, InputFile, import_documents
 from apiglot.workspace.decoding import decode_yaml_files
-from apiglot.workspace.languages import ProjectLanguages, list_targets
+from apiglot.workspace.languages import ProjectLanguages
+from apiglot.workspace.messages import list_targets
 from apiglot.workspace.source_files import read_documents
 from apiglot.workspace.state import ProjectState
 

@@ -11,7 +11,7 @@ from apiglot.files.plan import read_tree
 from apiglot.i18n.extraction.texts import UI
 from apiglot.i18n.translations import Translations
 from apiglot.site.cache import digest
-from apiglot.workspace.languages import shipped_catalogs
+from apiglot.workspace.messages import shipped_catalogs
 from apiglot.workspace.state import ProjectState
 
 

@@ -1,0 +1,366 @@
+"""The messages that the catalogs of a project should contain.
+
+There are four sorts:
+
+    texts     the descriptions of the API, split into paragraphs
+    wholes    descriptions that a locale translates in one piece instead
+    titles    the names that Apiglot gives to groups and links
+    labels    UI strings, such as "Fields"
+
+Not every PO file lists every message. `_assign_locales` leaves out the locale that a text is written in.
+`_restrict_optional` lists an optional message, such as a string in an example, only where someone has translated it.
+"""
+
+from __future__ import annotations
+
+from abc import ABC, abstractmethod
+from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
+from functools import cache, cached_property
+from itertools import chain
+from typing import TYPE_CHECKING
+
+from msgspec.structs import replace
+
+from apiglot.bundled import bundled_path
+from apiglot.config import PSEUDO_LOCALE, ConfigFile
+from apiglot.errors import ConfigError, SourceError
+from apiglot.files.plan import read_tree
+from apiglot.i18n.catalogs.folder import Catalogs, Layout, read_catalogs
+from apiglot.i18n.extraction.group_titles import group_title_message
+from apiglot.i18n.extraction.messages import (
+    Message,
+    combine_messages,
+    explain_harvested_contexts,
+    extract_api_messages,
+    extract_group_titles,
+    extract_link_titles,
+    iter_placed_descriptions,
+)
+from apiglot.i18n.extraction.texts import UI, collect_rest_owners, parse_reference
+from apiglot.i18n.extraction.urls import URL, extract_urls, iter_linked_urls
+from apiglot.i18n.extraction.wholes import add_wholes, extract_wholes, iter_recorded_wholes
+from apiglot.i18n.languages.source_language import SourceLanguage
+from apiglot.i18n.merging.supplied import has_own_text
+from apiglot.i18n.po.entries import Catalog, MessageKey, is_whole
+from apiglot.i18n.po.formats import records_model_text
+from apiglot.model.api import Api
+from apiglot.model.paths import Stems
+from apiglot.workspace.decoding import decode_utf8
+from apiglot.workspace.model_state import ModelState
+
+if TYPE_CHECKING:
+    from apiglot.workspace.source_prose import SourceProse
+
+Arriving = Mapping[str, Collection[MessageKey]]
+"""The messages that are about to get a text, by locale."""
+TEMPLATE_SUFFIXES = (".j2", ".jinja", ".html")
+_ADDED_LABEL = ("", "Valid values:")
+"""A paragraph of the parameters that Apiglot adds to a CRD. It is no team's text, so the equal label translates it."""
+
+
+class ProjectMessages(ABC):
+    """The messages of a project. Each sort is extracted on first use, and once."""
+
+    def __init__(self, project: ModelState, *, with_source_texts: bool = False) -> None:
+        """`with_source_texts` adds the messages of a `source` output, even if the settings have no such output."""
+        self._project = project
+        config = project.config
+        self._has_source_texts = with_source_texts or config.exports_sources
+        self.targets = list_targets(config)
+        """The locales that have catalogs."""
+
+    @property
+    @abstractmethod
+    def catalogs(self) -> Catalogs:
+        """The content of the locales folder, which decides where optional messages are listed."""
+
+    @cached_property
+    def source(self) -> SourceLanguage:
+        """The languages that the project's texts were written in."""
+        config = self._project.config
+        source = SourceLanguage(locale=config.source_locale)
+        if source.is_english:
+            return source
+        # Apiglot's titles are in English. Those from the `groups` setting are in the source language.
+        titles = {title.msgid for title in self.titles} - {group.title for group in config.groups}
+        return replace(source, is_kubernetes=bool(self._project.api.resources), english_titles=frozenset(titles))
+
+    @cached_property
+    def messages(self) -> tuple[Message, ...]:
+        """Every message of the project: UI strings, descriptions in model order, and titles."""
+        return self.list_messages({})
+
+    def list_messages(self, arriving: Arriving) -> tuple[Message, ...]:
+        """Return the `messages` as they will be after an update. `arriving` has each locale's newly filled keys."""
+        # Finding the URLs means parsing every description, which few projects need.
+        has_urls = any(context == URL for catalog in self.catalogs.catalogs for context, _ in catalog.by_key)
+        urls = self._urls if has_urls else ()
+        candidates = (*self._api_texts, *self._assign_locales(self._distinct_titles), *urls)
+        texts = tuple(self._restrict_optional(candidates, arriving))
+        template_labels = self.address_labels(self.template_labels)
+        built_in_labels = self.address_labels(self._iter_built_in_labels(arriving))
+        return combine_messages(self._add_wholes(texts, arriving), template_labels, built_in_labels)
+
+    def _add_wholes(self, texts: Sequence[Message], arriving: Arriving) -> Sequence[Message]:
+        """Add a message for each description that a locale translates in one piece."""
+        stored_keys = [catalog.by_key for catalog in self.catalogs.catalogs]
+        if not any(map(is_whole, chain(*arriving.values(), *stored_keys))):
+            return texts
+        recorded = list(iter_recorded_wholes(self.catalogs.pots))
+        source_only = []
+        descriptions = list(iter_placed_descriptions(self._project.visible.api, self._project.contexts))
+        try:
+            descriptions += self.source_prose.list_descriptions()
+        except (ConfigError, SourceError):
+            # Without the sources' files, the POT files supply the descriptions that only the sources have.
+            source_only = [whole for whole in recorded if all(".document." in path.part for path in whole.paths)]
+
+        def has_text(locale: str, key: MessageKey) -> bool:
+            return self._will_have_text(locale, key, arriving)
+
+        return add_wholes(texts, (*extract_wholes(descriptions), *source_only), recorded, self.targets, has_text)
+
+    # The locales of a message
+
+    def _assign_locales(self, messages: Iterable[Message]) -> tuple[Message, ...]:
+        """Return texts of the API, each for the locales that it was not written in."""
+        source = self.source
+        if source.is_english:
+            return tuple(messages)
+        group_titles = {title.key for title in self.group_titles}
+        assigned = []
+        for message in messages:
+            locales = self._list_translators(source.of(message.msgid))
+            if message.key in group_titles:
+                # The authors named the group, and the `groups` setting gives it a title in their language.
+                locales = tuple(code for code in locales if code != source.locale)
+            assigned.append(replace(message, locales=locales))
+        return tuple(assigned)
+
+    def address_labels(self, labels: Iterable[Message]) -> Iterable[Message]:
+        """Return UI strings without the locales that they were written in."""
+        if self.source.is_english:
+            return labels
+
+        def address(label: Message) -> Message:
+            translators = self._list_translators(self.source.of_label(label.msgid))
+            return replace(label, locales=tuple(filter(label.concerns, translators)))
+
+        return map(address, labels)
+
+    def _list_translators(self, written_in: str) -> tuple[str, ...]:
+        """Return the locales that have to translate a text in the language `written_in`."""
+        return tuple(code for code in self.targets if not self.source.is_native(code, written_in))
+
+    def _restrict_optional(self, messages: Iterable[Message], arriving: Arriving) -> Iterator[Message]:
+        """Yield each optional message only for the locales that have a text for it, or that are about to get one."""
+        for message in messages:
+            if not message.is_optional:
+                yield message
+                continue
+            translators = filter(message.concerns, self.targets)
+            locales = tuple(locale for locale in translators if self._will_have_text(locale, message.key, arriving))
+            if locales:
+                yield replace(message, locales=locales)
+
+    def _will_have_text(self, locale: str, key: MessageKey, arriving: Arriving) -> bool:
+        """Return whether a translator has typed a text for a message, or the message is about to get one."""
+        if key in arriving.get(locale, ()):
+            return True
+        entries = (catalog.by_key.get(key) for catalog in self.catalogs.of(locale))
+        return any(entry and has_own_text(entry) for entry in entries)
+
+    # Texts
+
+    @cached_property
+    def api_messages(self) -> tuple[Message, ...]:
+        """The descriptions, in model order."""
+        return extract_api_messages(self._project.visible.api, self._project.contexts)
+
+    def texts(self, api: Api) -> tuple[Message, ...]:
+        """Return the messages of another version of the model, without what the project hides."""
+        if api is self._project.api:
+            messages = self.api_messages
+        else:
+            messages = extract_api_messages(self._project.visible_of(api).api, self._project.contexts)
+        return tuple(self._restrict_optional(self._assign_locales(messages), {}))
+
+    @cached_property
+    def _api_texts(self) -> tuple[Message, ...]:
+        """The messages of the model and of the sources, including all optional ones."""
+        by_key = {message.key: message for message in (*self.api_messages, *self._source_texts)}
+        if _ADDED_LABEL in by_key:
+            is_rest_text = not drop_rest_texts([by_key[_ADDED_LABEL]], self._project.visible.api)
+            if not is_rest_text:
+                del by_key[_ADDED_LABEL]
+        return self._assign_locales(explain_harvested_contexts(list(by_key.values())))
+
+    @cached_property
+    def _required_keys(self) -> frozenset[MessageKey]:
+        """The keys of the API's texts that need a translation."""
+        return frozenset(text.key for text in self._api_texts if not text.is_optional)
+
+    @cached_property
+    def optional_messages(self) -> tuple[Message, ...]:
+        """The titles that only repeat a name and the strings in examples, also those that no locale lists."""
+        titles = {title.key for title in self.titles}
+        return tuple(text for text in self._api_texts if text.is_optional and text.key not in titles)
+
+    @cached_property
+    def source_prose(self) -> SourceProse:
+        """The prose of the sources.
+
+        Raises:
+            ConfigError: The files of a source are unknown or missing.
+            SourceError: A file cannot be read.
+        """
+        from apiglot.workspace.source_prose import SourceProse  # noqa: PLC0415 - most projects do not need it
+
+        return SourceProse(self._project, self._project.read_source_files())
+
+    @property
+    def source_messages(self) -> tuple[Message, ...]:
+        """The texts that only a `source` output shows. Without the sources' files, those of the last update."""
+        return tuple(self._restrict_optional(self._source_texts, {}))
+
+    @cached_property
+    def _source_texts(self) -> tuple[Message, ...]:
+        if not self._has_source_texts:
+            return ()
+        from apiglot.workspace.source_prose import drop_known_messages, iter_recorded_messages  # noqa: PLC0415
+
+        known = (*self.api_messages, *self.titles)
+        try:
+            return self.source_prose.extract_other_messages(known)
+        except (ConfigError, SourceError):
+            # The export and `check` report this. Translators can work on, and their texts stay in the catalogs.
+            return drop_known_messages(iter_recorded_messages(self.catalogs.pots), known)
+
+    # Titles and URLs
+
+    @cached_property
+    def titles(self) -> tuple[Message, ...]:
+        """The titles that Apiglot gives to the API's groups, and to the links in its descriptions."""
+        return (*self.group_titles, *extract_link_titles(self.api_messages, self._project.config.address_links))
+
+    @cached_property
+    def group_titles(self) -> tuple[Message, ...]:
+        """The titles of the API's groups."""
+        api, config = self._project.visible.api, self._project.config
+        stems = Stems(api)
+        groups = {resource.group for resource in api.resources}
+        return extract_group_titles(group_title_message(group, stems.group(group), config) for group in groups)
+
+    @cached_property
+    def _distinct_titles(self) -> tuple[Message, ...]:
+        """The titles of groups and links that are not also a text of the API."""
+        return tuple(title for title in self.titles if title.key not in self._required_keys)
+
+    @property
+    def offered_urls(self) -> list[str]:
+        """The URLs that the project gave to pages and types. No text has them, so no other msgstr can change them."""
+        of_pages = [link.url for page in self._project.visible.api.pages() for link in page.links]
+        config = self._project.config
+        return of_pages + [url for target, url in config.links.items() if target not in config.address_links]
+
+    @cached_property
+    def _urls(self) -> tuple[Message, ...]:
+        """The URLs on other sites that pages can link to."""
+        from apiglot.document.structure.sitemap import list_external_urls  # noqa: PLC0415 - few projects need it
+
+        config = self._project.config
+        in_model = iter_linked_urls(self._project.visible.api, self.api_messages, config.address_links)
+        return extract_urls((*in_model, *list_external_urls(config).values()))
+
+    # Labels
+
+    @cached_property
+    def template_labels(self) -> tuple[Message, ...]:
+        """The UI strings in the project's templates."""
+        folder = self._project.config.paths.templates
+        files = read_tree(self._project.root / folder, suffixes=TEMPLATE_SUFFIXES)
+        templates = [(f"{folder}/{name}", decode_utf8(data, f"{folder}/{name}")) for name, data in files.items()]
+        if not templates:
+            return ()
+        return self._project._load_labels(templates)  # noqa: SLF001 - a public name would join the API of `Project`
+
+    @cached_property
+    def own_labels(self) -> set[MessageKey]:
+        """The UI strings that only the project's templates have."""
+        return {label.key for label in self.template_labels}.difference(self._list_built_in_label_keys())
+
+    def shipped_labels(self, locale: str) -> Catalog:
+        """Return the built-in labels that a locale's `ui.po` leaves out. Most locales list them all, and have none."""
+        shipped = shipped_catalogs(self.targets).of(locale)
+        labels = (entry for catalog in shipped for entry in catalog.entries if entry.key not in self._required_keys)
+        return Catalog(domain=UI, entries=tuple(labels))
+
+    @cached_property
+    def _api_labels(self) -> frozenset[MessageKey]:
+        """The texts of the API that equal one of Apiglot's labels."""
+        labels = set(self._list_built_in_label_keys())
+        return frozenset(text.key for text in self._api_texts if text.key in labels)
+
+    def _list_built_in_label_keys(self) -> list[MessageKey]:
+        return [key for pot in shipped_catalogs(self.targets).pots for key in pot.by_key]
+
+    def _iter_built_in_labels(self, arriving: Arriving) -> Iterator[Message]:
+        """Yield Apiglot's own UI strings, each for the locales whose `ui.po` lists it.
+
+        A locale whose built-in catalog is complete lists only the strings of `_find_listed_labels`.
+        """
+        shipped = shipped_catalogs(self.targets)
+        listed = {catalog.locale: self._find_listed_labels(catalog) for catalog in shipped.catalogs}
+
+        def is_listed(key: MessageKey, locale: str) -> bool:
+            if locale not in listed:  # Apiglot has no complete catalog for it.
+                return True
+            return key in listed[locale] or key in arriving.get(locale, ())
+
+        for entry in chain.from_iterable(pot.entries for pot in shipped.pots):
+            locales = tuple(locale for locale in self.targets if is_listed(entry.key, locale))
+            yield Message(
+                msgid=entry.msgid,
+                msgctxt=entry.msgctxt,
+                msgid_plural=entry.msgid_plural,
+                domain=UI,
+                comment=entry.comment,
+                paths=tuple(map(parse_reference, entry.references)),
+                file=entry.references[0],
+                flags=entry.flags,
+                locales=locales,
+            )
+
+    def _find_listed_labels(self, built_in: Catalog) -> set[MessageKey]:
+        """Return the labels with a text in `ui.po`, and the untranslated ones of the project's templates."""
+        translated = {key: label.forms for key, label in built_in.by_key.items() if label.translated}
+        listed = {label.key for label in self.template_labels} - translated.keys()
+        ui_catalogs = [catalog for catalog in self.catalogs.of(built_in.locale) if catalog.domain == UI]
+        for catalog in ui_catalogs:
+            # In an earlier format, an entry with the built-in text does not mean that someone approved it.
+            copies_are_approvals = records_model_text(catalog)
+            for key, entry in catalog.by_key.items():
+                if not entry.has_text:
+                    continue
+                is_plain_copy = not entry.has_status and entry.forms == translated.get(key)
+                if copies_are_approvals or not is_plain_copy:
+                    listed.add(key)
+        return listed
+
+
+def drop_rest_texts(messages: Iterable[Message], api: Api) -> list[Message]:
+    """Return the messages that are in no REST document. Built-in translations never apply to those documents."""
+    owners = collect_rest_owners(api)
+    return [message for message in messages if not any(path.owner in owners for path in message.paths)]
+
+
+def list_targets(config: ConfigFile) -> tuple[str, ...]:
+    """Return the locales that have catalogs. A source locale other than English needs them for the English texts."""
+    source = SourceLanguage(locale=config.source_locale)
+    return tuple(code for code in config.locale_codes if code != PSEUDO_LOCALE and source.needs_catalogs(code))
+
+
+@cache
+def shipped_catalogs(locales: tuple[str, ...], domain: str = UI) -> Catalogs:
+    """Return the built-in glossaries of some locales, and their catalogs of one domain (`*` for all)."""
+    return read_catalogs(bundled_path(), Layout(locales=locales), domain)
