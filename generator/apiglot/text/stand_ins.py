@@ -6,6 +6,8 @@ signs, so no output contains one.
 
 from __future__ import annotations
 
+import re
+
 _SIGNS = "*_<>#|`[]~\\"
 _LITERAL = "".join(chr(0xFDD0 + index) for index in range(len(_SIGNS)))
 OPENING = "\ufde0\ufde1"
@@ -21,6 +23,7 @@ IMAGE = "\ufde6\ufde7\ufde8"
 ANY = "[\ufdd0-\ufde8]"
 """A regular expression for one of these characters."""
 
+_STAND_IN = re.compile(ANY)
 _AS_LITERAL = str.maketrans(_SIGNS, _LITERAL)
 _AS_OPENING = str.maketrans("*_", OPENING)
 _AS_CLOSING = str.maketrans("*_", CLOSING)
@@ -45,6 +48,6 @@ def make_closing(mark: str) -> str:
 
 def restore_signs(text: str, *, keep_positions: bool = False) -> str:
     """Return a text with the signs that were typed. With `keep_positions`, `URL_END` stays in it."""
-    if text.isascii():
+    if text.isascii() or not _STAND_IN.search(text):
         return text
     return text.translate(_AS_TYPED_IN_PLACE if keep_positions else _AS_TYPED)

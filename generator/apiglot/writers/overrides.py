@@ -2,8 +2,9 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable
+from collections.abc import Callable, MutableMapping
 from pathlib import Path
+from typing import Any
 
 from jinja2 import Environment, FileSystemLoader
 
@@ -22,6 +23,10 @@ class OverrideLoader(FileSystemLoader):
 
 class OverrideEnvironment(Environment):
     """An environment for `OverrideLoader`."""
+
+    def make_globals(self, d: MutableMapping[str, Any] | None) -> MutableMapping[str, Any]:
+        """Give a template a copy of the globals, which must all be set by now. Jinja's ChainMap is slow to read."""
+        return {**self.globals, **(d or {})}
 
     def join_path(self, template: str, parent: str) -> str:
         """Take an override's own name for the built-in template. Any other template can still include itself."""

@@ -116,6 +116,11 @@ def _read_model_wordings(language: str) -> dict[str, str]:
     """Return the translations of the built-in model's descriptions."""
     # An imported CRD gets its parameters and list types in the wording of the built-in model. The archive has the
     # wordings that earlier releases imported.
-    catalogs = read_built_in_catalogs((language,)).catalogs
-    entries = (entry for catalog in catalogs if catalog.domain != UI for entry in catalog.by_key.values())
-    return {entry.msgid: entry.msgstr for entry in entries if entry.translated}
+    wordings = {}
+    for file in sorted(bundled_path("locales", language, "LC_MESSAGES").glob("*.po")):
+        if file.stem == UI:
+            continue
+        # No other tool has saved these files, so they need neither their POT files nor the repairs of `read_catalogs`.
+        catalog = read_po(file.read_bytes(), file.relative_to(bundled_path()).as_posix(), file.stem, language)
+        wordings.update({entry.msgid: entry.msgstr for entry in catalog.by_key.values() if entry.translated})
+    return wordings

@@ -35,7 +35,7 @@ letters, a capital and twelve small letters.
 GroupFile = dict[str, list[Passage]]
 """The passages of each path."""
 
-_DIGESTS = re.compile(rb"^[- ] (?:\? )?'?([0-9a-f]{16}) (?:([0-9a-f]{16}) )?", re.MULTILINE)
+_DIGESTS = re.compile(rb"\n[- ] (?:\? )?'?([0-9a-f]{16}) (?:([0-9a-f]{16}) )?")
 """Finds the one or two digests of each key without parsing the file. YAML puts `? ` before a long key."""
 _SMALL_LETTERS = re.compile(r"a+")
 _COUNT = re.compile(r"\d+")

@@ -47,8 +47,7 @@ def read_table(data: bytes | str, required: Sequence[str], where: str) -> Iterat
             if any(cells[len(columns) :]):
                 message = f"too many cells; put quotes around a cell that contains {delimiter!r}"
                 raise CatalogError(message, where=where, lineno=start + 1)
-            # Skip empty rows and a repeated header.
-            if any(cells) and [_normalize_name(cell) for cell in cells] != columns:
+            if any(cells) and not _repeats_header(cells, columns):
                 yield start + 1, dict(zip(columns, cells, strict=False))
             start = end
     except csv.Error as error:
@@ -86,6 +85,12 @@ def _find_header(lines: list[str], required: Sequence[str], where: str) -> tuple
     raise CatalogError(message, where=where)
 
 
+def _repeats_header(cells: list[str], columns: list[str]) -> bool:
+    if len(cells) != len(columns):
+        return False
+    return all(_normalize_name(cell) == column for cell, column in zip(cells, columns, strict=True))
+
+
 def _normalize_name(cell: str) -> str:
     return "_".join(cell.lower().replace("-", " ").split())
 
@@ -99,6 +104,8 @@ def _has_unclosed_quote(lines: list[str], delimiter: str, width: int) -> bool:
     except csv.Error:
         # Text after a closing quote on the same line (`"a" b`) loses nothing.
         return len(lines) > 1 or lines[0].count('"') % 2 == 1
+    if len(lines) == 1:
+        return False
     # A stray quote at the end of a later row closes the cell, and the result is valid CSV.
     # Count the delimiters, except those of prose (`a, b`) and of a list of forms (`;gen=`).
     row_break = re.compile(rf"{re.escape(delimiter)}(?! |\w+=)")

@@ -104,19 +104,24 @@ def parse_glossary(data: bytes | str, where: str = "") -> Glossary:
 
 def _parse_row(cells: dict[str, str], where: str, lineno: int) -> Term:
     def split(column: str) -> tuple[str, ...]:
-        return tuple(filter(None, map(str.strip, cells.get(column, "").split(";"))))
+        cell = cells.get(column)
+        if not cell:
+            return ()
+        return tuple(filter(None, map(str.strip, cell.split(";"))))
 
-    if any(set(term) <= set("? ") and "??" in term for term in split("term")):
+    terms = split("term")
+    forbidden = split("forbidden")
+    if any("??" in term and set(term) <= set("? ") for term in terms):
         message = 'the term was replaced by question marks when the file was saved; save it as "CSV UTF-8"'
         raise CatalogError(message, where=where, lineno=lineno)
-    for stems in (cells.get("stems", ""), *split("forbidden")):
+    for stems in (cells.get("stems", ""), *forbidden):
         _validate_stems(stems, where, lineno)
     return Term(
         en=cells.get("en", ""),
         pos=cells.get("pos", "").lower(),
-        terms=split("term"),
-        stems=cells["stems"] if "stems" in cells else derive_stems(split("term")),
-        forbidden=split("forbidden"),
+        terms=terms,
+        stems=cells["stems"] if "stems" in cells else derive_stems(terms),
+        forbidden=forbidden,
         unless=split("unless"),
         forms=tuple(_parse_form(form, where, lineno) for form in split("forms")),
         reading=cells.get("reading", ""),

@@ -61,6 +61,9 @@ STATUS_NOTES = (
     COMMENTS_LOST,
     MAYBE_OUTDATED,
 )
+_SOURCE_NOTE = re.compile(rf"\n(?:{'|'.join(map(re.escape, (OUTDATED, MAYBE_OUTDATED, DOUBTFUL, PROPOSED_FROM)))})")
+"""A line break, and a status line that puts a draft's source text in doubt."""
+_OWN_NOTES = tuple(prefix for prefix in STATUS_NOTES if prefix != DOUBTFUL)
 AWAITS_REVIEW = "apiglot-awaits-review"
 """The flag of an archived text that was copied into an outdated entry. Platforms never rewrite the archive."""
 ALTERNATIVE = "Also translated as: "
@@ -145,25 +148,28 @@ class PoEntry(Record, frozen=True, kw_only=True, gc=False):
     @property
     def translated(self) -> bool:
         """Whether the translation is complete and needs no review."""
-        return bool(self.msgstr) and all(self.plurals) and not self.fuzzy
+        return "fuzzy" not in self.flags and bool(self.msgstr) and all(self.plurals)
 
     @property
     def is_published_draft(self) -> bool:
         """Whether this is a model-written draft that pages show, whether or not someone has corrected it."""
-        return self.fuzzy and self.has_note(MODEL_WRITTEN) and self.state == "draft"
+        return "fuzzy" in self.flags and self.has_note(MODEL_WRITTEN) and self.state == "draft"
 
     @property
     def is_published(self) -> bool:
         """Whether pages show the text without the setting `publish_drafts`."""
-        return self.translated or self.is_published_draft
+        return self.is_published_draft if "fuzzy" in self.flags else self.translated
 
     @property
     def state(self) -> EntryState:
         """The review state. A fuzzy entry is a draft unless it may translate some other English."""
-        if not all(self.forms):
+        if not self.msgstr or "" in self.plurals:
             return "untranslated"
-        if not self.fuzzy:
+        if "fuzzy" not in self.flags:
             return "translated"
+        # Most fuzzy entries are plain drafts, for which one search replaces the tests below.
+        if not self.previous and not _SOURCE_NOTE.search(f"\n{self.notes}"):
+            return "draft"
         has_other_source = self.previous not in {"", self.msgid} and not self.has_note(REVISED)
         if has_other_source or self.has_note(OUTDATED) or self.has_note(MAYBE_OUTDATED):
             return "outdated"
@@ -192,7 +198,7 @@ class PoEntry(Record, frozen=True, kw_only=True, gc=False):
     @property
     def has_status(self) -> bool:
         """Whether Apiglot has written status lines. It never writes a doubt alone, so such a line is a person's."""
-        return bool(self.notes) and any(self.has_note(prefix) for prefix in STATUS_NOTES if prefix != DOUBTFUL)
+        return bool(self.notes) and any(line.startswith(_OWN_NOTES) for line in self.notes.split("\n"))
 
     def has_note(self, prefix: str) -> bool:
         """Return whether a line of the translator's comment starts with the prefix."""
@@ -229,6 +235,8 @@ class PoEntry(Record, frozen=True, kw_only=True, gc=False):
 
     def without_notes(self, *prefixes: str) -> PoEntry:
         """Return a copy without the comment lines that start with one of the prefixes."""
+        if not any(map(self.has_note, prefixes)):
+            return self
         return replace(self, notes="\n".join(line for line in self.notes.split("\n") if not line.startswith(prefixes)))
 
     def as_fuzzy(self) -> PoEntry:

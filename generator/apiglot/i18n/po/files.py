@@ -33,7 +33,8 @@ Entry = PoEntry
 MAX_BYTES = 64 * 1024 * 1024
 """A larger PO file is a mistake: 30,000 messages take 10 MB."""
 
-_CONFLICT = re.compile(r"^(?:<{7}|={7}|>{7}|\|{7})(?: .*)?$", re.MULTILINE)
+_CONFLICT = re.compile(r"\n(?:<{7}|={7}|>{7}|\|{7})(?: .*)?$", re.MULTILINE)
+"""A line break and a marker such as `<<<<<<< HEAD`. A search for a line break is much faster than one for `^`."""
 _CHARSET = re.compile(rb"Content-Type:[^\n]{0,40}?charset=([\w.-]+)", re.IGNORECASE)
 _ESCAPED = {character: f"\\{letter}" for letter, character in ESCAPES.items()}
 _LINE_BREAK = re.compile(r"\r\n?|\n")
@@ -113,8 +114,9 @@ def _decode(data: bytes, where: str) -> tuple[str, str]:
         except UnicodeError:
             lineno = data.count(b"\n", 0, error.start) + 1
             raise CatalogError("not UTF-8; save the file as UTF-8", where=where, lineno=lineno) from None
-    text = text.replace("\r\n", "\n").replace("\r", "\n")
-    if conflict := _CONFLICT.search(text):
+    if "\r" in text:
+        text = text.replace("\r\n", "\n").replace("\r", "\n")
+    if conflict := _CONFLICT.search(f"\n{text}"):
         lineno = text.count("\n", 0, conflict.start()) + 1
         advice = "`apiglot sync` resolves them until the merge is committed; after that, remove them by hand"
         raise CatalogError(f"the file has conflict markers; {advice}", where=where, lineno=lineno)

@@ -56,9 +56,14 @@ def interpret_notes(stored: PoEntry) -> PoEntry:
 
 def interpret_entry(stored: PoEntry) -> PoEntry:
     """Return an entry without its checksum. If its text may be misplaced, it is outdated."""
-    checksums = [reference for reference in stored.references if reference.startswith(_CHECKSUM)]
-    files = tuple(name for name in stored.references if name not in checksums and not GUARD_MARK.fullmatch(name))
-    entry = migrate_model_written(interpret_notes(replace(stored, references=files)))
+    checksums = set()
+    files = []
+    for reference in stored.references:
+        if reference.startswith(_CHECKSUM):
+            checksums.add(reference)
+        elif not GUARD_MARK.fullmatch(reference):
+            files.append(reference)
+    entry = migrate_model_written(interpret_notes(replace(stored, references=tuple(files))))
     if _is_stand_in(entry):
         return entry.without_text()
     if _has_dots(entry):
@@ -66,14 +71,17 @@ def interpret_entry(stored: PoEntry) -> PoEntry:
         flags = tuple(flag for flag in entry.flags if flag != "fuzzy")
         return replace(entry, msgstr="", plurals=("",) * len(entry.plurals), flags=flags).without_notes(MERGE_GUARD)
 
-    is_misplaced = any(checksum != format_checksum(entry) for checksum in checksums)
+    is_misplaced = bool(checksums) and checksums != {format_checksum(entry)}
+    had_stand_in = entry.has_note(STAND_IN) or entry.has_note(MERGE_GUARD)
     # A text that took the place of a stand-in but left its flag may be a branch's translation of the earlier English.
-    is_unconfirmed = entry.fuzzy and (entry.has_note(STAND_IN) or entry.has_note(MERGE_GUARD))
+    is_unconfirmed = had_stand_in and entry.fuzzy
     # msgmerge copies a text with its comments to a similar msgid, and replaces the references.
     is_guessed = not checksums and entry.is_published_draft and records_other_english(entry)
-    if entry.has_text and (is_misplaced or is_unconfirmed or is_guessed):
+    if (is_misplaced or is_unconfirmed or is_guessed) and entry.has_text:
         entry = entry.without_notes(WRITTEN_FOR).as_fuzzy().with_notes(MAYBE_OUTDATED)
-    return end_doubts_if_edited(entry.without_notes(STAND_IN, MERGE_GUARD)) if entry.notes else entry
+    if had_stand_in:
+        entry = entry.without_notes(STAND_IN, MERGE_GUARD)
+    return end_doubts_if_edited(entry) if entry.notes else entry
 
 
 def prepare_entries(catalog: Catalog, stored: Catalog | None) -> Catalog:
@@ -107,7 +115,11 @@ def _keep_tool_changes(entry: PoEntry, stored: PoEntry) -> PoEntry:
     """Keep a platform's copy of the English, and an editor's removal of flags. The next save would repeat them."""
     if not entry.has_text and stored.translated and stored.has_english:
         entry = replace(entry, msgstr=stored.msgstr, plurals=stored.plurals)
-    return _drop_placeholder_flags(entry, kept=stored.flags) if entry.flags and has_checksum(stored) else entry
+    return (
+        _drop_placeholder_flags(entry, kept=stored.flags)
+        if entry.flags != stored.flags and has_checksum(stored)
+        else entry
+    )
 
 
 def _drop_placeholder_flags(entry: PoEntry, kept: tuple[str, ...]) -> PoEntry:
