@@ -2,7 +2,8 @@
 
 import pytest
 from apiglot.i18n.catalogs.folder import Catalogs
-from apiglot.i18n.migrations.msgids import ENGLISH_NOTE, migrate_catalogs
+from apiglot.i18n.migrations.carrying import ENGLISH_NOTE
+from apiglot.i18n.migrations.msgids import migrate_catalogs
 from apiglot.i18n.po.entries import Catalog
 from apiglot.model.views.syntax import list_rest_sources, mark_commonmark
 from apiglot.text.blocks import iter_texts

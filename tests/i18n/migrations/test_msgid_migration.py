@@ -7,7 +7,8 @@ from apiglot.i18n.catalogs.folder import Catalogs, Layout
 from apiglot.i18n.extraction.messages import extract_api_messages
 from apiglot.i18n.languages.grammar import PLACEHOLDER
 from apiglot.i18n.merging.merge import merge_catalogs
-from apiglot.i18n.migrations.msgids import ENGLISH_NOTE, migrate_catalogs
+from apiglot.i18n.migrations.carrying import ENGLISH_NOTE
+from apiglot.i18n.migrations.msgids import migrate_catalogs
 from apiglot.i18n.migrations.ui_strings import Rewording, load_rewordings, migrate_ui_strings
 from apiglot.i18n.po.entries import Catalog, PoEntry
 from apiglot.i18n.translations import Translations

@@ -1,7 +1,8 @@
 """Catalog format 3 joins the lines of a block quote, and their translations stay published."""
 
 from apiglot.i18n.catalogs.folder import Catalogs
-from apiglot.i18n.migrations.msgids import ENGLISH_NOTE, migrate_catalogs
+from apiglot.i18n.migrations.carrying import ENGLISH_NOTE
+from apiglot.i18n.migrations.msgids import migrate_catalogs
 from apiglot.i18n.po.entries import Catalog, PoEntry
 from apiglot.i18n.po.formats import FORMAT_HEADER
 

@@ -43,9 +43,13 @@ def clear_english_copies(catalog: Catalog) -> Catalog:
     if not copies or language_of(catalog.locale) == ENGLISH:
         return catalog
     prose = {entry.key for entry in copies if is_prose(entry.msgid, catalog.locale)}
-    labels = {entry.key for entry in copies if catalog.domain == UI and _is_translatable(entry, catalog.locale)}
+    labels = set()
+    if catalog.domain == UI:
+        labels = {entry.key for entry in copies if _is_translatable(entry, catalog.locale)}
     # Before there were marks, a person kept a label in English by copying it.
-    keeps_labels = (read_format(catalog) or 0) < _FIRST_FORMAT_WITH_MARKS and len(prose) < _FILLED_FILE
+    predates_marks = (read_format(catalog) or 0) < _FIRST_FORMAT_WITH_MARKS
+    is_filled_by_tool = len(prose) >= _FILLED_FILE
+    keeps_labels = predates_marks and not is_filled_by_tool
 
     def clear(entry: PoEntry) -> PoEntry:
         if entry.key in labels and keeps_labels:
@@ -74,7 +78,9 @@ def settle_copies(
     patterns = [ignore.path for ignore in ignores if ignore.id in _CHECK_NAMES and ignore.reason.strip()]
 
     def is_intended(entry: PoEntry) -> bool:
-        places = (catalog.where, *entry.references, *find_paths(entry.key)) if patterns else ()
+        if not patterns:
+            return False
+        places = (catalog.where, *entry.references, *find_paths(entry.key))
         return any(fnmatchcase(place, pattern) for place in places for pattern in patterns)
 
     def settle(entry: PoEntry) -> PoEntry:
@@ -95,7 +101,7 @@ def settle_copies(
 
 
 def _is_unmarked_copy(entry: PoEntry) -> bool:
-    """Return whether an entry would be published with its msgid as the translation, and nobody said so."""
+    """Return whether an entry would be published with its msgid as the translation, and is not marked as intended."""
     if not (entry.translated and entry.has_english):
         return False
     return _INTENDED_FLAGS.isdisjoint(entry.flags) and not _INTENDED_COMMENT.search(entry.notes)

@@ -1,10 +1,11 @@
 """A locale's list of the model-written drafts that pages show.
 
-Their comments say the same. After an export without comments, only the list tells them from other fuzzy entries, which
-may be outdated and are not published. It is no review state: the fuzzy flag alone is.
+Such a draft is a fuzzy entry with the comment "Origin: draft, model-written." A translation platform can export it
+without comments. It then looks like any other fuzzy entry, which may be outdated and is not published. The list in
+`model-written.txt` lets Apiglot put the comment back. It holds no review state: the fuzzy flag alone does.
 
-A line has two checksums: of a message with its draft, and of the message alone. It stays for as long as the message
-does, so that neither a review nor its reversal changes the list.
+A line such as `e6688e49 9c46bdc4` has two checksums: of a message with its draft, and of the message alone. The line
+stays for as long as the message does, so that neither a review nor its reversal changes the list.
 """
 
 from __future__ import annotations
@@ -31,42 +32,62 @@ def read_model_written(root: Path, path: str) -> bytes:
 
 def format_model_written(catalogs: Iterable[Catalog], listing: bytes) -> bytes:
     """Return the list that replaces `listing` for the PO files of one locale, or nothing if it would be empty."""
-    # The existing lines, by the checksum of their message.
-    listed = {line.partition(" ")[2]: line for line in listing.decode(errors="replace").splitlines()}
+    old_lines = {}
+    for line in listing.decode(errors="replace").splitlines():
+        _, _, message_checksum = line.partition(" ")
+        old_lines[message_checksum] = line
+
     lines = set()
     for catalog in catalogs:
         for entry in catalog.entries:
-            message = checksum_text(*entry.key)
-            # A person's correction of a draft leaves its line as it is.
-            if entry.is_published_draft and (message not in listed or is_unedited_machine_draft(entry)):
-                lines.add(f"{_checksum(entry)} {message}")
-            elif message in listed:
-                lines.add(listed[message])
+            message_checksum = checksum_text(*entry.key)
+            old_line = old_lines.get(message_checksum)
+            # A model's new draft replaces the line. A person's correction or approval leaves it as it is.
+            if entry.is_published_draft and (old_line is None or is_unedited_machine_draft(entry)):
+                lines.add(f"{_checksum_draft(entry)} {message_checksum}")
+            elif old_line is not None:
+                lines.add(old_line)
+    if not lines:
+        return b""
     # The blank lines let git merge the removal of neighbouring lines.
-    return ("\n\n".join([_HEADER, *sorted(lines)]) + "\n").encode() if lines else b""
+    return ("\n\n".join([_HEADER, *sorted(lines)]) + "\n").encode()
 
 
 def restore_model_written(catalog: Catalog, listing: bytes, *, is_rebuilt: bool) -> Catalog:
     """Give the listed drafts their comment again. `is_rebuilt` says whether another tool has written the file."""
     checksums = set(listing.decode(errors="replace").split())
-    is_current = _HEADER.encode() in listing
-    # In format 7 they had no fuzzy flag. If the file still has some records, a person deleted the others.
-    has_records = any(entry.has_note(WRITTEN_FOR) for entry in catalog.entries)
-    # A branch or a platform can return such a file after the upgrade. One that has the flags only kept its old header.
-    has_flags = any(entry.fuzzy and _checksum(entry) in checksums for entry in catalog.entries)
-    is_earlier = not is_current or (predates_fuzzy_model_text(catalog) and not has_flags)
-    lacks_flags = is_earlier and is_rebuilt and not has_records
+    is_format_7_list = _HEADER.encode() not in listing
+    # In format 7, only a comment marked a text as model-written. If a tool drops it, the entry looks approved.
+    drafts_look_approved = False
+    if is_rebuilt and not _has_provenance_comments(catalog):
+        drafts_look_approved = is_format_7_list or _predates_fuzzy_drafts(catalog, checksums)
 
     def restore(entry: PoEntry) -> PoEntry:
-        if entry.has_status or _checksum(entry) not in checksums:
+        if entry.has_status or _checksum_draft(entry) not in checksums:
             return entry
-        if entry.state == "draft" and is_current:
-            # The author is unknown: someone may have corrected the text.
+        # In format 7, the fuzzy flag meant that a reviewer had withdrawn the text, so such a draft stays unpublished.
+        if entry.state == "draft" and not is_format_7_list:
+            # No author is recorded, because someone may have corrected the text.
             return entry.with_notes(MODEL_WRITTEN)
-        return record_model_written(entry) if entry.translated and lacks_flags else entry
+        if entry.translated and drafts_look_approved:
+            return record_model_written(entry)
+        return entry
 
     return catalog.mapped(restore)
 
 
-def _checksum(entry: PoEntry) -> str:
+def _has_provenance_comments(catalog: Catalog) -> bool:
+    """Return whether any entry still records its author. If so, a person deleted the other records, and not a tool."""
+    return any(entry.has_note(WRITTEN_FOR) for entry in catalog.entries)
+
+
+def _predates_fuzzy_drafts(catalog: Catalog, checksums: set[str]) -> bool:
+    """Return whether a PO file has format 7 or earlier. A branch or a platform can return one after the upgrade."""
+    if not predates_fuzzy_model_text(catalog):
+        return False
+    # A file in which listed drafts are fuzzy was upgraded, and has only kept its old header.
+    return not any(entry.fuzzy and _checksum_draft(entry) in checksums for entry in catalog.entries)
+
+
+def _checksum_draft(entry: PoEntry) -> str:
     return checksum_text(*entry.key, *entry.forms)

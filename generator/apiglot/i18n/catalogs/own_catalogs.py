@@ -85,15 +85,19 @@ def _is_own_pot(file: CatalogFile, signed: Sequence[CatalogFile]) -> bool:
     """
     if file.is_signed:
         return True
-    has_translation = any(other.domain == file.domain for other in signed)
-    if not isinstance(pot := file.parsed, Catalog):
-        return has_translation
+    pot = file.parsed
+    if not isinstance(pot, Catalog):
+        # An unreadable file can be judged only by its name.
+        return any(other.domain == file.domain for other in signed)
     for other in signed:
-        if isinstance(catalog := other.parsed, Catalog):
-            if not other.locale and catalog.header == pot.header and not read_format(catalog):
-                return True
-            if other.domain == file.domain and _is_mostly_among(pot, catalog.by_key):
-                return True
+        catalog = other.parsed
+        if not isinstance(catalog, Catalog):
+            continue
+        is_format_1_pot = not other.locale and not read_format(catalog)
+        if is_format_1_pot and catalog.header == pot.header:
+            return True
+        if other.domain == file.domain and _is_mostly_among(pot, catalog.by_key):
+            return True
     return False
 
 
@@ -102,12 +106,14 @@ def _is_own_archive(file: CatalogFile, others: Sequence[CatalogFile]) -> bool:
 
     Before format 4, an archive had only the project's title in common with the other catalogs.
     """
-    if not isinstance(archive := file.parsed, Catalog):
+    archive = file.parsed
+    if not isinstance(archive, Catalog):
         return bool(others)
     if any(entry.references for entry in archive.entries):
         return False
     titles = {dict(other.parsed.header).get(_TITLE) for other in others if isinstance(other.parsed, Catalog)}
-    return dict(archive.header).get(_TITLE) in titles - {None}
+    title = dict(archive.header).get(_TITLE)
+    return title is not None and title in titles
 
 
 def _translates(file: CatalogFile, pot: CatalogFile | None, find_keys: FindKeys) -> bool:
@@ -125,18 +131,20 @@ def _translates(file: CatalogFile, pot: CatalogFile | None, find_keys: FindKeys)
 
 
 def _is_mostly_among(catalog: Catalog, keys: Collection[MessageKey]) -> bool:
-    return 2 * sum(key in keys for key in catalog.by_key) >= len(catalog.by_key)
+    shared_keys = [key for key in catalog.by_key if key in keys]
+    return len(shared_keys) >= len(catalog.by_key) / 2
 
 
 def find_copies(files: Sequence[CatalogFile], find_keys: FindKeys) -> list[CatalogFile]:
     """Return the backup copies among Apiglot's catalogs: the files named after no present or former domain."""
     domains = {UI, COMMON, CORE, ARCHIVE}
-    # Those that a killed command left are Apiglot's own.
+    # The safety copies that a killed command left are Apiglot's own.
     domains.update(file.domain for file in files if is_catalog_copy(f"{file.domain}.po"))
     for file in files:
         if file.domain not in domains and file.locale and _refers_to_its_domain(file):
             domains.add(file.domain)
-    domains.update(filter(find_keys, {file.domain for file in files} - domains))
+    undecided = {file.domain for file in files} - domains
+    domains.update(domain for domain in undecided if find_keys(domain))
 
     if any(file.domain not in domains for file in files):
         domains.update(_find_former_domains(files, domains))
@@ -155,9 +163,12 @@ def _find_former_domains(files: Sequence[CatalogFile], known: Container[str]) ->
     candidates = [pot for pot in candidates if pot.domain in translated or _is_named_in_comments(pot)]
 
     # No message is in two domains, so a file that repeats one is a copy.
-    taken = {key for pot in pots if pot.domain in known for key in pot.by_key}
+    known_pots = [pot for pot in pots if pot.domain in known]
+    taken = {key for pot in known_pots for key in pot.by_key}
+    # The likely original goes first: the file that its comments name, or else `storage` before `storage-old`.
+    candidates.sort(key=lambda pot: (not _is_named_in_comments(pot), len(pot.domain)))
     former = []
-    for pot in sorted(candidates, key=lambda pot: (not _is_named_in_comments(pot), len(pot.domain))):
+    for pot in candidates:
         if taken.isdisjoint(pot.by_key):
             taken.update(pot.by_key)
             former.append(pot.domain)
@@ -171,7 +182,8 @@ def _refers_to_its_domain(file: CatalogFile) -> bool:
     # The domain of a group called `common` is `common~`, and `core-pod` belongs to `model/core/pod-v1.yaml`.
     paths = [f"model/{file.domain.removesuffix('~')}/", f"model/{file.domain}/"]
     if file.domain.startswith(f"{CORE}-"):
-        paths.append(f"model/{CORE}/{file.domain.removeprefix(f'{CORE}-')}-v")
+        page = file.domain.removeprefix(f"{CORE}-")
+        paths.append(f"model/{CORE}/{page}-v")
     return any(path.encode(errors="replace") in file.content for path in paths)
 
 

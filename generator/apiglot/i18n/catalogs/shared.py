@@ -53,7 +53,9 @@ def list_shared_files(root: Path, sources: Sequence[str]) -> list[Path]:
     folders = list_shared_folders(root, sources)
     files: list[Path] = []
     for folder in folders:
-        files += (*_list_po_files(folder), *_list_pot_files(folder)[:1], *folder.glob("*/attribution.yaml"))
+        files += _list_po_files(folder)
+        files += _list_pot_files(folder)[:1]  # One is enough to tell the catalog format.
+        files += folder.glob("*/attribution.yaml")
     return files
 
 
@@ -80,9 +82,9 @@ def read_shared_catalogs(root: Path, sources: Sequence[str], locale: str, domain
         if not files:
             message = f"translations.shared: {source} has no PO files; name a translated project or its catalogs"
             raise ConfigError(message, where=FILE_NAME)
-        selected = (file for file in files if domain in {"", file.stem})
-        found = _read_locale(root, selected, locale)
-        catalogs += sorted(found, key=lambda catalog: catalog.domain == ARCHIVE)
+        selected = (file for file in files if not domain or file.stem == domain)
+        in_locale = _read_locale(root, selected, locale)
+        catalogs += sorted(in_locale, key=lambda catalog: catalog.domain == ARCHIVE)
     return tuple(catalogs)
 
 
@@ -112,18 +114,24 @@ def read_shared_attributions(root: Path, sources: Sequence[str], locale: str) ->
 
 def match_shared(catalogs: Sequence[Catalog], messages: Iterable[Message]) -> SharedTranslations:
     """Find the messages in the shared catalogs: by context and msgid, or else as a CRD generator rewrites them."""
+    if not catalogs:
+        return SharedTranslations(texts={})
     by_key: dict[MessageKey, str] = {}
     by_digest: dict[str, list[BuiltInMatch]] = {}
+    label_keys = set()
     for catalog in catalogs:
-        for entry in (entry for entry in catalog.by_key.values() if entry.translated):
+        translated = [entry for entry in catalog.by_key.values() if entry.translated]
+        for entry in translated:
             by_key.setdefault(entry.key, entry.msgstr)
-            if not entry.msgctxt and catalog.domain != UI:
+            if catalog.domain == UI:
+                label_keys.add(entry.key)
+            elif not entry.msgctxt:
                 match = BuiltInMatch(text=entry.msgstr, is_whole=True, case=describe_case(entry.msgid))
                 by_digest.setdefault(digest_text(entry.msgid), []).append(match)
+
     labels = tuple(catalog for catalog in catalogs if catalog.domain == UI)
-    label_keys = {key for catalog in labels for key, entry in catalog.by_key.items() if entry.translated}
     texts = {}
-    for message in messages if catalogs else ():
+    for message in messages:
         if message.domain == UI:
             translation = by_key[message.key] if message.key in label_keys else ""
         else:
@@ -147,7 +155,11 @@ def _list_po_files(folder: Path) -> list[Path]:
     if folder.is_file():
         return [folder] if folder.suffix.lower() == ".po" else []
     files = (file for file in folder.rglob("*.[pP][oO]") if file.is_file())
-    return sorted(file for file in files if not any(part.startswith(".") for part in file.relative_to(folder).parts))
+    return sorted(file for file in files if not _is_hidden(file.relative_to(folder)))
+
+
+def _is_hidden(path: Path) -> bool:
+    return any(part.startswith(".") for part in path.parts)
 
 
 def _list_pot_files(source: Path) -> list[Path]:

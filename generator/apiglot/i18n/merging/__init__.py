@@ -3,6 +3,7 @@
 merge.py is the entry point, and decides which translation a changed message starts with. It uses these modules:
 
     predecessors.py     the message that a new one replaced; late_files.py does that for a file that arrived late
+    inheritance.py      the translation that a new message gets from the one that it replaced
     cosmetic.py         changes of the source text that need no new translation; addresses.py follows links
     sentence_drafts.py  drafts from sentences that other messages have translated
     proposals.py        translations from another project or from harvested pages

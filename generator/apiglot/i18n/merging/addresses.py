@@ -11,8 +11,8 @@ import re
 from apiglot.text.literals import LiteralText, find_literals, replace_literals
 
 _TARGET = re.compile(
-    r"(?<=\]\()(?:[^\s()<>\"`]|\([^\s()<>\"`]*\))+(?=[\s)])"  # of a link or an image
-    r"|(?:(?<=href=[\"'])|(?<=src=[\"']))[^\s<>\"'`]+"  # in HTML
+    r"(?<=\]\()(?:[^\s()<>\"`]|\([^\s()<>\"`]*\))+(?=[\s)])"  # `/a` in `[A](/a)`; it can have a pair of parentheses
+    r"|(?:(?<=href=[\"'])|(?<=src=[\"']))[^\s<>\"'`]+"  # `/a` in `href="/a"` or `src="/a"`
 )
 _MASK = "\0"
 
@@ -36,17 +36,18 @@ def mask_addresses(text: str) -> str:
 
 def pair_addresses(old: str, new: str) -> dict[str, str] | None:
     """Map each address that changed to its successor. Return None if they cannot be paired by their order."""
-    before, after = ([address.text for address in _find_addresses(text)] for text in (old, new))
+    before = [address.text for address in _find_addresses(old)]
+    after = [address.text for address in _find_addresses(new)]
     if len(before) != len(after):
         return None
     pairs = set(zip(before, after, strict=True))
     if len(pairs) != len(set(before)):
         # One address became two, and the translation may have them in another order.
         return None
-    changes = {first: second for first, second in pairs if first != second}
-    values = (literal.content for literal in _find_mentions(old) if literal.kind == "code")
+    changes = {address: successor for address, successor in pairs if address != successor}
+    code_values = (literal.content for literal in _find_mentions(old) if literal.kind == "code")
     # The translation does not show whether it quotes the address or the value.
-    return changes if changes.keys().isdisjoint(values) else None
+    return changes if changes.keys().isdisjoint(code_values) else None
 
 
 def replace_addresses(text: str, changes: dict[str, str]) -> str:
@@ -58,4 +59,5 @@ def replace_addresses(text: str, changes: dict[str, str]) -> str:
 def has_own_address(translation: str, old: str, new: str) -> bool:
     """Return whether the translation of `old` lacks one of the addresses that changed in `new`."""
     used = {mention.content for mention in _find_mentions(translation)}
-    return not used.issuperset(pair_addresses(old, new) or ())
+    changes = pair_addresses(old, new) or {}
+    return any(address not in used for address in changes)

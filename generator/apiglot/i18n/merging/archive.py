@@ -1,10 +1,9 @@
 """The archive of a locale: everything that people wrote for messages that are no longer used.
 
-A text is filed under the English that its record names. Without a valid record it is filed as it is, under its msgid,
-so it returns in the state in which it left.
-
-The archive plays the part of gettext's obsolete entries. A record is the provenance note of provenance.py. If "It is
-open." became "It is locked.", the unrevised translation is filed under "It is open.", and returns with that text.
+The archive plays the part of gettext's obsolete entries. A translation is filed under the source text that it was
+written for, according to its provenance record (provenance.py). If "It is open." became "It is locked.", the unrevised
+translation is filed under "It is open.", and returns with that text. An entry without a valid record is filed as it is,
+under its msgid, so it returns in the state in which it left.
 """
 
 from __future__ import annotations

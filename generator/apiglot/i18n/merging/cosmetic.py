@@ -1,4 +1,4 @@
-"""Recognize changes to the English that need no new translation.
+"""Recognize changes to the source text that need no new translation.
 
 "NodeName is the node" and "nodeName is the node." differ only cosmetically. The translation is "carried": it moves to
 the new msgid without becoming fuzzy, and its own `NodeName` is respelled as `nodeName`.
@@ -7,6 +7,7 @@ the new msgid without becoming fuzzy, and its own `NodeName` is respelled as `no
 from __future__ import annotations
 
 import re
+from collections import Counter
 
 from apiglot.i18n.merging.addresses import mask_addresses, pair_addresses, replace_addresses
 from apiglot.text.literals import find_literals
@@ -17,7 +18,7 @@ _WORD = re.compile(r"[A-Za-z0-9_]+")
 _QUOTATION = re.compile(r"\"[^\"]*\"|“[^“”]*”|(?<!\w)'[^']*'(?!\w)")
 """Matches `"None"` and `'None'`, but not the apostrophes of `it's the pod's`."""
 _NOT_LATIN = re.compile(r"[^\W\x00-\u024f\u1e00-\u1eff\u02bc]")
-"""A letter of another script. In a text that has one, a Latin word counts as copied from the English."""
+"""A letter of another script. In a text that has one, a Latin word counts as copied from the source."""
 
 
 def is_cosmetic_change(old: str, new: str, field: str = "") -> bool:
@@ -50,60 +51,74 @@ def _normalize(text: str, field: str) -> str:
 def _unquote_field(text: str, field: str) -> str:
     """Return the text without the backticks around its leading field name."""
     name = _leading_field(text, field)
-    return name + text[len(name) + 2 :] if name and text.startswith("`") else text
+    if name and text.startswith("`"):
+        return name + text.removeprefix(f"`{name}`")
+    return text
 
 
 def _leading_field(text: str, field: str) -> str:
     """Return the field name that starts a text, in the text's letter case, or an empty string."""
     if not field:
         return ""
-    match = re.match(rf"(`?)({re.escape(field)})\1(?![\w`])", text, re.IGNORECASE)
-    return match[2] if match else ""
+    match = re.match(rf"(`?)(?P<name>{re.escape(field)})\1(?![\w`])", text, re.IGNORECASE)
+    return match["name"] if match else ""
 
 
 def carry_translation(msgstr: str, old: str, new: str, field: str = "") -> str | None:
-    """Adapt a translation to a cosmetic change of its English. Return None for other changes, or if in doubt."""
-    addresses = pair_addresses(old, new) if is_cosmetic_change(old, new, field) else None
+    """Adapt a translation to a cosmetic change of its source. Return None for other changes, or if in doubt."""
+    if not is_cosmetic_change(old, new, field):
+        return None
+    addresses = pair_addresses(old, new)
     if addresses is None:
         return None
-    msgstr, old = replace_addresses(msgstr, addresses), replace_addresses(old, addresses)
-    result = _respell(msgstr, old, new, field)
-    if result is None:
+    msgstr = replace_addresses(msgstr, addresses)
+    old = replace_addresses(old, addresses)
+    respelled = _respell(msgstr, old, new, field)
+    if respelled is None:
         return None
-    before, after = _leading_field(old, field), _leading_field(new, field)
-    if before and after and old.startswith("`") != new.startswith("`"):
-        return _add_backticks(result, after) if new.startswith("`") else result.replace(f"`{after}`", after, 1)
-    return result
+    return _follow_backticks(respelled, old, new, field)
+
+
+def _follow_backticks(msgstr: str, old: str, new: str, field: str) -> str:
+    """Add or remove the backticks around the field name in a translation, if the source text did so at its start."""
+    name = _leading_field(new, field)
+    if not name or not _leading_field(old, field):
+        return msgstr
+    if new.startswith("`") and not old.startswith("`"):
+        return _add_backticks(msgstr, name)
+    if old.startswith("`") and not new.startswith("`"):
+        return msgstr.replace(f"`{name}`", name, 1)
+    return msgstr
 
 
 def _respell(msgstr: str, old: str, new: str, field: str) -> str | None:
-    """Spell the words that a translation copied from the English as in the new text. Return None if in doubt.
+    """Spell the words that a translation copied from its source as in the new text. Return None if in doubt.
 
     Case matters in a value, and any word that was copied may be one.
     """
-    before, after = _WORD.findall(old), _WORD.findall(new)
-    if len(before) != len(after) or _find_literal_spaces(old) != _find_literal_spaces(new):
+    old_words, new_words = _WORD.findall(old), _WORD.findall(new)
+    if len(old_words) != len(new_words) or _find_literal_spaces(old) != _find_literal_spaces(new):
         return None
-    copied = set(_WORD.findall(msgstr))
-    unquoted = _unquote_field(old, field)
-    quoted = set(_WORD.findall(" ".join(_list_literals(unquoted))))
-    if _respells_only_first_use(before, after) and not _starts_with_literal(unquoted):
+    translation_words = set(_WORD.findall(msgstr))
+    old_with_bare_field = _unquote_field(old, field)
+    quoted_words = set(_WORD.findall(" ".join(_list_literals(old_with_bare_field))))
+    if _respells_only_first_use(old_words, new_words) and not _starts_with_literal(old_with_bare_field):
         # As in "Verbs is a list of Verbs": the first word names the field, whatever the later one means.
-        msgstr = _respell_opening(msgstr, before[0], after[0])
-        before, after = before[1:], after[1:]
-    pairs = set(zip(before, after, strict=True))
+        msgstr = _respell_opening(msgstr, old_words.pop(0), new_words.pop(0))
+    pairs = set(zip(old_words, new_words, strict=True))
+    spelling_counts = Counter(word for word, _ in pairs)
+    changed_pairs = [(word, spelling) for word, spelling in pairs if word != spelling]
 
     changes = {}
-    for word, spelling in ((word, spelling) for word, spelling in pairs if word != spelling):
-        # The old word has several new spellings, and nothing shows which one a copy should get.
-        is_ambiguous = sum(word == other for other, _ in pairs) > 1
-        if word not in copied:
+    for word, spelling in changed_pairs:
+        if word not in translation_words:
             # A quoted value changed, and the translation has neither spelling of it.
-            if word in quoted and spelling not in copied:
+            if word in quoted_words and spelling not in translation_words:
                 return None
-        elif is_ambiguous:
+        elif spelling_counts[word] > 1:
+            # The old word has several new spellings, and nothing shows which one a copy should get.
             return None
-        elif word in quoted or _is_identifier(word) or _is_identifier(spelling) or _NOT_LATIN.search(msgstr):
+        elif word in quoted_words or _is_certainly_copied(msgstr, word, spelling):
             changes[word] = spelling
         elif word != _leading_field(old, field):
             # In a language with Latin letters, this may be a word of its own, such as the German "Name".
@@ -111,15 +126,24 @@ def _respell(msgstr: str, old: str, new: str, field: str) -> str | None:
     return _WORD.sub(lambda match: changes.get(match[0], match[0]), msgstr)
 
 
+def _is_certainly_copied(msgstr: str, word: str, spelling: str) -> bool:
+    """Return whether a word in a translation cannot be of that language: `nodeName`, or any Latin word in Korean."""
+    return _is_identifier(word) or _is_identifier(spelling) or bool(_NOT_LATIN.search(msgstr))
+
+
 def _respells_only_first_use(before: list[str], after: list[str]) -> bool:
     """Return whether the first word changed its case, but occurs again in its old spelling."""
-    return before[:1] != after[:1] and (before[0], before[0]) in zip(before[1:], after[1:], strict=True)
+    if not before or before[0] == after[0]:
+        return False
+    later_pairs = zip(before[1:], after[1:], strict=True)
+    return any(word == spelling == before[0] for word, spelling in later_pairs)
 
 
 def _respell_opening(msgstr: str, word: str, spelling: str) -> str:
-    """Respell the first word of a translation, if it certainly is a copy of the first English word."""
-    is_copy = _is_identifier(word) or _is_identifier(spelling) or _NOT_LATIN.search(msgstr)
-    return re.sub(rf"^(`?){word}(?![A-Za-z0-9_])", rf"\g<1>{spelling}", msgstr) if is_copy else msgstr
+    """Respell the first word of a translation, if it certainly is a copy of the source's first word."""
+    if not _is_certainly_copied(msgstr, word, spelling):
+        return msgstr
+    return re.sub(rf"^(`?){word}(?![A-Za-z0-9_])", rf"\g<1>{spelling}", msgstr)
 
 
 def _find_literal_spaces(text: str) -> list[str]:

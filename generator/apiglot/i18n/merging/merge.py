@@ -17,16 +17,15 @@ gets a fuzzy copy. An entry's "own text" is any text that Apiglot did not pre-fi
 from __future__ import annotations
 
 from collections import defaultdict
-from collections.abc import Callable, Container, Iterable, Iterator, Mapping, Sequence
+from collections.abc import Container, Iterable, Iterator, Mapping, Sequence
 from typing import Any, NamedTuple
 
 from msgspec.structs import replace
 
 from apiglot.i18n.catalogs.folder import Layout, message_flags
-from apiglot.i18n.extraction.contexts import HARVESTED
 from apiglot.i18n.extraction.messages import Message
 from apiglot.i18n.extraction.texts import ARCHIVE
-from apiglot.i18n.merging.addresses import has_own_address, pair_addresses, replace_addresses
+from apiglot.i18n.merging.addresses import has_own_address, pair_addresses
 from apiglot.i18n.merging.archive import (
     MANAGED_FLAGS,
     Archive,
@@ -36,18 +35,14 @@ from apiglot.i18n.merging.archive import (
     mark_awaiting_review,
     rank_entry,
 )
-from apiglot.i18n.merging.cosmetic import carry_translation
+from apiglot.i18n.merging.inheritance import EarlierText, inherit_built_in, inherit_translation
 from apiglot.i18n.merging.late_files import find_late_predecessors
 from apiglot.i18n.merging.predecessors import Predecessor, find_predecessors
 from apiglot.i18n.merging.provenance import (
-    carry_record,
-    forget_english,
     is_unedited_machine_draft,
-    mark_outdated,
-    record_text,
     restore_original,
 )
-from apiglot.i18n.merging.supplied import clear_supplied, has_own_text, is_unedited_copy
+from apiglot.i18n.merging.supplied import clear_supplied, has_own_text
 from apiglot.i18n.po.entries import (
     AWAITS_REVIEW,
     DELETED_DRAFT,
@@ -56,23 +51,14 @@ from apiglot.i18n.po.entries import (
     MAYBE_OUTDATED,
     OUTDATED,
     UNUSED_LABEL,
-    WHOLE,
     WRITTEN_FOR,
     Catalog,
     MessageKey,
     PoEntry,
-    is_whole,
 )
 from apiglot.i18n.po.formats import describe_upgrade
 from apiglot.i18n.po.plurals import plural_rule
-from apiglot.i18n.review.built_in_review import make_copy
 from apiglot.record import Record
-
-_FOR_OTHER_PLACES = f"{DOUBTFUL}this was the translation for only some places with this text."
-
-EarlierText = Callable[[str, MessageKey, MessageKey], str]
-"""Takes a locale, a message and the one that it replaced. Returns the built-in translation of the latter, or an empty
-string if there is none or the new message needs none."""
 
 
 class ReplacedMsgid(NamedTuple):
@@ -148,27 +134,35 @@ def merge_catalogs(
         find_earlier_text: Finds the built-in translation of a replaced message; see `EarlierText`.
     """
     pots, catalogs, messages = tuple(pots), tuple(catalogs), tuple(messages)
-    old = [entry for pot in pots for entry in pot.entries]
-    known, current = {entry.key for entry in old}, {message.key for message in messages}
-    predecessors = find_predecessors(old, messages)
-    new = {key: predecessors.get(key, ()) for key in current - known}
+    pot_entries = [entry for pot in pots for entry in pot.entries]
+    pot_keys = {entry.key for entry in pot_entries}
+    current_keys = {message.key for message in messages}
+    predecessors = find_predecessors(pot_entries, messages)
+
     merges = []
     for locale in layout.locales:
         files = [catalog for catalog in catalogs if catalog.locale == locale]
-        late = find_late_predecessors(files, [each for each in messages if each.concerns(locale)], known)
-        merges.append(_LocaleMerge(locale, files, messages, _Succession(known, new, late, find_earlier_text)))
+        locale_messages = [message for message in messages if message.concerns(locale)]
+        late_predecessors = find_late_predecessors(files, locale_messages, pot_keys)
+        history = _History(pot_keys, predecessors, late_predecessors, find_earlier_text)
+        merge = _LocaleMerge(locale, files, locale_messages, history)
+        merge.run()
+        merges.append(merge)
+
     upgrade = describe_upgrade(pots)
     return Merged(
         pots=tuple(layout.pot(domain, members, upgrade) for domain, members in _group_by_domain(messages)),
         catalogs=tuple(catalog for merge in merges for catalog in merge.build_catalogs(layout)),
         report=MergeReport(
-            added=tuple(each.msgid for each in messages if each.key in new and UNUSED_LABEL not in each.comment),
-            removed=tuple(
-                entry.msgid for entry in old if entry.key not in current and UNUSED_LABEL not in entry.comment
-            ),
+            added=_list_used_msgids(message for message in messages if message.key not in pot_keys),
+            removed=_list_used_msgids(entry for entry in pot_entries if entry.key not in current_keys),
             locales=tuple(merge.build_report() for merge in merges),
         ),
     )
+
+
+def _list_used_msgids(messages: Iterable[Message | PoEntry]) -> tuple[str, ...]:
+    return tuple(message.msgid for message in messages if UNUSED_LABEL not in message.comment)
 
 
 def _group_by_domain(messages: Iterable[Message]) -> list[tuple[str, list[Message]]]:
@@ -180,49 +174,60 @@ def _group_by_domain(messages: Iterable[Message]) -> list[tuple[str, list[Messag
 
 def _rank_in_catalog(message: Message) -> tuple[str, ...]:
     """Keep the model order, but put the shared messages last. Their first use changes with unrelated kinds."""
-    return (message.comment.partition("\n")[0], *message.key) if message.is_shared else ()
+    if not message.is_shared:
+        return ()
+    label = message.comment.partition("\n")[0]
+    return label, message.msgctxt, message.msgid
 
 
-class _Succession(NamedTuple):
+class _History(NamedTuple):
     """Which messages replaced which."""
 
-    known: Container[MessageKey]
-    """The messages that the POT files have."""
-    new: Mapping[MessageKey, Sequence[Predecessor]]
-    """The messages that the POT files lack, each with the ones that it replaced."""
-    late: Mapping[MessageKey, Sequence[Predecessor]]
-    """The messages that replaced the entries of a PO file that is older than the POT files."""
+    pot_keys: Container[MessageKey]
+    """The messages that the POT files had before the merge."""
+    predecessors: Mapping[MessageKey, Sequence[Predecessor]]
+    """The entries of the POT files that each new message replaced."""
+    late_predecessors: Mapping[MessageKey, Sequence[Predecessor]]
+    """The entries that each message replaced in a PO file that is older than the POT files."""
     find_earlier_text: EarlierText
 
     def list_predecessors(self, key: MessageKey) -> tuple[Predecessor, ...]:
-        return (*self.new.get(key, ()), *self.late.get(key, ()))
+        return (*self.predecessors.get(key, ()), *self.late_predecessors.get(key, ()))
 
 
 class _LocaleMerge:
-    """The merge of one locale's catalogs."""
+    """The merge of one locale's catalogs. Call `run` before building the results."""
 
     def __init__(
-        self, locale: str, catalogs: Sequence[Catalog], messages: Iterable[Message], succession: _Succession
+        self, locale: str, catalogs: Sequence[Catalog], messages: Sequence[Message], history: _History
     ) -> None:
         self._locale = locale
         self._catalogs = catalogs
-        self._messages = [message for message in messages if message.concerns(locale)]
-        self._succession = succession
+        self._messages = messages
+        self._current_keys = {message.key for message in messages}
+        self._history = history
+
+        self._archive = Archive()
+        self._old_entries: dict[MessageKey, PoEntry] = {}
+        self._old_domains: dict[MessageKey, str] = {}
+        # The archive comes first, so that what went out of use later takes precedence.
+        for catalog in sorted(catalogs, key=lambda catalog: (catalog.domain != ARCHIVE, catalog.domain)):
+            self._add_old_entries(catalog)
+        self._outdated_by_original = _index_by_original_key(self._old_entries.values())
+
+        self._new_entries: dict[MessageKey, PoEntry] = {}
+        self._inherited: set[MessageKey] = set()
+        """The old messages whose translation another message now has."""
         self._outcomes: defaultdict[str, list[Any]] = defaultdict(list)
         """The attributes of the LocaleReport."""
-        self._placed: dict[MessageKey, PoEntry] = {}
-        self._archive = Archive()
-        self._old: dict[MessageKey, tuple[str, PoEntry]] = {}
-        self._current = {message.key for message in self._messages}
-        self._inherited: set[MessageKey] = set()
-        """The old messages whose text another one now has."""
-        # The archive comes first, so that what went out of use later takes precedence.
-        for catalog in sorted(self._catalogs, key=lambda catalog: (catalog.domain != ARCHIVE, catalog.domain)):
-            self._index(catalog)
-        self._originals = self._index_originals()
+
+    def run(self) -> None:
         for message in self._messages:
-            self._merge_message(message)
+            self._new_entries[message.key] = self._merge_message(message)
         self._archive_unused()
+        # The archive is only for unused messages. Anything left there for a current one moves to its entry's notes.
+        for key, entry in self._new_entries.items():
+            self._new_entries[key] = absorb_entry(entry, self._archive.take(key))
 
     def build_report(self) -> LocaleReport:
         return LocaleReport(locale=self._locale, **{name: tuple(texts) for name, texts in self._outcomes.items()})
@@ -230,16 +235,16 @@ class _LocaleMerge:
     def build_catalogs(self, layout: Layout) -> Iterator[Catalog]:
         existing = {catalog.domain: catalog for catalog in self._catalogs}
         for domain, messages in _group_by_domain(self._messages):
-            entries = [self._placed[message.key] for message in messages]
+            entries = [self._new_entries[message.key] for message in messages]
             yield _fit_plural_forms(layout.po(self._locale, domain, entries, existing.get(domain)))
-        outdated = [entry for entry in self._placed.values() if entry.state == "outdated"]
+        outdated = [entry for entry in self._new_entries.values() if entry.state == "outdated"]
         if ARCHIVE in existing:
             # The flag outlasts the review, which changes no other file and can be reverted.
             outdated += [entry for entry in existing[ARCHIVE].entries if AWAITS_REVIEW in entry.flags]
-        if entries := mark_awaiting_review(self._archive.list_entries(), outdated):
-            yield layout.po(self._locale, ARCHIVE, entries, existing.get(ARCHIVE))
+        if archived := mark_awaiting_review(self._archive.list_entries(), outdated):
+            yield layout.po(self._locale, ARCHIVE, archived, existing.get(ARCHIVE))
 
-    def _index(self, catalog: Catalog) -> None:
+    def _add_old_entries(self, catalog: Catalog) -> None:
         """Add a file's entries to the old ones or to the archive. Of two for one message, the more complete wins."""
         for stored in catalog.entries:
             entry = stored.as_reviewed() if stored.translated else stored
@@ -248,183 +253,137 @@ class _LocaleMerge:
                 continue
             if self._may_be_misplaced(entry):
                 entry = entry.as_fuzzy().with_notes(MAYBE_OUTDATED)
-            domain, known = self._old.get(entry.key, (catalog.domain, entry))
-            is_better = rank_entry(entry) > rank_entry(known)
-            self._old[entry.key] = (catalog.domain if is_better else domain, choose_entry(known, entry))
+            duplicate = self._old_entries.get(entry.key)
+            if duplicate is None or rank_entry(entry) > rank_entry(duplicate):
+                self._old_domains[entry.key] = catalog.domain
+            self._old_entries[entry.key] = entry if duplicate is None else choose_entry(duplicate, entry)
 
     def _may_be_misplaced(self, entry: PoEntry) -> bool:
-        """Return whether a removed message is back in a file, with the text that the archive has for other English.
+        """Return whether a removed message is back in a file, with the text that the archive has for another msgid.
 
         Git takes the first line of a wrapped msgstr for the empty msgstr of a removed entry. A conflict then ends
-        between the two, and whoever resolves it puts the one's msgid above the other's text.
+        between the two, and whoever resolves it puts the removed msgid above the other entry's text.
         """
-        is_removed = entry.key not in self._succession.known and entry.key not in self._current
+        is_removed = entry.key not in self._history.pot_keys and entry.key not in self._current_keys
         return is_removed and entry.is_published and self._archive.has_only_elsewhere(entry)
 
-    def _index_originals(self) -> dict[MessageKey, tuple[MessageKey, PoEntry]]:
-        """Return each outdated entry's key and its original, by the English that its record names."""
-        originals = {}
-        for key, (_, entry) in self._old.items():
-            original = restore_original(entry)
-            if original.key != key:
-                originals[original.key] = (key, original)
-        return originals
-
-    def _merge_message(self, message: Message) -> None:
-        domain, entry = self._old.get(message.key, ("", None))
+    def _merge_message(self, message: Message) -> PoEntry:
+        """Return the new entry of a message, and record the outcome for the report."""
+        old = self._old_entries.get(message.key)
         # A pre-filled text gives way to a translation from the archive or from a file that arrived late.
-        if entry is not None and (self._archive.has_text(message.key) or self._has_late_translation(message)):
-            entry = clear_supplied(entry)
-        if entry is not None and entry.has_text:
+        if old is not None and (self._archive.has_text(message.key) or self._has_late_translation(message)):
+            old = clear_supplied(old)
+
+        if old is not None and old.has_text:
             self._outcomes["kept"].append(message.msgid)
-            if domain != message.domain:
+            if self._old_domains[message.key] != message.domain:
                 self._outcomes["moved"].append(message.msgid)
-            self._place(message, entry)
-        elif not (self._restore_earlier(message) or self._inherit_from_predecessor(message)):
-            # A message that the POT file already has can still be new to this locale.
-            if message.key in self._succession.new or entry is None:
-                self._outcomes["untranslated"].append(message.msgid)
-            self._place(message, entry or PoEntry(msgid=message.msgid))
-        else:
-            # The message got another entry's text. Keep the translator's comments on its own empty entry.
-            self._placed[message.key] = absorb_entry(self._placed[message.key], entry)
+            return _make_entry(message, old)
+
+        reused = self._restore_earlier(message) or self._inherit_from_predecessor(message)
+        if reused is not None:
+            # Keep the comments that a translator wrote on the message's empty entry.
+            return absorb_entry(_make_entry(message, reused), old)
+
+        # A message that the POT file already has can still be new to this locale.
+        if message.key not in self._history.pot_keys or old is None:
+            self._outcomes["untranslated"].append(message.msgid)
+        return _make_entry(message, old or PoEntry(msgid=message.msgid))
 
     def _has_late_translation(self, message: Message) -> bool:
-        predecessors = self._succession.late.get(message.key, ())
-        return any(has_own_text(self._old[predecessor.key][1]) for predecessor in predecessors)
+        predecessors = self._history.late_predecessors.get(message.key, ())
+        return any(has_own_text(self._old_entries[predecessor.key]) for predecessor in predecessors)
 
-    def _restore_earlier(self, message: Message) -> bool:
-        """Step 2: reuse an earlier translation of the same text. Return whether there is one."""
-        entry = self._archive.take(message.key) if self._archive.has_text(message.key) else None
-        if entry is None and message.key in self._originals:
-            key, entry = self._originals[message.key]
-            self._inherited.add(key)
-        if entry is None:
-            return False
-        self._outcomes["returned"].append(message.msgid)
-        self._place(message, entry)
-        return True
-
-    def _inherit_from_predecessor(self, message: Message) -> bool:
-        """Steps 3 and 4: reuse the translation of a replaced message. Return whether there is one."""
-        # A candidate has one entry, or several if paragraphs were joined. The copies are unedited built-in texts.
-        candidates, copies = [], []
-        for key, field, others in self._succession.list_predecessors(message.key):
-            entries = [self._old[each][1] for each in (key, *others) if each in self._old]
-            filled = [entry for entry in entries if entry.msgstr]
-            parts = [entry for entry in filled if has_own_text(entry) or is_unedited_copy(entry)]
-            if any(map(has_own_text, parts)):
-                candidates.append((parts, field))
-            else:
-                copies += parts
-        if copies and not candidates:
-            # Joining or respelling a copy would make it look edited, so it is left for `copy_built_in` to refresh.
-            self._inherit(message, copies[0].key, mark_outdated(copies[0]), "fuzzy")
-            return True
-        # Prefer a predecessor that differs only cosmetically, since its translation needs no review.
-        for (entry, *joined), field in candidates:
-            msgstr = None if joined else _carry(entry, message, field)
-            if msgstr is not None:
-                previous = message.msgid if entry.previous == entry.msgid else entry.previous
-                carried = carry_record(entry, replace(entry, msgid=message.msgid, msgstr=msgstr, previous=previous))
-                if entry.translated and entry.msgctxt.startswith(HARVESTED) and entry.msgctxt != message.msgctxt:
-                    # It was harvested for some places only, and the new message can have others.
-                    doubted = record_text(carried.as_fuzzy(), message.msgid, "person").with_notes(_FOR_OTHER_PLACES)
-                    self._inherit(message, entry.key, doubted, "fuzzy")
-                else:
-                    self._inherit(message, entry.key, carried, "carried")
-                    self._report_address(entry, message)
-                return True
-        if not candidates:
-            return self._inherit_built_in(message)
-        (entry, *joined), _ = candidates[0]
-        if joined:
-            # Each part returns from the archive if the paragraphs are split again.
-            whole = _join_outdated([mark_outdated(part) for part in (entry, *joined)])
-            self._outcomes["fuzzy"].append(ReplacedMsgid(whole.previous, message.msgid))
-            self._place(message, whole)
+    def _restore_earlier(self, message: Message) -> PoEntry | None:
+        """Step 2: take back an earlier translation of the same text, if there is one."""
+        if self._archive.has_text(message.key):
+            entry = self._archive.take(message.key)
+        elif outdated := self._outdated_by_original.get(message.key):
+            # A change of the source text was reverted before anyone revised the translation.
+            self._inherited.add(outdated.key)
+            entry = restore_original(outdated)
         else:
-            self._inherit(message, entry.key, mark_outdated(entry), "fuzzy")
-        return True
+            return None
+        self._outcomes["returned"].append(message.msgid)
+        return entry
 
-    def _report_address(self, old: PoEntry, message: Message) -> None:
+    def _inherit_from_predecessor(self, message: Message) -> PoEntry | None:
+        """Steps 3 and 4: reuse the translation of a replaced message, if there is one."""
+        predecessors = self._history.list_predecessors(message.key)
+        inheritance = inherit_translation(message, predecessors, self._old_entries)
+        if inheritance is None:
+            inheritance = inherit_built_in(message, predecessors, self._locale, self._history.find_earlier_text)
+        if inheritance is None:
+            return None
+
+        outcome = "carried" if inheritance.is_carried else "fuzzy"
+        self._outcomes[outcome].append(ReplacedMsgid(inheritance.old_msgid, message.msgid))
+        if inheritance.origin is not None:
+            self._inherited.add(inheritance.origin.key)
+            if inheritance.is_carried:
+                self._report_changed_address(inheritance.origin, message)
+        return inheritance.entry
+
+    def _report_changed_address(self, old: PoEntry, message: Message) -> None:
         if old.state != "outdated" and pair_addresses(old.msgid, message.msgid):
-            is_own = has_own_address(old.msgstr, old.msgid, message.msgid)
-            self._outcomes["own_address" if is_own else "relinked"].append(message.msgid)
-
-    def _inherit_built_in(self, message: Message) -> bool:
-        """Give a message the built-in translation that its field had, so that the translator can revise it."""
-        for key, _, others in self._succession.list_predecessors(message.key):
-            texts = {
-                each: self._succession.find_earlier_text(self._locale, message.key, each) for each in (key, *others)
-            }
-            if english := "\n\n".join(msgid for (_, msgid), text in texts.items() if text):
-                copy = make_copy(PoEntry(msgid=english), " ".join(filter(None, texts.values())))
-                self._outcomes["fuzzy"].append(ReplacedMsgid(english, message.msgid))
-                self._place(message, mark_outdated(copy))
-                return True
-        return False
-
-    def _inherit(self, message: Message, origin: MessageKey, entry: PoEntry, outcome: str) -> None:
-        self._inherited.add(origin)
-        self._outcomes[outcome].append(ReplacedMsgid(origin[1], message.msgid))
-        if origin[0] != message.msgctxt:
-            entry = forget_english(entry)
-        self._place(message, entry)
-
-    def _place(self, message: Message, entry: PoEntry) -> None:
-        """Store a message's new entry. The text, the notes and other tools' flags come from `entry`."""
-        if entry.has_text and entry.msgid_plural and entry.msgid_plural != message.msgid_plural:
-            entry = entry.as_fuzzy().with_notes(OUTDATED)
-        fuzzy = entry.has_text and entry.fuzzy
-        if entry.has_status:
-            entry = _refresh_status(entry)
-        foreign = (flag for flag in entry.flags if flag not in MANAGED_FLAGS and flag != "fuzzy")
-        self._placed[message.key] = PoEntry(
-            msgid=message.msgid,
-            msgctxt=message.msgctxt,
-            msgid_plural=message.msgid_plural,
-            msgstr=entry.msgstr,
-            plurals=entry.plurals,
-            flags=tuple(dict.fromkeys((*(["fuzzy"] if fuzzy else []), *message_flags(message), *foreign))),
-            previous=entry.previous if fuzzy else "",
-            comment=message.comment,
-            notes=entry.notes,
-            references=(message.file,),
-        )
+            outcome = "own_address" if has_own_address(old.msgstr, old.msgid, message.msgid) else "relinked"
+            self._outcomes[outcome].append(message.msgid)
 
     def _archive_unused(self) -> None:
         """Archive the entries of the messages that are gone, also where a successor has a copy of the text.
 
-        Older releases of the API still show the earlier English, and a translator is about to overwrite the copy.
+        Older releases of the API still show the earlier source text, and a translator is about to overwrite the copy.
         """
-        unused = [entry for key, (_, entry) in self._old.items() if key not in self._current]
-        if unused:
-            settled = [entry for entry in self._placed.values() if entry.state != "outdated"]
-            stored = {entry.forms for entry in (*settled, *self._archive.list_entries())}
-            for entry in unused:
-                self._archive_entry(entry, stored)
-        for key, entry in self._placed.items():
-            self._placed[key] = absorb_entry(entry, self._archive.take(key))
-
-    def _archive_entry(self, entry: PoEntry, stored: Container[tuple[str, ...]]) -> None:
-        is_inherited = entry.key in self._inherited
-        if has_own_text(entry) and not is_inherited:
-            self._outcomes["archived"].append(entry.msgid)
-        is_disposable = is_inherited and is_unedited_machine_draft(entry) and not entry.is_published
-        if not (is_redundant(entry, stored) or is_disposable):
-            self._archive.add(entry)
+        unused = [entry for key, entry in self._old_entries.items() if key not in self._current_keys]
+        if not unused:
+            return
+        up_to_date = [entry for entry in self._new_entries.values() if entry.state != "outdated"]
+        stored_texts = {entry.forms for entry in (*up_to_date, *self._archive.list_entries())}
+        for entry in unused:
+            is_inherited = entry.key in self._inherited
+            if has_own_text(entry) and not is_inherited:
+                self._outcomes["archived"].append(entry.msgid)
+            if is_inherited and is_unedited_machine_draft(entry) and not entry.is_published:
+                # An unpublished machine draft is no person's work, and lives on in its successor.
+                continue
+            if not is_redundant(entry, stored_texts):
+                self._archive.add(entry)
 
 
-def _carry(entry: PoEntry, message: Message, field: str) -> str | None:
-    """Return an entry's text if it also translates its successor."""
-    if is_whole(entry.key) or is_whole(message.key):
-        addresses = pair_addresses(entry.msgid, message.msgid) if entry.msgctxt == message.msgctxt else None
-        if addresses and replace_addresses(entry.msgid, addresses) == message.msgid:
-            return replace_addresses(entry.msgstr, addresses)
-        # Otherwise only a harvest that divides the places of a description keeps its translation.
-        return entry.msgstr if entry.msgid == message.msgid and message.msgctxt.startswith(f"{WHOLE} ") else None
-    return carry_translation(entry.msgstr, entry.msgid, message.msgid, field)
+def _index_by_original_key(entries: Iterable[PoEntry]) -> dict[MessageKey, PoEntry]:
+    """Return the outdated entries, by the message that their text was written for."""
+    outdated = {}
+    for entry in entries:
+        original = restore_original(entry)
+        if original.key != entry.key:
+            outdated[original.key] = entry
+    return outdated
+
+
+def _make_entry(message: Message, old: PoEntry) -> PoEntry:
+    """Return a message's new entry. The text, the notes and other tools' flags come from `old`."""
+    # The plural is not part of the key, so it can change while the message stays the same.
+    if old.has_text and old.msgid_plural and old.msgid_plural != message.msgid_plural:
+        old = old.as_fuzzy().with_notes(OUTDATED)
+    is_fuzzy = old.has_text and old.fuzzy
+    if old.has_status:
+        old = _refresh_status(old)
+
+    flags = ["fuzzy"] if is_fuzzy else []
+    flags += message_flags(message)
+    flags += [flag for flag in old.flags if flag not in MANAGED_FLAGS and flag != "fuzzy"]
+    return PoEntry(
+        msgid=message.msgid,
+        msgctxt=message.msgctxt,
+        msgid_plural=message.msgid_plural,
+        msgstr=old.msgstr,
+        plurals=old.plurals,
+        flags=tuple(dict.fromkeys(flags)),
+        previous=old.previous if is_fuzzy else "",
+        comment=message.comment,
+        notes=old.notes,
+        references=(message.file,),
+    )
 
 
 def _refresh_status(entry: PoEntry) -> PoEntry:
@@ -433,18 +392,6 @@ def _refresh_status(entry: PoEntry) -> PoEntry:
         return entry.without_notes(DELETED_DRAFT)
     deletion = DELETED_DRAFT if entry.is_deleted_draft and entry.has_note(DRAFT) else ""
     return entry.without_notes(OUTDATED, DOUBTFUL, DRAFT, WRITTEN_FOR).with_notes(deletion)
-
-
-def _join_outdated(parts: list[PoEntry]) -> PoEntry:
-    """Return one entry for the outdated translations of consecutive paragraphs."""
-    whole = replace(
-        parts[0],
-        msgstr=" ".join(part.msgstr for part in parts),
-        previous="\n\n".join(part.previous or part.msgid for part in parts),
-    )
-    for part in parts[1:]:
-        whole = whole.with_remarks(*part.remarks)
-    return whole.without_notes(WRITTEN_FOR)
 
 
 def _fit_plural_forms(catalog: Catalog) -> Catalog:
@@ -456,7 +403,8 @@ def _fit_plural_forms(catalog: Catalog) -> Catalog:
         if len(entry.plurals) == wanted:
             return entry
         # The last form is the one that readers saw for the missing ones.
-        plurals = (*entry.plurals, *[entry.forms[-1]] * wanted)[:wanted]
-        return replace(entry, plurals=plurals).with_alternatives(*entry.plurals[wanted:])
+        padded = entry.plurals + (entry.forms[-1],) * wanted
+        surplus = entry.plurals[wanted:]
+        return replace(entry, plurals=padded[:wanted]).with_alternatives(*surplus)
 
     return catalog.mapped(fit)

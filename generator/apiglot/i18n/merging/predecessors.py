@@ -19,8 +19,10 @@ Blocks = Mapping[str, Mapping[int, MessageKey]]
 """The messages of each description, by its path and then by block number."""
 
 _WORD = re.compile(r"\w+")
-_MIN_SHARED, _MIN_JOINED = 0.5, 0.7
-"""The share of a paragraph's words that shows that it came from another one, or went into it."""
+_MIN_SHARED = 0.5
+"""The share of a paragraph's words that shows that it came from another one."""
+_MIN_JOINED = 0.7
+"""The share of a paragraph's words that shows that it went into a joined one."""
 _VERSION = re.compile(r"(?:^|(?<=\.))v\d\w*\.(?=[A-Z])")
 """The API version in the name of a type, such as `io.k8s.api.apps.v1.Deployment`."""
 
@@ -58,23 +60,36 @@ def find_predecessors(old: Iterable[PoEntry], messages: Iterable[Message]) -> di
     similar first.
     """
     old, messages = tuple(old), tuple(messages)
-    known = {entry.key for entry in old}
+    old_keys = {entry.key for entry in old}
     before, now = index_blocks(old), index_blocks(messages)
     versions: dict[str, list[str]] = {}
     for place in before:
         versions.setdefault(drop_version(place), []).append(place)
 
-    references = (reference for message in messages if message.key not in known for reference in message.references)
-    places = dict.fromkeys(reference.rpartition(":")[0] for reference in references)
-    found: dict[MessageKey, dict[MessageKey, Predecessor]] = {}
-    for place in sorted(places, key=lambda place: place not in before):
-        field, blocks = parse_reference(f"{place}:1").field, _list_blocks(now, place)
-        origins = [place] if place in before else versions.get(drop_version(place), [])
-        for old_blocks in _sort_by_likeness([_list_blocks(before, origin) for origin in origins], blocks):
-            for (old_key, *joined), new_key in pair_blocks(old_blocks, blocks):
-                if new_key not in known:
-                    found.setdefault(new_key, {}).setdefault(old_key, Predecessor(old_key, field, tuple(joined)))
-    return {key: tuple(candidates.values()) for key, candidates in found.items()}
+    changed_places = _list_places(message for message in messages if message.key not in old_keys)
+    # A predecessor at the same path goes before one from another API version.
+    changed_places.sort(key=lambda place: place not in before)
+
+    predecessors: dict[MessageKey, dict[MessageKey, Predecessor]] = {}
+    for place in changed_places:
+        field = parse_reference(f"{place}:1").field
+        new_blocks = _list_blocks(now, place)
+        old_places = [place] if place in before else versions.get(drop_version(place), [])
+        old_descriptions = [_list_blocks(before, old_place) for old_place in old_places]
+        for old_blocks in _sort_by_likeness(old_descriptions, new_blocks):
+            for (old_key, *joined), new_key in pair_blocks(old_blocks, new_blocks):
+                if new_key not in old_keys:
+                    candidates = predecessors.setdefault(new_key, {})
+                    candidates.setdefault(old_key, Predecessor(old_key, field, tuple(joined)))
+    return {key: tuple(candidates.values()) for key, candidates in predecessors.items()}
+
+
+def _list_places(messages: Iterable[Message]) -> list[str]:
+    """Return the distinct paths of the descriptions that have the messages: `Lamp/watts` for `Lamp/watts:2`."""
+    places = []
+    for message in messages:
+        places += [reference.rpartition(":")[0] for reference in message.references]
+    return list(dict.fromkeys(places))
 
 
 def _list_blocks(blocks: Blocks, place: str) -> list[MessageKey]:
@@ -82,6 +97,7 @@ def _list_blocks(blocks: Blocks, place: str) -> list[MessageKey]:
 
 
 def _sort_by_likeness(descriptions: list[list[MessageKey]], blocks: list[MessageKey]) -> list[list[MessageKey]]:
+    """Sort descriptions by the number of words in which they differ from `blocks`."""
     if len(descriptions) <= 1:
         return descriptions
     words = _collect_words(*blocks)
@@ -97,6 +113,7 @@ def find_closest(new: Iterable[MessageKey], old: Iterable[MessageKey]) -> Iterat
     old_words = {key: _collect_words(key) for key in old}
     for key in new:
         words = _collect_words(key)
+        # The Jaccard similarity: shared words divided by all words.
         likeness = {other: len(words & others) / max(len(words | others), 1) for other, others in old_words.items()}
         closest = max(likeness, key=likeness.__getitem__, default=None)
         if closest and likeness[closest] >= _MIN_SHARED:
@@ -107,16 +124,16 @@ def pair_blocks(
     old: Sequence[MessageKey], new: Sequence[MessageKey]
 ) -> Iterator[tuple[Sequence[MessageKey], MessageKey]]:
     """Pair each new block with the old ones that it replaced, among those between the same unchanged blocks."""
-    for tag, i1, i2, j1, j2 in SequenceMatcher(None, old, new, autojunk=False).get_opcodes():
+    for tag, old_start, old_end, new_start, new_end in SequenceMatcher(None, old, new, autojunk=False).get_opcodes():
         if tag == "replace":
-            yield from _pair_changed_blocks(old[i1:i2], new[j1:j2])
+            yield from _pair_changed_blocks(old[old_start:old_end], new[new_start:new_end])
 
 
 def _pair_changed_blocks(
     old: Sequence[MessageKey], new: Sequence[MessageKey]
 ) -> Iterator[tuple[Sequence[MessageKey], MessageKey]]:
     """Follow blocks through edits, splits and joins by their words. Their order decides where the words do not."""
-    words = {key: _collect_words(key) for key in (*old, *new)}
+    words = {new_key: _collect_words(new_key) for new_key in (*old, *new)}
 
     def share(part: MessageKey, whole: MessageKey) -> float:
         """Return the fraction of the words of `part` that `whole` has too."""
@@ -129,16 +146,18 @@ def _pair_changed_blocks(
         return max(share(one, other), share(other, one)) >= _MIN_SHARED
 
     # The most similar new block for each old one.
-    heirs = {source: max(new, key=lambda key: likeness(source, key)) for source in old}
-    for position, key in enumerate(new):
-        joined = [source for source in old if heirs[source] == key and share(source, key) >= _MIN_JOINED]
-        closest = max(old, key=lambda source: likeness(source, key))
-        if len(old) == len(new) and (is_related(old[position], key) or not is_related(closest, key)):
-            # Edited in place.
-            yield [old[position]], key
+    successors = {old_key: max(new, key=lambda new_key: likeness(old_key, new_key)) for old_key in old}
+    for position, new_key in enumerate(new):
+        joined = [
+            old_key for old_key in old if successors[old_key] == new_key and share(old_key, new_key) >= _MIN_JOINED
+        ]
+        closest = max(old, key=lambda old_key: likeness(old_key, new_key))
+        if len(old) == len(new) and (is_related(old[position], new_key) or not is_related(closest, new_key)):
+            # Edited in place, or rewritten so much that only its position is left to go by.
+            yield [old[position]], new_key
         elif len(joined) > 1:
             # Several paragraphs became one.
-            yield joined, key
-        elif is_related(closest, key) or heirs[closest] == key:
+            yield joined, new_key
+        elif is_related(closest, new_key) or successors[closest] == new_key:
             # Moved, or split off from a longer paragraph.
-            yield [closest], key
+            yield [closest], new_key

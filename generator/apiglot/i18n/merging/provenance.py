@@ -1,7 +1,7 @@
-"""Record which English the text of an entry was written for, and who wrote it.
+"""Record which source text a translation was written for, and who wrote it.
 
 An entry without the fuzzy flag needs no record: a person approved its text for its msgid. A fuzzy one has a line in its
-translator's comment, with checksums of the English and of the text. If the text no longer has that checksum, a person
+translator's comment, with checksums of the source and of the text. If the text no longer has that checksum, a person
 has edited it. An entry without a valid record is therefore a person's unreviewed work, and nothing more is assumed.
 
 A file has the record as a tag, so that a draft has only one line of ours:
@@ -34,7 +34,9 @@ from apiglot.i18n.po.entries import (
 
 Author = Literal["reviewer", "person", "model"]
 
-_RECORD = re.compile(rf"^{WRITTEN_FOR}(\w{{8}}); text (\w{{8}}), (.+)\.[ \t]*$", re.MULTILINE)
+_RECORD = re.compile(
+    rf"^{WRITTEN_FOR}(?P<source>\w{{8}}); text (?P<text>\w{{8}}), (?P<wording>.+)\.[ \t]*$", re.MULTILINE
+)
 _WORDING: dict[Author, str] = {
     "reviewer": "then reviewed",
     "person": "by a person",
@@ -42,35 +44,37 @@ _WORDING: dict[Author, str] = {
 }
 _AUTHORS = {wording: author for author, wording in _WORDING.items()}
 # The tag is one word, which a tool that wraps comments can only move to the next line.
-_TAG = re.compile(r"\s?\[(reviewer|person|model):(\w{8}):(\w{8})\]")
+_TAG = re.compile(r"\s?\[(?P<author>reviewer|person|model):(?P<source>\w{8}):(?P<text>\w{8})\]")
 
 
 class Provenance(NamedTuple):
     """The recorded origin of a text that has not been edited since."""
 
     english: str
-    """The English that it was written for; empty if the entry no longer quotes it."""
+    """The source text that it was written for; empty if the entry no longer quotes it."""
     author: Author
-    """`reviewer` if it was a reviewed translation of that English."""
+    """`reviewer` if it was a reviewed translation of that source text."""
 
 
-def record_text(entry: PoEntry, english: str, author: Author) -> PoEntry:
-    """Return an entry that records its present text as an author's translation of some English."""
-    note = f"{WRITTEN_FOR}{checksum_text(english)}; text {checksum_text(*entry.forms)}, {_WORDING[author]}."
+def record_text(entry: PoEntry, source_text: str, author: Author) -> PoEntry:
+    """Return an entry that records its present text as an author's translation of a source text."""
+    note = f"{WRITTEN_FOR}{checksum_text(source_text)}; text {checksum_text(*entry.forms)}, {_WORDING[author]}."
     return entry.without_notes(WRITTEN_FOR).with_notes(note)
 
 
 def abbreviate_record(notes: str) -> str:
-    """Return a translator's comment as a file has it."""
+    """Return a translator's comment as a file has it: with the record as a tag on the last status line."""
     lines: list[str] = []
     for line in notes.split("\n"):
         record = _RECORD.match(line)
-        if record is None or record[3] not in _AUTHORS:
+        if record is None or record["wording"] not in _AUTHORS:
             lines.append(line)
             continue
-        tag = f"[{_AUTHORS[record[3]]}:{record[1]}:{record[2]}]"
-        if status_lines := [index for index, earlier in enumerate(lines) if earlier.startswith(STATUS_NOTES)]:
-            lines[status_lines[-1]] += f" {tag}"
+        author = _AUTHORS[record["wording"]]
+        tag = f"[{author}:{record['source']}:{record['text']}]"
+        status_indexes = [index for index, earlier in enumerate(lines) if earlier.startswith(STATUS_NOTES)]
+        if status_indexes:
+            lines[status_indexes[-1]] += f" {tag}"
         else:
             lines.append(tag)
     return "\n".join(lines)
@@ -81,7 +85,8 @@ def expand_record(notes: str) -> str:
     tag = _TAG.search(notes)
     if tag is None:
         return notes
-    record = f"{WRITTEN_FOR}{tag[2]}; text {tag[3]}, {_WORDING[cast('Author', tag[1])]}."
+    author = cast("Author", tag["author"])
+    record = f"{WRITTEN_FOR}{tag['source']}; text {tag['text']}, {_WORDING[author]}."
     # A person may have gone on typing after the tag.
     rest = notes[tag.end() :].lstrip(" ").removeprefix("\n")
     return "\n".join(filter(None, (notes[: tag.start()], record, rest)))
@@ -89,9 +94,9 @@ def expand_record(notes: str) -> str:
 
 def read_provenance(entry: PoEntry) -> Provenance | None:
     """Return an entry's recorded author and source text, or None if it has no record or was edited since."""
-    for english_checksum, text_checksum, wording in _RECORD.findall(entry.notes):
+    for source_checksum, text_checksum, wording in _RECORD.findall(entry.notes):
         if wording in _AUTHORS and text_checksum == checksum_text(*entry.forms):
-            quoted = (text for text in (entry.previous, entry.msgid) if checksum_text(text) == english_checksum)
+            quoted = (text for text in (entry.previous, entry.msgid) if checksum_text(text) == source_checksum)
             return Provenance(next(quoted, ""), _AUTHORS[wording])
     return None
 
@@ -99,7 +104,7 @@ def read_provenance(entry: PoEntry) -> Provenance | None:
 def records_other_english(entry: PoEntry) -> bool:
     """Return whether an entry's record names another source text than its msgid, even if its text was edited since."""
     record = _RECORD.search(entry.notes)
-    return record is not None and record[1] != checksum_text(entry.msgid)
+    return record is not None and record["source"] != checksum_text(entry.msgid)
 
 
 def record_machine_draft(entry: PoEntry) -> PoEntry:
@@ -132,13 +137,13 @@ def end_doubts_if_edited(entry: PoEntry) -> PoEntry:
 
 
 def mark_outdated(entry: PoEntry) -> PoEntry:
-    """Return an entry for the message that replaces it: fuzzy, and with a record of the English that it had."""
+    """Return an entry for the message that replaces it: fuzzy, and with a record of its old msgid."""
     if entry.state == "outdated":
         return entry.with_notes(OUTDATED)
     outdated = replace(entry, previous=entry.msgid).as_fuzzy().with_notes(OUTDATED)
     # A proposal without a previous msgid was imported without its source text, so there is none to record.
-    has_unknown_english = entry.fuzzy and entry.has_note(PROPOSED_FROM) and not entry.previous
-    if is_supplied(entry) or has_unknown_english:
+    has_unknown_source = entry.fuzzy and entry.has_note(PROPOSED_FROM) and not entry.previous
+    if is_supplied(entry) or has_unknown_source:
         return outdated
     if is_unedited_machine_draft(entry):
         return record_text(outdated, entry.msgid, "model")
@@ -152,7 +157,7 @@ def carry_record(entry: PoEntry, carried: PoEntry) -> PoEntry:
         return carried
     if provenance.english == entry.msgid:
         return record_text(carried, carried.msgid, provenance.author)
-    # The respelled text of an outdated entry is no longer the one that was written for the earlier English.
+    # The respelled text of an outdated entry is no longer the one that was written for the earlier msgid.
     return carried
 
 
@@ -166,7 +171,7 @@ def forget_english(entry: PoEntry) -> PoEntry:
 
 
 def restore_original(entry: PoEntry) -> PoEntry:
-    """Return an outdated entry as it was before its English changed, if its record proves that; else unchanged."""
+    """Return an outdated entry as it was before its msgid changed, if its record proves that; else unchanged."""
     provenance = read_provenance(entry) if entry.state == "outdated" else None
     if provenance is None or not provenance.english:
         return entry
@@ -177,7 +182,7 @@ def restore_original(entry: PoEntry) -> PoEntry:
 
 
 def needs_draft(entry: PoEntry) -> bool:
-    """Return whether an entry has no text of its own, or only a translation of a known earlier English text.
+    """Return whether an entry has no text of its own, or only a translation of a known earlier source text.
 
     An outdated translation that someone has begun to revise needs none, nor does an entry whose draft someone deleted.
     A model translates only blocks, and no whole description.

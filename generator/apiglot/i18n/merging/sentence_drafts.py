@@ -32,7 +32,7 @@ from apiglot.i18n.po.entries import (
 from apiglot.text.inline import split_sentences
 
 _Matches = dict[str, list[BuiltInMatch]]
-"""Translations by the digest of their English."""
+"""Translations by the digest of their source text."""
 _MIN_KNOWN_WORDS = 3
 """An incomplete draft with fewer translated words, such as "Required.", is more work to clear than it saves."""
 
@@ -50,41 +50,47 @@ class SentenceMemory:
     """The translated sentences of one locale. The project's own take precedence over the built-in ones."""
 
     def __init__(self, catalogs: Iterable[Catalog], find_built_in: Finder | None = None) -> None:
+        # The archive comes last, so that a translation in use is preferred.
         self._catalogs = sorted(catalogs, key=lambda catalog: catalog.domain == ARCHIVE)
         self._find_built_in = find_built_in
         self._own: _Matches = {}
+        """The cache of `_find_own`, which searches the project's catalogs."""
         self._paired: dict[tuple[str, str], _Matches] = {}
+        """The cache of `_index_sentences`, by msgid and msgstr."""
 
-    def split(self, english: str) -> list[Sentence]:
+    def split(self, original: str) -> list[Sentence]:
         """Return the sentences of a text, each with its translation if one is known."""
-        return [self._look_up(sentence) for sentence in split_sentences(english)]
+        return [self._look_up(sentence) for sentence in split_sentences(original)]
 
-    def _look_up(self, english: str) -> Sentence:
-        if own := find_match(english, partial(self._find_own, english)):
-            return Sentence(english, own.text)
-        if self._find_built_in and (built_in := find_match(english, self._find_built_in)):
-            return Sentence(english, built_in.text, is_built_in=True)
-        return Sentence(english)
+    def _look_up(self, original: str) -> Sentence:
+        if own := find_match(original, partial(self._find_own, original)):
+            return Sentence(original, own.text)
+        if self._find_built_in and (built_in := find_match(original, self._find_built_in)):
+            return Sentence(original, built_in.text, is_built_in=True)
+        return Sentence(original)
 
-    def _find_own(self, english: str, digest: str) -> list[BuiltInMatch]:
+    def _find_own(self, original: str, digest: str) -> list[BuiltInMatch]:
         # Pairing sentences is slow, so only the entries with the sentence's rarest word are tried.
         if digest not in self._own:
-            entries = min((self._entries.get(word, []) for word in _list_words(english)), key=len)
-            self._own[digest] = [match for entry in entries for match in self._pair(entry).get(digest, ())]
+            entries_per_word = (self._entries_by_word.get(word, []) for word in _list_words(original))
+            matches = []
+            for entry in min(entries_per_word, key=len):
+                matches += self._index_sentences(entry).get(digest, [])
+            self._own[digest] = matches
         return self._own[digest]
 
-    def _pair(self, entry: PoEntry) -> _Matches:
+    def _index_sentences(self, entry: PoEntry) -> _Matches:
         texts = (entry.msgid, entry.msgstr)
         if texts not in self._paired:
             self._paired[texts] = {}
-            for english, translation in pair_sentences(*texts):
-                match = BuiltInMatch(text=translation, is_whole=True, case=describe_case(english))
-                self._paired[texts].setdefault(digest_text(english), []).append(match)
+            for original, translation in pair_sentences(*texts):
+                match = BuiltInMatch(text=translation, is_whole=True, case=describe_case(original))
+                self._paired[texts].setdefault(digest_text(original), []).append(match)
         return self._paired[texts]
 
     @cached_property
-    def _entries(self) -> dict[str, list[PoEntry]]:
-        """The published entries, by each word of their English."""
+    def _entries_by_word(self) -> dict[str, list[PoEntry]]:
+        """The published entries, by each word of their msgid."""
         entries: dict[str, list[PoEntry]] = {}
         for catalog in self._catalogs:
             for entry in catalog.by_key.values():
@@ -131,16 +137,17 @@ def add_sentence_drafts(
 def _compose_draft(entry: PoEntry, sentences: Sequence[Sentence]) -> PoEntry:
     known = [sentence for sentence in sentences if sentence.translation]
     is_complete = len(known) == len(sentences)
-    if not known or (not is_complete and sum(len(sentence.english.split()) for sentence in known) < _MIN_KNOWN_WORDS):
+    known_words = sum(len(sentence.english.split()) for sentence in known)
+    if not known or (not is_complete and known_words < _MIN_KNOWN_WORDS):
         return entry
-    msgstr = join_sentences([_end_like_english(sentence) for sentence in sentences])
+    msgstr = join_sentences([_end_like_source(sentence) for sentence in sentences])
     # The note fits on one line, because the second half of a wrapped one would pass for a translator's comment.
     origin = ", some model-written" if any(sentence.is_built_in for sentence in known) else ""
     note = f"{SENTENCE_DRAFT}{checksum_text(msgstr)}{origin}."
     return replace(entry, msgstr=msgstr).as_fuzzy().with_notes(note, "" if is_complete else INCOMPLETE)
 
 
-def _end_like_english(sentence: Sentence) -> str:
+def _end_like_source(sentence: Sentence) -> str:
     """Return a sentence's text, with the full stop that it lacks if it was the end of its message."""
     text = sentence.translation or sentence.english
     needs_stop = sentence.english.endswith(".") and (text[-1].isalnum() or text[-1] in '`"»)')
@@ -148,7 +155,7 @@ def _end_like_english(sentence: Sentence) -> str:
 
 
 def annotate_known_sentences(catalog: Catalog, memory: SentenceMemory, built_in: Container[MessageKey]) -> Catalog:
-    """Show beside an outdated translation the known translations of the sentences that the English gained.
+    """Show beside an outdated translation the known translations of the sentences that the source text gained.
 
     The `built_in` messages show their whole built-in translation instead.
     """
@@ -158,7 +165,7 @@ def annotate_known_sentences(catalog: Catalog, memory: SentenceMemory, built_in:
             return entry
         earlier = set(map(digest_text, split_sentences(entry.previous)))
         gained = [sentence for sentence in memory.split(entry.msgid) if digest_text(sentence.english) not in earlier]
-        hints = [f"{KNOWN_SENTENCE}{english} → {translation}" for english, translation, _ in gained if translation]
+        hints = [f"{KNOWN_SENTENCE}{original} → {translation}" for original, translation, _ in gained if translation]
         return replace(entry, comment="\n".join((entry.comment, *hints)))
 
     return catalog if catalog.domain == ARCHIVE else catalog.mapped(annotate)

@@ -26,18 +26,18 @@ def set_aside_labels(
 
     The project's `own` labels stay in `ui.pot`, so that a new one can be told from an unused one.
     """
-    translators: dict[MessageKey, list[str]] = {}
+    translated_in: dict[MessageKey, list[str]] = {}
     for catalog in catalogs:
         for key, entry in catalog.by_key.items():
             if key in unused and entry.is_published and catalog.domain != ARCHIVE:
-                translators.setdefault(key, []).append(catalog.locale)
+                translated_in.setdefault(key, []).append(catalog.locale)
 
     in_use, set_aside = [], []
     for message in messages:
         if message.domain != UI or message.key not in unused:
             in_use.append(message)
             continue
-        locales = tuple(filter(message.concerns, translators.get(message.key, ())))
+        locales = tuple(locale for locale in translated_in.get(message.key, ()) if message.concerns(locale))
         if not locales and message.key not in own:
             continue
         # The mark comes first, because an editor that wraps comments then leaves it in one piece.
@@ -53,7 +53,8 @@ def read_unused_labels(stored: Catalogs, messages: Iterable[Message], own: Conta
     # A URL that a translator has just added is not in the POT file either.
     in_ui = (message for message in messages if message.domain == UI and message.msgctxt != URL)
     labels = {message.key for message in in_ui if message.key not in own}
-    return labels.difference(*(pot.by_key for pot in stored.pots)) | _read_marks(stored.pots)
+    left_out = labels.difference(*(pot.by_key for pot in stored.pots))
+    return left_out | _read_marks(stored.pots)
 
 
 def _read_marks(catalogs: Iterable[Catalog]) -> set[MessageKey]:

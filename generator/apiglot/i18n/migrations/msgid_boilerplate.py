@@ -7,19 +7,21 @@ missing sentence in English.
 from __future__ import annotations
 
 import re
-from collections.abc import Iterator
+from collections.abc import Iterable, Iterator, Mapping
 from typing import NamedTuple
 
-from msgspec.structs import replace
-
-from apiglot.i18n.extraction.contexts import Splits, find_context
+from apiglot.i18n.extraction.contexts import Splits
 from apiglot.i18n.extraction.texts import Path, iter_descriptions
+from apiglot.i18n.migrations.carrying import (
+    MigratedEntry,
+    list_keys,
+    move_entry,
+    note_untranslated,
+)
 from apiglot.i18n.po.entries import Catalog, MessageKey, PoEntry
 from apiglot.i18n.po.formats import read_format
 from apiglot.model.api import Api
 from apiglot.model.views.boilerplate import remove_conventions_link
-from apiglot.text.blocks import iter_texts
-from apiglot.text.description import parse_description
 from apiglot.text.inline import split_sentences
 
 _WHOLE_SINCE = 9
@@ -58,11 +60,13 @@ def find_restored_messages(api: Api, splits: Splits) -> Iterator[RestoredMessage
     for described in iter_descriptions(api):
         if described.path not in cut_texts:
             continue
-        old_keys = _list_keys(cut_texts[described.path], described.path, splits)
-        new_keys = _list_keys(described.text, described.path, splits)
+        old_keys = list_keys(str(cut_texts[described.path]), described.path, splits)
+        new_keys = list_keys(str(described.text), described.path, splits)
         # Pair them from the end, because the cut can have removed the first paragraphs.
         for old, new in zip(reversed(old_keys), reversed(new_keys), strict=False):
-            only_gained_words = all(word in new[1] for word in old[1].split())
+            _, old_msgid = old
+            _, new_msgid = new
+            only_gained_words = all(word in new_msgid for word in old_msgid.split())
             if old != new and only_gained_words:
                 yield RestoredMessage(old, new, described.place.domain)
 
@@ -79,17 +83,16 @@ def _iter_cut_texts(api: Api) -> Iterator[tuple[Path, str]]:
                 yield Path(owner=owner.name, field=field.name), remove_conventions_link(rest)
 
 
-def _list_keys(description: str, path: Path, splits: Splits) -> list[MessageKey]:
-    texts = iter_texts(parse_description(str(description)).blocks)
-    return [(find_context(splits, path.at(number)), text) for number, text in enumerate(texts, 1)]
-
-
-def restore_sentences(message: RestoredMessage, old: PoEntry, english_note: str) -> PoEntry:
-    """Return the entry of a whole message. A comment that starts with `english_note` names its English part."""
-    context, msgid = message.new
-    missing = [sentence for sentence in split_sentences(msgid) if sentence not in old.msgid]
-    english = " ".join(missing)
-    parts = (english, old.msgstr) if msgid.startswith(english) else (old.msgstr, english)
-    previous = msgid if old.previous == old.msgid else old.previous
-    entry = replace(old, msgctxt=context, msgid=msgid, msgstr=" ".join(parts).strip(), previous=previous)
-    return entry.with_notes(english and english_note + english)
+def restore_sentences(
+    messages: Iterable[RestoredMessage], entries: Mapping[MessageKey, PoEntry]
+) -> Iterator[MigratedEntry]:
+    """Yield an entry for each whole message whose cut form is translated in a locale's `entries`."""
+    for message in messages:
+        old = entries.get(message.old)
+        if old is None or not old.msgstr:
+            continue
+        _, msgid = message.new
+        missing = " ".join(sentence for sentence in split_sentences(msgid) if sentence not in old.msgid)
+        msgstr = f"{missing} {old.msgstr}" if msgid.startswith(missing) else f"{old.msgstr} {missing}"
+        entry = move_entry(old, message.new, msgstr.strip())
+        yield MigratedEntry(note_untranslated(entry, missing), message.old, message.domain)

@@ -18,6 +18,9 @@ from typing import NamedTuple
 
 from apiglot.i18n.extraction.contexts import Splits, find_context
 from apiglot.i18n.extraction.texts import Described, find_untrimmed_descriptions, iter_descriptions
+from apiglot.i18n.migrations.carrying import (
+    list_keys,
+)
 from apiglot.i18n.migrations.msgid_rewrites import BLOCK_MARKUP
 from apiglot.i18n.po.entries import MessageKey
 from apiglot.model.api import Api
@@ -50,14 +53,17 @@ class MsgidChange(NamedTuple):
 def find_msgid_changes(api: Api, splits: Splits, known: Collection[str]) -> Iterator[MsgidChange]:
     """Yield the changes for an API; `known` holds the msgids of the old catalogs."""
     untrimmed = find_untrimmed_descriptions(api)
-    by_content = {_LAYOUT.sub("", msgid): msgid for msgid in sorted(known, key=lambda text: (len(text), text)) if msgid}
+    # Of two msgids that differ only in markup, the longer one wins.
+    shortest_first = sorted(known, key=lambda text: (len(text), text))
+    by_content = {_LAYOUT.sub("", msgid): msgid for msgid in shortest_first if msgid}
     seen = set()
     for described in iter_descriptions(api):
         path = described.path
-        texts = iter_texts(parse_description(str(described.text)).blocks)
-        keys = tuple((find_context(splits, path.at(number)), text) for number, text in enumerate(texts, 1))
-        had_badges = not (path.part or path.owner.startswith("operations/"))
-        if (case := (described.text, keys, had_badges, untrimmed.get(path))) in seen:
+        keys = list_keys(str(described.text), path, splits)
+        had_badges = not path.part and not path.owner.startswith("operations/")
+        # Many places share a description, and would yield the same changes.
+        case = (described.text, keys, had_badges, untrimmed.get(path))
+        if case in seen:
             continue
         seen.add(case)
         if had_badges:
@@ -75,25 +81,30 @@ def _find_cuts(described: Described, keys: Sequence[MessageKey], splits: Splits)
 
     blocks = parse_description(str(described.text)).blocks
     paragraphs = [block.text for block in blocks if isinstance(block, Paragraph)]
-    values = {each.value for block in blocks if isinstance(block, EnumTable) for each in block.values}
+    enum_tables = [block for block in blocks if isinstance(block, EnumTable)]
+    values = {row.value for table in enum_tables for row in table.values}
     cut = find_cut_sentences(paragraphs, values)
     if not cut:
         return
     changes: list[MsgidChange] = []
     siblings: list[MessageKey] = []
     for key in keys:
-        sentences = split_as_released(key[1]) if key[1] in paragraphs else []
+        context, text = key
+        sentences = split_as_released(text) if text in paragraphs else []
         removed = tuple(sentence for sentence in sentences if sentence in cut)
-        text = " ".join(sentence for sentence in sentences if sentence not in cut) if removed else key[1]
+        remaining = [sentence for sentence in sentences if sentence not in cut]
+        old_text = " ".join(remaining) if removed else text
         # A paragraph that was cut entirely had no block number, and `message_contexts` addresses blocks by number.
-        old = (find_context(splits, described.path.at(len(siblings) + 1)), text)
-        if text:
-            siblings.append(old)
-        if old != key:
-            if key[0] and key[0] != old[0]:
-                # The user has already renumbered the rule.
-                changes.append(MsgidChange((key[0], text), (key,), described.place.domain, removed))
-            changes.append(MsgidChange(old, (key,), described.place.domain, removed))
+        old_context = find_context(splits, described.path.at(len(siblings) + 1))
+        old_key = (old_context, old_text)
+        if old_text:
+            siblings.append(old_key)
+        if old_key == key:
+            continue
+        if context and context != old_context:
+            # The user has already renumbered the rule in `message_contexts`, so the old entry has today's msgctxt.
+            changes.append(MsgidChange((context, old_text), (key,), described.place.domain, removed))
+        changes.append(MsgidChange(old_key, (key,), described.place.domain, removed))
     yield from (change._replace(siblings=tuple(siblings)) for change in changes)
 
 
@@ -115,10 +126,12 @@ def _find_splits(
 ) -> Iterator[MsgidChange]:
     """Yield each run of blocks that has the same characters as one old msgid, apart from markup."""
     contents = [_LAYOUT.sub("", text) for _, text in keys]
+    # An old msgid had `[lamps]` where today's has `[lamps](https://a.example/)`.
     for url in _LINK_DEFINITION.findall(described.text):
         contents = [content.replace(f"]({url})", "]") for content in contents]
     for start, (context, text) in enumerate(keys):
-        for end in range(start + 1, min(start + _MAX_BLOCKS, len(keys)) + 1):
-            old = by_content.get("".join(contents[start:end]), text)
-            if old != text:
+        last_end = min(start + _MAX_BLOCKS, len(keys))
+        for end in range(start + 1, last_end + 1):
+            old = by_content.get("".join(contents[start:end]))
+            if old is not None and old != text:
                 yield MsgidChange((context, old), keys[start:end], described.place.domain)

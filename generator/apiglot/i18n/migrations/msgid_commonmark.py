@@ -10,21 +10,25 @@ between them.
 from __future__ import annotations
 
 import re
-from collections.abc import Iterator, Mapping, Sequence
+from collections.abc import Iterable, Iterator, Mapping, Sequence
 from itertools import islice
 from typing import NamedTuple
 
-from msgspec.structs import replace
-
-from apiglot.i18n.extraction.contexts import Splits, find_context
+from apiglot.i18n.extraction.contexts import Splits
 from apiglot.i18n.extraction.texts import iter_descriptions
+from apiglot.i18n.migrations.carrying import (
+    MigratedEntry,
+    combine_entries,
+    list_keys,
+    note_untranslated,
+)
 from apiglot.i18n.po.entries import Catalog, MessageKey, PoEntry
 from apiglot.i18n.po.formats import read_format
 from apiglot.model.api import Api
-from apiglot.text.blocks import has_words, iter_texts
+from apiglot.text.blocks import has_words
 from apiglot.text.commonmark import CommonMark
 from apiglot.text.commonmark.tags import BLOCK_ELEMENTS, TAG
-from apiglot.text.description import has_structure, parse_description
+from apiglot.text.description import has_structure
 
 _SINCE = 6
 _BORDER = re.compile(
@@ -46,7 +50,9 @@ class ReparsedDescription(NamedTuple):
 
 
 class _Piece(NamedTuple):
-    english: str
+    """The text between two borders of an old message."""
+
+    source_text: str
     translation: str
     entry: PoEntry | None
     """None if it has no translation."""
@@ -61,53 +67,60 @@ def find_reparsed_descriptions(api: Api, splits: Splits) -> Iterator[ReparsedDes
     """Yield the descriptions whose messages format 6 changed."""
     for described in iter_descriptions(api):
         if isinstance(described.text, CommonMark) and has_structure(described.text):
-            keys = []
-            for description in (str(described.text), described.text):
-                texts = enumerate(iter_texts(parse_description(description).blocks), 1)
-                keys.append(tuple((find_context(splits, described.path.at(number)), text) for number, text in texts))
-            if keys[0] != keys[1]:
-                yield ReparsedDescription(keys[0], keys[1], described.place.domain)
+            old_keys = list_keys(str(described.text), described.path, splits)  # As a Go comment.
+            new_keys = list_keys(described.text, described.path, splits)
+            if old_keys != new_keys:
+                yield ReparsedDescription(old_keys, new_keys, described.place.domain)
 
 
 def carry_translations(
-    description: ReparsedDescription, entries: Mapping[MessageKey, PoEntry], english_note: str
-) -> Iterator[tuple[PoEntry, MessageKey]]:
-    """Yield an entry for each new message of which something was translated, with the key of its first old message.
+    descriptions: Iterable[ReparsedDescription], entries: Mapping[MessageKey, PoEntry]
+) -> Iterator[MigratedEntry]:
+    """Yield an entry for each new message of which a piece is translated in a locale's `entries`.
 
-    It needs review if any of its pieces does. A piece without a translation stays English, and a comment that starts
-    with `english_note` says so.
+    The entry needs review if any piece does. A piece without a translation stays English, and a comment says so.
     """
-    pieces = [piece for key in description.old for piece in _cut(key[1], entries.get(key))]
-    cursor = 0
-    for key in description.new:
-        found, cursor = _find_pieces(key[1], pieces, cursor)
-        sources = [piece.entry for _, piece in found if piece.entry]
-        if sources and key not in description.old:
-            yield _compose(key, found, sources, english_note), sources[0].key
+    for description in descriptions:
+        pieces: list[_Piece] = []
+        for msgctxt, msgid in description.old:
+            pieces += _cut(msgid, entries.get((msgctxt, msgid)))
+        cursor = 0
+        for key in description.new:
+            _, msgid = key
+            run, cursor = _find_pieces(msgid, pieces, cursor)
+            old_entries = [piece.entry for _, piece in run if piece.entry]
+            if old_entries and key not in description.old:
+                yield MigratedEntry(_compose(key, run, old_entries), old_entries[0].key, description.domain)
 
 
 def _cut(msgid: str, entry: PoEntry | None) -> Iterator[_Piece]:
     """Yield the texts between the borders of an old message. A translation with other borders cannot be cut."""
-    border = _CELL_BORDER if msgid.lstrip("> ").startswith("|") else _BORDER
+    is_table_row = msgid.lstrip("> ").startswith("|")
+    border = _CELL_BORDER if is_table_row else _BORDER
     # The pattern captures, so texts are at the even positions and borders at the odd ones.
-    english, translated = border.split(msgid), border.split(entry.msgstr) if entry else []
-    texts = [_strip_markers(text) for text in english[::2]]
-    translations = [""] * len(texts)
-    if entry and entry.msgstr and _name_borders(english) == _name_borders(translated):
-        translations = [_strip_markers(text, like) for text, like in zip(translated[::2], english[::2], strict=True)]
-    elif entry and sum(map(bool, texts)) == 1:
-        # The English has only one text, so all of the translation belongs to it.
-        whole = _strip_markers(" ".join(" ".join(translated[::2]).split()), msgid)
-        translations = [whole if text else "" for text in texts]
+    source_parts = border.split(msgid)
+    translated_parts = border.split(entry.msgstr) if entry else []
+    texts = [_strip_markers(text) for text in source_parts[::2]]
+    filled_indexes = [index for index, text in enumerate(texts) if text]
+    if not filled_indexes:
+        return
 
-    # Words that a translation has where the English has none go with the nearest text.
-    filled = [index for index, text in enumerate(texts) if text]
+    translations = [""] * len(texts)
+    if entry and entry.msgstr and _name_borders(source_parts) == _name_borders(translated_parts):
+        pairs = zip(translated_parts[::2], source_parts[::2], strict=True)
+        translations = [_strip_markers(translation, original) for translation, original in pairs]
+    elif entry and len(filled_indexes) == 1:
+        # The source has only one text, so all of the translation belongs to it.
+        words = " ".join(translated_parts[::2]).split()
+        translations[filled_indexes[0]] = _strip_markers(" ".join(words), msgid)
+
+    # Words that a translation has where the source has none go with the nearest text.
     for index, text in enumerate(texts):
-        if filled and not text and translations[index]:
-            nearest = min(filled, key=lambda other: abs(other - index))
-            pair = (translations[index], translations[nearest])
-            translations[nearest] = " ".join(pair if index < nearest else reversed(pair))
-    for index in filled:
+        if translations[index] and not text:
+            nearest = min(filled_indexes, key=lambda other: abs(other - index))
+            first, second = sorted((index, nearest))
+            translations[nearest] = f"{translations[first]} {translations[second]}"
+    for index in filled_indexes:
         yield _Piece(texts[index], translations[index], entry if translations[index] else None)
 
 
@@ -116,24 +129,26 @@ def _name_borders(parts: Sequence[str]) -> list[str]:
     return [re.split(r"[\s>]|--", border.lower())[0].rstrip("/") for border in parts[1::2]]
 
 
-def _strip_markers(text: str, like: str = "") -> str:
-    """Remove the markers of a quote, an item or a heading. A translation has them only if its English does."""
-    text = text.strip()
-    return _MARKERS.sub("", text) if _MARKERS.sub("", (like or text).strip()) != (like or text).strip() else text
+def _strip_markers(text: str, original: str = "") -> str:
+    """Remove the markers of a quote, an item or a heading. A translation has them only if its `original` does."""
+    original = (original or text).strip()
+    has_markers = _MARKERS.sub("", original) != original
+    return _MARKERS.sub("", text.strip()) if has_markers else text.strip()
 
 
 def _find_pieces(msgid: str, pieces: Sequence[_Piece], cursor: int) -> tuple[list[tuple[int, _Piece]], int]:
     """Return the next run of pieces that make up a new message, each with its position, and the index after it."""
     for first in range(cursor, len(pieces)):
-        found, position = [], 0
+        run = []
+        position = 0
         for piece in islice(pieces, first, None):
-            start = msgid.find(piece.english, position)
+            start = msgid.find(piece.source_text, position)
             if start < 0 or _has_prose(msgid[position:start]):
                 break
-            found.append((start, piece))
-            position = start + len(piece.english)
-        if found and not _has_prose(msgid[position:]):
-            return found, first + len(found)
+            run.append((start, piece))
+            position = start + len(piece.source_text)
+        if run and not _has_prose(msgid[position:]):
+            return run, first + len(run)
     return [], cursor
 
 
@@ -141,19 +156,16 @@ def _has_prose(text: str) -> bool:
     return has_words(TAG.sub("", text))
 
 
-def _compose(key: MessageKey, found: Sequence[tuple[int, _Piece]], sources: Sequence[PoEntry], note: str) -> PoEntry:
+def _compose(key: MessageKey, run: Sequence[tuple[int, _Piece]], old_entries: Sequence[PoEntry]) -> PoEntry:
     """Return the entry of a new message: its msgid, with each piece replaced by its translation."""
-    context, msgid = key
+    _, msgid = key
     parts: list[str] = []
-    done = 0
-    for start, piece in found:
-        parts += (msgid[done:start], piece.translation or piece.english)
-        done = start + len(piece.english)
-    english = " ".join(piece.english for _, piece in found if not piece.entry and has_words(piece.english))
-
-    # The result gets the review state of its least reviewed part.
-    weakest = max(sources, key=lambda entry: (entry.fuzzy, entry.state != "draft"))
-    previous = msgid if weakest.previous == weakest.msgid else weakest.previous
-    entry = replace(weakest, msgctxt=context, msgid=msgid, msgstr="".join(parts) + msgid[done:], previous=previous)
-    notes = (line for source in sources for line in source.notes.split("\n"))
-    return entry.with_notes(*notes, english and note + english)
+    untranslated = []
+    end = 0
+    for start, piece in run:
+        parts += (msgid[end:start], piece.translation or piece.source_text)
+        end = start + len(piece.source_text)
+        if not piece.entry and has_words(piece.source_text):
+            untranslated.append(piece.source_text)
+    entry = combine_entries(old_entries, key, "".join(parts) + msgid[end:])
+    return note_untranslated(entry, " ".join(untranslated))

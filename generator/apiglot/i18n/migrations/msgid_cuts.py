@@ -12,7 +12,7 @@ from __future__ import annotations
 import re
 from collections.abc import Collection, Sequence
 from itertools import pairwise
-from typing import Literal
+from typing import Literal, NamedTuple
 
 from apiglot.record import Record
 
@@ -150,6 +150,11 @@ _LISTED = re.compile(
 _BETWEEN = re.compile(r",? (?:and|or) |, ")
 
 
+class _Default(NamedTuple):
+    value: str
+    says_nothing_else: bool
+
+
 class _Marks(Record, frozen=True, kw_only=True):
     deprecated: bool
     stage: Stage
@@ -161,24 +166,24 @@ class _Marks(Record, frozen=True, kw_only=True):
 
 def find_cut_sentences(paragraphs: Sequence[str], values: Collection[str]) -> frozenset[str]:
     """Return the sentences that were cut from a description, given its paragraphs and its enum values."""
-    found: list[str] = []
+    sentences: list[str] = []
     for paragraph in paragraphs:
         if values or _hinted(paragraph.lower()):
-            found += split_as_released(paragraph)
-    if not found:
+            sentences += split_as_released(paragraph)
+    if not sentences:
         return frozenset()
-    pairs = list(pairwise([*found, ""]))
-    defaults = {stated[0] for stated in map(_default, found) if stated}
-    read = _Marks(
-        deprecated=any(map(_DEPRECATED.match, found)) or _ITSELF_DEPRECATED.match(paragraphs[0]) is not None,
+    pairs = list(pairwise([*sentences, ""]))
+    defaults = {stated.value for stated in map(_default, sentences) if stated}
+    marks = _Marks(
+        deprecated=any(map(_DEPRECATED.match, sentences)) or _ITSELF_DEPRECATED.match(paragraphs[0]) is not None,
         stage=_stage(pairs),
-        feature_gate=next(filter(None, map(_gate, found)), ""),
-        immutable=any(_IMMUTABLE.match(sentence) and not _CONDITION.match(sentence) for sentence in found),
-        read_only=any(map(_READ_ONLY.fullmatch, found)),
+        feature_gate=next(filter(None, map(_gate, sentences)), ""),
+        immutable=any(_IMMUTABLE.match(sentence) and not _CONDITION.match(sentence) for sentence in sentences),
+        read_only=any(map(_READ_ONLY.fullmatch, sentences)),
         # Several defaults are those of several cases.
         default=defaults.pop() if len(defaults) == 1 else None,
     )
-    return frozenset(sentence for sentence, after in pairs if _was_cut(sentence, after, read, values))
+    return frozenset(sentence for sentence, after in pairs if _was_cut(sentence, after, marks, values))
 
 
 def split_as_released(text: str) -> list[str]:
@@ -198,7 +203,8 @@ def paraphrase(sentence: str) -> tuple[str, dict[str, str]] | None:
     if _ONLY_GATE.fullmatch(bare) and (gate := _gate(sentence)):
         stage = _stage([(sentence, "")])
         names = ", ".join(f"`{name}`" if f"`{name}`" in bare else name for name in gate.split(", "))
-        return None if "optional" in bare else ("Feature gate: {gate}" + (stage and f" ({stage})"), {"gate": names})
+        suffix = f" ({stage})" if stage else ""
+        return None if "optional" in bare else ("Feature gate: {gate}" + suffix, {"gate": names})
     if listed := _LISTED.fullmatch(sentence):
         hedged = re.search(r"\b(?:currently|include|should)\b", bare, re.IGNORECASE)
         return None if hedged else ("Valid values: {values}", {"values": _BETWEEN.sub(", ", listed["values"])})
@@ -208,20 +214,24 @@ def paraphrase(sentence: str) -> tuple[str, dict[str, str]] | None:
         "read-only": _READ_ONLY.fullmatch(sentence),
         "alpha" if "alpha" in bare.lower() else "beta": _ONLY_STAGE.fullmatch(bare),
     }
-    return next(((word, {}) for word, match in words.items() if match and "removed" not in bare), None)
+    for word, match in words.items():
+        # "Cannot be changed or removed" says more than "immutable".
+        if match and "removed" not in bare:
+            return word, {}
+    return None
 
 
 def _hinted(text: str) -> bool:
     return any(hint in text for hint in _HINTS)
 
 
-def _default(sentence: str) -> tuple[str, bool] | None:
+def _default(sentence: str) -> _Default | None:
     """Return the default that a sentence states, and whether it says nothing else."""
     match = _DEFAULT.fullmatch(sentence) or _DEFAULT_USED.fullmatch(sentence) or _DEFAULT_NAMED.fullmatch(sentence)
     if match:
-        return _bare(match[1]), not match["more"]
+        return _Default(_bare(match[1]), says_nothing_else=not match["more"])
     aside = _DEFAULT_ASIDE.fullmatch(sentence) if "efault" in sentence else None
-    return (_bare(aside[1] or aside[2]), False) if aside else None
+    return _Default(_bare(aside[1] or aside[2]), says_nothing_else=False) if aside else None
 
 
 def _bare(value: str) -> str:
@@ -230,22 +240,22 @@ def _bare(value: str) -> str:
     return bare.lower() if bare in {"True", "False"} else bare
 
 
-def _was_cut(sentence: str, following: str, read: _Marks, values: Collection[str]) -> bool:
+def _was_cut(sentence: str, following: str, marks: _Marks, values: Collection[str]) -> bool:
     """Return whether the marks, or the table of values, say all that a sentence says."""
     bare = sentence.rstrip(".")
     if default := _default(sentence):
-        return default[1] and read.default is not None
+        return default.says_nothing_else and marks.default is not None
     if _ONLY_STAGE.fullmatch(bare):
         # `(Alpha)` belongs to the sentence behind it.
-        is_alone = bare[0] != "(" or _was_cut(following, "", read, values)
-        return is_alone and bool(read.stage) and read.stage in bare.lower()
+        is_alone = bare[0] != "(" or _was_cut(following, "", marks, values)
+        return is_alone and bool(marks.stage) and marks.stage in bare.lower()
     if _ONLY_GATE.fullmatch(bare):
-        return _gate(sentence) == read.feature_gate and _stage([(sentence, "")]) in {"", read.stage}
-    if listed := _LISTED.fullmatch(sentence) if values else None:
-        return {each.strip("`\"'") for each in _BETWEEN.split(listed["values"])} == set(values)
-    says_only_immutable = read.immutable and _ONLY_IMMUTABLE.fullmatch(bare) is not None
-    says_only_deprecated = read.deprecated and _ONLY_DEPRECATED.fullmatch(bare) is not None
-    says_only_read_only = read.read_only and _READ_ONLY.fullmatch(sentence) is not None
+        return _gate(sentence) == marks.feature_gate and _stage([(sentence, "")]) in {"", marks.stage}
+    if values and (listed := _LISTED.fullmatch(sentence)):
+        return {value.strip("`\"'") for value in _BETWEEN.split(listed["values"])} == set(values)
+    says_only_immutable = marks.immutable and _ONLY_IMMUTABLE.fullmatch(bare) is not None
+    says_only_deprecated = marks.deprecated and _ONLY_DEPRECATED.fullmatch(bare) is not None
+    says_only_read_only = marks.read_only and _READ_ONLY.fullmatch(sentence) is not None
     return says_only_immutable or says_only_deprecated or says_only_read_only
 
 
@@ -253,9 +263,11 @@ def _stage(pairs: list[tuple[str, str]]) -> Stage:
     """Return the stage from sentences, each with the next one: `(Alpha)` stands before the sentence that it marks."""
     for index, (sentence, following) in enumerate(pairs):
         match = _STAGE.match(sentence) or _STAGE_TAG.match(f"{sentence} {following}")
-        match = match or (_STAGE_FIRST.match(sentence) if index == 0 else None)
+        if not match and index == 0:
+            match = _STAGE_FIRST.match(sentence)
         if match:
-            return "alpha" if next(filter(None, match.groups())).lower() == "alpha" else "beta"
+            word = next(group for group in match.groups() if group)
+            return "alpha" if word.lower() == "alpha" else "beta"
     return ""
 
 

@@ -10,15 +10,17 @@ import re
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from typing import NamedTuple
 
-from msgspec.structs import replace
-
-from apiglot.i18n.extraction.contexts import Splits, find_context
+from apiglot.i18n.extraction.contexts import Splits
 from apiglot.i18n.extraction.texts import ARCHIVE, UI, iter_descriptions
+from apiglot.i18n.migrations.carrying import (
+    MigratedEntry,
+    combine_entries,
+    list_keys,
+    note_untranslated,
+)
 from apiglot.i18n.po.entries import Catalog, MessageKey, PoEntry
 from apiglot.i18n.po.formats import read_format
 from apiglot.model.api import Api
-from apiglot.text.blocks import iter_texts
-from apiglot.text.description import parse_description
 from apiglot.text.go.parser import split_quote
 
 _JOINED_SINCE = 3
@@ -60,48 +62,54 @@ def find_joined_quotes(api: Api, splits: Splits) -> Iterator[JoinedQuote]:
             continue
         # With a blank line above each quoted line, the parser splits the text as it used to.
         separated = _QUOTED_LINE.sub("\n\n", described.text)
-        old_keys, new_keys = (
-            [
-                (find_context(splits, described.path.at(number)), text)
-                for number, text in enumerate(iter_texts(parse_description(source).blocks), 1)
-            ]
-            for source in (separated, str(described.text))
-        )
+        old_keys = list_keys(separated, described.path, splits)
+        old_msgids = [msgid for _, msgid in old_keys]
         start = 0
-        for key in new_keys:
-            if found := _find_lines(key[1], old_keys, start):
-                start = found.stop
-                if (lines := tuple(old_keys[found])) != (key,):
-                    yield JoinedQuote(lines, key, described.place.domain)
+        for key in list_keys(str(described.text), described.path, splits):
+            _, msgid = key
+            lines = _find_lines(msgid, old_msgids, start)
+            if lines is None:
+                continue
+            start = lines.stop
+            if old_keys[lines] != (key,):
+                yield JoinedQuote(old_keys[lines], key, described.place.domain)
 
 
-def _find_lines(text: str, old_keys: Sequence[MessageKey], start: int) -> slice | None:
+def _find_lines(text: str, old_msgids: Sequence[str], start: int) -> slice | None:
     """Return the first run of old messages, from `start` on, that make up a text."""
-    for first in range(start, len(old_keys)):
-        joined, end = old_keys[first][1], first + 1
-        while end < len(old_keys) and text.startswith(f"{joined} "):
-            joined += f" {split_quote(old_keys[end][1])[1]}"
+    for first in range(start, len(old_msgids)):
+        joined = old_msgids[first]
+        end = first + 1
+        while end < len(old_msgids) and text.startswith(f"{joined} "):
+            joined += f" {_strip_quote_marker(old_msgids[end])}"
             end += 1
         if joined == text:
             return slice(first, end)
     return None
 
 
-def join_translations(quote: JoinedQuote, entries: Mapping[MessageKey, PoEntry], english_note: str) -> PoEntry | None:
-    """Return the entry of a quote, or None if no line has a translation.
+def join_translations(quotes: Iterable[JoinedQuote], entries: Mapping[MessageKey, PoEntry]) -> Iterator[MigratedEntry]:
+    """Yield an entry for each quote of which a line is translated in a locale's `entries`.
 
-    It needs review if any line does. A line without a translation stays English, and a comment that starts with
-    `english_note` says so.
+    The entry needs review if any line does. A line without a translation stays English, and a comment says so.
     """
-    found = {key: entries[key] for key in quote.old if key in entries and entries[key].msgstr}
-    if not found:
-        return None
-    first, *others = (found[key].msgstr if key in found else key[1] for key in quote.old)
-    text = " ".join((first, *(split_quote(line)[1] for line in others)))
-    english = " ".join(split_quote(key[1])[1] for key in quote.old if key not in found)
-    # The result gets the review state of its least reviewed line.
-    weakest = max(found.values(), key=lambda entry: (entry.fuzzy, entry.state != "draft"))
-    previous = quote.new[1] if weakest.previous == weakest.msgid else weakest.previous
-    joined = replace(weakest, msgctxt=quote.new[0], msgid=quote.new[1], msgstr=text, previous=previous)
-    notes = (line for entry in found.values() for line in entry.notes.split("\n"))
-    return joined.with_notes(*notes, english and english_note + english)
+    for quote in quotes:
+        lines, translated, untranslated = [], [], []
+        for msgctxt, msgid in quote.old:
+            old = entries.get((msgctxt, msgid))
+            if old and old.msgstr:
+                lines.append(old.msgstr)
+                translated.append(old)
+            else:
+                lines.append(msgid)
+                untranslated.append(_strip_quote_marker(msgid))
+        if translated:
+            first, *others = lines
+            msgstr = " ".join([first, *map(_strip_quote_marker, others)])
+            entry = combine_entries(translated, quote.new, msgstr)
+            yield MigratedEntry(note_untranslated(entry, " ".join(untranslated)), quote.old[0], quote.domain)
+
+
+def _strip_quote_marker(line: str) -> str:
+    _, text = split_quote(line)
+    return text

@@ -46,32 +46,45 @@ _STOCK: Mapping[MessageKey, Mapping[str, str]] = {
 
 def stock_wording(locale: str, entries: Mapping[MessageKey, PoEntry]) -> dict[str, str]:
     """Return a locale's wording for cut sentences: built in, or the project's own translation of the badge."""
-    own = {key[1]: entries[key].msgstr for key in _STOCK if key in entries and entries[key].is_published}
-    return own | {msgid: texts[locale] for (_, msgid), texts in _STOCK.items() if locale in texts}
+    wordings = {}
+    for (msgctxt, msgid), built_in in _STOCK.items():
+        entry = entries.get((msgctxt, msgid))
+        if locale in built_in:
+            wordings[msgid] = built_in[locale]
+        elif entry and entry.is_published:
+            wordings[msgid] = entry.msgstr
+    return wordings
 
 
 def append_cut_sentences(translation: str, cut: Iterable[str], stock: Mapping[str, str]) -> tuple[str, str]:
     """Return a translation followed by the sentences that its msgid lacked, and the part that stayed English."""
     parts = [translation] if translation else []
-    english = []
+    untranslated = []
     for sentence in cut:
-        if parts and (parts[-1][-1].isalnum() or parts[-1][-1] in '`"'):
+        if parts and _lacks_full_stop(parts[-1]):
             parts[-1] += "."
         translated = _translate_sentence(sentence, stock)
         parts.append(translated or sentence)
         if not translated:
-            english.append(sentence)
-    return " ".join(parts), " ".join(english)
+            untranslated.append(sentence)
+    return " ".join(parts), " ".join(untranslated)
+
+
+def _lacks_full_stop(text: str) -> bool:
+    return text[-1].isalnum() or text[-1] in '`"'
 
 
 def _translate_sentence(sentence: str, stock: Mapping[str, str]) -> str:
+    """Return the stock wording for a cut sentence, or an empty string if there is none."""
     from apiglot.i18n.migrations.msgid_cuts import paraphrase  # noqa: PLC0415 - its patterns take long to compile
 
     msgid, values = paraphrase(sentence) or ("", {})
     wording = stock.get(msgid, "")
-    if not wording or {match[2] for match in PLACEHOLDER.finditer(wording)} != values.keys():
+    placeholder_names = {match[2] for match in PLACEHOLDER.finditer(wording)}
+    if not wording or placeholder_names != values.keys():
         return ""
-    return PLACEHOLDER.sub(lambda match: values[match[2]], wording[0].upper() + wording[1:].rstrip(".")) + "."
+    capitalized = wording[0].upper() + wording[1:].rstrip(".")
+    return PLACEHOLDER.sub(lambda match: values[match[2]], capitalized) + "."
 
 
 def drop_operation_title(translation: str) -> str:
@@ -87,25 +100,41 @@ def split_translation(translation: str, msgids: Sequence[str]) -> list[str]:
     """
     pieces = [piece.strip() for piece in re.split(BLOCK_MARKUP, translation) if piece.strip()]
     if len(pieces) != len(msgids):
-        pieces = [" ".join(pieces)]
-        while len(pieces) < len(msgids) and (end := _find_boundary(pieces[-1], msgids[len(pieces) - 1 :])):
-            pieces[-1:] = pieces[-1][:end].strip(), pieces[-1][end:].strip()
+        pieces = _split_without_markup(" ".join(pieces), msgids)
     return [_add_link_targets(piece, msgid) for piece, msgid in zip(pieces, msgids, strict=False)]
+
+
+def _split_without_markup(translation: str, msgids: Sequence[str]) -> list[str]:
+    pieces = []
+    rest = translation
+    for index in range(len(msgids) - 1):
+        end = _find_boundary(rest, msgids[index:])
+        if not end:
+            break
+        pieces.append(rest[:end].strip())
+        rest = rest[end:].strip()
+    return [*pieces, rest]
 
 
 def _find_boundary(translation: str, msgids: Sequence[str]) -> int:
     """Return where the translation of the second block starts, or 0 if that is uncertain."""
-    opening = msgids[1].split()[0]
-    english = " ".join(msgids)
+    source_text = " ".join(msgids)
+    source_boundary = len(msgids[0]) + 1
+    first_word = msgids[1].split()[0]
     # List items start with a value, which translators keep; notes start with a label, which they translate.
-    patterns = [re.compile(rf"(?<= ){re.escape(opening)}(?!\w)"), *([_LABEL] if opening.endswith(":") else [])]
+    patterns = [re.compile(rf"(?<= ){re.escape(first_word)}(?!\w)")]
+    if first_word.endswith(":"):
+        patterns.append(_LABEL)
     for pattern in patterns:
-        expected, found = ([match.start() for match in pattern.finditer(text)] for text in (english, translation))
-        # If the English block starts at the nth match, its translation does too.
-        if len(expected) == len(found) and len(msgids[0]) + 1 in expected:
-            return found[expected.index(len(msgids[0]) + 1)]
+        source_starts = [match.start() for match in pattern.finditer(source_text)]
+        translated_starts = [match.start() for match in pattern.finditer(translation)]
+        # If the block starts at the nth match, its translation does too.
+        if len(source_starts) == len(translated_starts) and source_boundary in source_starts:
+            return translated_starts[source_starts.index(source_boundary)]
+
     # Otherwise count sentences, if both texts have equally many.
-    sentences, counts = split_sentences(translation), [len(split_sentences(msgid)) for msgid in msgids]
+    sentences = split_sentences(translation)
+    counts = [len(split_sentences(msgid)) for msgid in msgids]
     end = 0
     if len(sentences) == sum(counts):
         for sentence in sentences[: counts[0]]:

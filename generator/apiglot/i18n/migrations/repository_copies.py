@@ -35,7 +35,7 @@ def _record_authors(catalog: Catalog) -> Catalog:
     if records_model_text(catalog):
         return catalog
     built_in = read_built_in_catalogs((catalog.locale,)).catalogs
-    texts = {entry.forms for each in built_in for entry in each.entries}
+    texts = {entry.forms for file in built_in for entry in file.entries}
 
     def record(entry: PoEntry) -> PoEntry:
         return record_model_written(entry) if entry.translated and entry.forms in texts else entry

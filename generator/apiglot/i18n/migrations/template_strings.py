@@ -16,7 +16,9 @@ def add_released_wordings(catalog: Catalog) -> Catalog:
 @cache
 def _reverse_rewordings() -> tuple[Rewording, ...]:
     return tuple(
-        Rewording(old=each.new, new=each.old, old_context=each.new_context, new_context=each.old_context)
-        for each in load_rewordings()
-        if not (each.plural or each.suffix or each.placeholders)
+        Rewording(
+            old=rewording.new, new=rewording.old, old_context=rewording.new_context, new_context=rewording.old_context
+        )
+        for rewording in load_rewordings()
+        if not (rewording.plural or rewording.suffix or rewording.placeholders)
     )

@@ -46,12 +46,18 @@ class Rewording(Record, frozen=True, kw_only=True):
     placeholders: dict[str, str] = msgspec.field(default_factory=dict)
     last_format: int | None = None
 
+    def applies_to(self, catalog_format: int) -> bool:
+        """Return whether a catalog of some format needs this migration."""
+        return self.last_format is None or catalog_format <= self.last_format
+
 
 @cache
 def load_rewordings() -> tuple[Rewording, ...]:
     """Return the entries of all files in `reworded/`."""
-    files = sorted(Path(__file__).with_name("reworded").glob("*.yaml"))
-    return tuple(each for file in files for each in msgspec.yaml.decode(file.read_bytes(), type=list[Rewording]))
+    rewordings = []
+    for file in sorted(Path(__file__).with_name("reworded").glob("*.yaml")):
+        rewordings += msgspec.yaml.decode(file.read_bytes(), type=list[Rewording])
+    return tuple(rewordings)
 
 
 def migrate_ui_strings(catalog: Catalog, rewordings: Sequence[Rewording] | None = None) -> Catalog:
@@ -62,22 +68,23 @@ def migrate_ui_strings(catalog: Catalog, rewordings: Sequence[Rewording] | None 
     {kind}". It is also skipped if the catalog's format is later than its `last_format`: such a catalog lacks the new
     msgid only if the site does not use it.
     """
-    number = read_format(catalog) or 0
+    catalog_format = read_format(catalog) or 0
     rewordings = load_rewordings() if rewordings is None else rewordings
-    rewordings = [each for each in rewordings if each.last_format is None or number <= each.last_format]
+    rewordings = [rewording for rewording in rewordings if rewording.applies_to(catalog_format)]
     added: dict[MessageKey, PoEntry] = {}
-    count = -1
+    previous_count = -1
     # Repeat until nothing is added, since the links of a chain can be in any order.
-    while count != len(added):
-        count = len(added)
+    while previous_count != len(added):
+        previous_count = len(added)
         entries = catalog.by_key | added
-        for each in rewordings:
-            key = (each.new_context, each.new)
-            old, new = entries.get((each.old_context, each.old)), entries.get(key)
+        for rewording in rewordings:
+            key = (rewording.new_context, rewording.new)
+            old = entries.get((rewording.old_context, rewording.old))
+            new = entries.get(key)
             # A string that only became plural keeps its key, so `new` is then the old entry.
-            needed = new is None or (new is old and each.plural != new.msgid_plural)
+            needed = new is None or (new is old and rewording.plural != new.msgid_plural)
             if old and old.msgstr and needed:
-                added.setdefault(key, carry_record(old, _reword(old, each, catalog)))
+                added.setdefault(key, carry_record(old, _reword(old, rewording, catalog)))
     if not added:
         return catalog
     kept = (entry for entry in catalog.entries if entry.obsolete or entry.key not in added)
@@ -87,7 +94,7 @@ def migrate_ui_strings(catalog: Catalog, rewordings: Sequence[Rewording] | None 
 def _reword(entry: PoEntry, rewording: Rewording, catalog: Catalog) -> PoEntry:
     names = rewording.placeholders
     forms = [_PLACEHOLDER_NAME.sub(lambda match: names.get(match[0], match[0]), form) for form in entry.forms]
-    forms = [form and form + rewording.suffix for form in forms]
+    forms = [form + rewording.suffix if form else "" for form in forms]
     if rewording.plural and not entry.msgid_plural:
         forms *= plural_rule(catalog.locale, catalog.header).size
     return replace(

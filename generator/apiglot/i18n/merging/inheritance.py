@@ -1,0 +1,163 @@
+"""Choose the translation that a new message inherits from its predecessors, the messages that it replaced.
+
+Predecessors                 New message                The translation is
+"NodeName is the node"       "nodeName is the node."    carried: it needs no new review
+"The door stays open."       "The door stays locked."   copied, as outdated
+"It glows." and "Use it."    "It glows. Use it."        joined, as outdated
+"""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Iterable, Mapping
+from typing import NamedTuple
+
+from msgspec.structs import replace
+
+from apiglot.i18n.extraction.contexts import HARVESTED
+from apiglot.i18n.extraction.messages import Message
+from apiglot.i18n.merging.addresses import pair_addresses, replace_addresses
+from apiglot.i18n.merging.cosmetic import carry_translation
+from apiglot.i18n.merging.predecessors import Predecessor
+from apiglot.i18n.merging.provenance import carry_record, forget_english, mark_outdated, record_text
+from apiglot.i18n.merging.supplied import has_own_text, is_unedited_copy
+from apiglot.i18n.po.entries import DOUBTFUL, WHOLE, WRITTEN_FOR, MessageKey, PoEntry, is_whole
+from apiglot.i18n.review.built_in_review import make_copy
+
+_FOR_OTHER_PLACES = f"{DOUBTFUL}this was the translation for only some places with this text."
+
+EarlierText = Callable[[str, MessageKey, MessageKey], str]
+"""Takes a locale, a message and the one that it replaced. Returns the built-in translation of the latter, or an empty
+string if there is none or the new message needs none."""
+
+
+class Inheritance(NamedTuple):
+    """A translation for a new message, and where it came from."""
+
+    entry: PoEntry
+    old_msgid: str
+    origin: PoEntry | None = None
+    """The project's entry that had the translation. None if several were joined, or if the text is built in."""
+    is_carried: bool = False
+    """Whether the change was cosmetic, so that the translation needs no new review."""
+
+
+class _Candidate(NamedTuple):
+    """A predecessor that the project has translated."""
+
+    entries: list[PoEntry]
+    """There are several if paragraphs were joined."""
+    field: str
+
+
+def inherit_translation(
+    message: Message, predecessors: Iterable[Predecessor], old_entries: Mapping[MessageKey, PoEntry]
+) -> Inheritance | None:
+    """Return the best translation that a locale's `old_entries` have for a message's predecessors, or None."""
+    candidates = []
+    built_in_copies = []
+    for predecessor in predecessors:
+        entries = _list_inheritable_entries(predecessor, old_entries)
+        if any(map(has_own_text, entries)):
+            candidates.append(_Candidate(entries, predecessor.field))
+        else:
+            built_in_copies += entries
+
+    # Prefer a predecessor that differs only cosmetically, since its translation needs no review.
+    for candidate in candidates:
+        if carried := _carry(candidate, message):
+            return carried
+    if candidates:
+        return _inherit_as_outdated(candidates[0].entries, message)
+    if built_in_copies:
+        # Joining or respelling a copy would make it look edited, so it is left for `copy_built_in` to refresh.
+        return _inherit_as_outdated(built_in_copies[:1], message)
+    return None
+
+
+def _list_inheritable_entries(predecessor: Predecessor, old_entries: Mapping[MessageKey, PoEntry]) -> list[PoEntry]:
+    """Return a predecessor's entries that have the project's translation or a copy of the built-in one."""
+    entries = []
+    for key in (predecessor.key, *predecessor.joined):
+        entry = old_entries.get(key)
+        if entry is None or not entry.msgstr:
+            continue
+        if has_own_text(entry) or is_unedited_copy(entry):
+            entries.append(entry)
+    return entries
+
+
+def _carry(candidate: _Candidate, message: Message) -> Inheritance | None:
+    """Adapt a translation to a cosmetic change of its source text. Return None for any other change."""
+    if len(candidate.entries) > 1:
+        return None
+    [old] = candidate.entries
+    if is_whole(old.key) or is_whole(message.key):
+        msgstr = _carry_whole_description(old, message)
+    else:
+        msgstr = carry_translation(old.msgstr, old.msgid, message.msgid, candidate.field)
+    if msgstr is None:
+        return None
+
+    # A draft for the old msgid becomes a draft for the new one. An outdated entry keeps its previous msgid.
+    previous = message.msgid if old.previous == old.msgid else old.previous
+    carried = carry_record(old, replace(old, msgid=message.msgid, msgstr=msgstr, previous=previous))
+    if old.translated and old.msgctxt.startswith(HARVESTED) and old.msgctxt != message.msgctxt:
+        # It was harvested for some places only, and the new message can have others.
+        doubtful = record_text(carried.as_fuzzy(), message.msgid, "person").with_notes(_FOR_OTHER_PLACES)
+        return _make_inheritance(old, doubtful, message, is_carried=False)
+    return _make_inheritance(old, carried, message, is_carried=True)
+
+
+def _carry_whole_description(old: PoEntry, message: Message) -> str | None:
+    """Return the translation of a description that is one message, if only its URLs or its msgctxt changed."""
+    if old.msgctxt == message.msgctxt:
+        addresses = pair_addresses(old.msgid, message.msgid)
+        if addresses and replace_addresses(old.msgid, addresses) == message.msgid:
+            return replace_addresses(old.msgstr, addresses)
+    # A harvest that divides the places of a description extends the msgctxt: `whole description as in Ferry.fare`.
+    if old.msgid == message.msgid and message.msgctxt.startswith(f"{WHOLE} "):
+        return old.msgstr
+    return None
+
+
+def _inherit_as_outdated(entries: list[PoEntry], message: Message) -> Inheritance:
+    if len(entries) == 1:
+        [old] = entries
+        return _make_inheritance(old, mark_outdated(old), message, is_carried=False)
+    # Each part returns from the archive if the paragraphs are split again.
+    joined = _join_outdated([mark_outdated(entry) for entry in entries])
+    return Inheritance(joined, old_msgid=joined.previous)
+
+
+def _make_inheritance(old: PoEntry, new: PoEntry, message: Message, *, is_carried: bool) -> Inheritance:
+    if old.msgctxt != message.msgctxt:
+        new = forget_english(new)
+    return Inheritance(new, old.msgid, origin=old, is_carried=is_carried)
+
+
+def _join_outdated(parts: list[PoEntry]) -> PoEntry:
+    """Return one entry for the outdated translations of consecutive paragraphs."""
+    joined = replace(
+        parts[0],
+        msgstr=" ".join(part.msgstr for part in parts),
+        previous="\n\n".join(part.previous or part.msgid for part in parts),
+    )
+    for part in parts[1:]:
+        joined = joined.with_remarks(*part.remarks)
+    return joined.without_notes(WRITTEN_FOR)
+
+
+def inherit_built_in(
+    message: Message, predecessors: Iterable[Predecessor], locale: str, find_earlier_text: EarlierText
+) -> Inheritance | None:
+    """Return the built-in translation of a predecessor as an outdated copy, for the translator to revise, or None."""
+    for predecessor in predecessors:
+        translations = {}
+        for key in (predecessor.key, *predecessor.joined):
+            if translation := find_earlier_text(locale, message.key, key):
+                translations[key] = translation
+        old_msgid = "\n\n".join(msgid for _, msgid in translations)
+        if old_msgid:
+            copy = make_copy(PoEntry(msgid=old_msgid), " ".join(translations.values()))
+            return Inheritance(mark_outdated(copy), old_msgid)
+    return None
