@@ -11,7 +11,7 @@ import polib
 import pytest
 from apiglot import Project
 from apiglot.commands.publishing.building import describe_site
-from apiglot.commands.publishing.cache.generated import GeneratedFiles
+from apiglot.commands.publishing.cache.site_data import GeneratedSite
 from apiglot.commands.publishing.coverage import plan_progress
 from apiglot.commands.publishing.explaining import load_reference
 from apiglot.commands.publishing.generating import plan_pages
@@ -328,7 +328,7 @@ def test_template_added_during_a_command_does_not_outlive_its_file(project):
     page, override = project / "docs/uk/reference/light/lamp-v1.md", project / "templates/resource.md.j2"
     original = page.read_text("utf-8")
     shutil.rmtree(project / ".apiglot")
-    generated = GeneratedFiles(Project.load(project))
+    generated = GeneratedSite(Project.load(project))
     generated.plan_pages(("en",))
     toggle_template(project, random.Random(0))
     generated.plan_pages(("uk",))

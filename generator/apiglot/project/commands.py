@@ -35,7 +35,7 @@ if TYPE_CHECKING:
     from apiglot.commands.importing.edit_guard import EditPolicy
     from apiglot.commands.importing.planning import Import
     from apiglot.commands.intake import Intake
-    from apiglot.commands.publishing.cache.generated import GeneratedFiles
+    from apiglot.commands.publishing.cache.site_data import GeneratedSite
     from apiglot.commands.publishing.previewing import Regeneration
     from apiglot.commands.translating.drafting import TranslationReport
     from apiglot.commands.translating.prioritizing import Stats
@@ -140,9 +140,10 @@ class ProjectCommands(ProjectState):
         """
         from apiglot.commands.merging.planning import plan_duplicate_removal, plan_merge
 
+        steps = (plan_merge, plan_duplicate_removal) if joins_duplicates else (plan_merge,)
         summary: list[str] = []
         with self.writing():
-            for plan_step in (plan_merge, plan_duplicate_removal) if joins_duplicates else (plan_merge,):
+            for plan_step in steps:
                 merge = plan_step(self)
                 if merge.plan:
                     self._report_edits(apply_plan(merge.plan, merge.top, project=self.root))
@@ -150,7 +151,7 @@ class ProjectCommands(ProjectState):
                 summary += merge.summary
                 if merge.disagreement:
                     break
-            else:
+            if not merge.disagreement:
                 yield
         if self._log:
             for line in summary:
@@ -197,7 +198,7 @@ class ProjectCommands(ProjectState):
         edits = edits or "stop"
         require_choice(edits, get_args(EditPolicy), where="edits")
         try:
-            selectors = tuple(parse_selector(each) if isinstance(each, str) else each for each in only)
+            selectors = tuple(parse_selector(item) if isinstance(item, str) else item for item in only)
         except ValueError as error:
             raise ConfigError(str(error), where="only") from None
         request = ImportRequest(
@@ -250,11 +251,13 @@ class ProjectCommands(ProjectState):
             dropped_sides = list(describe_dropped_sides(self))
             early_update = self._update_before_import() if needs_update_first(self) else None
             imported = None
-            if sources or options.get("cluster") or not if_present or can_import(self):
+            is_import_required = sources or options.get("cluster") or not if_present
+            if is_import_required or can_import(self):
                 imported = self.import_sources(*sources, **options, dry_run=False)
+            is_model_written = imported is not None and imported.writes_model
             try:
-                update = self._update_after_import(migrates_model=not (imported and imported.writes_model))
-                generated = self.generate()
+                update = self._update_after_import(migrates_model=not is_model_written)
+                generated = self._generate_after_update()
             except ApiglotError as error:
                 # The command that the error recommends may need the model that is about to be undone.
                 if imported and imported.plan and "`apiglot " in error.message:
@@ -280,6 +283,7 @@ class ProjectCommands(ProjectState):
         return update
 
     def _update_after_import(self, *, migrates_model: bool) -> Update | None:
+        """Update the catalogs, if there are any. `migrates_model` also rewrites the model in the current format."""
         if not self.languages.uses_catalogs:
             if migrates_model:
                 from apiglot.workspace.model_writing import plan_model
@@ -294,6 +298,16 @@ class ProjectCommands(ProjectState):
         update = self._write_catalogs(options, migrates_model=migrates_model)
         self.languages.reload_catalogs()
         return update
+
+    def _generate_after_update(self) -> dict[str, Plan]:
+        """Generate the pages, and keep the labels that the update has found, which `generate` would forget."""
+        from apiglot.commands.publishing.labels import get_found_labels
+
+        page_labels = get_found_labels(self).on_pages
+        plans = self.generate()
+        if page_labels is not None:
+            get_found_labels(self).on_pages = page_labels
+        return plans
 
     def adopt(self, page: str | Path, *, path: str = "") -> Adopted:
         """Take the anchors, Go type names and enum descriptions of an old API page, like `apiglot adopt`.
@@ -361,9 +375,15 @@ class ProjectCommands(ProjectState):
             draft=True,
             mark_labels=True,
         )
+        self._reuse_page_labels()
         result = self._write_catalogs(options, migrates_model=True)
         self._forget_model()
         return result
+
+    def _reuse_page_labels(self) -> None:
+        from apiglot.commands.publishing.cache.generated import GeneratedFiles
+
+        GeneratedFiles(self, is_read_only=True).reuse_page_labels()
 
     def _write_catalogs(self, options: UpdateOptions, *, migrates_model: bool) -> Update:
         from apiglot.commands.translating.updating import plan_update
@@ -417,21 +437,22 @@ class ProjectCommands(ProjectState):
         from apiglot.commands.translating.harvesting import create_attribution, plan_harvest
 
         attribution = create_attribution(credit, source_url, license_name)
-        translated, english = tuple(map(Path, pages)), tuple(map(Path, source_pages))
+        translated = tuple(map(Path, pages))
+        originals = tuple(map(Path, source_pages))
 
         def write_catalogs() -> tuple[Plan, Harvest]:
             plan, result = plan_harvest(
-                self, locale, translated, source_pages=english, attribution=attribution, accept=accept
+                self, locale, translated, source_pages=originals, attribution=attribution, accept=accept
             )
             apply_plan(plan, self.root)
             return plan, result
 
         with self.writing():
-            written = retry_if_changed(write_catalogs, self._forget_model)
-        if written[1].divided:
+            plan, result = retry_if_changed(write_catalogs, self._forget_model)
+        if result.divided:
             self._forget_model()
         self.languages.reload_catalogs()
-        return written
+        return plan, result
 
     def translate(self, locale: str, *, base_url: str = "", model: str = "", **options: Any) -> TranslationReport:
         """Draft the missing translations of one locale. The other arguments are those of `translate_all`."""
@@ -486,13 +507,15 @@ class ProjectCommands(ProjectState):
         """Return each catalog and entry to send for one, several or all locales, like `apiglot translate --dry-run`."""
         from apiglot.commands.translating.draft_tasks import select_tasks
 
-        by_locale = select_tasks(self, [locale] if isinstance(locale, str) else locale, domains, kinds, redo)
+        locales = [locale] if isinstance(locale, str) else locale
+        by_locale = select_tasks(self, locales, domains, kinds, redo)
         return [task for tasks in by_locale.values() for task in tasks]
 
     def stats(self, *, locales: Sequence[str] = ()) -> Stats:
         """Return the `coverage` of each locale, its `steps` and its `review_steps`, like `apiglot stats`."""
         from apiglot.commands.translating.prioritizing import collect_stats
 
+        self._reuse_page_labels()
         return collect_stats(self, locales)
 
     def generate(
@@ -522,7 +545,9 @@ class ProjectCommands(ProjectState):
         selected = self.config.select_locales(locales)
         with self.writing():
             with_site = self.config.site and not output
-            plans = [(self.config.paths.docs, GeneratedFiles(self).plan_pages(selected))] if with_site else []
+            plans: list[tuple[str, Plan]] = []
+            if with_site:
+                plans.append((self.config.paths.docs, GeneratedFiles(self).plan_pages(selected)))
             outputs = (output,) if output else self.config.outputs
             if outputs:
                 from apiglot.commands.publishing.exports.planning import plan_exports
@@ -531,8 +556,9 @@ class ProjectCommands(ProjectState):
             if with_site and not dry_run:
                 self._scaffold_locales()
             edits: list[ReplacedEdit] = []
-            for folder, plan in () if dry_run else plans:
-                edits += apply_plan(plan, self.root, folder)
+            if not dry_run:
+                for folder, plan in plans:
+                    edits += apply_plan(plan, self.root, folder)
         self._report_edits(edits)
         by_folder: dict[str, Plan] = {}
         for folder, plan in plans:
@@ -617,8 +643,9 @@ class ProjectCommands(ProjectState):
 
         if not name.strip():
             raise ConfigError("is empty; name the release, such as 1.36", where="name")
-        if fault := next((notice for notice in report.notices if notice.reason == "base-fault"), None):
-            raise ModelError(f"{fault.detail}. A release needs a base without faults.", where=fault.what)
+        for notice in report.notices:
+            if notice.reason == "base-fault":
+                raise ModelError(f"{notice.detail}. A release needs a base without faults.", where=notice.what)
         base = shorten_base_name(report.base)
         with self.writing():
             api = record_report(self.imported, report, name, base, show_internal=self.config.show_internal)
@@ -677,7 +704,7 @@ class ProjectCommands(ProjectState):
             list_release_warnings,
             was_never_imported,
         )
-        from apiglot.commands.publishing.cache.generated import GeneratedFiles
+        from apiglot.commands.publishing.cache.site_data import GeneratedSite
         from apiglot.commands.publishing.layout_hint import recommend_layout
         from apiglot.site.assembly.build import build_site
         from apiglot.site.records import BuildReport
@@ -685,23 +712,25 @@ class ProjectCommands(ProjectState):
         selected = self.config.select_locales(locales)
         self._require_site()
         console_script = read_console_script(self)
-        generated = GeneratedFiles(self)
+        generated = GeneratedSite(self)
         plan = self._write_site_inputs(generated, selected)
         status = find_source_status(self)
         source_warning = status.warning
         if strict and was_never_imported(self):
             return BuildReport(published=False, pages=0, source_warning=source_warning)
-        whole = generated.describe_site(Path(site_dir) if site_dir else None)
-        options = mkdocs or whole.options
-        whole = replace(whole, options=replace(options, site_url=site_url or options.site_url))
+
+        site = generated.describe_site(Path(site_dir) if site_dir else None)
+        options = mkdocs or site.options
+        site = replace(site, options=replace(options, site_url=site_url or options.site_url))
         downloads = generated.list_downloads(selected, self._read_imported_files, status.key, status.difference)
-        whole = add_console(replace(whole, downloads=downloads), console_script)
+        site = add_console(replace(site, downloads=downloads), console_script)
         if on_generated:
             on_generated(plan)
+
         wrong_examples = generated.check_model("wrong-examples", self._find_wrong_examples)
         layout_hints = generated.check_model("layout-hints", lambda: recommend_layout(self))
         release_warnings = generated.check_model("release", lambda: list_release_warnings(self))
-        report = build_site(whole, only=selected, strict=strict, progress=progress)
+        report = build_site(site, only=selected, strict=strict, progress=progress)
         return replace(
             report,
             wrong_examples=wrong_examples,
@@ -769,7 +798,8 @@ class ProjectCommands(ProjectState):
 
         locale = self.config.select_locales((locale,) if locale else ())[0]
         # The cache describes the files on disk, which may have changed since this project read its model.
-        if self.reads_sources_directly or "imported" in vars(self):
+        has_read_model = "imported" in vars(self)
+        if self.reads_sources_directly or has_read_model:
             return collect_reference(self, locale)
         return load_reference(self.root, self.config, locale)
 
@@ -785,10 +815,10 @@ class ProjectCommands(ProjectState):
 
     def prepare_site(self, locales: Sequence[str] = ()) -> Plan:
         """Write the pages and statistics that MkDocs reads, and return the changes to the pages, as `build` does."""
-        from apiglot.commands.publishing.cache.generated import GeneratedFiles
+        from apiglot.commands.publishing.cache.site_data import GeneratedSite
 
         self._require_site()
-        return self._write_site_inputs(GeneratedFiles(self), self.config.select_locales(locales))
+        return self._write_site_inputs(GeneratedSite(self), self.config.select_locales(locales))
 
     def _find_wrong_examples(self) -> list[str]:
         from apiglot.model.rest import has_rest_content
@@ -804,9 +834,10 @@ class ProjectCommands(ProjectState):
             warnings += list_warnings(self, list(check_rest_examples(self)))
         return warnings
 
-    def _write_site_inputs(self, generated: GeneratedFiles, locales: tuple[str, ...]) -> Plan:
+    def _write_site_inputs(self, generated: GeneratedSite, locales: tuple[str, ...]) -> Plan:
         with self.writing():
-            pages, statistics = generated.plan_pages(locales), generated.plan_statistics()
+            pages = generated.plan_pages(locales)
+            statistics = generated.plan_statistics()
             self._scaffold_locales()
             self._report_edits(apply_plan(pages, self.root, self.config.paths.docs))
             apply_plan(statistics, self.root)

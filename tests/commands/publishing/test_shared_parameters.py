@@ -8,7 +8,7 @@ from subprocess import CalledProcessError
 
 import lxml.html
 import pytest
-from apiglot.commands.publishing.cache.generated import GeneratedFiles
+from apiglot.commands.publishing.cache.site_data import GeneratedSite
 from apiglot.commands.publishing.previewing import Regeneration
 from apiglot.project import Project
 
@@ -352,7 +352,7 @@ def test_the_preview_writes_a_partial_when_a_page_begins_to_include_it(start):
     shop = track(start, describe_shop([query("colour", "Used once.")]), {"docs/en/guide.md": "# Guide\n"})
     project = Project(shop.root)
 
-    with closing(Watched(GeneratedFiles(project).describe_site(), Regeneration(project, ("en",)))) as preview:
+    with closing(Watched(GeneratedSite(project).describe_site(), Regeneration(project, ("en",)))) as preview:
         shop.write("docs/en/guide.md", '# Guide\n\n`colour`\n--8<-- "en/_partials/colour.md"\n')
 
         while "Used once." not in preview.page("/en/guide/"):

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from apiglot.i18n.checks.locale import WrittenPage, check_written_page
+from apiglot.i18n.checks.pages import WrittenPage, check_written_page
 
 from tests.i18n.checks.examples import context
 

@@ -2,7 +2,8 @@ from __future__ import annotations
 
 from apiglot.errors import CatalogError
 from apiglot.i18n.checks.finding import CheckContext
-from apiglot.i18n.checks.locale import check_locale_catalogs, check_published_fuzzy, report_catalog_error
+from apiglot.i18n.checks.locale import check_locale_catalogs, report_catalog_error
+from apiglot.i18n.checks.pages import check_published_fuzzy
 from apiglot.i18n.po.files import Catalog, PoEntry
 from apiglot.i18n.po.headers import make_header
 

@@ -20,13 +20,8 @@ from apiglot.i18n.catalogs.folder import Catalogs, message_flags
 from apiglot.i18n.catalogs.model_written import MODEL_WRITTEN_FILE
 from apiglot.i18n.catalogs.shared import read_shared_catalogs
 from apiglot.i18n.checks.finding import CheckContext, Finding, create_finding
-from apiglot.i18n.checks.locale import (
-    WrittenPage,
-    check_locale_catalogs,
-    check_published_fuzzy,
-    check_written_page,
-    report_catalog_error,
-)
+from apiglot.i18n.checks.locale import check_locale_catalogs, report_catalog_error
+from apiglot.i18n.checks.pages import WrittenPage, check_published_fuzzy, check_written_page
 from apiglot.i18n.checks.registry import CHECKS
 from apiglot.i18n.checks.reuse import Hits, Recall, select_shared_inputs
 from apiglot.i18n.extraction.messages import unused_splits

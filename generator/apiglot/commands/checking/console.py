@@ -8,7 +8,7 @@ from pathlib import Path
 from msgspec.structs import replace
 
 from apiglot.commands.checking.source_status import find_source_status
-from apiglot.commands.publishing.cache.generated import GeneratedFiles
+from apiglot.commands.publishing.cache.site_data import GeneratedSite
 from apiglot.config import FILE_NAME
 from apiglot.errors import ConfigError
 from apiglot.site.records import Downloads, Site
@@ -76,7 +76,7 @@ def load_console(
     if not script:
         return b"", {}
     status = find_source_status(project)
-    downloads = GeneratedFiles(project).list_downloads(locales, read_files, status.key, status.difference)
+    downloads = GeneratedSite(project).list_downloads(locales, read_files, status.key, status.difference)
     _require_downloads(downloads.values())
     return script, downloads
 

@@ -1,54 +1,63 @@
 """Find the UI strings that a project's site shows. Apiglot has many more, for APIs with other features.
 
-A label is a UI string, such as "Fields". To find those in use, the outputs are rendered in English with a
-`Translations` that records each lookup. A site without the console never looks up "Try it", so nobody has to translate
+A label is a UI string, such as "Fields". A site without the console never shows "Try it", so nobody has to translate
 it. A label is "listed" if a locale's `ui.po` has an entry for it.
+
+label_recording.py finds the labels of an output by rendering it. That is slow, so `FoundLabels` keeps the results.
 """
 
 from __future__ import annotations
 
-from collections.abc import Iterator
+from collections.abc import Iterable, Iterator
+from dataclasses import dataclass
 from weakref import WeakKeyDictionary
 
-from apiglot.commands.publishing.generating import create_writer
-from apiglot.config import ENGLISH
-from apiglot.document import console_phrases
-from apiglot.document.briefs import build_briefs
 from apiglot.document.commonmark import find_unseen_texts
-from apiglot.document.locale_translations import LocaleTranslations
-from apiglot.document.localize import localize, translate_comments
-from apiglot.document.nodes import ResourcePage
-from apiglot.document.phrases import CONSOLE, CONSOLE_FAILED, DRAFT, DRAFT_ORIGINAL, DRAFT_SOURCE, TRY_IT
+from apiglot.document.phrases import DRAFT, DRAFT_ORIGINAL, DRAFT_SOURCE
 from apiglot.fragments.theme_strings import ADAPTED_FROM, DRAFTS_IN_FILE, load_attributions
 from apiglot.i18n.extraction.messages import Message
 from apiglot.i18n.extraction.texts import UI
 from apiglot.i18n.extraction.urls import URL
 from apiglot.i18n.po.entries import MessageKey
 from apiglot.i18n.review.priorities import is_theme_string
-from apiglot.i18n.translations import Translations
-from apiglot.indexes.field_tree import TreeBuilder
-from apiglot.indexes.indexer import Indexer
-from apiglot.indexes.records import MessageLink
 from apiglot.workspace.languages import ProjectLanguages
 from apiglot.workspace.state import ProjectState
 
-_labels: WeakKeyDictionary[ProjectLanguages, tuple[MessageKey, ...]] = WeakKeyDictionary()
-"""The live preview measures coverage after each edit of a catalog, which does not change the labels in use."""
-_other_labels: WeakKeyDictionary[ProjectLanguages, set[MessageKey]] = WeakKeyDictionary()
+
+@dataclass
+class FoundLabels:
+    """The labels that a project is known to show. Each attribute is None until something needs it."""
+
+    on_pages: tuple[MessageKey, ...] | None = None
+    """Those that the pages look up. The build cache supplies them if it has the English pages."""
+    with_titles: tuple[MessageKey, ...] | None = None
+    """The result of `find_labels`."""
+    outside_pages: set[MessageKey] | None = None
+    """Those in menus, search, editor hovers and exports."""
+
+
+_found_labels: WeakKeyDictionary[ProjectLanguages, FoundLabels] = WeakKeyDictionary()
+
+
+def get_found_labels(project: ProjectState) -> FoundLabels:
+    """Return the labels found so far. They outlast an edit of a catalog, but not a reload of the model."""
+    return _found_labels.setdefault(project.languages, FoundLabels())
 
 
 def find_labels(project: ProjectState) -> tuple[MessageKey, ...]:
-    """Return the titles of groups and links, and the UI strings on the project's pages, in reading order.
+    """Return the titles of groups and links, and the labels on the project's pages, in reading order.
 
-    Pages are rendered only if a locale has UI strings to translate; otherwise the titles are returned alone.
+    If no locale lists a label, the titles are returned alone, and no page is rendered.
     """
     if project.config.exports_only_sources:
         return _find_source_labels(project)
-    languages = project.languages
-    if languages not in _labels:
-        titles = tuple(message.key for message in languages.titles)
-        _labels[languages] = (*titles, *_list_page_labels(project)) if has_listed_labels(languages) else titles
-    return _labels[languages]
+    found = get_found_labels(project)
+    if found.with_titles is None:
+        labels = [title.key for title in project.languages.titles]
+        if has_listed_labels(project.languages):
+            labels += _list_page_labels(project)
+        found.with_titles = tuple(labels)
+    return found.with_titles
 
 
 def has_listed_labels(languages: ProjectLanguages) -> bool:
@@ -56,8 +65,11 @@ def has_listed_labels(languages: ProjectLanguages) -> bool:
     if not languages.targets:
         return False
     titles = {message.key for message in languages.titles}
-    ui_strings = (each for each in languages.messages if each.domain == UI and each.key not in titles)
-    return any(message.concerns(locale) for message in ui_strings for locale in languages.targets)
+    for message in languages.messages:
+        is_label = message.domain == UI and message.key not in titles
+        if is_label and any(message.concerns(locale) for locale in languages.targets):
+            return True
+    return False
 
 
 def find_shown_messages(project: ProjectState) -> list[Message]:
@@ -76,8 +88,8 @@ def find_shown_messages(project: ProjectState) -> list[Message]:
 def list_worded_messages(project: ProjectState) -> list[Message]:
     """Return the project's messages without those that are only markup, and so need no translation."""
     messages = project.languages.messages
-    unseen = find_unseen_texts(project.visible.api, (each.msgid for each in messages))
-    return [each for each in messages if each.msgid not in unseen]
+    unseen = find_unseen_texts(project.visible.api, (message.msgid for message in messages))
+    return [message for message in messages if message.msgid not in unseen]
 
 
 def find_unused_labels(project: ProjectState) -> set[MessageKey]:
@@ -101,38 +113,22 @@ def find_unlisted_labels(project: ProjectState, locale: str) -> set[MessageKey]:
         # No locale lists a label, so the pages have not been rendered yet.
         shown.update(_list_page_labels(project))
     shown.update(_find_other_labels(project), _list_status_labels(project))
-    shown.update(message.key for message in languages.list_messages({locale: unlisted}) if is_theme_string(message))
+    # Only a label's message tells whether it is in the theme, and only listed labels have messages.
+    messages_once_listed = languages.list_messages({locale: unlisted})
+    shown.update(message.key for message in messages_once_listed if is_theme_string(message))
     return unlisted & shown
 
 
 def _find_other_labels(project: ProjectState) -> set[MessageKey]:
-    if project.languages not in _other_labels:
-        _other_labels[project.languages] = _record_other_labels(project)
-    return _other_labels[project.languages]
-
-
-def _record_other_labels(project: ProjectState) -> set[MessageKey]:
-    """Return the UI strings outside the site's pages: in its menus and search, in editor hovers, and in exports."""
+    """Return the labels in the site's menus and search, in editor hovers, and in exports."""
     if project.config.exports_only_sources:
         return set()
-    recorder = Translations(ENGLISH)
-    document = localize(project.outline, LocaleTranslations(recorder, ENGLISH))
-    Indexer(document, lambda _text, _context: MessageLink()).index_all()
-    if project.api.resources:
-        build_briefs(document)
-    exports = [output for output in project.config.outputs if output.format != "source"]
-    for output in exports:
-        from apiglot.commands.publishing.exports.layouts import lay_out_export  # noqa: PLC0415 - an optional part
-        from apiglot.commands.publishing.exports.planning import render_export  # noqa: PLC0415 - an optional part
+    found = get_found_labels(project)
+    if found.outside_pages is None:
+        from apiglot.commands.publishing import label_recording  # noqa: PLC0415 - it loads the whole renderer
 
-        render_export(project, document, output, lay_out_export(project, output))
-
-    # Some labels of exports appear only in a translation, or on a page that forwards an old link.
-    messages = project.languages.messages if exports else ()
-    return {
-        *recorder.requested_labels,
-        *(each.key for each in messages if any("/formats/" in path.owner for path in each.paths)),
-    }
+        found.outside_pages = label_recording.record_other_labels(project)
+    return found.outside_pages
 
 
 def _list_status_labels(project: ProjectState) -> Iterator[MessageKey]:
@@ -140,7 +136,7 @@ def _list_status_labels(project: ProjectState) -> Iterator[MessageKey]:
     if project.config.translations.publish_drafts:
         yield "", DRAFTS_IN_FILE
         if not project.config.exports_only_sources:
-            yield from ((each.context, each.msgid) for each in (DRAFT, DRAFT_SOURCE, DRAFT_ORIGINAL))
+            yield from ((phrase.context, phrase.msgid) for phrase in (DRAFT, DRAFT_SOURCE, DRAFT_ORIGINAL))
     if any(load_attributions(locale, project.root) for locale in project.languages.targets):
         yield "", ADAPTED_FROM
 
@@ -149,45 +145,22 @@ def _find_source_labels(project: ProjectState) -> tuple[MessageKey, ...]:
     """Return the texts of the sources that are translated as UI strings, because they equal one."""
     languages = project.languages
     required = (message for message in languages.api_messages if not message.is_optional)
-    texts = {message.key for message in (*required, *languages.source_messages)}
-    return tuple(message.key for message in languages.messages if message.domain == UI and message.key in texts)
-
-
-def render_with_labels(
-    project: ProjectState, locale: LocaleTranslations
-) -> tuple[dict[str, str], tuple[MessageKey, ...]]:
-    """Return the Markdown of all pages and partials by path, and the UI strings that they show, in reading order.
-
-    Only rendering tells the labels in use, since they depend on the API and on template overrides. `locale` must not
-    have been used before, because its translations record each lookup.
-    """
-    recorder = locale.translations
-    files = {page.src_uri: "" for page in project.outline.pages}
-    writer = create_writer(project, localize(project.outline, locale))
-    for page in sorted(project.outline.pages, key=lambda page: not isinstance(page, ResourcePage)):
-        files[page.src_uri] = writer.render_page(page.src_uri)
-        if isinstance(page, ResourcePage) and page.example:
-            translate_comments(page.example, locale)
-        # The field tree has badges and notes of its own.
-        trees = TreeBuilder(page, locale)
-        trees.build_types()
-        trees.build_tree()
-    for phrase in (TRY_IT, CONSOLE, CONSOLE_FAILED) if project.config.console else ():
-        locale.phrase(phrase)
-    for code in project.languages.targets if project.config.console else ():
-        console_phrases.translate_labels(code, recorder.gettext)
-    files.update(writer.render_partials())
-    return files, tuple(recorder.requested_labels)
+    return _select_equal_labels(languages, (*required, *languages.source_messages))
 
 
 def _list_page_labels(project: ProjectState) -> list[MessageKey]:
-    labels = project.languages.page_labels
-    if labels is None:
-        # This command has no English pages to take them from.
-        _, labels = render_with_labels(project, LocaleTranslations(Translations(ENGLISH), ENGLISH))
-        project.languages.page_labels = labels
-    # A description that equals a UI string, such as "Accepted", is translated as that string.
-    texts = (*project.languages.texts(project.api), *project.languages.source_messages)
-    descriptions = {message.key for message in texts}
-    shared = (each.key for each in project.languages.messages if each.domain == UI and each.key in descriptions)
-    return [*labels, *shared]
+    """Return the labels on the pages. They are rendered here only if no earlier step has supplied their labels."""
+    found = get_found_labels(project)
+    if found.on_pages is None:
+        from apiglot.commands.publishing import label_recording  # noqa: PLC0415 - it loads the whole renderer
+
+        _, found.on_pages = label_recording.render_with_labels(project, label_recording.create_recorder())
+    languages = project.languages
+    texts = (*languages.texts(project.api), *languages.source_messages)
+    return [*found.on_pages, *_select_equal_labels(languages, texts)]
+
+
+def _select_equal_labels(languages: ProjectLanguages, texts: Iterable[Message]) -> tuple[MessageKey, ...]:
+    """Return the labels that equal a text of the API, such as "Accepted". That text is translated as the label."""
+    text_keys = {text.key for text in texts}
+    return tuple(message.key for message in languages.messages if message.domain == UI and message.key in text_keys)

@@ -16,5 +16,5 @@ no paths, falls back on similarity, and its entries become outdated. The mark `a
 archive because translation platforms drop comments.
 
 ui.pot records which labels are in use, so that `translate` need not run templates while it holds an API key. A new
-output that shows labels must be rendered in commands/publishing/labels.py, which finds them.
+output that shows labels must be rendered in commands/publishing/label_recording.py, which finds them.
 """

@@ -1,6 +1,8 @@
 """The first stage of an incremental build: each locale's Markdown, indexes and schemas.
 
-generated.py is the entry point. Cache entries are keyed on the content of the model, the settings, the templates and
+generated.py is the entry point for pages, and site_data.py adds the other inputs of a build.
+
+entries.py keys each cache entry on the content of its inputs, which are the model, the settings, the templates and
 the catalogs. If only catalogs differ, the model and the outline come from the cache (models.py), and page_keys.py tells
 which pages to render. The UI strings of the templates outlive a change of the model (labels.py). `generate`, `check`
 and the live preview use this stage too. site/ has the second stage.

@@ -8,31 +8,17 @@ from __future__ import annotations
 
 import re
 from collections.abc import Iterator, Sequence
-from typing import NamedTuple
 
 from apiglot.i18n.checks.finding import CheckContext, Hit, hit
-from apiglot.i18n.checks.length import LengthLimits
 from apiglot.i18n.checks.meaning.negation import check_negations
 from apiglot.i18n.checks.meaning.placement import check_placement
 from apiglot.i18n.checks.meaning.quantities import check_quantities
-from apiglot.i18n.checks.meaning.sentences import AlignedSentences, align_sentences, check_sentences, whole_passage
+from apiglot.i18n.checks.meaning.sentences import AlignedSentences, Alignment, check_sentences, whole_passage
 from apiglot.i18n.checks.meaning.values import check_values
 from apiglot.i18n.checks.meaning.vocabulary import WORDS
 from apiglot.i18n.checks.pair import Pair
 
 _REQUIRED = re.compile(r"(?<= )Required\.(?: |\Z)")
-
-
-class Alignment(NamedTuple):
-    """The part of the comparison that depends on the usual length of the locale's other translations."""
-
-    passages: tuple[AlignedSentences, ...]
-    length_hits: tuple[Hit, ...]
-
-
-def align_pair(pair: Pair, limits: LengthLimits) -> Alignment:
-    """Match the sentences of a translation with those of its English, and judge its length."""
-    return Alignment(align_sentences(pair, limits.ratio), tuple(limits.check(pair)))
 
 
 def check_claims(pair: Pair, context: CheckContext, alignment: Alignment) -> Iterator[Hit]:

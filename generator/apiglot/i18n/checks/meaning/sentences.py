@@ -17,7 +17,7 @@ from functools import lru_cache
 from typing import NamedTuple
 
 from apiglot.i18n.checks.finding import Hit, hit, shorten_quote
-from apiglot.i18n.checks.length import measure_dropped_subject, weighted_length
+from apiglot.i18n.checks.length import LengthLimits, measure_dropped_subject, weighted_length
 from apiglot.i18n.checks.pair import MaskedText, Pair
 from apiglot.text.inline import MASK, split_sentences
 from apiglot.text.literals import find_literals, mask_literals
@@ -88,6 +88,18 @@ class _Sentence(NamedTuple):
 
 
 _Group = tuple[Sequence[_Sentence], Sequence[_Sentence]]
+
+
+class Alignment(NamedTuple):
+    """The part of the comparison that depends on the usual length of the locale's other translations."""
+
+    passages: tuple[AlignedSentences, ...]
+    length_hits: tuple[Hit, ...]
+
+
+def align_pair(pair: Pair, limits: LengthLimits) -> Alignment:
+    """Match the sentences of a translation with those of its English, and judge its length."""
+    return Alignment(align_sentences(pair, limits.ratio), tuple(limits.check(pair)))
 
 
 def align_sentences(pair: Pair, ratio: float = 1.0) -> tuple[AlignedSentences, ...]:

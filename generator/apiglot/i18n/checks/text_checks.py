@@ -1,0 +1,60 @@
+"""The lists of the checks that read one text at a time.
+
+Their hits are cached, and their patterns are slow to compile, so this module is imported only for a new text.
+"""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Callable, Iterator
+
+from apiglot.i18n.checks.code import check_code, check_identifiers, check_markup
+from apiglot.i18n.checks.finding import CheckContext, Hit
+from apiglot.i18n.checks.formatting import check_formatting
+from apiglot.i18n.checks.ko import check_particles
+from apiglot.i18n.checks.language import check_language
+from apiglot.i18n.checks.meaning.claims import check_claims
+from apiglot.i18n.checks.meaning.numbers import check_numbers
+from apiglot.i18n.checks.meaning.sentences import Alignment
+from apiglot.i18n.checks.meaning.words import check_meaning
+from apiglot.i18n.checks.pair import Pair
+from apiglot.i18n.checks.placeholders import check_placeholders
+from apiglot.i18n.checks.raw_markup import check_raw_markup
+from apiglot.i18n.checks.terms import check_forbidden_terms, check_terms
+from apiglot.i18n.checks.uk import check_spelling
+from apiglot.i18n.po.entries import PoEntry
+
+_PairCheck = Callable[[Pair, CheckContext], Iterator[Hit]]
+_COMMON_CHECKS: tuple[_PairCheck, ...] = (
+    check_placeholders,
+    check_meaning,
+    check_numbers,
+    check_code,
+    check_markup,
+    check_identifiers,
+    check_terms,
+)
+"""These see the pair as `drop_unrepeated_opening` shortens it."""
+_WHOLE_TEXT_CHECKS: tuple[_PairCheck, ...] = (check_language, check_formatting, check_raw_markup)
+_LANGUAGE_CHECKS: dict[str, tuple[_PairCheck, ...]] = {"uk": (check_spelling,), "ko": (check_particles,)}
+_PARAGRAPH = re.compile(r"\S.*?(?=\n\s*\n|\Z)", re.DOTALL)
+
+
+def check_text(pair: Pair, shortened: Pair, context: CheckContext, alignment: Alignment) -> Iterator[Hit]:
+    """Run every check of one translation. `shortened` is the result of `drop_unrepeated_opening`."""
+    for check in _COMMON_CHECKS:
+        yield from check(shortened, context)
+    for check in (*_WHOLE_TEXT_CHECKS, *_LANGUAGE_CHECKS.get(context.language, ())):
+        yield from check(pair, context)
+    yield from check_claims(shortened, context, alignment)
+
+
+def check_paragraphs(prose: str, original: str, context: CheckContext) -> Iterator[Hit]:
+    """Check the spelling and terms of a hand-written page. Positions count from the start of the page."""
+    checks = (*_LANGUAGE_CHECKS.get(context.language, ()), check_forbidden_terms)
+    for paragraph in _PARAGRAPH.finditer(prose):
+        pair = Pair(PoEntry(msgid=original, msgstr=paragraph[0]))
+        offset = paragraph.start()
+        for check in checks:
+            for problem in check(pair, context):
+                yield problem._replace(start=offset + problem.start, end=offset + problem.end)
