@@ -2,6 +2,7 @@
 
     hiding.py        the `hide` and `operations` settings
     withholding.py   parts that are marked `x-internal`; hidden_values.py removes them from examples too
+    pruning.py       the types, tags, servers and security schemes that only withheld parts used
     servers.py       the `servers` setting, and the choice between HTTP and HTTPS
     repeats.py       shapes that a kind repeats
     idioms.py        the idioms of REST schemas; named_values.py inlines named scalars

@@ -40,9 +40,10 @@ _USUAL_DESCRIPTIONS = {
 }
 """Our wording, and the one to recognize in Kubernetes' documents and in generated CRDs."""
 _METADATA = re.compile(
-    r"(?:^|(?<=\.\s)|(?<=\n\n))(?:`?metadata`? (?:is|contains) )?(?:the |a )?"
+    r"(?:^|(?<=\.\s)|(?<=\n\n))"  # The start of a sentence.
+    r"(?:`?metadata`? (?:is|contains) )?(?:the |a )?"
     r"(?:(?:standard )?(?:object|list)(?:'s)? metadata|standard metadata of the (?:object|list))"
-    r"(?:\.(?!\S)|;?(?=\s+More info:)|$)",
+    r"(?:\.(?!\S)|;?(?=\s+More info:)|$)",  # Its end, with or without a full stop.
     re.IGNORECASE,
 )
 """Matches a whole sentence such as "Standard object's metadata." or "metadata contains the list metadata."."""
@@ -77,11 +78,11 @@ def _strip_internal(value: Any) -> Any:
         return tuple(map(_strip_internal, value))
     if not isinstance(value, Record):
         return value
-    stated = {name: getattr(value, name) for name in value.__struct_fields__}
-    read = {
-        name: strip_internal_notes(each) if name in _TEXTS else _strip_internal(each) for name, each in stated.items()
-    }
-    return msgspec.structs.replace(value, **read)
+    stripped = {}
+    for name in value.__struct_fields__:
+        attribute = getattr(value, name)
+        stripped[name] = strip_internal_notes(attribute) if name in _TEXTS else _strip_internal(attribute)
+    return msgspec.structs.replace(value, **stripped)
 
 
 def trim_field_description(field: Field, owner: Definition) -> str:
@@ -125,7 +126,8 @@ def _compile_titles() -> list[re.Pattern[str]]:
     patterns = []
     for title in _TITLES:
         words = title.replace("KIND", r"(?P<kind>[\w-]+)").replace("SUBRESOURCE", r"(?P<subresource>[\w-]+)")
-        patterns.append(re.compile(words + r"(?:\.?\s*$|\.\s+|\n\n+)"))
+        sentence_end = r"(?:\.?\s*$|\.\s+|\n\n+)"
+        patterns.append(re.compile(words + sentence_end))
     return patterns
 
 

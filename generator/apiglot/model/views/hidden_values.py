@@ -2,6 +2,9 @@
 
 If `Order.margin` is hidden, the example `{"id": "a", "margin": "9%"}` of an Order becomes `{"id": "a"}`. The filter
 walks a value and its schema together, so a `margin` of an unrelated type stays. A "mark" is `x-internal`.
+
+Several schemas can describe one value: its type, the parents and subtypes of that type, and the alternatives of a
+`oneOf`. A key is removed if any of those schemas hides it.
 """
 
 from __future__ import annotations
@@ -15,26 +18,58 @@ from typing import Any, TypeVar
 from msgspec import UNSET, UnsetType
 from msgspec.structs import replace
 
-from apiglot.model.api import Definition, Example, Facts
+from apiglot.model.api import Definition, Example, Facts, Field
 from apiglot.model.types import Array, Json, Map, OneOf, Ref, Type
 
-_Facts = TypeVar("_Facts", bound=Facts)
+_Keywords = TypeVar("_Keywords", bound=Facts)
 
 
-def _list_tuple_types(facts: Facts) -> Iterator[Type]:
-    """Yield a list type for each named type among the positions of a tuple, which the model keeps as a raw rule."""
-    for rule in facts.other_rules:
+def _list_tuple_types(keywords: Facts) -> Iterator[Type]:
+    """Yield `[]Order` for a tuple such as `prefixItems: [{$ref: Order}]`, which the model keeps as a raw rule."""
+    for rule in keywords.other_rules:
         match rule.value:
             case {"prefixItems": list(positions)} | {"items": list(positions)}:
-                references = (each["$ref"] for each in positions if isinstance(each, dict) and "$ref" in each)
-                yield from (Array(Ref(str(each).rpartition("/")[2])) for each in references)
+                for schema in positions:
+                    if isinstance(schema, dict) and "$ref" in schema:
+                        type_name = str(schema["$ref"]).rpartition("/")[2]
+                        yield Array(Ref(type_name))
+
+
+def _get_element_type(collection: Array | Map) -> Type:
+    return collection.items if isinstance(collection, Array) else collection.values
+
+
+def _find_member_type(key: str, definitions: list[Definition], maps: list[Map]) -> OneOf:
+    """Return the types that a key's value can have: from `properties`, else `patternProperties`, else the maps."""
+    fields: list[Field] = []
+    for definition in definitions:
+        fields += (field for field in definition.fields if field.name == key)
+    if not fields:
+        # Patterns are never compiled, so any of them may match.
+        for definition in definitions:
+            fields += definition.pattern_fields
+    if not fields:
+        return OneOf(tuple(map_type.values for map_type in maps))
+
+    types: list[Type] = []
+    for field in fields:
+        types += (field.type, *_list_tuple_types(field))
+    return OneOf(tuple(types))
+
+
+def _list_related_types(definition: Definition) -> list[Type]:
+    """Return the other types that can describe a value of a definition, such as its parents and subtypes."""
+    types = [definition.type, *map(Ref, definition.bases), *_list_tuple_types(definition)]
+    if definition.discriminator:
+        types += (Ref(subtype) for _, subtype in definition.discriminator.mapping)
+    return types
 
 
 class ValueFilter:
     """Follows values through their types.
 
     Attributes:
-        changes: Each value that had something hidden, with the rest of it. That is UNSET if nothing may be shown.
+        changes: The filtered form of each value that had hidden fields, or UNSET if nothing of it may be shown.
     """
 
     def __init__(self, definitions: Mapping[str, Definition], hidden: Container[str], *, obeys_marks: bool) -> None:
@@ -44,24 +79,23 @@ class ValueFilter:
         self._hidden = hidden
         self.changes: dict[Json, Json | UnsetType] = {}
 
-    def filter_facts(self, type_: Type, facts: _Facts) -> _Facts:
-        """Return the facts of a value, with its examples, default and enum filtered."""
-        items = facts.items
+    def filter_facts(self, type_: Type, keywords: _Keywords) -> _Keywords:
+        """Return the keywords of a value, with its examples, default and enum filtered."""
+        items = keywords.items
         if items and isinstance(type_, Array | Map):
-            items = self.filter_facts(type_.items if isinstance(type_, Array) else type_.values, items)
-        own = Ref(facts.name) if isinstance(facts, Definition) else type_
-        members = (self._filter_json(own, each) if each.text.startswith(("{", "[")) else each for each in facts.enum)
+            items = self.filter_facts(_get_element_type(type_), items)
+        value_type = Ref(keywords.name) if isinstance(keywords, Definition) else type_
         return replace(
-            facts,
-            enum=tuple(each for each in members if each is not UNSET),
-            example=self._filter_json(own, facts.example),
-            default=self._filter_json(own, facts.default),
-            examples=self.filter_examples(own, facts.examples),
+            keywords,
+            enum=self._filter_enum(value_type, keywords.enum),
+            example=self._filter_json(value_type, keywords.example),
+            default=self._filter_json(value_type, keywords.default),
+            examples=self.filter_examples(value_type, keywords.examples),
             items=items,
         )
 
     def filter_definition(self, definition: Definition) -> Definition:
-        """Return a definition with its own facts and those of its fields filtered."""
+        """Return a definition with its own keywords and those of its fields filtered."""
         fields = tuple(self.filter_facts(field.type, field) for field in definition.fields)
         return replace(self.filter_facts(definition.type, definition), fields=fields)
 
@@ -76,7 +110,9 @@ class ValueFilter:
     def filter_examples(self, type_: Type, examples: tuple[Example, ...]) -> tuple[Example, ...]:
         """Return the examples that can be shown."""
         kept = []
-        for example in (each for each in examples if not (each.internal and self._obeys_marks)):
+        for example in examples:
+            if example.internal and self._obeys_marks:
+                continue
             value = self._filter_json(type_, example.value)
             if value == example.value:
                 kept.append(example)
@@ -85,82 +121,108 @@ class ValueFilter:
                 kept.append(replace(example, value=value, serialized=""))
         return tuple(kept)
 
-    def _filter_json(self, type_: Type, stated: Json | UnsetType) -> Json | UnsetType:
-        if stated is UNSET:
-            return stated
-        value = stated.value
+    def _filter_enum(self, type_: Type, enum: tuple[Json, ...]) -> tuple[Json, ...]:
+        kept = []
+        for member in enum:
+            can_have_fields = member.text.startswith(("{", "["))
+            filtered = self._filter_json(type_, member) if can_have_fields else member
+            if filtered is not UNSET:
+                kept.append(filtered)
+        return tuple(kept)
+
+    def _filter_json(self, type_: Type, original: Json | UnsetType) -> Json | UnsetType:
+        """Filter one example or default, and record it in `changes` if it changes."""
+        if original is UNSET:
+            return original
+        value = original.value
         kept = self._filter_text(type_, value) if isinstance(value, str) else self.filter_value(type_, value)
         if kept == value:
-            return stated
-        self.changes[stated] = UNSET if kept is UNSET else Json(kept, keep_order=True)
-        return self.changes[stated]
+            return original
+        self.changes[original] = UNSET if kept is UNSET else Json(kept, keep_order=True)
+        return self.changes[original]
 
     def _filter_text(self, type_: Type, text: str) -> Any:
         """Filter an object that is written as JSON. In another syntax, it is withheld if it names a hidden field."""
         with suppress(ValueError, RecursionError):
-            if isinstance(parsed := json.loads(text), dict | list):
+            parsed = json.loads(text)
+            if isinstance(parsed, dict | list):
                 kept = self.filter_value(type_, parsed)
                 return text if kept == parsed else kept
         words = set(re.findall(r"[\w-]+", text))
-        owners = self._list_nested_types(type_)
-        return UNSET if any(f"{owner}.{word}" in self._hidden for owner in owners for word in words) else text
+        for owner in self._list_nested_types(type_):
+            if any(f"{owner}.{word}" in self._hidden for word in words):
+                return UNSET
+        return text
 
     def _list_nested_types(self, type_: Type) -> set[str]:
         """Return the types that a value can have, at any depth."""
         seen: set[str] = set()
         waiting = [type_]
         for outer in waiting:
-            for layer in self._expand(outer, {}, seen):
-                if isinstance(layer, Definition):
-                    waiting += (field.type for field in layer.documented_fields)
-                elif isinstance(layer, Array | Map):
-                    waiting.append(layer.items if isinstance(layer, Array) else layer.values)
+            for schema in self._iter_schemas(outer, keys=(), seen=seen):
+                if isinstance(schema, Definition):
+                    waiting += (field.type for field in schema.documented_fields)
+                elif isinstance(schema, Array | Map):
+                    waiting.append(_get_element_type(schema))
         return seen
 
     def filter_value(self, type_: Type, value: Any) -> Any:
         """Return a copy of JSON data without its hidden fields, or UNSET if its whole type is hidden."""
-        if not isinstance(value, dict | list):
-            return value
-        layers = list(self._expand(type_, value if isinstance(value, dict) else {}, set()))
-        owners = [each for each in layers if isinstance(each, Definition)]
         if isinstance(value, list):
-            item_types = OneOf(tuple(each.items for each in layers if isinstance(each, Array)))
-            return [kept for item in value if (kept := self.filter_value(item_types, item)) is not UNSET]
-        if owners and all(owner.name in self._hidden for owner in owners):
+            return self._filter_list(type_, value)
+        if isinstance(value, dict):
+            return self._filter_object(type_, value)
+        return value
+
+    def _filter_list(self, type_: Type, items: list[Any]) -> list[Any]:
+        schemas = self._iter_schemas(type_, keys=(), seen=set())
+        item_type = OneOf(tuple(schema.items for schema in schemas if isinstance(schema, Array)))
+        filtered = [self.filter_value(item_type, item) for item in items]
+        return [item for item in filtered if item is not UNSET]
+
+    def _filter_object(self, type_: Type, members: dict[str, Any]) -> dict[str, Any] | UnsetType:
+        schemas = list(self._iter_schemas(type_, keys=members, seen=set()))
+        definitions = [schema for schema in schemas if isinstance(schema, Definition)]
+        maps = [schema for schema in schemas if isinstance(schema, Map)]
+        if definitions and all(definition.name in self._hidden for definition in definitions):
             return UNSET
 
-        fields = {}
-        for name, inner in value.items():
-            if not any(f"{owner.name}.{name}" in self._hidden for owner in owners):
-                # The schema of a key comes from `properties`, else `patternProperties`, else the values of a map.
-                named = [field for owner in owners for field in owner.fields if field.name == name]
-                named = named or [field for owner in owners for field in owner.pattern_fields]
-                types = [each for field in named for each in (field.type, *_list_tuple_types(field))]
-                types = types or [each.values for each in layers if isinstance(each, Map)]
-                fields[name] = self.filter_value(OneOf(tuple(types)), inner)
-        return {name: inner for name, inner in fields.items() if inner is not UNSET}
+        kept = {}
+        for key, member in members.items():
+            if any(f"{definition.name}.{key}" in self._hidden for definition in definitions):
+                continue
+            filtered = self.filter_value(_find_member_type(key, definitions, maps), member)
+            if filtered is not UNSET:
+                kept[key] = filtered
+        return kept
 
-    def _expand(self, type_: Type, value: dict[str, Any], seen: set[str]) -> Iterator[Definition | Type]:
-        """Yield the definitions, lists and maps that a value can have."""
+    def _iter_schemas(self, type_: Type, keys: Container[str], seen: set[str]) -> Iterator[Definition | Type]:
+        """Yield the definitions, list types and map types that can describe a value.
+
+        Args:
+            type_: The declared type of the value.
+            keys: The keys of the value, which select among alternatives. Without keys, all alternatives count.
+            seen: The names of the definitions that were yielded so far. This function adds to it.
+        """
         match type_:
             case Ref(name) if name in self._definitions and name not in seen:
                 seen.add(name)
                 definition = self._definitions[name]
                 yield definition
-                subtypes = definition.discriminator.mapping if definition.discriminator else ()
-                parents = (definition.type, *map(Ref, definition.bases), *_list_tuple_types(definition))
-                for inner in (*parents, *(Ref(each) for _, each in subtypes)):
-                    yield from self._expand(inner, value, seen)
+                for related in _list_related_types(definition):
+                    yield from self._iter_schemas(related, keys, seen)
             case OneOf(options):
-                # Follow the alternatives that have the most keys of the value, and those that have none, as a map does.
-                best = max((self._count_matches(option, value) for option in options), default=0)
-                for option in options:
-                    if self._count_matches(option, value) in (0, best):
-                        yield from self._expand(option, value, seen)
+                counts = [self._count_matches(option, keys) for option in options]
+                best_count = max(counts, default=0)
+                for option, count in zip(options, counts, strict=True):
+                    # An alternative without matching fields can still describe the value, as a map does.
+                    if count in (best_count, 0):
+                        yield from self._iter_schemas(option, keys, seen)
             case Array() | Map():
                 yield type_
 
-    def _count_matches(self, option: Type, value: dict[str, Any]) -> int:
-        """Return how many keys of a value are fields of an alternative."""
-        definition = self._definitions.get(option.name) if isinstance(option, Ref) else None
-        return sum(field.name in value for field in definition.fields) if definition else 0
+    def _count_matches(self, option: Type, keys: Container[str]) -> int:
+        """Return how many of the keys are fields of an alternative."""
+        if not isinstance(option, Ref) or option.name not in self._definitions:
+            return 0
+        return sum(1 for field in self._definitions[option.name].fields if field.name in keys)

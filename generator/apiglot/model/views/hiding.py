@@ -7,7 +7,7 @@ from __future__ import annotations
 
 import re
 from collections.abc import Callable, Iterable, Iterator, Mapping
-from itertools import accumulate, chain
+from itertools import chain
 from typing import TypeVar
 
 import msgspec
@@ -40,27 +40,30 @@ def iter_hideable_names(api: Api) -> Iterator[str]:
         yield definition.name
         yield from (f"{definition.name}.{field.name}" for field in definition.documented_fields)
     for release in api.releases:
-        yield from chain.from_iterable(map(_changed_names, release.changes))
+        for change in release.changes:
+            yield from _changed_names(change)
 
 
 def list_ancestors(definition: Definition, definitions: Mapping[str, Definition]) -> list[Definition]:
     """Return the types that a type extends or stands for, the nearest first."""
     family = [definition]
     for child in family:
-        for name in (child.type.name, *child.bases) if isinstance(child.type, Ref) else child.bases:
-            if (parent := definitions.get(name)) and all(parent is not each for each in family):
+        parent_names = (child.type.name, *child.bases) if isinstance(child.type, Ref) else child.bases
+        for name in parent_names:
+            parent = definitions.get(name)
+            if parent and all(parent is not known for known in family):
                 family.append(parent)
     return family[1:]
 
 
 def include_inherited(api: Api, is_hidden: Callable[[str], bool]) -> Callable[[str], bool]:
     """Extend a predicate to the copies of each hidden field in the types that inherit it."""
-    definitions = {each.name: each for each in api.definitions()}
+    definitions = {definition.name: definition for definition in api.definitions()}
     copies: set[str] = set()
-    for heir in definitions.values():
-        for parent in list_ancestors(heir, definitions):
+    for child in definitions.values():
+        for parent in list_ancestors(child, definitions):
             names = (field.name for field in parent.documented_fields if is_hidden(f"{parent.name}.{field.name}"))
-            copies.update(f"{heir.name}.{name}" for name in names)
+            copies.update(f"{child.name}.{name}" for name in names)
     return lambda name: name in copies or is_hidden(name)
 
 
@@ -115,8 +118,10 @@ def strip_standard_operations(api: Api, is_selected: Callable[[Resource], bool])
         operations = tuple(map(strip, resource.operations)) if is_selected(resource) else resource.operations
         resources.append(msgspec.structs.replace(resource, operations=operations))
     api = msgspec.structs.replace(api, resources=tuple(resources))
-    kept = {key for operation in api.operations() for key in operation.parameters}
-    return msgspec.structs.replace(api, parameters=tuple(each for each in api.parameters if each.key in kept))
+    used_keys = {key for operation in api.operations() for key in operation.parameters}
+    return msgspec.structs.replace(
+        api, parameters=tuple(parameter for parameter in api.parameters if parameter.key in used_keys)
+    )
 
 
 def _strip_details(operation: Operation) -> Operation:
@@ -132,21 +137,27 @@ def filter_changes(changes: Iterable[ReleaseChange], is_hidden: Callable[[str], 
             yield change
             continue
         # Such a change lists the field paths at which two versions differ, and loses only the hidden ones.
-        base, revision = (_filter_paths(each, change.page, is_hidden) for each in (change.base, change.revision))
+        base = _filter_paths(change.base, change.page, is_hidden)
+        revision = _filter_paths(change.revision, change.page, is_hidden)
         if base or revision:
             yield msgspec.structs.replace(change, base=base, revision=revision)
 
 
 def _filter_paths(paths: str, root: str, is_hidden: Callable[[str], bool]) -> str:
     """Remove hidden fields from a list such as `.spec.a, .spec.b[].c`, whose paths start at the type `root`."""
-    return ", ".join(
-        path for path in paths.split(", ") if not _is_or_is_in_hidden(root + path.replace("[]", ""), is_hidden)
-    )
+    kept = []
+    for path in paths.split(", "):
+        full_name = root + path.replace("[]", "")
+        if not _is_or_is_in_hidden(full_name, is_hidden):
+            kept.append(path)
+    return ", ".join(kept)
 
 
 def _is_or_is_in_hidden(name: str, is_hidden: Callable[[str], bool]) -> bool:
     """Return whether any prefix of a dotted name is hidden: `a`, `a.b` or `a.b.c`."""
-    return any(map(is_hidden, accumulate(name.split("."), "{}.{}".format)))
+    segments = name.split(".")
+    prefixes = (".".join(segments[:length]) for length in range(1, len(segments) + 1))
+    return any(map(is_hidden, prefixes))
 
 
 def _changed_names(change: ReleaseChange) -> Iterator[str]:
@@ -155,7 +166,9 @@ def _changed_names(change: ReleaseChange) -> Iterator[str]:
     if change.type and change.field:
         yield f"{change.type}.{change.field}"
     elif change.rule.startswith("one-of-"):
-        yield from (f"{change.type}.{name}" for name in re.findall(r"[\w$-]+", f"{change.base} {change.revision}"))
+        # The change has only the text of the rule, in which any word may be a field.
+        for word in re.findall(r"[\w$-]+", f"{change.base} {change.revision}"):
+            yield f"{change.type}.{word}"
 
 
 def _filter_pages(pages: tuple[_Page, ...], is_hidden: Callable[[str], bool], hidden: list[str]) -> Iterable[_Page]:
@@ -170,10 +183,10 @@ def _filter_pages(pages: tuple[_Page, ...], is_hidden: Callable[[str], bool], hi
 def _filter_definitions(
     definitions: tuple[Definition, ...], is_hidden: Callable[[str], bool], hidden: list[str]
 ) -> Iterable[Definition]:
-    gone = tuple(f"{definition.name}." for definition in definitions if is_hidden(definition.name))
+    hidden_prefixes = tuple(f"{definition.name}." for definition in definitions if is_hidden(definition.name))
     for definition in definitions:
         # The objects nested in a hidden one have no other place.
-        if f"{definition.name}.".startswith(gone):
+        if f"{definition.name}.".startswith(hidden_prefixes):
             hidden.append(definition.name)
             continue
         names = (field.name for field in definition.documented_fields)

@@ -33,15 +33,15 @@ from apiglot.model.types import AnyType, Array, Json, Map, Object, OneOf, Ref, S
 from apiglot.model.views.labels import label_alternatives
 from apiglot.text.origins import copy_origins
 
-_Facts = TypeVar("_Facts", bound=Facts)
+_Keywords = TypeVar("_Keywords", bound=Facts)
 _Value = TypeVar("_Value", Field, Parameter, Definition)
 _Payload = TypeVar("_Payload", Body, Response, MediaType)
 
 _NULL = Json(None)
-_NO_FACTS = Facts()
-_UNSET_FACTS = asdict(_NO_FACTS)
+_NO_KEYWORDS = Facts()
+_DEFAULTS = asdict(_NO_KEYWORDS)
 _ABOUT_CONSTANT = frozenset({"enum", "title", "description", "example", "nullable", "xml"})
-"""The facts that a null or constant alternative may state. With any other, it stays an alternative."""
+"""The keywords that a null or constant alternative may state. With any other, it stays an alternative."""
 _SCALAR_NAMES = {str: "string", bool: "boolean", int: "integer", float: "number"}
 
 
@@ -126,7 +126,7 @@ class _Resolver:
     """Rewrites each value whose type has alternatives.
 
     Attributes:
-        merged_types: The inline types whose facts have moved into the values that this resolver returned, in order.
+        merged_types: The inline types whose keywords moved into the values that this resolver returned, in order.
             The list only grows, so each definition gets a resolver of its own.
     """
 
@@ -143,7 +143,7 @@ class _Resolver:
         return replace(operation, body=body, responses=responses)
 
     def resolve_value(self, value: _Value) -> _Value:
-        """Resolve a field, a parameter or a definition's own type. These records hold both a type and its facts."""
+        """Resolve a field, a parameter or a definition's own type. These records hold a type and its keywords."""
         type_, resolved = self._resolve(value.type, value)
         if type_ is value.type:
             return resolved
@@ -161,26 +161,27 @@ class _Resolver:
             payload = replace(payload, content=content)
         if payload.type is None:
             return payload
-        type_, facts = self._resolve(payload.type, payload.facts or _NO_FACTS)
-        return replace(payload, type=type_, facts=_omit_if_empty(facts))
+        type_, keywords = self._resolve(payload.type, payload.facts or _NO_KEYWORDS)
+        return replace(payload, type=type_, facts=_omit_if_empty(keywords))
 
-    def _resolve(self, type_: Type, facts: _Facts) -> tuple[Type, _Facts]:
-        """Resolve a type and the facts beside it. What does not change is returned as the same object."""
-        facts = _move_discriminator(facts)
-        if (rules := join_conditions(facts.other_rules)) is not facts.other_rules:
-            facts = replace(facts, other_rules=rules)
+    def _resolve(self, type_: Type, keywords: _Keywords) -> tuple[Type, _Keywords]:
+        """Resolve a type and the keywords beside it. What does not change is returned as the same object."""
+        keywords = _move_discriminator(keywords)
+        rules = join_conditions(keywords.other_rules)
+        if rules is not keywords.other_rules:
+            keywords = replace(keywords, other_rules=rules)
         match type_:
             case Array(item_type) | Map(item_type):
-                item_facts = facts.items or _NO_FACTS
-                new_item_type, new_item_facts = self._resolve(item_type, item_facts)
-                if new_item_type is not item_type or new_item_facts is not item_facts:
+                item_keywords = keywords.items or _NO_KEYWORDS
+                new_item_type, new_item_keywords = self._resolve(item_type, item_keywords)
+                if new_item_type is not item_type or new_item_keywords is not item_keywords:
                     container = type(type_)
-                    return container(new_item_type), replace(facts, items=_omit_if_empty(new_item_facts))
+                    return container(new_item_type), replace(keywords, items=_omit_if_empty(new_item_keywords))
             case OneOf():
-                return self._resolve_choice(type_, facts)
-        return type_, facts
+                return self._resolve_choice(type_, keywords)
+        return type_, keywords
 
-    def _resolve_choice(self, choice: OneOf, facts: _Facts) -> tuple[Type, _Facts]:
+    def _resolve_choice(self, choice: OneOf, keywords: _Keywords) -> tuple[Type, _Keywords]:
         """Take null out of a choice, and simplify what remains.
 
         The cases, in the order in which they are tested:
@@ -197,28 +198,28 @@ class _Resolver:
         remaining = [option for option in choice.options if inline_options.get(option) not in nulls]
         # Without null, the value would have no type at all.
         if not remaining:
-            return choice, facts
+            return choice, keywords
 
         if nulls:
-            facts = replace(facts, nullable=True)
-            facts = self._merge_documented_values(nulls, facts)
+            keywords = replace(keywords, nullable=True)
+            keywords = self._merge_documented_values(nulls, keywords)
 
         # The enum of the constants must not replace one that the value states itself.
         constants = _list_constants(remaining, inline_options)
-        if len(constants) == len(remaining) and not facts.enum:
-            return self._merge_constants(constants, facts)
+        if len(constants) == len(remaining) and not keywords.enum:
+            return self._merge_constants(constants, keywords)
 
         # An ordinary choice, with neither idiom.
         if not nulls:
-            return choice, facts
+            return choice, keywords
 
         if len(remaining) > 1:
-            return OneOf(tuple(remaining)), facts
+            return OneOf(tuple(remaining)), keywords
 
         # The choice only served to allow null.
         (only_option,) = remaining
-        facts = replace(facts, any_of=False)
-        return self._merge_only_option(only_option, inline_options.get(only_option), facts)
+        keywords = replace(keywords, any_of=False)
+        return self._merge_only_option(only_option, inline_options.get(only_option), keywords)
 
     def _find_inline_options(self, choice: OneOf) -> dict[Type, Definition]:
         """Return the definition of each alternative that was written inline."""
@@ -228,18 +229,18 @@ class _Resolver:
                 definitions[option] = self._inline_types[option.name]
         return definitions
 
-    def _merge_constants(self, constants: list[Definition], facts: _Facts) -> tuple[Type, _Facts]:
+    def _merge_constants(self, constants: list[Definition], keywords: _Keywords) -> tuple[Type, _Keywords]:
         """Turn a choice between constants into an enum."""
         values: list[Json] = []
         for constant in constants:
             values += constant.enum
         distinct_values = tuple(dict.fromkeys(values))
-        is_nullable = facts.nullable or any(constant.nullable for constant in constants)
-        facts = replace(facts, enum=distinct_values, nullable=is_nullable, any_of=False)
-        facts = self._merge_documented_values(constants, facts)
-        return _infer_type(constants), facts
+        is_nullable = keywords.nullable or any(constant.nullable for constant in constants)
+        keywords = replace(keywords, enum=distinct_values, nullable=is_nullable, any_of=False)
+        keywords = self._merge_documented_values(constants, keywords)
+        return _infer_type(constants), keywords
 
-    def _merge_documented_values(self, options: list[Definition], facts: _Facts) -> _Facts:
+    def _merge_documented_values(self, options: list[Definition], keywords: _Keywords) -> _Keywords:
         """Keep the titles and descriptions of null or constant alternatives as the meanings of their values."""
         self.merged_types += options
         documented = []
@@ -248,38 +249,38 @@ class _Resolver:
                 # Only `{nullable: true}` has no enum.
                 value = option.enum[0] if option.enum else _NULL
                 documented.append(DocumentedValue(value=value, title=option.title, description=option.description))
-        return replace(facts, values=(*documented, *facts.values))
+        return replace(keywords, values=(*documented, *keywords.values))
 
-    def _merge_only_option(self, type_: Type, option: Definition | None, facts: _Facts) -> tuple[Type, _Facts]:
+    def _merge_only_option(self, type_: Type, option: Definition | None, keywords: _Keywords) -> tuple[Type, _Keywords]:
         """Move the constraints of a scalar or list to the value itself, unless that would replace one.
 
         Args:
             type_: The only alternative besides null.
             option: Its definition, if it was written inline.
-            facts: The facts of the value that has the choice.
+            keywords: The keywords of the value that has the choice.
         """
         # A named type and an object keep their own sections.
         if option is None or option.documented_fields or option.bases:
-            return self._resolve(type_, facts)
+            return self._resolve(type_, keywords)
 
-        option_facts = _collect_stated_facts(option)
-        value_facts = _collect_stated_facts(facts)
+        option_keywords = _collect_stated_keywords(option)
+        value_keywords = _collect_stated_keywords(keywords)
         # Two descriptions are no conflict, because both can be shown.
-        if "description" in option_facts:
-            option_facts["description"] = _join_descriptions(facts.description, option.description)
-            value_facts.pop("description", None)
+        if "description" in option_keywords:
+            option_keywords["description"] = _join_descriptions(keywords.description, option.description)
+            value_keywords.pop("description", None)
 
-        stated_by_both = option_facts.keys() & value_facts.keys()
-        has_conflict = any(option_facts[name] != value_facts[name] for name in stated_by_both)
+        stated_by_both = option_keywords.keys() & value_keywords.keys()
+        has_conflict = any(option_keywords[name] != value_keywords[name] for name in stated_by_both)
         if has_conflict:
-            return type_, facts
+            return type_, keywords
 
         self.merged_types.append(option)
-        return self._resolve(option.type, replace(facts, **option_facts))
+        return self._resolve(option.type, replace(keywords, **option_keywords))
 
 
-def _omit_if_empty(facts: Facts) -> Facts | None:
-    return None if facts == _NO_FACTS else facts
+def _omit_if_empty(keywords: Facts) -> Facts | None:
+    return None if keywords == _NO_KEYWORDS else keywords
 
 
 def _join_descriptions(first: str, second: str) -> str:
@@ -288,24 +289,24 @@ def _join_descriptions(first: str, second: str) -> str:
     return copy_origins("\n\n".join(paragraphs), first, second)
 
 
-def _move_discriminator(facts: _Facts) -> _Facts:
+def _move_discriminator(keywords: _Keywords) -> _Keywords:
     """Move a discriminator from `other_rules` to its own attribute.
 
     Formats 1 and 2 keep it in `other_rules`, and so may an overlay that was written for them.
     """
-    for rule in facts.other_rules:
+    for rule in keywords.other_rules:
         if not rule.text.startswith('{"discriminator"'):
             continue
         discriminator = read_discriminator(rule.value["discriminator"])
         if discriminator:
-            other_rules = tuple(other for other in facts.other_rules if other != rule)
-            return replace(facts, discriminator=discriminator, other_rules=other_rules)
-    return facts
+            other_rules = tuple(other for other in keywords.other_rules if other != rule)
+            return replace(keywords, discriminator=discriminator, other_rules=other_rules)
+    return keywords
 
 
-def _collect_stated_facts(facts: Facts) -> dict[str, Any]:
-    """Return the facts that differ from their defaults, by name."""
-    return {name: getattr(facts, name) for name, unset in _UNSET_FACTS.items() if getattr(facts, name) != unset}
+def _collect_stated_keywords(keywords: Facts) -> dict[str, Any]:
+    """Return the keywords that differ from their defaults, by name."""
+    return {name: getattr(keywords, name) for name, unset in _DEFAULTS.items() if getattr(keywords, name) != unset}
 
 
 def _is_described(option: Definition) -> bool:
@@ -314,7 +315,7 @@ def _is_described(option: Definition) -> bool:
 
 def _states_only_values(option: Definition) -> bool:
     """Return whether an alternative has no fields, and no constraint that an enum would lose."""
-    return not option.fields and _collect_stated_facts(option).keys() <= _ABOUT_CONSTANT
+    return not option.fields and _collect_stated_keywords(option).keys() <= _ABOUT_CONSTANT
 
 
 def _is_null(option: Definition) -> bool:

@@ -24,14 +24,21 @@ _MAX_LISTED = 3
 
 def label_alternatives(definitions: tuple[Definition, ...]) -> tuple[Definition, ...]:
     """Return the types of one page, with a `label` on each alternative and on each type that is nested in one."""
-    inline = {each.name: each for each in definitions[1:] if each.heading}
-    qualifiers: dict[str, str] = {}
+    named_type, *other_types = definitions
+    inline = {definition.name: definition for definition in other_types if definition.heading}
+    types: list[Type] = []
     for owner in definitions:
-        for type_ in (owner.type, *(field.type for field in owner.documented_fields)):
-            for choice in _iter_choices(type_):
-                names = (option.name for option in choice.options if isinstance(option, Ref))
-                qualifiers |= _choose_qualifiers([inline[name] for name in names if name in inline], inline)
-    return (definitions[0], *(_apply_label(each, qualifiers) for each in definitions[1:]))
+        types.append(owner.type)
+        types += (field.type for field in owner.documented_fields)
+
+    qualifiers: dict[str, str] = {}
+    for type_ in types:
+        for choice in _iter_choices(type_):
+            names = [option.name for option in choice.options if isinstance(option, Ref)]
+            inline_options = [inline[name] for name in names if name in inline]
+            qualifiers |= _choose_qualifiers(inline_options, inline)
+    labelled = [_apply_label(definition, qualifiers) for definition in other_types]
+    return (named_type, *labelled)
 
 
 def _iter_choices(type_: Type) -> Iterator[OneOf]:
@@ -45,11 +52,13 @@ def _iter_choices(type_: Type) -> Iterator[OneOf]:
 
 
 def _apply_label(definition: Definition, qualifiers: Mapping[str, str]) -> Definition:
-    """Rewrite each segment of a heading that names an alternative."""
+    """Rewrite each segment of a heading that names an alternative: `Payment.option2.a` gives `Payment (card).a`."""
     if definition.label or not definition.heading or not definition.name.endswith(definition.heading):
         return definition
     first, *segments = definition.heading.split(".")
-    name, label = definition.name.removesuffix(definition.heading) + first, first
+    package = definition.name.removesuffix(definition.heading)
+    name = package + first
+    label = first
     for segment in segments:
         name += f".{segment}"
         if name in qualifiers:
@@ -64,37 +73,58 @@ def _choose_qualifiers(options: list[Definition], inline: Mapping[str, Definitio
 
     That is its first unique candidate from `_describe`, or else its last candidate with a number.
     """
-    candidates = {each.name: list(dict.fromkeys(_describe(each, options, inline))) for each in options}
+    candidates = {option.name: list(dict.fromkeys(_describe(option, options, inline))) for option in options}
     uses = Counter(text for texts in candidates.values() for text in texts)
-    return {
-        name: next((text for text in texts if uses[text] == 1), f"{texts[-1]} {number}")
-        for number, (name, texts) in enumerate(candidates.items(), 1)
-    }
+    qualifiers = {}
+    for number, (name, texts) in enumerate(candidates.items(), 1):
+        unique_texts = [text for text in texts if uses[text] == 1]
+        qualifiers[name] = unique_texts[0] if unique_texts else f"{texts[-1]} {number}"
+    return qualifiers
 
 
 def _describe(option: Definition, siblings: list[Definition], inline: Mapping[str, Definition]) -> Iterator[str]:
     """Yield the ways to tell an alternative apart, the most readable first."""
-    last = option.heading.rpartition(".")[2]
-    if not option.fields:
-        if len(option.enum) == 1:
-            yield option.enum[0].text
-        yield _describe_type(option.type, inline)
-    if _SHORT_TITLE.fullmatch(option.title):
-        yield option.title
-    elif not (option.title or _NUMBERED.fullmatch(last)) and last not in re.sub(r"\W", "", option.description):
-        yield last  # The import dropped a title that was this very word.
-    if not option.fields:
-        if option.enum:
-            yield _join([each.text for each in option.enum])
-        yield _describe_type(option.type, inline)
+    title = _find_short_title(option)
+    if option.fields:
+        if title:
+            yield title
+        yield from _describe_fields(option, siblings)
         return
+    if len(option.enum) == 1:
+        yield option.enum[0].text
+    yield _describe_type(option.type, inline)
+    if title:
+        yield title
+    if option.enum:
+        yield _join([value.text for value in option.enum])
+
+
+def _find_short_title(option: Definition) -> str | None:
+    if option.title:
+        return option.title if _SHORT_TITLE.fullmatch(option.title) else None
+    # The import names an alternative after its title. It then drops a title that equals the name, and moves one that
+    # is a sentence into the description.
+    name = option.heading.rpartition(".")[2]
+    if _NUMBERED.fullmatch(name) or name in re.sub(r"\W", "", option.description):
+        return None
+    return name
+
+
+def _describe_fields(option: Definition, siblings: list[Definition]) -> Iterator[str]:
     # A field with a constant value acts as a discriminator: `by: card` gives "card".
-    yield from (str(field.enum[0].value) for field in option.fields if len(field.enum) == 1)
-    # Otherwise name the fields that only this alternative has.
-    shared = {field.name for other in siblings if other is not option for field in other.fields}
-    own = [field for field in option.fields if field.name not in shared] or option.fields
-    required = [field for field in own if field.required]
-    yield _join([field.name for field in required or own])
+    for field in option.fields:
+        if len(field.enum) == 1:
+            yield str(field.enum[0].value)
+
+    # Otherwise name the fields that only this alternative has, preferably the required ones.
+    shared_names: set[str] = set()
+    for sibling in siblings:
+        if sibling is not option:
+            shared_names.update(field.name for field in sibling.fields)
+    unique_fields = [field for field in option.fields if field.name not in shared_names]
+    fields = unique_fields or option.fields
+    required_fields = [field for field in fields if field.required]
+    yield _join([field.name for field in required_fields or fields])
 
 
 def _describe_type(type_: Type, inline: Mapping[str, Definition]) -> str:
@@ -106,11 +136,11 @@ def _describe_type(type_: Type, inline: Mapping[str, Definition]) -> str:
         case Ref(name) if name not in inline:
             return name.rpartition(".")[2]
         case OneOf(options) if not any(name in inline for name in iter_references(type_)):
-            return _join([_describe_type(each, inline) for each in options])
+            return _join([_describe_type(option, inline) for option in options])
         case Map() | Ref() | OneOf():
             return "object"
     return "integer, string" if isinstance(type_, IntOrString) else str(type_)
 
 
 def _join(words: list[str]) -> str:
-    return ", ".join(words[:_MAX_LISTED]) + (", …" if words[_MAX_LISTED:] else "")
+    return ", ".join(words[:_MAX_LISTED]) + (", …" if len(words) > _MAX_LISTED else "")

@@ -50,20 +50,25 @@ def merge_repeats(resource: Resource, is_pinned: Callable[[Definition], bool]) -
         resource: The kind. Other kinds are left alone, so that each page is complete.
         is_pinned: Returns whether a type must keep its own section.
     """
-    own = {definition.name: definition for definition in resource.definitions}
+    types = {definition.name: definition for definition in resource.definitions}
     kind = resource.definitions[0]
     # Readers look for `spec` and `status` by name.
-    top = {kind.name, *used_types(kind)}
-    mergeable = {name for name, each in own.items() if each.heading and name not in top and not is_pinned(each)}
-    replaced = _find_repeats(own, mergeable - _find_constrained_types(own[name] for name in top if name in own))
+    top_level = {kind.name, *used_types(kind)}
+    mergeable = set()
+    for name, definition in types.items():
+        is_inline = bool(definition.heading)
+        if is_inline and name not in top_level and not is_pinned(definition):
+            mergeable.add(name)
+    constrained = _find_constrained_types(types[name] for name in top_level if name in types)
+    replaced = _find_repeats(types, mergeable - constrained)
 
-    former: defaultdict[str, list[str]] = defaultdict(list)
+    merged_headings: defaultdict[str, list[str]] = defaultdict(list)
     for name, target in replaced.items():
-        former[target] += (own[name].heading, *own[name].former_headings)
+        merged_headings[target] += (types[name].heading, *types[name].former_headings)
     kept = {}
-    for name, definition in own.items():
+    for name, definition in types.items():
         if name not in replaced:
-            headings = (*definition.former_headings, *former[name])
+            headings = (*definition.former_headings, *merged_headings[name])
             kept[name] = replace(retarget_definition(definition, replaced), former_headings=headings)
 
     subsets = dict(_find_subsets(kept, mergeable))
@@ -82,22 +87,29 @@ def title_shared_shape(definition: Definition) -> str:
     if definition.label or not (definition.heading and definition.former_headings):
         return ""
     paths = [heading.split(".") for heading in (definition.heading, *definition.former_headings)]
-    ending: list[str] = []
-    for segments in zip(*map(reversed, paths), strict=False):
-        if len(set(segments)) > 1:
-            break
-        ending.insert(0, segments[0])
+    ending = _find_common_ending(paths)
     if ending:
         return ".".join(ending[-2:])
 
     names = list(dict.fromkeys(path[-1] for path in paths))
     if len(names) <= _MAX_NAMES_IN_TITLE or not definition.fields:
         return _list_names(names)
-    return f"{{{_list_names([field.name for field in definition.fields])}}}"
+    field_names = [field.name for field in definition.fields]
+    return "{" + _list_names(field_names) + "}"
+
+
+def _find_common_ending(paths: list[list[str]]) -> list[str]:
+    """Return the segments that all paths end with: `tls.ca` for `client.tls.ca` and `server.tls.ca`."""
+    ending: list[str] = []
+    for segments in zip(*map(reversed, paths), strict=False):
+        if len(set(segments)) > 1:
+            break
+        ending.insert(0, segments[0])
+    return ending
 
 
 def _list_names(names: list[str]) -> str:
-    return ", ".join(names[:_MAX_NAMES_IN_TITLE]) + (", …" if names[_MAX_NAMES_IN_TITLE:] else "")
+    return ", ".join(names[:_MAX_NAMES_IN_TITLE]) + (", …" if len(names) > _MAX_NAMES_IN_TITLE else "")
 
 
 def _find_constrained_types(parents: Iterable[Definition]) -> set[str]:
@@ -110,34 +122,37 @@ def _find_constrained_types(parents: Iterable[Definition]) -> set[str]:
     return constrained
 
 
-def _find_repeats(own: Mapping[str, Definition], mergeable: set[str]) -> dict[str, str]:
+def _find_repeats(types: Mapping[str, Definition], mergeable: set[str]) -> dict[str, str]:
     """Map each repeated type to the one of its shape that a reader meets first.
 
     This is hash consing, from the leaves up: once equal children have one name, their parents compare equal too.
     """
-    shape_ids: dict[str, str] = {}
+    shape_ids: dict[str, str] = {}  # The id of a shape is the name of any one type that has it.
     shapes: dict[Definition, str] = {}
     # An inline type is named after its path, so the types inside it have longer names and come before it.
     for name in sorted(mergeable, key=len, reverse=True):
-        shape = replace(retarget_definition(own[name], shape_ids), name="", heading="", former_headings=())
+        shape = replace(retarget_definition(types[name], shape_ids), name="", heading="", former_headings=())
         shape_ids[name] = shapes.setdefault(shape, name)
 
     first_of_shape: dict[str, str] = {}
     replaced = {}
-    for name in _list_shallowest_first(own):
-        if name in mergeable and (first := first_of_shape.setdefault(shape_ids[name], name)) != name:
+    for name in _list_shallowest_first(types):
+        if name not in mergeable:
+            continue
+        first = first_of_shape.setdefault(shape_ids[name], name)
+        if first != name:
             replaced[name] = first
     return replaced
 
 
-def _list_shallowest_first(own: Mapping[str, Definition]) -> list[str]:
+def _list_shallowest_first(types: Mapping[str, Definition]) -> list[str]:
     """Return the types of `spec` breadth first, and then those of the kind's later fields."""
-    kind = next(iter(own.values()))
+    kind = next(iter(types.values()))
     taken = {kind.name}
     names: list[str] = []
-    for head in used_types(kind):
-        if head in own:
-            names += claim_reachable([head], own, taken)
+    for top_level_type in used_types(kind):
+        if top_level_type in types:
+            names += claim_reachable([top_level_type], types, taken)
     return names
 
 
@@ -164,5 +179,5 @@ def _find_subsets(kept: Mapping[str, Definition], mergeable: set[str]) -> Iterat
 
 def _is_subset(definition: Definition, base: Definition) -> bool:
     count = len(definition.fields)
-    is_worth_it = count >= _MIN_SHARED_FIELDS and 2 * count > len(base.fields)
-    return is_worth_it and set(definition.fields) <= set(base.fields)
+    has_most_fields = 2 * count > len(base.fields)
+    return count >= _MIN_SHARED_FIELDS and has_most_fields and set(definition.fields) <= set(base.fields)

@@ -25,9 +25,12 @@ def resolve_servers(api: Api, get_configured: Callable[[str], tuple[str, ...]]) 
     resolved: dict[str, Operation] = {}
     for name in list_callable_sources(api):
         source = sources.get(name) or Source(name=name, format="openapi-v3")
-        operations = [each for each in api.discovery if _is_callable(each) and each.source == name]
-        source = replace(source, servers=tuple(replace(each, url=add_scheme(each.url)) for each in source.servers))
-        operations = [replace(each, servers=order_urls(each.servers)) for each in operations]
+        servers = [replace(server, url=add_scheme(server.url)) for server in source.servers]
+        source = replace(source, servers=tuple(servers))
+        operations = []
+        for operation in api.discovery:
+            if _is_callable(operation) and operation.source == name:
+                operations.append(replace(operation, servers=order_urls(operation.servers)))
         if urls := get_configured(name):
             source, operations = _replace_servers(source, operations, urls)
         sources[name] = source
@@ -37,7 +40,7 @@ def resolve_servers(api: Api, get_configured: Callable[[str], tuple[str, ...]]) 
     return replace(
         api,
         sources=tuple(sources[source.name] for source in api.sources),
-        discovery=tuple(resolved[each.request] if _is_callable(each) else each for each in api.discovery),
+        discovery=tuple(resolved[old.request] if _is_callable(old) else old for old in api.discovery),
     )
 
 
@@ -59,7 +62,7 @@ def order_urls(urls: Iterable[str]) -> tuple[str, ...]:
     ordered = []
     for url in complete:
         preferred = add_scheme(_strip_scheme(url))
-        ordered += [each for each in complete if each.rstrip("/") == preferred]
+        ordered += [other for other in complete if other.rstrip("/") == preferred]
         ordered.append(url)
     return tuple(dict.fromkeys(ordered))
 
@@ -70,19 +73,22 @@ def _replace_servers(
     """Give the URLs to the operations that are on the document's first server, or on none."""
     # An operation without servers shows that the document has none, so the first belongs to another operation.
     has_default = source.servers and all(operation.servers for operation in operations)
-    default = _strip_scheme(source.servers[0].url) if has_default else None
+    default_url = _strip_scheme(source.servers[0].url) if has_default else None
     changed = []
-    kept: set[str] = set()
+    kept_urls: set[str] = set()
     for operation in operations:
-        if operation.servers and all(_strip_scheme(url) != default for url in operation.servers):
-            kept.update(operation.servers)
+        if operation.servers and all(_strip_scheme(url) != default_url for url in operation.servers):
+            kept_urls.update(operation.servers)
             changed.append(operation)
         else:
             changed.append(replace(operation, servers=urls, server_defaults=()))
 
-    descriptions = {each.url.rstrip("/"): each.description for each in reversed(source.servers) if not each.internal}
+    descriptions: dict[str, str] = {}
+    for server in source.servers:
+        if not server.internal:
+            descriptions.setdefault(server.url.rstrip("/"), server.description)
     servers = [Server(url=url, description=descriptions.get(url, "")) for url in urls]
-    servers += [server for server in source.servers if server.url in kept and server.url not in urls]
+    servers += [server for server in source.servers if server.url in kept_urls and server.url not in urls]
     return replace(source, servers=tuple(servers)), changed
 
 

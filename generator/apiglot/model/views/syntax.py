@@ -30,9 +30,10 @@ def is_commonmark_page(page: CommonDefinition, rest_sources: frozenset[str]) -> 
 
 def mark_commonmark(api: Api, rest_sources: frozenset[str]) -> Api:
     """Return an equal model whose REST descriptions are `CommonMark`. Titles and summaries stay plain text."""
-    keys = {key for operation in api.discovery if operation.is_rest for key in operation.parameters}
-    if not rest_sources and not any(operation.is_rest for operation in api.discovery):
+    rest_operations = [operation for operation in api.discovery if operation.is_rest]
+    if not rest_sources and not rest_operations:
         return api
+    keys = {key for operation in rest_operations for key in operation.parameters}
     return replace(
         api,
         sources=_mark(api.sources),
@@ -64,5 +65,5 @@ def _list_described_attributes(cls: type) -> tuple[str, ...]:
 def _has_description(hint: Any, seen: frozenset[type]) -> bool:
     if isinstance(hint, type) and issubclass(hint, Record) and hint not in seen:
         hints = get_type_hints(hint)
-        return "description" in hints or any(_has_description(each, seen | {hint}) for each in hints.values())
-    return any(_has_description(each, seen) for each in get_args(hint))
+        return "description" in hints or any(_has_description(inner, seen | {hint}) for inner in hints.values())
+    return any(_has_description(inner, seen) for inner in get_args(hint))
