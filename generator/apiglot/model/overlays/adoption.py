@@ -43,7 +43,7 @@ _PAGE = re.compile(r"(?:\w[\w. -]*/)*\w[\w. -]*\.md")
 """A relative path such as `api/spec.md`, in which no segment starts with a dot."""
 _EXAMPLE = "such as lights.example.org/v1/Lamp.spec.tls"
 
-_Facts = TypeVar("_Facts", bound=Facts)
+_Keywords = TypeVar("_Keywords", bound=Facts)
 _Page = TypeVar("_Page", Resource, CommonDefinition)
 
 
@@ -98,14 +98,16 @@ def parse_adoption(text: str, where: str) -> Adoption:
 
 
 def _drop_empty_sections(data: object, depth: int = 4) -> object:
-    """Remove the keys that have no value. Only the target of an anchor may be null."""
-    if not isinstance(data, dict) or not depth:
+    """Remove the keys that have no value from the top `depth` levels. The deepest are `types.NAME.values.VALUE`."""
+    if not isinstance(data, dict) or depth == 0:
         return data
-    return {
-        key: _drop_empty_sections(value, 1 if key == "pages" else depth - 1)
-        for key, value in data.items()
-        if value is not None
-    }
+    kept = {}
+    for key, value in data.items():
+        if value is not None:
+            # Stop above `pages.PAGE.ANCHOR`, because the target of an anchor may be null.
+            remaining_depth = 1 if key == "pages" else depth - 1
+            kept[key] = _drop_empty_sections(value, remaining_depth)
+    return kept
 
 
 def _validate(adoption: Adoption) -> None:
@@ -126,7 +128,8 @@ def iter_paths(adoption: Adoption) -> Iterator[tuple[str, str]]:
     """Yield the JSON Pointer and the text of every field path in the file."""
     for name, adopted in adoption.types.items():
         for key, paths in (("paths", adopted.paths), ("key_paths", adopted.key_paths)):
-            yield from ((f"/types/{escape_pointer(name)}/{key}/{index}", path) for index, path in enumerate(paths))
+            for index, path in enumerate(paths):
+                yield f"/types/{escape_pointer(name)}/{key}/{index}", path
     for page, anchors in adoption.pages.items():
         for anchor, target in anchors.items():
             if target not in (None, INDEX):
@@ -144,31 +147,30 @@ def apply_adoption(api: Api, adoption: Adoption) -> Api:
     if not adoption.types:
         return api
     resolver = FieldPathResolver(api)
-    names: dict[str, str] = {}
-    fields: defaultdict[str, dict[str, Field]] = defaultdict(dict)
+    go_names: dict[str, str] = {}
+    changed_fields: defaultdict[str, dict[str, Field]] = defaultdict(dict)
     for full_name, adopted in adoption.types.items():
         name = full_name.rpartition(".")[2]
         for path in (*adopted.paths, *adopted.key_paths):
             place = _resolve(path, resolver)
             if place is None or place.field is None:
                 continue
-            field = fields[place.owner.name].get(place.field.name, place.field)
+            field = changed_fields[place.owner.name].get(place.field.name, place.field)
             # The Go type is that of a map's keys, of an object, or of a scalar. Only an object has a definition.
             if path in adopted.key_paths:
                 field = _describe_keys(field, adopted)
             elif place.target:
-                names.setdefault(place.target.name, name)
+                go_names.setdefault(place.target.name, name)
             else:
                 field = _describe_scalar(field, field.type, name, adopted)
-            fields[place.owner.name][field.name] = field
+            changed_fields[place.owner.name][field.name] = field
 
     def change_type(owner: Definition) -> Definition:
-        name = names.get(owner.name, "")
-        return replace(
-            owner,
-            go_type=owner.go_type or ("" if name == owner.short_name else name),
-            fields=tuple(fields[owner.name].get(field.name, field) for field in owner.fields),
-        )
+        go_name = go_names.get(owner.name, "")
+        if not owner.go_type and go_name != owner.short_name:
+            owner = replace(owner, go_type=go_name)
+        changed = changed_fields[owner.name]
+        return replace(owner, fields=tuple(changed.get(field.name, field) for field in owner.fields))
 
     def change_page(page: _Page) -> _Page:
         return replace(page, definitions=tuple(map(change_type, page.definitions)))
@@ -181,20 +183,21 @@ def _resolve(text: str, resolver: FieldPathResolver) -> PathTarget | None:
     return resolver.resolve(path) if path else None
 
 
-def _describe_scalar(facts: _Facts, type_: Type, name: str, adopted: AdoptedType) -> _Facts:
+def _describe_scalar(keywords: _Keywords, type_: Type, name: str, adopted: AdoptedType) -> _Keywords:
     """Add a type's name and values to a field, or to its items if it is a list or a map."""
     match type_:
         case Array(inner) | Map(inner):
-            return replace(facts, items=_describe_scalar(facts.items or Facts(), inner, name, adopted))
-    stated = {each.value for each in facts.values}
-    values = (
-        DocumentedValue(value=_convert_value(key, type_), description=text) for key, text in adopted.values.items()
-    )
-    added = [documented for documented in values if documented.value not in stated]
-    if facts.enum:
-        added = [documented for documented in added if documented.value in facts.enum]
-    has_text = any(documented.description for documented in added)
-    return replace(facts, go_type=facts.go_type or name, values=(*facts.values, *added) if has_text else facts.values)
+            return replace(keywords, items=_describe_scalar(keywords.items or Facts(), inner, name, adopted))
+    already_documented = {documented.value for documented in keywords.values}
+    added = []
+    for key, text in adopted.values.items():
+        value = _convert_value(key, type_)
+        is_allowed = not keywords.enum or value in keywords.enum
+        if is_allowed and value not in already_documented:
+            added.append(DocumentedValue(value=value, description=text))
+    if any(documented.description for documented in added):
+        keywords = replace(keywords, values=(*keywords.values, *added))
+    return replace(keywords, go_type=keywords.go_type or name)
 
 
 def _convert_value(key: str, type_: Type) -> Json:

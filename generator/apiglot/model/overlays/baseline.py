@@ -63,7 +63,7 @@ def flatten_model(api: Api) -> dict[EntryPath, ModelEntry]:
         page = ("pages", content.definitions[0].name) if isinstance(content, Page) else ()
         if page:
             entries[page] = ModelEntry(stem, page, source, data)
-        for location, attributes in _pop_children(data, "", ()):
+        for location, attributes in _pop_children(data, section="", parent=()):
             entries[location] = ModelEntry(stem, page, attributes.pop("source", source), attributes)
     return entries
 
@@ -99,14 +99,22 @@ def parse_baseline(data: bytes | None, *, where: str) -> ImportBaseline:
     except (msgspec.DecodeError, UnicodeError):
         message = "is damaged; in a merge, run `apiglot sync`; else restore it from git, or delete it and import again"
         raise ModelError(message, where=where) from None
-    groups: dict[EntryPath, dict[str, str]] = {(section,): lines for section, lines in file.entries.items()}
-    groups |= {("definitions", name, "fields"): lines for name, lines in file.fields.items()}
-    digests = {
-        (*parent, name): dict(pair.partition("=")[::2] for pair in line.split())
-        for parent, lines in groups.items()
-        for name, line in lines.items()
-    }
+    digests: dict[EntryPath, dict[str, str]] = {}
+    for section, lines in file.entries.items():
+        for name, line in lines.items():
+            digests[section, name] = _parse_line(line)
+    for type_name, lines in file.fields.items():
+        for name, line in lines.items():
+            digests["definitions", type_name, "fields", name] = _parse_line(line)
     return ImportBaseline(sources=frozenset(file.sources), digests=digests)
+
+
+def _parse_line(line: str) -> dict[str, str]:
+    checksums = {}
+    for pair in line.split():
+        attribute, _, checksum = pair.partition("=")
+        checksums[attribute] = checksum
+    return checksums
 
 
 def format_baseline(baseline: ImportBaseline) -> str:
@@ -117,7 +125,11 @@ def format_baseline(baseline: ImportBaseline) -> str:
     file = _BaselineFile(about=_ABOUT, sources=sorted(baseline.sources), entries={}, fields={})
     # A location is `("definitions", "Lamp")`, or `("definitions", "Lamp", "fields", "watts")` for a field.
     for (section, name, *field), digests in sorted(baseline.digests.items()):
-        lines = file.fields.setdefault(name, {}) if field else file.entries.setdefault(section, {})
-        lines[field[-1] if field else name] = " ".join(map("=".join, sorted(digests.items())))
+        line = " ".join(map("=".join, sorted(digests.items())))
+        if field:
+            file.fields.setdefault(name, {})[field[-1]] = line
+        else:
+            file.entries.setdefault(section, {})[name] = line
     text = msgspec.json.format(msgspec.json.encode(file), indent=1).decode()
+    # Only the lines of entries are indented by three spaces.
     return text.replace('",\n   "', '",\n\n   "') + "\n"

@@ -2,6 +2,7 @@
 
 An edited description of `LampSpec.watts` becomes an entry of `texts`, and an edited example one of `examples`. Any
 other edit, such as a new `maximum`, goes under `patch`. A stem is the path of a model file without its extension.
+edits.py explains entries and their locations.
 """
 
 from __future__ import annotations
@@ -9,7 +10,6 @@ from __future__ import annotations
 from collections import defaultdict
 from collections.abc import Callable, Iterable, Iterator
 from contextlib import suppress
-from functools import cache
 from typing import Any
 
 from apiglot.errors import ModelError
@@ -20,6 +20,7 @@ from apiglot.model.overlays.overlay import (
     FOLDER,
     EntryPath,
     Overlay,
+    Target,
     follow_renames,
     index_targets,
     read_sections,
@@ -29,49 +30,60 @@ from apiglot.model.storage.comments import copy_comments
 from apiglot.model.storage.yaml_reader import parse_yaml
 from apiglot.model.storage.yaml_writer import dump_data
 
+_NOT_KEPT = ""
+"""In place of an overlay's path: no overlay can express the edit."""
+_PAGE_IDENTITY = ("group", "version", "kind")
+
 
 class OverlayEditor:
     """Collects additions to the overlays of a model. Existing entries and comments are never changed."""
 
     def __init__(self, api: Api, overlays: Iterable[Overlay], folder: str) -> None:
         """Take the model as it will be after the import, its overlays, and the name of the model folder."""
-        contents = split_model(api)
-        self._targets = cache(lambda stem: index_targets(contents[stem]) if stem in contents else {})
-        self._overlays = {each.where.removeprefix(f"{folder}/"): each for each in follow_renames(api, overlays)}
-        self._stems = {path: overlay.page for path, overlay in self._overlays.items()}
+        self._contents = split_model(api)
+        self._targets_by_stem: dict[str, dict[str, dict[EntryPath, Target]]] = {}
+
+        # The keys of these are the paths of overlays in the model folder.
+        self._old_texts: dict[str, str] = {}
+        self._stems: dict[str, str] = {}
         self._data: defaultdict[str, dict[str, Any]] = defaultdict(dict)
-        self._data.update((path, read_sections(each.text, each.where)) for path, each in self._overlays.items())
         self._changed: set[str] = set()
+        for overlay in follow_renames(api, overlays):
+            path = overlay.where.removeprefix(f"{folder}/")
+            self._old_texts[path] = overlay.text
+            self._stems[path] = overlay.page
+            self._data[path] = read_sections(overlay.text, overlay.where)
 
     def keep(self, edit: ModelEdit, current: Entries, result: Entries) -> str:
         """Express an edit in an overlay, and return the overlay's path.
 
         Returns "" if that is impossible: the source removed the edited entry, or an overlay sets the value already.
+
+        Args:
+            edit: The edit.
+            current: The model on disk, which has the edit.
+            result: The model after the import.
         """
         stem = self._find_stem(edit, current, result)
         if not stem:
-            return ""
-        # The attributes of the page itself are at the top of a patch.
-        steps = ("patch", *(() if edit.location[0] == "pages" else edit.location))
+            return _NOT_KEPT
         if edit.action == "removed":
-            return self._add(stem, steps, None)
+            return self._add(stem, _locate_in_patch(edit), None)
         attributes = current[edit.location].attributes
         if edit.action == "added":
-            return self._add(stem, steps, dict(attributes))
+            return self._add(stem, _locate_in_patch(edit), dict(attributes))
+
         value = attributes.get(edit.attribute)
-        section = {"description": "texts", "example": "examples"}.get(edit.attribute)
-        if section and value is not None and (section == "texts" or edit.location[0] == "definitions"):
-            # The unambiguous overlay keys of the entry. A type has both a short and a full name.
-            keys = [key for key, found in self._targets(stem).items() if list(found) == [edit.location]]
-            taken = self._data[self._find_path(stem)].get(section, ())
-            # `texts` names an operation by its id, which another edit may change.
-            if keys and attributes.get("id") == result[edit.location].attributes.get("id"):
-                return self._add(stem, (section, next((key for key in keys if key in taken), keys[0])), value)
-        # In a patch, null removes a key, so it cannot set a default of null.
-        expressible = value is not None or edit.attribute not in attributes
-        # `apply_patch` refuses to change the identity of a page.
-        expressible &= steps != ("patch",) or edit.attribute not in ("group", "version", "kind")
-        return self._add(stem, (*steps, edit.attribute), value) if expressible else ""
+        section = _choose_section(edit)
+        # `texts` names an operation by its id, which another edit may change.
+        keeps_id = attributes.get("id") == result[edit.location].attributes.get("id")
+        if section and value is not None and keeps_id:
+            key = self._choose_key(stem, section, edit.location)
+            if key is not None:
+                return self._add(stem, (section, key), value)
+        if _can_patch(edit, attributes):
+            return self._add(stem, (*_locate_in_patch(edit), edit.attribute), value)
+        return _NOT_KEPT
 
     def flag_outdated(self, previous_text: Callable[[EntryPath], str | None]) -> Iterator[tuple[str, str]]:
         """Add `based_on` to each text whose source description changes, and yield its path and key.
@@ -81,8 +93,11 @@ class OverlayEditor:
         """
         for path, stem in self._stems.items():
             for key, text in self._data[path].get("texts", {}).items():
-                for location, target in self._targets(stem).get(key, {}).items():
-                    if text != target.description and (previous := previous_text(location)) is not None:
+                for location, target in self._index_targets(stem).get(key, {}).items():
+                    if text == target.description:
+                        continue  # The source now says the same as the overlay.
+                    previous = previous_text(location)
+                    if previous is not None:
                         self._data[path].setdefault("based_on", {}).setdefault(key, previous)
                         self._changed.add(path)
                         yield path, key
@@ -92,47 +107,106 @@ class OverlayEditor:
         return {path: self._render(path) for path in sorted(self._changed)}
 
     def _render(self, path: str) -> str:
-        schema = f"# yaml-language-server: $schema={'../' * path.count('/')}.schema/overlay.json\n"
-        old = self._overlays[path].text if path in self._overlays else schema
-        before, rewritten = parse_yaml(old, where=path) or {}, dump_data(self._data[path])
-        added = {key: value for key, value in self._data[path].items() if key not in before}
+        model_folder = "../" * path.count("/")
+        empty_overlay = f"# yaml-language-server: $schema={model_folder}.schema/overlay.json\n"
+        old = self._old_texts.get(path, empty_overlay)
+        old_sections = parse_yaml(old, where=path) or {}
+        new_sections = {key: value for key, value in self._data[path].items() if key not in old_sections}
+        rewritten = dump_data(self._data[path])
+
         # Appending keeps the author's layout, but only works for new sections of a block mapping.
-        appended = old.removesuffix("\n") + "\n" + dump_data(added) if added else old
+        appended = old
+        if new_sections:
+            appended = old.removesuffix("\n") + "\n" + dump_data(new_sections)
         with suppress(ModelError):
             if parse_yaml(appended, where=path) == parse_yaml(rewritten, where=path):
                 return appended
         return copy_comments(old, rewritten)
 
-    def _find_stem(self, edit: ModelEdit, current: Entries, result: Entries) -> str:
-        """Return the file that the edited entry belongs to after the import, or ""."""
-        # The import lacks an added field, so look for its type: the first two steps of the location.
-        owner = edit.location[:2] if edit.action == "added" else edit.location
-        if owner in result:
-            return result[owner].stem
+    def _index_targets(self, stem: str) -> dict[str, dict[EntryPath, Target]]:
+        """Return the entries that each overlay key of a model file can mean."""
+        if stem not in self._contents:
+            return {}
+        if stem not in self._targets_by_stem:
+            self._targets_by_stem[stem] = index_targets(self._contents[stem])
+        return self._targets_by_stem[stem]
+
+    def _choose_key(self, stem: str, section: str, location: EntryPath) -> str | None:
+        """Return an overlay key that means only this entry, if there is one."""
+        keys = [key for key, targets in self._index_targets(stem).items() if list(targets) == [location]]
+        # A type has both a short and a full name. The section must not end up with both.
+        existing_keys = self._data[self._find_path(stem)].get(section, ())
+        for key in keys:
+            if key in existing_keys:
+                return key
+        return keys[0] if keys else None
+
+    def _find_stem(self, edit: ModelEdit, current: Entries, result: Entries) -> str | None:
+        """Return the file that the edited entry belongs to after the import, if there is one."""
         if edit.action != "added":
-            return ""
+            return result[edit.location].stem if edit.location in result else None
+
+        # The import lacks an added entry, so look for its container: the type of a field, or else the page.
+        section, name, *field = edit.location
+        if (section, name) in result:
+            return result[section, name].stem
         page = current[edit.location].page
         if not page:
-            # The entry is in a shared file, such as parameters.yaml.
-            return edit.stem
-        stem = result[page].stem if page in result else ""
-        added_types = self._data[self._find_path(stem)].get("patch", {}).get("definitions", ())
-        # A field of an added type can be kept only if the patch adds that type.
-        return stem if owner == edit.location or owner[1] in added_types else ""
+            return edit.stem  # A shared file, such as parameters.yaml.
+        if page not in result:
+            return None
+        stem = result[page].stem
+        patch = self._data[self._find_path(stem)].get("patch", {})
+        if field and name not in patch.get("definitions", ()):
+            return None  # The type of the field is neither imported nor added by the patch.
+        return stem
 
     def _find_path(self, stem: str) -> str:
-        return next((path for path, page in self._stems.items() if page == stem), f"{FOLDER}{stem}.yaml")
+        """Return the path of a model file's overlay. An existing one can have the name of a renamed page."""
+        for path, overlay_stem in self._stems.items():
+            if overlay_stem == stem:
+                return path
+        return f"{FOLDER}{stem}.yaml"
 
-    def _add(self, stem: str, steps: tuple[str, ...], value: Any) -> str:
-        """Set a value at a key path in an overlay, and return the file's path; "" if another value is in the way."""
+    def _add(self, stem: str, key_path: tuple[str, ...], value: Any) -> str:
+        """Set a value in an overlay unless another value is in the way, and return the overlay's path."""
         path = self._find_path(stem)
-        holder: Any = self._data[path]
-        for step in steps[:-1]:
-            holder = holder.setdefault(step, {})
-            if not isinstance(holder, dict):
-                return ""
-        if holder.setdefault(steps[-1], value) != value:
-            return ""
+        *parent_keys, last_key = key_path
+        parent: Any = self._data[path]
+        for key in parent_keys:
+            parent = parent.setdefault(key, {})
+            if not isinstance(parent, dict):
+                return _NOT_KEPT
+        stored_value = parent.setdefault(last_key, value)
+        if stored_value != value:
+            return _NOT_KEPT
         self._stems[path] = stem
         self._changed.add(path)
         return path
+
+
+def _is_about_page(edit: ModelEdit) -> bool:
+    return edit.location[0] == "pages"
+
+
+def _locate_in_patch(edit: ModelEdit) -> tuple[str, ...]:
+    """Return the key path of the edited entry in an overlay. The attributes of a page are at the top of its patch."""
+    return ("patch",) if _is_about_page(edit) else ("patch", *edit.location)
+
+
+def _choose_section(edit: ModelEdit) -> str | None:
+    """Return the overlay section that is meant for the changed attribute, or None if it needs a patch."""
+    if edit.attribute == "description":
+        return "texts"
+    is_type_or_field = edit.location[0] == "definitions"
+    if edit.attribute == "example" and is_type_or_field:
+        return "examples"
+    return None
+
+
+def _can_patch(edit: ModelEdit, attributes: dict[str, Any]) -> bool:
+    # In a patch, null removes a key, so it cannot set a default of null.
+    sets_null = edit.attribute in attributes and attributes[edit.attribute] is None
+    # `apply_patch` refuses this.
+    changes_identity = _is_about_page(edit) and edit.attribute in _PAGE_IDENTITY
+    return not sets_null and not changes_identity

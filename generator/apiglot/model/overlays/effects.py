@@ -104,18 +104,18 @@ def _explain_unused(key: str, record: Any) -> str:
     return ""
 
 
-def _find_missing_companion(key: str, facts: Field | Definition | Parameter) -> str:
+def _find_missing_companion(key: str, keywords: Field | Definition | Parameter) -> str:
     """Return the keyword that a key depends on, such as `minimum`, or "" if none is missing."""
-    if key == "exclusive_minimum" and facts.minimum is None:
+    if key == "exclusive_minimum" and keywords.minimum is None:
         return "`minimum`"
-    if key == "exclusive_maximum" and facts.maximum is None:
+    if key == "exclusive_maximum" and keywords.maximum is None:
         return "`maximum`"
-    if key == "list_map_keys" and facts.list_type != "map":
+    if key == "list_map_keys" and keywords.list_type != "map":
         return "`list_type: map`"
-    if key == "any_of" and "oneOf(" not in str(facts.type):
+    if key == "any_of" and "oneOf(" not in str(keywords.type):
         return "a type with `oneOf(...)`"
-    if key == "allow_reserved" and isinstance(facts.type, Scalar):
-        has_value = facts.example or facts.examples or facts.default or facts.enum
+    if key == "allow_reserved" and isinstance(keywords.type, Scalar):
+        has_value = keywords.example or keywords.examples or keywords.default or keywords.enum
         return "" if has_value else "an `example` for the curl command"
     return ""
 
@@ -129,12 +129,20 @@ def _explain_unused_in_operation(key: str, operation: Operation) -> str:
         return "it needs a server with variables"
     if key == "consumes" and operation.body is None:
         return "it needs `body`"
-    if key in {"consumes", "produces"}:
-        payloads = operation.responses if key == "produces" else filter(None, [operation.body])
-        shown = {media.name for payload in payloads for media in operation.list_content(payload)}
-        if shown and not shown.issuperset(getattr(operation, key)):
-            return "the `content` in the same patch replaces it"
+    if key in {"consumes", "produces"} and _is_overridden_by_content(key, operation):
+        return "the `content` in the same patch replaces it"
     return ""
+
+
+def _is_overridden_by_content(key: str, operation: Operation) -> bool:
+    """Return whether `consumes` or `produces` lists a media type that the payloads do not show."""
+    shown: set[str] = set()
+    if key == "produces":
+        for response in operation.responses:
+            shown.update(media.name for media in operation.list_content(response))
+    elif operation.body:
+        shown.update(media.name for media in operation.list_content(operation.body))
+    return bool(shown) and not shown.issuperset(getattr(operation, key))
 
 
 def _check_sections(overlay: Overlay, patched: Content) -> Iterator[UnusedKey]:

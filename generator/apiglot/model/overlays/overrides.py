@@ -36,7 +36,8 @@ def find_overrides(overlay: Overlay, content: Content) -> Iterator[Override]:
     for section, attribute in ATTRIBUTE_BY_SECTION.items():
         for key, value in sections.get(section, {}).items():
             pointer = f"/{section}/{escape_pointer(key)}"
-            for path, target in (targets.get(key) or _follow_field_path(key, content)).items():
+            entries = targets.get(key) or _follow_field_path(key, content)
+            for path, target in entries.items():
                 if section == "badges":
                     for below in _compare_badges(target, overlay.file.badges[key], replaces_all=key in targets):
                         yield Override((*path, *below), pointer)
@@ -46,8 +47,8 @@ def find_overrides(overlay: Overlay, content: Content) -> Iterator[Override]:
 
 def list_overridden_keys(target: Target, badges: BadgeOverrides) -> list[str]:
     """Return the names of the badges that differ from the target's key of that name, such as `default`."""
-    stated = to_data(target)
-    return [key for key, value in to_data(badges).items() if _differs(stated.get(key), value)]
+    in_model = to_data(target)
+    return [key for key, value in to_data(badges).items() if _differs(in_model.get(key), value)]
 
 
 def _compare_badges(target: Target, badges: BadgeOverrides, *, replaces_all: bool) -> Iterator[EntryPath]:
@@ -57,9 +58,9 @@ def _compare_badges(target: Target, badges: BadgeOverrides, *, replaces_all: boo
     """
     for key in list_overridden_keys(target, badges):
         yield (key,)
-    given = to_data(badges)
+    in_overlay = to_data(badges)
     for key, value in to_data(target).get("badges", {}).items():
-        if (replaces_all or key in given) and given.get(key) != value:
+        if (replaces_all or key in in_overlay) and in_overlay.get(key) != value:
             yield "badges", key
 
 
@@ -72,7 +73,8 @@ def _follow_field_path(key: str, content: Content) -> dict[EntryPath, Target]:
     reached: dict[EntryPath, Target] = {}
     for step in steps:
         owners = [definition for definition in content.definitions if definition.name in owner_names]
-        reached, owner_names = {}, []
+        reached = {}
+        owner_names = []
         for owner in owners:
             for field in owner.fields:
                 if field.name == step:
@@ -82,17 +84,17 @@ def _follow_field_path(key: str, content: Content) -> dict[EntryPath, Target]:
 
 
 def _compare_patch(
-    patch: Mapping[str, Any], stated: Mapping[str, Any], section: str, path: EntryPath
+    patch: Mapping[str, Any], in_model: Mapping[str, Any], section: str, path: EntryPath
 ) -> Iterator[Override]:
     for key, value in patch.items():
         if value is not None and key in CHILDREN.get(section, ()):
-            entries = {entry_name(key, entry): entry for entry in stated.get(key, ())}
+            entries = {entry_name(key, entry): entry for entry in in_model.get(key, ())}
             for name, changes in value.items():
                 if changes is None:
                     yield _locate_in_patch((*path, key, name))
                 elif name in entries:
                     yield from _compare_patch(changes, entries[name], key, (*path, key, name))
-        elif _differs(stated.get(key), value):
+        elif _differs(in_model.get(key), value):
             yield _locate_in_patch((*path, key))
 
 
@@ -100,12 +102,12 @@ def _locate_in_patch(path: EntryPath) -> Override:
     return Override(path, "/".join(("/patch", *map(escape_pointer, path))))
 
 
-def _differs(stated: Any, given: Any) -> bool:
-    """Return whether the value `given` by an overlay differs from the one `stated` in the model file."""
-    if stated is None:
+def _differs(in_model: Any, in_overlay: Any) -> bool:
+    """Return whether the value in an overlay differs from the one in the model file."""
+    if in_model is None:
         # The data of a record leaves out `required: false`, like every attribute at its default.
-        return bool(given)
-    if isinstance(stated, str) and isinstance(given, str):
-        return stated.strip() != given.strip()
+        return bool(in_overlay)
+    if isinstance(in_model, str) and isinstance(in_overlay, str):
+        return in_model.strip() != in_overlay.strip()
     # Records have tuples where a patch has lists.
-    return Json(stated) != Json(given)
+    return Json(in_model) != Json(in_overlay)

@@ -14,6 +14,7 @@ This patch sets one keyword of a field and removes another, as a JSON Merge Patc
 from __future__ import annotations
 
 from collections.abc import Mapping, Sequence
+from itertools import zip_longest
 from typing import Any, TypeVar
 
 import msgspec
@@ -56,13 +57,20 @@ def entry_name(section: str, entry: Mapping[str, Any]) -> str:
     return " ".join([entry[key] for key in IDENTITY[section]])
 
 
+def _parse_entry_name(section: str, name: str) -> dict[str, str]:
+    """Reverse `entry_name`: `GET /lamps` gives the method and the path. A missing part is empty."""
+    keys = IDENTITY[section]
+    values = name.split(" ", maxsplit=len(keys) - 1)
+    return dict(zip_longest(keys, values, fillvalue=""))
+
+
 def apply_patch(record: _Record, patch: Mapping[str, Any]) -> _Record:
     """Return the record of a model file with a patch applied.
 
     Raises:
         ConversionError: The patch is malformed or its result is invalid. The pointer is relative to the patch.
     """
-    data = _merge(to_data(record), patch, "", "")
+    data = _merge(to_data(record), patch, section="", pointer="")
     try:
         return convert_data(data, type(record))
     except ConversionError as error:
@@ -96,9 +104,7 @@ def _merge_entries(entries: Any, patch: Any, section: str, pointer: str) -> list
             if needed not in _require_mapping(changes, below):
                 advice = suggest_name(name, by_name) or f"; remove it, or give it the key {needed!r} to add it"
                 raise ConversionError(f"{name!r} is not among the {section}{advice}", below)
-            # The reverse of `entry_name`: `GET /lamps` gives the method and the path.
-            keys = IDENTITY[section]
-            by_name[name] = dict.fromkeys(keys, "") | dict(zip(keys, name.split(" ", len(keys) - 1), strict=False))
+            by_name[name] = _parse_entry_name(section, name)
         _merge(by_name[name], changes, section, below)
     if section == "definitions" and entries and entry_name(section, entries[0]) not in by_name:
         raise ConversionError("a patch cannot remove the type that names the page; use `hide` in apiglot.yml", pointer)
@@ -116,7 +122,9 @@ def _name_steps(pointer: str, data: Any) -> str:
 
     `/definitions/0/fields/2/type` becomes `/definitions/org.example.v1.Lamp/fields/watts/type`.
     """
-    steps, section = pointer.split("/"), ""
+    steps = pointer.split("/")
+    section = ""
+    # After the empty first step, the name of a list alternates with an index.
     for index in range(2, len(steps), 2):
         if steps[index - 1] not in CHILDREN.get(section, ()):
             break
@@ -134,11 +142,11 @@ def align_media_types(operation: Operation, patch: Mapping[str, Any]) -> Operati
             operation = replace(operation, body=_set_formats(body, operation.consumes))
         elif "body" in patch and "consumes" not in patch:
             operation = replace(operation, consumes=_list_formats([body]))
-    if stated := _list_formats(responses):
+    if response_formats := _list_formats(responses):
         if "produces" in patch and "responses" not in patch:
             operation = replace(operation, responses=_spread_formats(responses, operation.produces))
         elif "responses" in patch and "produces" not in patch and _all_state_formats(responses):
-            operation = replace(operation, produces=stated)
+            operation = replace(operation, produces=response_formats)
     return operation
 
 
@@ -153,12 +161,15 @@ def _all_state_formats(responses: Sequence[Response]) -> bool:
 
 def _spread_formats(responses: Sequence[Response], produces: Sequence[str]) -> tuple[Response, ...]:
     """Give each response with a body the new formats, and those of its own that are still produced."""
-    previous = _list_formats(responses)
+    previously_produced = _list_formats(responses)
     changed = []
     for response in responses:
-        own = _list_formats([response])
-        names = [name for name in produces if name in own or name not in previous]
-        changed.append(_set_formats(response, names or produces) if own else response)
+        if not response.content:
+            changed.append(response)
+            continue
+        old_names = _list_formats([response])
+        names = [name for name in produces if name in old_names or name not in previously_produced]
+        changed.append(_set_formats(response, names or produces))
     return tuple(changed)
 
 

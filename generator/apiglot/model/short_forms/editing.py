@@ -37,7 +37,8 @@ def edit_short_file(text: str, path: str, old: Record, new: Record) -> str | Non
     if old == new:
         return text
     if isinstance(old, Page) and isinstance(new, Page):
-        return _write_releases(text, new) if _strip_releases(old) == _strip_releases(new) else None
+        only_since_changed = _strip_releases(old) == _strip_releases(new)
+        return _write_releases(text, new) if only_since_changed else None
     assert isinstance(new, DiscoveryFile | ParametersFile)
     return edit_shared_file(text, path, old, new)
 
@@ -47,13 +48,17 @@ def edit_shared_file(text: str, path: str, old: Record, new: DiscoveryFile | Par
     if old == new:
         return text
     data = parse_yaml(text, where=path)
-    (section,) = new.__struct_fields__
+    (section,) = new.__struct_fields__  # `operations` or `parameters`
     written = {_identify(entry): entry for entry in data[section]}
     unchanged = set(getattr(old, section))
     canonical = format_file(new, path)
+    canonical_entries = parse_yaml(canonical, where=path)[section]
     entries = []
-    for record, entry in zip(getattr(new, section), parse_yaml(canonical, where=path)[section], strict=True):
-        entries.append(written.get(_identify(entry), entry) if record in unchanged else entry)
+    for record, entry in zip(getattr(new, section), canonical_entries, strict=True):
+        if record in unchanged:
+            entries.append(written.get(_identify(entry), entry))
+        else:
+            entries.append(entry)
     if isinstance(new, ParametersFile):
         entries = _restore_order(entries, list(written))
     if spliced := splice_list(text, section, entries, _identify):
@@ -65,9 +70,10 @@ def edit_shared_file(text: str, path: str, old: Record, new: DiscoveryFile | Par
 def _restore_order(entries: list[dict[str, Any]], written: list[tuple[Any, ...]]) -> list[dict[str, Any]]:
     """Return sorted entries in their file's order. A new one follows its predecessor, so branches rarely conflict."""
     positions = {identity: position for position, identity in enumerate(written)}
-    position = -1
+    previous_position = -1
     for entry in entries:
-        position = positions.setdefault(_identify(entry), position)
+        # A new entry shares the position of its predecessor, and the stable sort keeps it behind.
+        previous_position = positions.setdefault(_identify(entry), previous_position)
     return sorted(entries, key=lambda entry: positions[_identify(entry)])
 
 
@@ -101,15 +107,17 @@ def _write_releases(text: str, page: Page) -> str:
     """Write the `since` that `diff --record` and `history` give to types and fields. Implied ones have no place."""
     edits: list[tuple[int, int, str]] = []
     for node, record in _match_nodes(yaml.compose(text, Loader=Loader), page):
-        values, release = _index_values(node), format_scalar(record.since)
-        if stated := values.get("since"):
+        release = format_scalar(record.since)
+        stated = _index_values(node).get("since")
+        if stated:
             if stated.value != record.since:
                 edits.append((stated.start_mark.index, stated.end_mark.index, release))
         elif record.since:
             separator = ", " if node.flow_style else "\n" + " " * node.start_mark.column
             # In front of a key, the new entry separates no comment from its value.
-            # That is the second key, or the first if there is no other.
-            position = node.value[:2][-1][0].start_mark.index
+            keys = [key for key, _ in node.value]
+            next_key = keys[1] if len(keys) > 1 else keys[0]
+            position = next_key.start_mark.index
             edits.append((position, position, f"since: {release}{separator}"))
     # Edit from the end, so that the earlier positions stay valid.
     for start, end, replacement in sorted(edits, reverse=True):
@@ -127,8 +135,10 @@ def _match_nodes(root: Any, page: Page) -> Iterator[tuple[Any, Definition | Fiel
         definition = definitions.get(name) or definitions[f"{package}.{name}"]
         yield node, definition
         fields = {field.name: field for field in definition.fields}
-        for field_node in values["fields"].value if "fields" in values else ():
-            yield field_node, fields[_index_values(field_node)["name"].value]
+        if "fields" in values:
+            for field_node in values["fields"].value:
+                field_name = _index_values(field_node)["name"].value
+                yield field_node, fields[field_name]
 
 
 def _index_values(mapping: Any) -> dict[str, Any]:

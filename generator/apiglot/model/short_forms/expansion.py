@@ -72,8 +72,9 @@ class Expander:
 
 def _convert(file: WrittenEntry, type_: type[_File], resolve: Callable[[str], str]) -> _File:
     operations = file.get("operations").value
-    for operation in operations if isinstance(operations, list) else ():
-        quote_status_codes(operation)
+    if isinstance(operations, list):
+        for operation in operations:
+            quote_status_codes(operation)
     return file.convert(type_, resolve)
 
 
@@ -109,5 +110,9 @@ def _qualify(definition: Definition, package: str) -> Definition:
 
 
 def _find_list_type(resource: Resource) -> str:
+    """Return the full name of a kind's list type, or "" if it has none."""
     kind, *others = resource.definitions
-    return next((each.name for each in others if each.short_name == f"{resource.kind}List" or is_list(each, kind)), "")
+    for definition in others:
+        if definition.short_name == f"{resource.kind}List" or is_list(definition, kind):
+            return definition.name
+    return ""

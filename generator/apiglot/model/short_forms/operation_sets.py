@@ -7,7 +7,7 @@ Sets have single inheritance. This one has the standard operations, with one rem
     change: {list: {description: List the <<plural>> of a room.}}
 
 `_flatten` resolves the inheritance, and `expand` fills in one resource. Until then, every value is a `WrittenEntry`, so
-that an error can name its file and line.
+that an error can name its file and line. wordings.py explains how one parameter can have several keys, its wordings.
 """
 
 from __future__ import annotations
@@ -87,10 +87,14 @@ class _Template(NamedTuple):
     """The earlier lists under `parameters`, which later ones changed, the oldest first."""
 
     def change(self, place: WrittenEntry, keys: dict[str, WrittenEntry]) -> _Template:
-        replaced = (self.get("parameters"),) if "parameters" in keys else ()
-        return _Template(place, self.keys | keys, self.replaced_parameters + replaced)
+        """Return a copy with some keys replaced. `place` is where that change is written."""
+        replaced_parameters = self.replaced_parameters
+        if "parameters" in keys:
+            replaced_parameters += (self.get("parameters"),)
+        return _Template(place, self.keys | keys, replaced_parameters)
 
     def get(self, key: str) -> WrittenEntry:
+        """Return the entry of a key. That of a missing key has the value None."""
         return self.keys.get(key) or self.entry.get(key)
 
     def find_changed(self, key: str) -> WrittenEntry:
@@ -103,6 +107,7 @@ class _FlatSet(NamedTuple):
 
     templates: dict[str, _Template]
     values: dict[str, WrittenEntry]
+    """The values of its own placeholders."""
     length: int = 0
     """The number of sets in its chain, itself included."""
 
@@ -111,17 +116,20 @@ class OperationSets:
     """The sets and parameter groups of one operations.yaml, on top of the built-in ones."""
 
     def __init__(self, file: WrittenEntry, built_in: OperationSets | None = None) -> None:
-        file.without("parameter_groups", "sets").convert(OperationsFile)
+        file.without("parameter_groups", "sets").convert(OperationsFile)  # Raises an error for any other key.
         self._groups: dict[str, list[WrittenEntry]] = dict(built_in._groups) if built_in else {}  # noqa: SLF001
         self._sets: dict[str, _FlatSet] = dict(built_in._sets) if built_in else {}  # noqa: SLF001
         for name, group in file.get("parameter_groups").as_mapping().items():
             members = [member for member in group.as_names() if member.value != _BUILT_IN_MEMBERS]
-            if len(members) < len(group.as_names()):
+            extends_built_in = len(members) < len(group.as_names())
+            if extends_built_in:
                 # The author's wording of a built-in member comes later, and so wins.
                 members = self.find_group(group._replace(value=name)) + members
             self._groups[name] = members
         self._unread = file.get("sets").as_mapping()
+        """The sets that are not flattened yet. `_find_set` moves each to `_sets`, so a set can extend a later one."""
         self._names = {*self._sets, *self._unread}
+        # Flatten all sets now, so that an unused one has its mistakes reported too.
         for name, entry in tuple(self._unread.items()):
             self._find_set(entry._replace(value=name))
 
@@ -147,7 +155,7 @@ class OperationSets:
         """
         chosen = self._find_set(choice) if isinstance(choice.value, str) else self._flatten(choice)
         placeholders = Placeholders(resource, list_type, chosen.values)
-        names: dict[str, str] = {}
+        claimed: dict[str, str] = {}  # The name of the template that has each request and each id.
         for name, template in chosen.templates.items():
             if not _applies(template.get("when"), resource):
                 continue
@@ -156,11 +164,13 @@ class OperationSets:
             used = self._collect_parameters(template, operation, kind.kind, parameters)
             operation = replace(operation, kind=kind, parameters=tuple(used))
             # A choice without a file comes from `derive_standard_operations`, and has no author's mistakes.
-            for key, message in find_operation_faults(operation, used) if choice.where else ():
-                raise template.find_changed(key).error(message)
+            if choice.where:
+                for key, message in find_operation_faults(operation, used):
+                    raise template.find_changed(key).error(message)
             for key, identity in (("path", operation.request), ("id", operation.id)):
-                if (other := names.setdefault(identity, name)) != name:
-                    raise template.find_changed(key).error(f"{identity} is also the operation {other!r}; change one")
+                owner = claimed.setdefault(identity, name)
+                if owner != name:
+                    raise template.find_changed(key).error(f"{identity} is also the operation {owner!r}; change one")
             yield operation, tuple(used.values())
 
     def _find_set(self, name: WrittenEntry, extenders: int = 0) -> _FlatSet:
@@ -183,69 +193,104 @@ class OperationSets:
     def _flatten(self, entry: WrittenEntry, extenders: int = 0) -> _FlatSet:
         """Return the set that an entry extends, with the entry's `drop`, `all`, `change` and `add` applied."""
         stated = entry.without("all", "change", "add").convert(OperationSet)
-        base = _FlatSet({}, {})
+        base = _FlatSet(templates={}, values={})
         if stated.extends and extenders < MAX_CHAIN:
             base = self._find_set(entry.get("extends"), extenders + 1)
         if extenders + base.length >= MAX_CHAIN:
             message = f"more than {MAX_CHAIN} sets extend each other in a chain; merge some of them"
             raise entry.get("extends").error(message)
-        shared, changes = entry.get("all").as_mapping(), entry.get("change").as_mapping()
-        dropped = {item.value: item for item in entry.get("drop").as_names()}
-        for name, place in (dropped | changes).items():
-            if name not in base.templates:
-                advice = suggest_choice(name, base.templates) if stated.extends else "; add `extends: standard`"
-                raise place.error(f"unknown operation {name!r}{advice}")
-        templates = {}
-        for name, inherited in base.templates.items():
-            if name not in dropped:
-                changed_keys = entry.get("change").get(name).as_mapping()
-                place = changes.get(name, entry.get("all") if shared else inherited.entry)
-                templates[name] = inherited.change(place, shared).change(place, changed_keys)
+        templates = _inherit_templates(entry, base.templates)
         for name, added in entry.get("add").as_mapping().items():
             if name in templates:
                 raise added.error(f"{stated.extends} already has the operation {name!r}; move it to `change`")
-            templates[name] = _Template(added, shared).change(added, added.as_mapping())
-        return _FlatSet(templates, base.values | entry.get("values").as_mapping(), base.length + 1)
+            defaults = _Template(added, keys=entry.get("all").as_mapping())
+            templates[name] = defaults.change(added, added.as_mapping())
+        values = base.values | entry.get("values").as_mapping()
+        return _FlatSet(templates, values, length=base.length + 1)
 
     def _collect_parameters(
-        self, template: _Template, operation: Operation, kind: str, own: Mapping[str, Parameter]
+        self, template: _Template, operation: Operation, kind: str, project_parameters: Mapping[str, Parameter]
     ) -> dict[str, Parameter]:
         """Return the implied path parameters, the listed parameters, and then those of the groups."""
         name_parameter = build_name_parameter(kind)
-        known = {**read_built_in_parameters(), name_parameter.key: name_parameter, **own}
-        places = zip(operation.parameters, template.get("parameters").as_names(), strict=True)
+        known = {**read_built_in_parameters(), name_parameter.key: name_parameter, **project_parameters}
+        # The operation has the keys with their placeholders filled in, and the template has their places in the file.
+        places = template.get("parameters").as_names()
+        listed = [place._replace(value=key) for key, place in zip(operation.parameters, places, strict=True)]
         members: list[WrittenEntry] = []
         for group in template.get("parameter_groups").as_names():
             members += self.find_group(group)
-        require_parameters((*(place._replace(value=key) for key, place in places), *members), known)
-        grouped = sorted(merge_wordings((member.value for member in members), known))
-        chosen = _keep_reworded_lists(template, operation, grouped, known)
-        # Another wording stands where the group has its parameter. A key that is listed again stays in the list.
-        group_slots = {known[key].slot for key in grouped}
-        leading = [key for key in chosen if key in grouped or known[key].slot not in group_slots]
-        keys = merge_wordings((*leading, *grouped, *chosen), known)
-        listed = {known[key].name for key in keys if known[key].location == "path"}
-        implied = []
-        for name, key in (("name", name_parameter.key), ("namespace", "namespace")):
-            if f"{{{name}}}" in operation.path and name not in listed:
-                implied.append(key)
-        return {key: known[key] for key in (*implied, *keys)}
+        require_parameters((*listed, *members), known)
+
+        group_keys = sorted(merge_wordings((member.value for member in members), known))
+        listed_keys = _resolve_listed_keys(template, operation, group_keys, known)
+        keys = _order_keys(listed_keys, group_keys, known)
+
+        declared_variables = {known[key].name for key in keys if known[key].location == "path"}
+        implied_keys = []
+        if "{name}" in operation.path and "name" not in declared_variables:
+            implied_keys.append(name_parameter.key)
+        if "{namespace}" in operation.path and "namespace" not in declared_variables:
+            implied_keys.append("namespace")
+        return {key: known[key] for key in (*implied_keys, *keys)}
 
 
-def _keep_reworded_lists(
-    template: _Template, operation: Operation, grouped: list[str], known: Mapping[str, Parameter]
+def _inherit_templates(entry: WrittenEntry, inherited: dict[str, _Template]) -> dict[str, _Template]:
+    """Apply the `drop`, `all` and `change` of a set to the operations that it inherits."""
+    keys_for_all = entry.get("all").as_mapping()
+    changes = entry.get("change").as_mapping()
+    dropped = {item.value: item for item in entry.get("drop").as_names()}
+    for name, place in (dropped | changes).items():
+        if name not in inherited:
+            advice = suggest_choice(name, inherited) if entry.get("extends").value else "; add `extends: standard`"
+            raise place.error(f"unknown operation {name!r}{advice}")
+
+    templates = {}
+    for name, template in inherited.items():
+        if name in dropped:
+            continue
+        changed = template
+        if keys_for_all:
+            changed = changed.change(entry.get("all"), keys_for_all)
+        if name in changes:
+            changed = changed.change(changes[name], changes[name].as_mapping())
+        templates[name] = changed
+    return templates
+
+
+def _resolve_listed_keys(
+    template: _Template, operation: Operation, group_keys: list[str], known: Mapping[str, Parameter]
 ) -> list[str]:
-    """Return the keys that an operation lists.
+    """Return the keys under `parameters`, after the change by each set in the chain.
 
-    A changed `parameters` replaces the inherited list, like any key. If it rewords a parameter, as
-    `[fieldSelector.lamp]` does, it is about that parameter, and `pretty` stays.
+    A new list replaces the inherited one, like any key. But a list that rewords a parameter is merged into it:
+
+        inherited    new list                result
+        [pretty]     [colour]                [colour]
+        [pretty]     [fieldSelector.lamp]    [pretty, fieldSelector.lamp], if a group has `fieldSelector`
     """
-    lists = [[key.value for key in entry.as_names()] for entry in template.replaced_parameters]
+    lists: list[list[str]] = []
+    for entry in template.replaced_parameters:
+        lists.append([key.value for key in entry.as_names()])
+    lists.append(list(operation.parameters))
+
     keys: list[str] = []
-    for listed in (*lists, operation.parameters):
-        kept = keys if has_own_wording(listed, keys + grouped, known) else []
-        keys = merge_wordings((key for key in (*kept, *listed) if key in known), known)
+    for new_list in lists:
+        if has_own_wording(new_list, keys + group_keys, known):
+            keys = keys + new_list
+        else:
+            keys = new_list
+        # Only the last list has been checked for unknown keys.
+        keys = merge_wordings((key for key in keys if key in known), known)
     return keys
+
+
+def _order_keys(listed_keys: list[str], group_keys: list[str], known: Mapping[str, Parameter]) -> list[str]:
+    """Return the listed keys, then those of the groups. A listed rewording of a member takes that member's place."""
+    group_slots = {known[key].slot for key in group_keys}
+    rewordings = [key for key in listed_keys if key not in group_keys and known[key].slot in group_slots]
+    other_keys = [key for key in listed_keys if key not in rewordings]
+    return merge_wordings((*other_keys, *group_keys, *rewordings), known)
 
 
 @cache
@@ -292,13 +337,15 @@ def _build_operation(
     try:
         filled = convert_data(data, OperationTemplate, resolve)
     except ConversionError as problem:
+        # Each key can come from another file, so `/responses/0/code` is located in the entry of `responses`.
         key, slash, below = problem.pointer[1:].partition("/")
         raise template.get(key).error(problem.message, slash + below) from None
     attributes = {name: getattr(filled, name) for name in Operation.__struct_fields__}
     attributes["method"] = filled.method or ACTION_METHODS.get(filled.action, "")
     # An unknown action is reported with its likely spelling, and not as a missing method.
     has_unknown_action = filled.action and filled.action not in ACTION_METHODS
-    for key in ("id", "path") if has_unknown_action else ("id", "path", "method"):
+    required_keys = ("id", "path") if has_unknown_action else ("id", "path", "method")
+    for key in required_keys:
         if not attributes[key]:
             raise template.entry.error(f"the key {key!r} is missing; add it")
     return Operation(**attributes)

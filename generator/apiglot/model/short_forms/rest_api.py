@@ -138,28 +138,37 @@ class _OperationExpander:
         # An import gives the same id to an operation without one.
         operation = replace(operation, id=written.id or f"{written.method.lower()}{written.path}")
         # The file can also have imported operations, to which `all` does not apply.
-        is_sharing = bool(not written.source and not written.webhook and (written.tag or self._file.all.tag))
-        if not (is_sharing or written.parameter_groups or written.drop):
+        has_tag = bool(written.tag or self._file.all.tag)
+        gets_defaults = has_tag and not written.source and not written.webhook
+        if not (gets_defaults or written.parameter_groups or written.drop):
             return operation
 
-        shared_keys = self._list_members(entry) + (self._common_keys if is_sharing else [])
-        shared_responses = {each.code: each for each in self._file.all.responses} if is_sharing else {}
+        shared_keys = self._list_members(entry)
+        shared_responses: dict[str, Response] = {}
+        if gets_defaults:
+            shared_keys += self._common_keys
+            shared_responses = {response.code: response for response in self._file.all.responses}
         dropped = _read_dropped(entry.get("drop"), [*shared_responses, *shared_keys])
         require_parameters(entry.get("parameters").as_names(), self._parameters)
-        keys = list(written.parameters)
-        # An operation's own parameter overrides a shared one with the same name and location.
-        for key in shared_keys:
-            slots = {self._parameters[each].slot for each in keys}
-            if key not in dropped and self._parameters[key].slot not in slots:
-                keys.append(key)
+        operation = self._add_parameters(operation, [key for key in shared_keys if key not in dropped])
 
         omitted_codes = dropped | {response.code for response in written.responses}
         added = [response for code, response in shared_responses.items() if code not in omitted_codes]
         if "produces" in entry.value:
             added = [self._keep_media_types(response, written) for response in added]
-        responses = sorted((*written.responses, *added), key=lambda each: each.code) if added else written.responses
-        operation = replace(operation, parameters=tuple(keys), responses=tuple(responses))
-        return self._fill_in_defaults(operation, entry) if is_sharing else operation
+        if added:
+            responses = sorted((*written.responses, *added), key=lambda response: response.code)
+            operation = replace(operation, responses=tuple(responses))
+        return self._fill_in_defaults(operation, entry) if gets_defaults else operation
+
+    def _add_parameters(self, operation: Operation, shared_keys: list[str]) -> Operation:
+        """Append shared parameters. An operation's own parameter overrides one with the same name and location."""
+        keys = list(operation.parameters)
+        for shared_key in shared_keys:
+            taken_slots = {self._parameters[key].slot for key in keys}
+            if self._parameters[shared_key].slot not in taken_slots:
+                keys.append(shared_key)
+        return replace(operation, parameters=tuple(keys))
 
     def _keep_media_types(self, common: Response, operation: Operation) -> Response:
         """Return a common error with the common media types: the 401 of a PNG download is still JSON."""
@@ -232,11 +241,13 @@ def _spell_out(data: Any) -> None:
         return
     if isinstance(servers := data.get("servers"), list):
         data["servers"] = [{"url": server} if isinstance(server, str) else server for server in servers]
-    operations = data.get("operations")
-    for owner in (data.get("all"), *(operations if isinstance(operations, list) else ())):
+    owners = [data.get("all")]
+    if isinstance(data.get("operations"), list):
+        owners += data["operations"]
+    for owner in owners:
         quote_status_codes(owner)
         if isinstance(owner, dict) and isinstance(owner.get("security"), list):
-            owner["security"] = [_spell_out_alternative(each) for each in owner["security"]]
+            owner["security"] = [_spell_out_alternative(alternative) for alternative in owner["security"]]
 
 
 def _spell_out_alternative(alternative: Any) -> Any:
@@ -244,4 +255,4 @@ def _spell_out_alternative(alternative: Any) -> Any:
     if isinstance(alternative, dict) and not isinstance(alternative.get("scheme"), str):
         return [{"scheme": name, "scopes": scopes or []} for name, scopes in alternative.items()]
     credentials = alternative if isinstance(alternative, list) else [alternative]
-    return [{"scheme": each} if isinstance(each, str) else each for each in credentials]
+    return [{"scheme": credential} if isinstance(credential, str) else credential for credential in credentials]

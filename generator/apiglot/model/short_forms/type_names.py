@@ -39,19 +39,30 @@ class TypeNames:
         Raises:
             ValueError: No type has that name, or several do.
         """
-        candidates = self._full_names.get(name, set())
-        in_package = {f"{each.rpartition('.')[0]}.{name}" for each in own[:1]}
-        handwritten = candidates & self._handwritten
-        # The first set that is not empty wins. `{name}` selects a type whose full name has no package.
-        in_model = handwritten & {name} or handwritten or candidates & {name} or candidates
-        nearest = sorted(candidates.intersection(own) or candidates & in_package or in_model)
+        nearest = sorted(self._find_nearest(name, own))
         if len(nearest) > 1:
             raise ValueError(f"several types are called {name}; write {' or '.join(nearest)}")
+        if nearest:
+            return nearest[0]
         built_in = _KUBERNETES_TYPES if in_kubernetes else {}
-        if nearest or name in built_in:
-            return nearest[0] if nearest else built_in[name]
+        if name in built_in:
+            return built_in[name]
         advice = _advise_on_type(name, [*self._full_names, *built_in], in_kubernetes=in_kubernetes)
         raise ValueError(f"{name!r} is not a type{advice}")
+
+    def _find_nearest(self, name: str, types_in_file: Sequence[str]) -> set[str]:
+        """Return the types with a short name in the nearest scope that has any."""
+        candidates = self._full_names.get(name, set())
+        if in_file := candidates.intersection(types_in_file):
+            return in_file
+        if types_in_file:
+            package = types_in_file[0].rpartition(".")[0]
+            if f"{package}.{name}" in candidates:
+                return {f"{package}.{name}"}
+        if handwritten := candidates & self._handwritten:
+            candidates = handwritten
+        # The short name can be the full name of a type that has no package.
+        return {name} if name in candidates else candidates
 
 
 def _advise_on_type(name: str, known: list[str], *, in_kubernetes: bool) -> str:

@@ -27,4 +27,5 @@ def has_own_wording(own: Iterable[str], shared: Sequence[str], known: Mapping[st
 
 def merge_wordings(keys: Iterable[str], known: Mapping[str, Parameter]) -> list[str]:
     """Return one key for each name and location. The last wording takes the place of the first."""
-    return list({known[key].slot: key for key in keys}.values())
+    key_by_slot = {known[key].slot: key for key in keys}
+    return list(key_by_slot.values())
