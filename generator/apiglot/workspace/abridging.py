@@ -7,7 +7,6 @@ schema share one section. `Visible.replaced` maps each type that lost its sectio
 from __future__ import annotations
 
 from collections.abc import Callable, Collection
-from functools import partial
 
 from msgspec.structs import replace
 
@@ -38,7 +37,9 @@ def abridge_model(api: Api, config: ConfigFile, edited: Collection[str] = ()) ->
         linkable |= load_website_urls().keys()
 
     # Types are recognized by their fields, so this comes before any are hidden.
-    api, replaced = link_copies(api, linkable, is_pinned) if linkable else (api, {})
+    replaced: dict[str, str] = {}
+    if linkable:
+        api, replaced = link_copies(api, linkable, is_pinned)
     hidden = withhold_hidden(api, compile_globs(config.hide)) if config.hide else Withheld(api=api)
     api = resolve_idioms(hidden.api)
     shown = Visible(
@@ -52,6 +53,7 @@ def abridge_model(api: Api, config: ConfigFile, edited: Collection[str] = ()) ->
 
 def _pin_types(config: ConfigFile, edited: Collection[str]) -> Callable[[Definition], bool]:
     """Return a predicate for the types that an overlay or a setting is about, which keep their own sections."""
+    # A key of `splits` is `Type/field`. A pattern of `names` with a dot is `Type.field`.
     names = {*edited, *(path.partition("/")[0] for path in config.splits)}
     has_reference = compile_globs(tuple(pattern for pattern in config.names if "." in pattern))
 
@@ -67,9 +69,11 @@ def _compact(shown: Visible, linkable: Collection[str], is_pinned: Callable[[Def
     api = _remove_unused_lists(api)
     api, named = link_named_types(api, linkable)
 
-    resources, replaced = [], shown.replaced | named
+    resources = []
+    replaced = shown.replaced | named
     subsets: dict[str, Subset] = {}
-    for merged in map(partial(merge_repeats, is_pinned=is_pinned), api.resources):
+    for resource in api.resources:
+        merged = merge_repeats(resource, is_pinned=is_pinned)
         resources.append(merged.resource)
         replaced |= merged.replaced
         subsets |= merged.subsets

@@ -14,13 +14,13 @@ _OTHER_NAMES = frozenset({"content", "doc", "source"})
 def find_docs_folder(folder: Path, project: ProjectState) -> Path:
     """Return the docs folder that contains a folder of pages, or that folder itself if there is none."""
     candidates = _list_enclosing_folders(folder, project)
-    for each in candidates:
-        if each.name == "docs" or each.match(_DOCUSAURUS_TRANSLATIONS):
-            return each
-    for each in candidates:
-        is_locale = each.name in project.config.locale_codes and each.parent.name in _OTHER_NAMES
-        if is_locale or each.name in _OTHER_NAMES:
-            return each
+    for candidate in candidates:
+        if candidate.name == "docs" or candidate.match(_DOCUSAURUS_TRANSLATIONS):
+            return candidate
+    for candidate in candidates:
+        is_locale = candidate.name in project.config.locale_codes and candidate.parent.name in _OTHER_NAMES
+        if is_locale or candidate.name in _OTHER_NAMES:
+            return candidate
     return candidates[0]
 
 
@@ -28,13 +28,17 @@ def is_in_sphinx_site(folder: Path, project: ProjectState) -> bool:
     """Return whether Sphinx builds the pages of a folder, by the `sphinx` setting or else by a `conf.py`."""
     if project.config.sphinx is not None:
         return project.config.sphinx
-    return any((each / "conf.py").is_file() for each in _list_enclosing_folders(folder, project))
+    return any((parent / "conf.py").is_file() for parent in _list_enclosing_folders(folder, project))
 
 
 def _list_enclosing_folders(folder: Path, project: ProjectState) -> list[Path]:
     """Return a folder and its parents, up to the top of the git repository or else the first that has the project."""
     folder = folder.resolve()
-    above = [folder, *folder.parents]
-    top = next((each for each in above if (each / ".git").exists()), None)
-    top = top or next((each for each in above if project.adoption_file.resolve().is_relative_to(each)), folder)
-    return above[: above.index(top) + 1]
+    folders = [folder, *folder.parents]
+    for count, parent in enumerate(folders, 1):
+        if (parent / ".git").exists():
+            return folders[:count]
+    for count, parent in enumerate(folders, 1):
+        if project.adoption_file.resolve().is_relative_to(parent):
+            return folders[:count]
+    return [folder]

@@ -12,7 +12,7 @@ from apiglot.config import Output
 from apiglot.files.ownership import read_record
 from apiglot.workspace.state import ProjectState
 
-_LOCALE = r"[A-Za-z]{2,3}(?:[-_][A-Za-z0-9]{2,8})*"
+_LOCALE = r"[A-Za-z]{2,3}(?:[-_][A-Za-z0-9]{2,8})*"  # `de`, `pt-BR` or `zh_Hant`
 
 
 class WrittenDocument(NamedTuple):
@@ -30,15 +30,19 @@ def iter_written_documents(project: ProjectState) -> Iterator[WrittenDocument]:
     for output in project.config.outputs:
         if output.format != "source" or "{locale}" not in output.folder:
             continue
-        # For `api.{locale}.yaml`, list `api.*.yaml`, and take the locale from each name.
-        start, *rest = Path(output.folder).as_posix().split("{locale}")
-        pattern = re.escape(start) + f"(?P<locale>{_LOCALE})" + "(?P=locale)".join(map(re.escape, rest))
-        wildcards = "*".join(map(glob.escape, (start, *rest)))
-        for found in sorted(map(Path, glob.glob(wildcards, root_dir=project.root))):  # noqa: PTH207 - it can be absolute
-            match = re.fullmatch(pattern, found.as_posix())
-            if match is None:
-                continue
-            folder = found.parent if output.is_file else found
+        for path, locale in _find_localized_paths(project.root, output.folder):
+            folder = path.parent if output.is_file else path
             for name in sorted(read_record(project.root / folder, "source") or ()):
-                if name == found.name or not output.is_file:
-                    yield WrittenDocument(output, match["locale"], folder.as_posix(), name)
+                if name == path.name or not output.is_file:
+                    yield WrittenDocument(output, locale, folder.as_posix(), name)
+
+
+def _find_localized_paths(root: Path, template: str) -> Iterator[tuple[Path, str]]:
+    """For `api.{locale}.yaml`, yield each existing path such as `api.de.yaml`, with its locale."""
+    start, *rest = Path(template).as_posix().split("{locale}")
+    wildcards = "*".join(map(glob.escape, (start, *rest)))
+    # Any further `{locale}` must repeat the first.
+    pattern = re.escape(start) + f"(?P<locale>{_LOCALE})" + "(?P=locale)".join(map(re.escape, rest))
+    for path in sorted(map(Path, glob.glob(wildcards, root_dir=root))):  # noqa: PTH207 - it can be absolute
+        if match := re.fullmatch(pattern, path.as_posix()):
+            yield path, match["locale"]

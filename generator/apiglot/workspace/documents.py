@@ -18,10 +18,12 @@ def build_document(project: ProjectState, locale: str) -> Document:
     Raises:
         CatalogError: A catalog cannot be read.
     """
-    current, documents = create_locale(project, locale), _documents.setdefault(project, {})
-    known = documents.get(locale)
-    if not (known and known.outline is project.outline and known.locale.translations.same_as(current.translations)):
-        documents[locale] = localize(project.outline, current)
+    current = create_locale(project, locale)
+    documents = _documents.setdefault(project, {})
+    cached = documents.get(locale)
+    if cached and cached.outline is project.outline and cached.locale.translations.same_as(current.translations):
+        return cached
+    documents[locale] = localize(project.outline, current)
     return documents[locale]
 
 

@@ -19,12 +19,7 @@ from apiglot.i18n.built_in.labels import load_built_in_labels
 from apiglot.i18n.catalogs.english_copies import settle_copies
 from apiglot.i18n.catalogs.folder import Catalogs, Layout, read_catalogs
 from apiglot.i18n.catalogs.shared import SharedTranslations, match_shared, read_migrated_catalogs
-from apiglot.i18n.extraction.messages import (
-    PATTERNS,
-    Message,
-    extract_api_messages,
-    map_plural_names,
-)
+from apiglot.i18n.extraction.messages import PATTERNS, Message, extract_api_messages, map_plural_names
 from apiglot.i18n.extraction.texts import UI
 from apiglot.i18n.glossary.terms import Glossary
 from apiglot.i18n.merging.sentence_drafts import SentenceMemory
@@ -55,7 +50,7 @@ class ProjectLanguages(ProjectMessages):
             locales=self.targets, folder=config.paths.locales, title=config.title, source=config.source_locale
         )
         self.page_labels: tuple[MessageKey, ...] | None = None
-        """The UI strings on the English pages, once those were rendered. No edit of a catalog changes them."""
+        """The UI strings on the source locale's pages, once those were rendered. No edit of a catalog changes them."""
         self._built_in: dict[str, dict[MessageKey, str]] = {}
         self._shared: dict[str, SharedTranslations] = {}
         self._drafts: dict[str, frozenset[MessageKey]] = {}

@@ -119,11 +119,11 @@ class ModelState:
 
     @property
     def adoption_name(self) -> str:
-        """The name of that file in messages."""
+        """The name of `adoption_file` in messages."""
         return f"{self.config.paths.model}/{IN_MODEL}"
 
     def read_adoption_text(self) -> str:
-        """Return the text of that file, or "" if there is none."""
+        """Return the text of `adoption_file`, or "" if there is none."""
         return self.model_texts.get(IN_MODEL, "")
 
     @cached_property
@@ -149,6 +149,7 @@ class ModelState:
     def whole(self) -> Api:
         """The model for validation and schemas: `visible` before anything is hidden, linked or merged."""
         config = self.config
+        # With these settings, pages show everything.
         if config.layout == "full" and config.operations and not (config.hide or config.links):
             return self.visible.api
         return resolve_idioms(self.complete(self.api))
@@ -165,8 +166,11 @@ class ModelState:
     def complete(self, api: Api) -> Api:
         """Apply the adopted pages and the `texts`, `servers` and `show_internal` settings to a model."""
         # Models of earlier releases do not name their Kubernetes release, and hidden fields would disguise it.
-        api = self.readable(apply_adoption(add_recognized_release(api), self.adoption))
-        return self.withhold_internal(resolve_servers(api, self.config.get_servers)).api
+        api = add_recognized_release(api)
+        api = apply_adoption(api, self.adoption)
+        api = self.readable(api)
+        api = resolve_servers(api, self.config.get_servers)
+        return self.withhold_internal(api).api
 
     def withhold_internal(self, api: Api) -> Withheld:
         """Remove from a model what is marked `x-internal`, unless the settings publish it."""
@@ -188,7 +192,7 @@ class ModelState:
         if not self.overlays:
             return frozenset()
         imported = {definition.name: definition for definition in self.imported.definitions()}
-        return frozenset(each.name for each in self.api.definitions() if each != imported.get(each.name))
+        return frozenset(patched.name for patched in self.api.definitions() if patched != imported.get(patched.name))
 
     @cached_property
     def samples(self) -> tuple[SampleManifest, ...]:
@@ -210,10 +214,13 @@ class ModelState:
 
     def _require_server_sources(self) -> None:
         """Refuse a misspelled key of `servers`, which would leave the wrong server on the pages."""
-        if isinstance(self.config.servers, dict) and (known := list_callable_sources(self.api)):
-            for name in sorted(self.config.servers.keys() - {*known, *self.config.sources}):
-                message = f"`servers` names the unknown source {name!r}; choose from {', '.join(known)}"
-                raise ConfigError(message, where=FILE_NAME)
+        if not isinstance(self.config.servers, dict):
+            return
+        known = list_callable_sources(self.api)
+        unknown = self.config.servers.keys() - {*known, *self.config.sources}
+        if known and unknown:
+            message = f"`servers` names the unknown source {min(unknown)!r}; choose from {', '.join(known)}"
+            raise ConfigError(message, where=FILE_NAME)
 
     @cached_property
     def forwarding_pages(self) -> tuple[ForwardingPage, ...]:
@@ -254,9 +261,10 @@ def create_manifest_filter(project: ModelState) -> ManifestFilter:
     if project.config.hide:
         # Unlike `visible`, this model still has the types that are linked or merged.
         whole = project.whole
-        definitions |= {each.name: each for each in whole.definitions()}
-        hidden.update(apply_hide_rules(whole, include_inherited(whole, compile_globs(project.config.hide))).hidden)
+        definitions |= {definition.name: definition for definition in whole.definitions()}
+        is_hidden = include_inherited(whole, compile_globs(project.config.hide))
+        hidden.update(apply_hide_rules(whole, is_hidden).hidden)
     if internal := (*project.internal.types, *project.internal.fields):
-        definitions |= {each.name: each for each in project.api.definitions()}
+        definitions |= {definition.name: definition for definition in project.api.definitions()}
         hidden.update(internal)
     return ManifestFilter(definitions, hidden)

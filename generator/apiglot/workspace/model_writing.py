@@ -59,8 +59,7 @@ def plan_model(
         with_schemas: Also plan the JSON Schemas for editors.
     """
     paths = index_files(project.model_texts)
-    before, after = split_into_files(project.imported), split_into_files(api)
-    predecessors = match_files(before, after)
+    before = split_into_files(project.imported)
     desired: dict[str, str | bytes] = dict(extra or {})
     if with_schemas:
         desired.update(build_model_schemas())
@@ -68,23 +67,7 @@ def plan_model(
     for path, stored in project.model_files.items():
         if path.endswith(".json") and path in desired and is_same_json(stored, desired[path]):
             desired[path] = stored
-    listed_keys: set[str] = set()
-    # parameters.yaml comes last, because it needs only the parameters that the other files list.
-    for stem in sorted(after, key="parameters".__eq__):
-        path, previous = paths.get(stem, f"{stem}.yaml"), predecessors.get(stem, stem)
-        old_text = project.model_texts.get(paths.get(previous, ""), "")
-        old, new = before.get(previous), after[stem]
-        if isinstance(old, ParametersFile) and isinstance(new, ParametersFile):
-            old, new = _omit_implied_parameters(old_text, old, new, listed_keys)
-            if not new.parameters and not old_text:
-                continue
-        handwritten = not (new.source if isinstance(new, Page) else api.sources)
-        if old and isinstance(new, DiscoveryFile | ParametersFile) and _has_own_layout(project, path, old):
-            text = edit_shared_file(old_text, path, old, new)
-        else:
-            text = _choose_text(old_text, path, old, new, handwritten=handwritten)
-        desired[path] = project.model_files[paths[previous]] if text is old_text else text
-        listed_keys |= _find_listed_keys(text, new)
+    desired.update(_render_files(project, before, api))
     # Only authors write the file of operation sets, so it is never removed. Without it, its schema is not needed.
     if not paths.pop(OPERATION_SETS, None):
         desired.pop(f"{FOLDER}/{OPERATION_SETS}.json", None)
@@ -92,6 +75,35 @@ def plan_model(
     managed = {path for stem, path in paths.items() if stem in before or not find_comments(project.model_texts[path])}
     # The YAML files were parsed into the model, and their comments are carried over.
     return plan_files(desired, project.model_files, remove=managed, taken_in=project.model_texts)
+
+
+def _render_files(project: ProjectState, before: Mapping[str, Record], api: Api) -> dict[str, str | bytes]:
+    """Return the content of each YAML file of `api`, by path. `before` has the stored files, by stem."""
+    paths = index_files(project.model_texts)
+    after = split_into_files(api)
+    old_stems = match_files(before, after)
+    files: dict[str, str | bytes] = {}
+    listed_keys: set[str] = set()
+    # parameters.yaml comes last, because it needs only the parameters that the other files list.
+    for stem in sorted(after, key=lambda stem: stem == "parameters"):
+        path = paths.get(stem, f"{stem}.yaml")
+        old_stem = old_stems.get(stem, stem)
+        old_text = project.model_texts[paths[old_stem]] if old_stem in paths else ""
+        old, new = before.get(old_stem), after[stem]
+        if isinstance(old, ParametersFile) and isinstance(new, ParametersFile):
+            old, new = _omit_implied_parameters(old_text, old, new, listed_keys)
+            if not new.parameters and not old_text:
+                continue
+
+        has_source = bool(new.source if isinstance(new, Page) else api.sources)
+        if old and isinstance(new, DiscoveryFile | ParametersFile) and _has_own_layout(project, path, old):
+            text = edit_shared_file(old_text, path, old, new)
+        else:
+            text = _choose_text(old_text, path, old, new, handwritten=not has_source)
+        # A file that is left alone keeps its bytes, and so its encoding.
+        files[path] = project.model_files[paths[old_stem]] if text is old_text else text
+        listed_keys |= _find_listed_keys(text, new)
+    return files
 
 
 def is_same_json(old: bytes, new: str | bytes) -> bool:
@@ -111,10 +123,10 @@ def _list_scalars(text: str) -> list[str]:
 def _has_own_layout(project: ProjectState, path: str, content: Record) -> bool:
     """Return whether a shared file has an entry that no import wrote, in a layout that a rewrite would change."""
     if isinstance(content, DiscoveryFile):
-        locations = [("operations", each.request) for each in content.operations if not each.source]
+        locations = [("operations", operation.request) for operation in content.operations if not operation.source]
     else:
         assert isinstance(content, ParametersFile)
-        locations = [("parameters", each.key) for each in content.parameters]
+        locations = [("parameters", parameter.key) for parameter in content.parameters]
     if not locations or project.model_texts[path] == format_file(content, path):
         return False
     where = f"{project.config.paths.model}/{baseline.FILE}"
@@ -126,14 +138,19 @@ def _has_own_layout(project: ProjectState, path: str, content: Record) -> bool:
 
 def _choose_text(text: str, path: str, old: Record | None, new: Record, *, handwritten: bool) -> str:
     """Return the text for a file whose content changes from `old` to `new`, or `text` itself to leave it alone."""
-    unchanged = text and new == old and (not isinstance(new, ApiFile) or read_format(text, path) == FORMAT)
-    if unchanged and (handwritten or find_comments(text)):
+    is_unchanged = bool(text) and new == old
+    if is_unchanged and isinstance(new, ApiFile):
+        is_unchanged = read_format(text, path) == FORMAT
+    if is_unchanged and (handwritten or find_comments(text)):
         return text
+
     canonical = format_file(new, path)
-    if text and old and text != canonical and (edited := edit_short_file(text, path, old, new)):
-        return edited
-    is_reformatted = unchanged and text != canonical and _list_scalars(text) == _list_scalars(canonical)
-    return text if is_reformatted else copy_comments(text, canonical)
+    if text and old and text != canonical:
+        if with_short_forms := edit_short_file(text, path, old, new):
+            return with_short_forms
+        if is_unchanged and _list_scalars(text) == _list_scalars(canonical):
+            return text  # Only a formatter has changed it.
+    return copy_comments(text, canonical)
 
 
 def _find_listed_keys(text: str, content: Record) -> set[str]:
@@ -143,7 +160,9 @@ def _find_listed_keys(text: str, content: Record) -> set[str]:
         keys.update(operation.parameters)
     # Only a file that may name a set is parsed again.
     is_canonical_list = "\noperations:\n- " in text
-    return keys if not keys or is_canonical_list or not names_operation_set(WrittenEntry.parse(text, "")) else set()
+    if keys and not is_canonical_list and names_operation_set(WrittenEntry.parse(text, "")):
+        return set()
+    return keys
 
 
 def list_written_parameters(text: str) -> set[str]:
@@ -157,12 +176,10 @@ def _omit_implied_parameters(
     """Remove the parameters that are in the model only because a set of operations implies them."""
     written = list_written_parameters(text)
     implied = {parameter for parameter in old.parameters if parameter.key not in written}
-    return (
-        ParametersFile(parameters=tuple(each for each in old.parameters if each not in implied)),
-        ParametersFile(
-            parameters=tuple(each for each in new.parameters if each not in implied or each.key in listed_keys)
-        ),
-    )
+    still_implied = {parameter for parameter in implied if parameter.key not in listed_keys}
+    old_parameters = tuple(parameter for parameter in old.parameters if parameter not in implied)
+    new_parameters = tuple(parameter for parameter in new.parameters if parameter not in still_implied)
+    return ParametersFile(parameters=old_parameters), ParametersFile(parameters=new_parameters)
 
 
 def match_files(before: Mapping[str, Record], after: Mapping[str, Record]) -> dict[str, str]:
@@ -171,7 +188,9 @@ def match_files(before: Mapping[str, Record], after: Mapping[str, Record]) -> di
     def identify(stem: str, content: Record) -> object:
         if isinstance(content, Resource):
             return content.gvk
-        return (content.definitions[0].name,) if isinstance(content, Page) else stem
+        if isinstance(content, Page):
+            return ("type", content.definitions[0].name)
+        return stem
 
     old = {identify(stem, content): stem for stem, content in before.items()}
     matches = {stem: old.get(identify(stem, content), stem) for stem, content in after.items()}

@@ -44,12 +44,13 @@ def read_samples(root: Path, entries: Iterable[str], source_root: str = "") -> S
         if not is_sample_entry(root, entry):
             message = f"examples: no YAML or JSON file at {entry!r}; give a path relative to the project"
             raise ConfigError(message, where="apiglot.yml")
-        samples = result.by_entry[entry] = []
+        result.by_entry[entry] = []
         for path in find_sample_files(root, entry):
             name = relative_path(path, root)
             try:
                 gate = open_gate(root / entry, root / source_root if source_root else None, name)
-                samples += parse_samples(_decode(gate.read(path, _MAX_MEBIBYTES * 2**20, name), name), name)
+                data = gate.read(path, _MAX_MEBIBYTES * 2**20, name)
+                result.by_entry[entry] += parse_samples(_decode(data, name), name)
             except SourceError as error:
                 result.errors[name] = error
     return result
@@ -77,8 +78,10 @@ def find_sample_files(root: Path, entry: str) -> list[Path]:
 
 def sample_watch_paths(root: Path, entries: Iterable[str]) -> list[str]:
     """Return the absolute paths for a preview to watch: each file or directory, and the current matches of a glob."""
-    groups = ([root / entry] if (root / entry).exists() else find_sample_files(root, entry) for entry in entries)
-    return [str(path.resolve()) for paths in groups for path in paths]
+    paths = []
+    for entry in entries:
+        paths += [root / entry] if (root / entry).exists() else find_sample_files(root, entry)
+    return [str(path.resolve()) for path in paths]
 
 
 def _decode(data: bytes, name: str) -> str:

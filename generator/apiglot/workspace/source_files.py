@@ -35,32 +35,38 @@ def read_documents(pattern: str, config: ConfigFile, root: Path, source: str = "
     Raises:
         SourceError: Nothing matches, or a file is unreadable.
     """
-    named, root = Path(pattern), root.resolve()
+    given, root = Path(pattern), root.resolve()
     source_root = (root / config.source_root).resolve() if config.source_root else None
     files = _find_files(pattern)
-    gate = open_gate(named, source_root, pattern)
+    gate = open_gate(given, source_root, pattern)
     configured = _ConfiguredSources(config, root)
-    for path, searched in files.items():
-        folder = searched.resolve() if searched else None
-        member = path.relative_to(searched).as_posix() if searched else path.name
+    for path, searched_folder in files.items():
+        folder = searched_folder.resolve() if searched_folder else None
+        member = path.relative_to(searched_folder).as_posix() if searched_folder else path.name
         # A link that is not followed is named for itself, not for its target.
         unfollowed = (folder or path.parent.resolve()) / member
-        name, real, data, error = _display_path(path, unfollowed, root), unfollowed, b"", None
+        name, real_path, data, error = _display_path(path, unfollowed, root), unfollowed, b"", None
         try:
             data = gate.read(path, config.limits.size, name)
-            real = path.resolve()
-            name = _display_path(path, real, root)
+            real_path = path.resolve()
+            name = _display_path(path, real_path, root)
         except OutsideRootError as refusal:
             error = refusal
-        chosen = configured.find_name(unfollowed) or configured.find_name(real) or source
+        explicit_source = configured.find_name(unfollowed) or configured.find_name(real_path) or source
+        if explicit_source:
+            source_name, location = explicit_source, ""
+        else:
+            # A source that is named after its folder or file is recognized later by that location.
+            source_name = _name_folder_source(folder, root) if folder else path.name
+            location = relative_path(folder or unfollowed, root)
         yield InputFile(
             name=name,
-            source=chosen or (_name_folder_source(folder, root) if folder else path.name),
+            source=source_name,
             data=data,
-            path=real,
+            path=real_path,
             root=source_root or folder,
-            found=path != named,
-            location="" if chosen else relative_path(folder or unfollowed, root),
+            found=path != given,
+            location=location,
             member=member,
             folder=folder,
             is_redirected=gate.is_redirected,
@@ -72,7 +78,7 @@ def _name_folder_source(folder: Path, root: Path) -> str:
     """Return `config/crd`, or `operator/config/crd` for another repository, because many have that folder."""
     if folder != root and folder.is_relative_to(root):
         return folder.relative_to(root).as_posix()
-    repository = next((each for each in (folder, *folder.parents) if (each / ".git").exists()), folder.parent)
+    repository = next((parent for parent in (folder, *folder.parents) if (parent / ".git").exists()), folder.parent)
     if repository != folder and root.is_relative_to(repository) and (repository / ".git").exists():
         # The name of the project's own checkout differs from one clone to the next.
         return folder.relative_to(repository).as_posix()
@@ -107,16 +113,16 @@ def _find_files(pattern: str) -> dict[Path, Path | None]:
     if re.match(r"https?://", pattern):
         message = f"URLs are not fetched; download it with `curl -fLO {shlex.quote(pattern)}`, then import the file"
         raise SourceError(message, where=pattern)
-    found: dict[Path, Path | None] = {}
+    files: dict[Path, Path | None] = {}
     folders = find_source_folders(pattern)
     for folder in folders:
         for file in _walk_folder(folder):
-            found.setdefault(file, folder)
-    if not found:
+            files.setdefault(file, folder)
+    if not files:
         matches = [Path(pattern)] if Path(pattern).exists() else _list_matching_files(pattern)
-        found = {path: None for path in matches if not path.is_dir()}
-    if found:
-        return dict(sorted(found.items()))
+        files = {path: None for path in matches if not path.is_dir()}
+    if files:
+        return dict(sorted(files.items()))
     if folders:
         raise SourceError("the folder contains no .json, .yaml or .yml file; check the path", where=pattern)
     raise SourceError("no such file or folder; check the path", where=pattern)
@@ -164,7 +170,10 @@ class _ConfiguredSources:
         for name, named in sorted(config.sources.items()):
             # The folder of a new project does not exist yet, so `..` cannot be followed through it.
             path = root / named if root.exists() else Path(os.path.normpath(root / named))
-            matches = [path] if path.exists() else find_source_folders(str(path)) or _list_matching_files(str(path))
+            matches = [path]
+            if not path.exists():  # It may be a glob.
+                matches = find_source_folders(str(path)) or _list_matching_files(str(path))
+            # A symbolic link counts under its own path, and under that of its target.
             links = {match.parent.resolve() / match.name for match in matches}
             self._places[name] = links | {match.resolve() for match in matches}
 

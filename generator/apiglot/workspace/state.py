@@ -24,6 +24,11 @@ class ProjectState(ModelState):
 
 def path_in_repository(folder: Path) -> str:
     """Return the path of a folder in its git repository (`website/api/`), or "" at the top or outside git."""
+    relative = folder.resolve().relative_to(find_repository_top(folder))
+    return "".join(f"{part}/" for part in relative.parts)
+
+
+def find_repository_top(folder: Path) -> Path:
+    """Return the top of the git repository that has a folder, or the folder itself outside git."""
     folder = folder.resolve()
-    top = next((each for each in (folder, *folder.parents) if (each / ".git").exists()), folder)
-    return "".join(f"{part}/" for part in folder.relative_to(top).parts)
+    return next((parent for parent in (folder, *folder.parents) if (parent / ".git").exists()), folder)

@@ -87,11 +87,12 @@ def plan_adoption(project: ProjectState, page: Path, path: str = "") -> Adopted:
     for forward in old.forwards:
         targets |= dict.fromkeys(filter(ANCHOR.fullmatch, forward.anchors), forward.target)
     new = Adoption(format=FORMAT, types=old.types, pages={path: targets})
-    anchors = _sort_anchors(old.forwards, new, project)
+    anchors = _classify_anchors(old.forwards, new, project)
     if old.redundant_anchors:
         # Site generators validate the links between their own pages, so those anchors must exist.
         unneeded = old.redundant_anchors - _find_linked_anchors(page, path, project)
         targets = {anchor: target for anchor, target in targets.items() if anchor not in unneeded}
+    value_descriptions = [text for adopted in old.types.values() for text in adopted.values.values()]
     return Adopted(
         plan=_plan_file(project, msgspec.structs.replace(new, pages={path: targets})),
         file=project.adoption_file,
@@ -99,7 +100,7 @@ def plan_adoption(project: ProjectState, page: Path, path: str = "") -> Adopted:
         blocking=tuple(_find_blocking_files(project, path)),
         matched=old.matched,
         superseded=old.superseded,
-        descriptions=sum(bool(text) for each in old.types.values() for text in each.values.values()),
+        descriptions=sum(1 for text in value_descriptions if text),
         unmatched=old.unmatched,
         anchors=len(old.forwards),
         approximate_anchors=tuple(anchors["approximate"]),
@@ -115,6 +116,7 @@ def _find_linked_anchors(page: Path, path: str, project: ProjectState) -> set[st
     """Return the anchors that follow the name of an old page in the Markdown files of its docs folder."""
     file = page.resolve().with_suffix(".md")
     parts = Path(path).parts
+    # If the file is `site/docs/api/spec.md` and `path` is `api/spec.md`, the docs folder is `site/docs`.
     is_in_place = file.parts[-len(parts) :] == parts
     docs = file.parents[len(parts) - 1] if is_in_place else find_docs_folder(file.parent, project)
 
@@ -129,7 +131,7 @@ def _find_linked_anchors(page: Path, path: str, project: ProjectState) -> set[st
     return anchors
 
 
-def _sort_anchors(forwards: tuple[Forward, ...], new: Adoption, project: ProjectState) -> dict[str, list[str]]:
+def _classify_anchors(forwards: tuple[Forward, ...], new: Adoption, project: ProjectState) -> dict[str, list[str]]:
     """List the anchors that are `lost`, `approximate` or `external` in the pages of the project's layout."""
     (page,) = build_forwarding_pages(new, project.visible, project.outline, project.config)
     links = {link.text: link for link in page.links}
@@ -149,13 +151,15 @@ def _derive_path(page: Path, project: ProjectState) -> str:
     """Return a page's path in a locale of the project, or else in the docs folder around it, or else its name."""
     page = page.resolve().with_suffix(".md")
     codes = project.config.locale_codes if project.config.site else ()
-    own = [(project.root / project.config.paths.docs / code).resolve() for code in codes]
-    docs = next((folder for folder in page.parents if folder in own or folder.name == "docs"), None)
+    locale_folders = [(project.root / project.config.paths.docs / code).resolve() for code in codes]
+    docs = next((folder for folder in page.parents if folder in locale_folders or folder.name == "docs"), None)
     return page.relative_to(docs or find_docs_folder(page.parent, project)).as_posix()
 
 
 def _find_blocking_files(project: ProjectState, path: str) -> Iterator[Path]:
-    for code in project.config.locale_codes if project.config.site else ():
+    if not project.config.site:
+        return
+    for code in project.config.locale_codes:
         file = project.root / project.config.paths.docs / code / path
         if file.is_file() and not is_generated_page(file.read_bytes()):
             yield file

@@ -43,7 +43,7 @@ def read_cluster(context: str, source: str, only: Sequence[Selector]) -> Iterato
         try:
             return InputFile(name=path, source=source, data=_get(path, context))
         except SourceError:
-            if only and not any(each.matches_group(match["group"] or "") for each in only):
+            if only and not any(selector.matches_group(match["group"] or "") for selector in only):
                 return None
             if _wait_for_removal(match[0], context):
                 return None
@@ -51,8 +51,9 @@ def read_cluster(context: str, source: str, only: Sequence[Selector]) -> Iterato
 
     paths = _get_json(_INDEX, context, "paths")["paths"]
     yield from _read_crds(context, source)
+    group_versions = [match for match in map(_GROUP_VERSION.fullmatch, sorted(paths)) if match]
     with ThreadPoolExecutor(_PARALLEL_REQUESTS) as pool:
-        yield from filter(None, pool.map(fetch, filter(None, map(_GROUP_VERSION.fullmatch, sorted(paths)))))
+        yield from (document for document in pool.map(fetch, group_versions) if document)
 
 
 def _wait_for_removal(group_version: str, context: str) -> bool:
@@ -87,7 +88,9 @@ def _get_json(path: str, context: str, expected_key: str) -> dict[str, Any]:
 
 
 def _get(path: str, context: str) -> bytes:
-    command = ["kubectl", "get", "--raw", path, *([f"--context={context}"] if context else [])]
+    command = ["kubectl", "get", "--raw", path]
+    if context:
+        command.append(f"--context={context}")
     where = f"kubectl get --raw {path.partition('?')[0]}"
     try:
         # kubectl's own --request-timeout would turn off its in-cluster configuration.

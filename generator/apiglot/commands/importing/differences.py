@@ -24,7 +24,7 @@ from apiglot.config import Ignore
 from apiglot.i18n.checks.finding import Finding, create_finding
 from apiglot.i18n.checks.suppression import apply_ignores
 from apiglot.kubernetes.stages.release import BUILT_IN_PREFIXES
-from apiglot.model.api import Api, CommonDefinition, Parameter, Resource
+from apiglot.model.api import Api, CommonDefinition, Page, Parameter, Resource
 from apiglot.model.handwritten import match_types, rename_types
 from apiglot.model.merging import MergedModel
 from apiglot.model.paths import Stems
@@ -35,7 +35,7 @@ from apiglot.sources import Selector
 from apiglot.workspace.state import ProjectState
 
 _CHECK = "source-differs"
-_LEAD = "update this file to match its source: "
+_ADVICE_PREFIX = "update this file to match its source: "
 _LINES_PER_FILE = 10
 _MAX_VALUE_LENGTH = 60
 _NAMED_OPERATIONS = 1
@@ -66,7 +66,7 @@ _UNPUBLISHED_RULES = frozenset(
         "selectable-field-removed",
     }
 )
-"""Kubernetes has these facts in Go code. If its OpenAPI document lacks one, that contradicts nothing."""
+"""Kubernetes has this information in Go code. If its OpenAPI document lacks one, that contradicts nothing."""
 
 
 def find_differences(
@@ -84,10 +84,10 @@ def find_differences(
     handwritten = merged.handwritten
     imported = rename_types(imported, match_types(imported, handwritten))
     changes = list(_find_removed_kinds(handwritten, imported, only, shadowed))
-    own, source = _select_counterparts(handwritten, imported, merged.api, shadowed)
+    base, revision = _select_counterparts(handwritten, imported, merged.api, shadowed)
     server_types = _list_server_types(imported)
-    for change in sorted(find_changes(own, source, search=False), key=_rank):
-        is_unpublished = (change.type or change.page) in server_types and _lacks_unpublished_fact(change)
+    for change in sorted(find_changes(base, revision, search=False), key=_rank):
+        is_unpublished = (change.type or change.page) in server_types and _lacks_unpublished_keyword(change)
         if change.rule not in _SILENT_RULES and not is_unpublished:
             changes.append(change)
 
@@ -99,7 +99,7 @@ def find_differences(
         severity = "error" if change.level == "error" else "warning"
         path = f"{change.type}/{change.field}" if change.field else change.path
         for file, line in files.locate(change):
-            advice = _LEAD + _describe(change)
+            advice = _ADVICE_PREFIX + _describe(change)
             findings.append(create_finding(_CHECK, file, advice, severity=severity, line=line, path=path))
     return tuple(dict.fromkeys(findings))
 
@@ -110,7 +110,7 @@ def describe_differences(findings: Sequence[Finding], ignores: tuple[Ignore, ...
     sentences: defaultdict[str, list[str]] = defaultdict(list)
     for finding in findings:
         if finding in remaining:
-            sentences[finding.file].append(finding.advice.removeprefix(_LEAD))
+            sentences[finding.file].append(finding.advice.removeprefix(_ADVICE_PREFIX))
     for file, lines in sorted(sentences.items()):
         yield f"review: {file} differs from the source, in which:"
         distinct = list(dict.fromkeys(lines))
@@ -124,12 +124,15 @@ def _select_counterparts(handwritten: Api, imported: Api, model: Api, shadowed: 
 
     Each side also gets the types that these lead to, so that the diff can compare two types of different names.
     """
-    shared_types = {each.name for each in handwritten.definitions()} & {each.name for each in imported.definitions()}
+    written_types = {definition.name for definition in handwritten.definitions()}
+    shared_types = written_types & {definition.name for definition in imported.definitions()}
     shared_kinds = {page.gvk for page in handwritten.resources} & {page.gvk for page in imported.resources}
-    own_requests = {operation.request for operation in handwritten.discovery}
-    operations = tuple(operation for operation in imported.operations() if operation.request in own_requests)
+    written_requests = {operation.request for operation in handwritten.discovery}
+    operations = tuple(operation for operation in imported.operations() if operation.request in written_requests)
     compared_requests = {operation.request for operation in operations}.union(shadowed)
-    own_operations = tuple(operation for operation in handwritten.discovery if operation.request in compared_requests)
+    written_operations = tuple(
+        operation for operation in handwritten.discovery if operation.request in compared_requests
+    )
 
     # An author need not say which version is stored.
     without_storage = {page.gvk for page in handwritten.resources if page.storage is None}
@@ -137,21 +140,24 @@ def _select_counterparts(handwritten: Api, imported: Api, model: Api, shadowed: 
     crds = {source.name for source in imported.sources if source.format == "crd"}
     without_operations = {page.gvk for page in imported.resources if page.source in crds}
 
-    def keep_stated_facts(page: Resource) -> Resource:
+    def drop_unstated_parts(page: Resource) -> Resource:
         if page.gvk in without_storage:
             page = replace(page, storage=None)
         return replace(page, operations=()) if page.gvk in without_operations else page
 
-    def select(api: Api, **parts: object) -> Api:
-        pages = [page for page in api.pages() if any(each.name in shared_types for each in page.definitions)]
+    def has_shared_type(page: Page) -> bool:
+        return any(definition.name in shared_types for definition in page.definitions)
+
+    def select_pages(api: Api) -> Api:
+        pages = [page for page in api.pages() if has_shared_type(page)]
         kinds = [page for page in pages if isinstance(page, Resource) and page.gvk in shared_kinds]
         # The other side has some types of these pages, but not their kinds and operations.
         others = [CommonDefinition(definitions=page.definitions) for page in pages if page not in kinds]
-        return replace(Api(resources=tuple(map(keep_stated_facts, kinds)), common=tuple(others)), **parts)
+        return Api(resources=tuple(map(drop_unstated_parts, kinds)), common=tuple(others))
 
-    own = select(handwritten, discovery=own_operations, parameters=model.parameters)
-    source = select(imported, discovery=operations, parameters=imported.parameters)
-    return _add_rest_users(own, imported), _add_rest_users(source, imported)
+    written = replace(select_pages(handwritten), discovery=written_operations, parameters=model.parameters)
+    source = replace(select_pages(imported), discovery=operations, parameters=imported.parameters)
+    return _add_rest_users(written, imported), _add_rest_users(source, imported)
 
 
 def _add_rest_users(side: Api, imported: Api) -> Api:
@@ -163,7 +169,8 @@ def _add_rest_users(side: Api, imported: Api) -> Api:
     # Each side has its own keys for parameters.
     users = [replace(operation, parameters=()) for operation in operations if operation.request not in requests]
     names = {definition.name for definition in side.definitions()}
-    types = [CommonDefinition(definitions=(each,)) for each in imported.definitions() if each.name not in names]
+    missing = [definition for definition in imported.definitions() if definition.name not in names]
+    types = [CommonDefinition(definitions=(definition,)) for definition in missing]
     return replace(side, discovery=(*side.discovery, *users), common=(*side.common, *types))
 
 
@@ -175,7 +182,7 @@ def _list_server_types(imported: Api) -> set[str]:
     return {definition.name for page in pages for definition in page.definitions}
 
 
-def _lacks_unpublished_fact(change: Change) -> bool:
+def _lacks_unpublished_keyword(change: Change) -> bool:
     lacks_bound = change.rule == "bound-loosened" and not change.revision
     return lacks_bound or change.rule in _UNPUBLISHED_RULES
 
@@ -220,6 +227,7 @@ class _HandwrittenFiles:
 
     def locate(self, change: Change) -> Iterator[tuple[str, int]]:
         """Yield each file with its line, or with 0 if it has no entry for the changed part."""
+        # The entries that may have the line, from the most specific.
         entries: list[tuple[str, ...]] = []
         if parameter := self._find_parameter(change):
             entries.append(("parameters", f"{parameter.key} {parameter.name}"))
@@ -227,18 +235,21 @@ class _HandwrittenFiles:
         for name in (change.type, change.type.rpartition(".")[2]):
             entries += [("definitions", name, "fields", change.field), ("definitions", name)]
         entries += [("operations", request) for request in change.operations]
-        for stem in ["parameters"] if parameter else self._find_stems(change):
+        stems = ["parameters"] if parameter else self._find_stems(change)
+        for stem in stems:
             lines = self._index_lines(stem)
             line = next((lines[entry] + 1 for entry in entries if entry in lines), 0)
             yield f"{self._folder}/{self._paths[stem]}", line
 
     def _find_parameter(self, change: Change) -> Parameter | None:
-        """Return the hand-written parameter whose own facts differ."""
+        """Return the hand-written parameter whose schema keywords differ."""
         if change.type or change.rule in ("parameter-added", "parameter-removed"):
             return None
-        for operation in filter(None, map(self._operations.get, change.operations)):
-            for parameter in filter(None, map(self._parameters.get, operation.parameters)):
-                if is_at_or_below(get_part(change), f"{parameter.location} {parameter.name}"):
+        operations = [self._operations[request] for request in change.operations if request in self._operations]
+        for operation in operations:
+            for key in operation.parameters:
+                parameter = self._parameters.get(key)
+                if parameter and is_at_or_below(get_part(change), f"{parameter.location} {parameter.name}"):
                     return parameter
         return None
 
@@ -246,9 +257,10 @@ class _HandwrittenFiles:
         if change.type:
             stem = self._stems_of_types.get(change.type) or self._stems_of_types.get(change.page)
             return [stem] if stem else []
-        stems = set(filter(None, map(self._stems_of_requests.get, change.operations)))
+        stems = {self._stems_of_requests[request] for request in self._stems_of_requests.keys() & change.operations}
         if change.page in self._stems_of_types:
             stems.add(self._stems_of_types[change.page])
+        # A change to the operations of several kinds is made once, in the file of operation sets.
         is_shared = len(stems) > 1 and "discovery" not in stems
         return [OPERATION_SETS] if is_shared and OPERATION_SETS in self._paths else sorted(stems)
 

@@ -12,7 +12,6 @@ from __future__ import annotations
 
 from collections import defaultdict
 from collections.abc import Iterable, Iterator, Mapping, Sequence
-from itertools import count
 from pathlib import Path
 from typing import Literal
 
@@ -40,7 +39,7 @@ EditPolicy = Literal["stop", "keep", "discard"]
 """What an import does with a manual edit that it would drop."""
 BACKUP_FOLDER = ".backup"
 ADVICE = "import with --keep-edits to move them to an overlay, or with --discard-edits to drop them"
-_LISTED = 8
+_MAX_LISTED = 8
 
 
 class EditedModelError(ModelError):
@@ -50,7 +49,8 @@ class EditedModelError(ModelError):
         self.edits = edits
         """A description of the edits, by file."""
         (where, first), *others = edits.items()
-        more = f", also in {format_list([f'{path} ({text})' for path, text in others], _LISTED)}" if others else ""
+        other_files = [f"{path} ({text})" for path, text in others]
+        more = f", also in {format_list(other_files, _MAX_LISTED)}" if others else ""
         super().__init__(f"the import would drop manual edits ({first}){more}; {ADVICE}", where=where)
 
 
@@ -66,11 +66,12 @@ def read_baseline(project: ProjectState) -> ImportBaseline:
 def create_edit_finder(project: ProjectState, baseline: ImportBaseline) -> EditFinder:
     """Read the model of a project together with its baseline."""
     model = project.imported
+    # `operations: standard` adds parameters to the model that no file has.
     implied: set[EntryPath] = set()
     if model.resources:
         path = index_files(project.model_texts).get("parameters", "")
         written = list_written_parameters(project.model_texts.get(path, ""))
-        implied = {("parameters", each.key) for each in model.parameters if each.key not in written}
+        implied = {("parameters", parameter.key) for parameter in model.parameters if parameter.key not in written}
     return EditFinder(flatten_model(model), baseline, implied)
 
 
@@ -85,12 +86,14 @@ class EditGuard:
         self._folder = project.config.paths.model
         self._finder = finder
         self._merged = merged
-        self._result = flatten_model(merged.api)
+        self._new_entries = flatten_model(merged.api)
         self._paths = index_files(project.model_texts)
+        """The path of each model file by its stem, which is that path without the extension."""
         self._overlays = OverlayEditor(
             merged.api, load_overlays(project.model_texts, folder=self._folder), self._folder
         )
         self._kept_texts: set[EntryPath] = set()
+        """The entries whose edited description `_move_to_overlays` has moved."""
 
     def protect(self, policy: EditPolicy, source_files: Sequence[Path]) -> None:
         """Fill `files` and `notices`.
@@ -98,23 +101,25 @@ class EditGuard:
         Raises:
             EditedModelError: The policy is "stop", and the import would drop an edit.
         """
-        edits = list(self._finder.find_dropped_edits(self._result))
+        edits = list(self._finder.find_dropped_edits(self._new_entries))
+        # An edit is certain if its entry has a baseline. Otherwise the source may have changed instead.
         certain = [edit for edit in edits if edit.certain]
-        whole_files = dict(self._find_lost_files())
-        dropped = {self._locate(stem): text for stem, text in self._describe(certain, whole_files).items()}
+        lost_files = dict(self._find_lost_files())
+        dropped = {self._locate(stem): text for stem, text in self._describe_by_stem(certain, lost_files).items()}
         if policy == "discard":
             self.notices += (f"discarded: {path}: {text}" for path, text in dropped.items())
         elif policy == "stop" and dropped:
             raise EditedModelError(dropped)
         else:
-            for stem, text in self._describe(self._keep(certain), whole_files).items():
+            unmovable = self._move_to_overlays(certain)
+            for stem, text in self._describe_by_stem(unmovable, lost_files).items():
                 self.notices.append(f"saved: {self._back_up(stem)}, because an overlay cannot keep this: {text}")
-            self._rescue([edit for edit in edits if not edit.certain], source_files)
+            self._handle_uncertain_edits([edit for edit in edits if not edit.certain], source_files)
         self._finish_overlays()
-        self.files[FILE] = format_baseline(self._next_baseline())
+        self.files[FILE] = format_baseline(self._create_baseline())
 
     def back_up_replaced(self, stems: Iterable[str]) -> None:
-        """Save those of some hand-written files that the import changes or removes."""
+        """Plan a backup of each of the given hand-written files that the import changes or removes."""
         before, after = split_into_files(self._project.imported), split_into_files(self._merged.api)
         for stem in stems:
             if before[stem] != after.get(stem):
@@ -128,26 +133,35 @@ class EditGuard:
             if find_comments(self._project.model_texts[self._paths[stem]]):
                 yield stem, "comments in a file that the import removes"
 
-    def _keep(self, edits: Iterable[ModelEdit]) -> list[ModelEdit]:
+    def _move_to_overlays(self, edits: Iterable[ModelEdit]) -> list[ModelEdit]:
         """Move edits to overlays, and return those that no overlay can express."""
         by_overlay: defaultdict[str, list[ModelEdit]] = defaultdict(list)
+        unmovable = []
         for edit in edits:
-            path = self._overlays.keep(edit, self._finder.entries, self._result)
+            path = self._overlays.keep(edit, self._finder.entries, self._new_entries)
+            if not path:
+                unmovable.append(edit)
+                continue
             by_overlay[path].append(edit)
-            if path and edit.attribute == "description":
+            if edit.attribute == "description":
                 self._kept_texts.add(edit.location)
-        rest = by_overlay.pop("", [])
         for path, kept in by_overlay.items():
-            self.notices += (f"kept in {self._folder}/{path}: {text}" for text in self._describe(kept, {}).values())
-        return rest
+            self.notices += (
+                f"kept in {self._folder}/{path}: {text}" for text in self._describe_by_stem(kept, {}).values()
+            )
+        return unmovable
 
-    def _rescue(self, differences: list[ModelEdit], source_files: Sequence[Path]) -> None:
-        """Handle entries without a baseline. Stopping for them would fail every first import after an upgrade."""
+    def _handle_uncertain_edits(self, differences: list[ModelEdit], source_files: Sequence[Path]) -> None:
+        """Move the differences that git shows to be edits to overlays, and back up the files of the others.
+
+        These entries have no baseline. Stopping for them would fail every first import after an upgrade.
+        """
         if not differences:
             return
-        confirmed = list(confirm_edits(differences, self._result, self._project.root / self._folder, source_files))
-        kept = set(confirmed) - set(self._keep(confirmed))
-        unexplained = self._describe((edit for edit in differences if edit not in kept), {})
+        confirmed = list(confirm_edits(differences, self._new_entries, self._project.root / self._folder, source_files))
+        unmovable = self._move_to_overlays(confirmed)
+        kept = set(confirmed) - set(unmovable)
+        unexplained = self._describe_by_stem((edit for edit in differences if edit not in kept), {})
         backups = [f"  {self._back_up(stem)} ({text})" for stem, text in unexplained.items()]
         if not backups:
             return
@@ -155,19 +169,23 @@ class EditGuard:
             f"saved: {format_count(len(backups), 'file')} with replaced values that may be manual edits, because the "
             f"previous import left no record; copy yours to an overlay, then delete {self._folder}/{BACKUP_FOLDER}"
         )
-        self.notices += backups[:_LISTED]
-        if others := backups[_LISTED:]:
+        self.notices += backups[:_MAX_LISTED]
+        if others := backups[_MAX_LISTED:]:
             self.notices.append(f"  and {format_count(len(others), 'other file')}")
 
     def _back_up(self, stem: str) -> str:
         """Plan a copy of a model file, and return its path. It gets a number if a different copy exists."""
         content = self._project.model_files[self._paths[stem]]
-        names = (f"{BACKUP_FOLDER}/{stem}{f'.{number}' if number else ''}.yaml" for number in count())
-        path = next(name for name in names if self._project.model_files.get(name, content) == content)
+        path = f"{BACKUP_FOLDER}/{stem}.yaml"
+        number = 0
+        while path in self._project.model_files and self._project.model_files[path] != content:
+            number += 1
+            path = f"{BACKUP_FOLDER}/{stem}.{number}.yaml"
         self.files[path] = content
         return f"{self._folder}/{path}"
 
     def _finish_overlays(self) -> None:
+        """Plan the changed overlays, and report those that are outdated or no longer apply to the new model."""
         for path, key in self._overlays.flag_outdated(self._previous_text):
             self.notices.append(f"review: {self._folder}/{path}: the source description of {key} changed")
         changed = self._overlays.render()
@@ -181,9 +199,10 @@ class EditGuard:
 
     def _previous_text(self, location: EntryPath) -> str | None:
         """Return an entry's description before the import if its source has changed it, and otherwise None."""
-        entry, incoming = self._finder.entries.get(location), self._result[location]
+        entry, incoming = self._finder.entries.get(location), self._new_entries[location]
         if entry is None or entry.attributes.get("description") == incoming.attributes.get("description"):
             return None
+        # The texts also differ if a person edited the model while the source stayed the same.
         recorded = self._finder.baseline.digests.get(location)
         if recorded is None:
             only_edited = location in self._kept_texts
@@ -191,39 +210,57 @@ class EditGuard:
             only_edited = recorded.get("description") == digest_attributes(incoming).get("description")
         return None if only_edited else str(entry.attributes.get("description", ""))
 
-    def _next_baseline(self) -> ImportBaseline:
+    def _create_baseline(self) -> ImportBaseline:
         """Return the digests of the entries that this import writes, and the earlier ones that still apply."""
-        finder, imported, replaced_sources = self._finder, self._merged.imported, self._merged.replaced_sources
         names = {source.name for source in self._merged.api.sources}
-        replaces_all_sources = names <= replaced_sources
-        digests = {}
-        for location, recorded in finder.baseline.digests.items():
+        replaced_sources = self._merged.replaced_sources
+        digests = self._select_earlier_digests(replaces_all_sources=names <= replaced_sources)
+
+        finder = self._finder
+        borrowed = self._find_borrowed_parameters()
+        # After a first import, the model has nothing but the imported entries.
+        imported_entries = flatten_model(self._merged.imported) if finder.entries else self._new_entries
+        for location, entry in imported_entries.items():
+            # A new digest would make an edited or hand-written parameter look imported.
+            if location in borrowed and (location in digests or finder.is_handwritten(location)):
+                continue
+            digests[location] = digest_attributes(entry)
+
+        added_sources = names - {source.name for source in self._project.imported.sources}
+        recorded_sources = finder.baseline.sources | replaced_sources | added_sources
+        return ImportBaseline(sources=recorded_sources & names, digests=digests)
+
+    def _select_earlier_digests(self, *, replaces_all_sources: bool) -> dict[EntryPath, Mapping[str, str]]:
+        digests: dict[EntryPath, Mapping[str, str]] = {}
+        for location, recorded in self._finder.baseline.digests.items():
             # Digests of entries that a user deleted stay until their source is imported again.
-            is_deleted_by_user = location not in finder.entries and not replaces_all_sources
-            if location in self._result or is_deleted_by_user:
+            is_deleted_by_user = location not in self._finder.entries and not replaces_all_sources
+            if location in self._new_entries or is_deleted_by_user:
                 digests[location] = recorded
         # A page becomes hand-written when its `source` is deleted.
-        for location, entry in self._result.items():
+        for location, entry in self._new_entries.items():
             if entry.page and not entry.source:
                 digests.pop(location, None)
-        # The operations of a CRD borrow parameters from the model, edits included.
-        crds = {source.name for source in imported.sources if source.format == "crd"}
-        own = (each for page in imported.resources if page.source not in crds for each in page.operations)
-        stated = {key for operation in (*own, *imported.discovery) for key in operation.parameters}
-        for location, entry in (flatten_model(imported) if finder.entries else self._result).items():
-            borrowed = location[0] == "parameters" and location[1] not in stated and location in finder.entries
-            if not (borrowed and (location in digests or finder.is_handwritten(location))):
-                digests[location] = digest_attributes(entry)
-        added = names - {source.name for source in self._project.imported.sources}
-        return ImportBaseline(sources=(finder.baseline.sources | replaced_sources | added) & names, digests=digests)
+        return digests
 
-    def _describe(self, edits: Iterable[ModelEdit], whole_files: Mapping[str, str]) -> dict[str, str]:
+    def _find_borrowed_parameters(self) -> set[EntryPath]:
+        """Return the model's parameters that no imported document states. A CRD borrows those, edits included."""
+        imported = self._merged.imported
+        crds = {source.name for source in imported.sources if source.format == "crd"}
+        operations = list(imported.discovery)
+        for page in imported.resources:
+            if page.source not in crds:
+                operations += page.operations
+        stated = {("parameters", key) for operation in operations for key in operation.parameters}
+        return {location for location in self._finder.entries if location[0] == "parameters" and location not in stated}
+
+    def _describe_by_stem(self, edits: Iterable[ModelEdit], lost_files: Mapping[str, str]) -> dict[str, str]:
         """Return a list of the edits in each file, by stem."""
-        short_names = {each.name: each.short_name for each in self._project.imported.definitions()}
-        phrases = {stem: [text] for stem, text in whole_files.items()}
+        short_names = {definition.name: definition.short_name for definition in self._project.imported.definitions()}
+        phrases = {stem: [text] for stem, text in lost_files.items()}
         for edit in edits:
             phrases.setdefault(edit.stem, []).append(edit.describe(short_names))
-        return {stem: format_list(list(dict.fromkeys(found)), _LISTED) for stem, found in sorted(phrases.items())}
+        return {stem: format_list(list(dict.fromkeys(texts)), _MAX_LISTED) for stem, texts in sorted(phrases.items())}
 
     def _locate(self, stem: str) -> str:
         return f"{self._folder}/{self._paths[stem]}"

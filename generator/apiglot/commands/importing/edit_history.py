@@ -25,14 +25,14 @@ def confirm_edits(
     sources did not cause the difference. Nothing is yielded without git, or if a source is modified or untracked.
     """
     try:
-        then = _read_model_at_last_change(model, [str(path) for path in source_files]) if source_files else {}
+        committed = _read_model_at_last_change(model, [str(path) for path in source_files]) if source_files else {}
     except (OSError, subprocess.CalledProcessError, ModelError):
         return
     for edit in edits:
-        old, new = then.get(edit.location), result.get(edit.location)
+        old, new = committed.get(edit.location), result.get(edit.location)
         if edit.action == "added":
             # The first two items locate the type of a field: that type existed then, but the field did not.
-            if not old and edit.location[:2] in then:
+            if not old and edit.location[:2] in committed:
                 yield edit
         elif old and new and old.attributes.get(edit.attribute) == new.attributes.get(edit.attribute):
             yield edit
@@ -49,6 +49,5 @@ def _read_model_at_last_change(model: Path, sources: list[str]) -> Entries:
     git("diff", "--quiet", "HEAD", "--", *sources)
     commit = git("rev-list", "-1", "HEAD", "--", *sources).decode().strip()
     with zipfile.ZipFile(io.BytesIO(git("archive", "--format=zip", "-0", commit))) as archive:
-        return flatten_model(
-            load_model(decode_yaml_files({name: archive.read(name) for name in archive.namelist()}, model.name))
-        )
+        files = {name: archive.read(name) for name in archive.namelist()}
+        return flatten_model(load_model(decode_yaml_files(files, model.name)))

@@ -30,7 +30,7 @@ def import_in_memory(empty: ProjectState, documents: tuple[InputFile, ...]) -> t
     """Import documents into the project `empty`, which has no model yet. Return the model and the status lines."""
     config = empty.config
     options = ImportOptions(limits=config.limits, strict=config.strict, drop_internal=config.texts.drop_internal)
-    result, names = import_documents(documents, options=options), frozenset(each.source for each in documents)
+    result, names = import_documents(documents, options=options), frozenset(document.source for document in documents)
     api = merge_import(empty.imported, result.api, names, lambda _: False, result.alternative_keys).api
     return api, tuple(describe_import(empty, result, api, names))
 
@@ -55,7 +55,8 @@ def resolve_settings(settings: Mapping[str, object]) -> str:
         "console": config.console and _absolute(config.console),
         "examples": [_absolute(path) for path in config.examples],
         "outputs": [
-            {**asdict(each), "folder": _absolute(each.folder), "locales": list(each.locales)} for each in config.outputs
+            {**asdict(output), "folder": _absolute(output.folder), "locales": list(output.locales)}
+            for output in config.outputs
         ],
     }
     return yaml.safe_dump({**settings, **paths})

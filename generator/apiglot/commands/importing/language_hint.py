@@ -17,6 +17,7 @@ from apiglot.text.blocks import iter_texts
 from apiglot.text.description import parse_description
 
 _SAMPLE_SIZE = 2000
+_STANDARD_FIELDS = frozenset({"apiVersion", "kind", "metadata"})
 _MIN_LATIN_WORDS = 200
 _MAX_ENGLISH_TEXTS = 0.05
 """Even in terse English, several times this share of the texts has words such as "the" and "if"."""
@@ -50,9 +51,10 @@ def _iter_own_texts(api: Api) -> Iterator[str]:
     """Yield the descriptions, without those that Apiglot and Kubernetes add to a CRD."""
     for described in iter_descriptions(api):
         path = described.path
-        if api.resources and path.owner.startswith(("operations/", "parameters/")):
+        is_added_to_crd = path.owner.startswith(("operations/", "parameters/")) or path.field in _STANDARD_FIELDS
+        if api.resources and is_added_to_crd:
             continue
-        if not is_built_in(path.owner) and not (api.resources and path.field in {"apiVersion", "kind", "metadata"}):
+        if not is_built_in(path.owner):
             yield described.text
 
 
@@ -65,6 +67,7 @@ def _is_embedded(description: str) -> bool:
 
 
 def _is_other_language(texts: list[str]) -> bool:
+    """Return whether most texts are in another script, or many have accents and hardly any has English words."""
     not_ascii = [text for text in texts if not text.isascii()]
     if len(not_ascii) <= _MIN_ACCENTED_TEXTS * len(texts):
         return False

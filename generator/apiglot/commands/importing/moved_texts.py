@@ -10,6 +10,7 @@ them, each context moves to the next position. The "owner" of a path is its type
 from __future__ import annotations
 
 from collections.abc import Hashable, Iterator, Mapping
+from typing import NamedTuple
 
 from msgspec.structs import replace
 
@@ -21,25 +22,34 @@ from apiglot.model.types import Array, Map, OneOf, Ref, Scalar, Type
 from apiglot.workspace.state import ProjectState
 
 
+class _StableKey(NamedTuple):
+    """Identifies a text in a list, whatever its position is."""
+
+    path: Path
+    """The text's path without that position."""
+    identity: tuple[str, ...]
+    """The names of its item, such as the URL of a server."""
+
+
 def follow_moved_texts(project: ProjectState, imported: Api) -> dict[str, str]:
     """Return the file of harvested contexts for a new model, by its path in the model folder, if it must change."""
     if not project.contexts.harvested or imported == project.imported:
         return {}
     old, new = project.complete(project.imported), project.complete(imported)
-    owners = _OwnerPairing(old, new).successors
-    taken = set(owners.values())
-    numbered = {path: key for key, path in _index_numbered_texts(old).items()}
-    renumbered = _index_numbered_texts(new)
+    successors = _OwnerPairing(old, new).successors
+    successor_names = set(successors.values())
+    old_keys = {path: key for key, path in _index_numbered_texts(old).items()}
+    new_paths = _index_numbered_texts(new)
 
     def follow(path: Path) -> Path | None:
         # The old owner has no successor, and its name now belongs to another one.
-        if path.owner in taken and path.owner not in owners:
+        if path.owner in successor_names and path.owner not in successors:
             return None
-        owner = owners.get(path.owner, path.owner)
-        if path not in numbered:
+        owner = successors.get(path.owner, path.owner)
+        if path not in old_keys:
             return replace(path, owner=owner)
-        bare, identity = numbered[path]
-        return renumbered.get((replace(bare, owner=owner), identity))
+        key = old_keys[path]
+        return new_paths.get(_StableKey(replace(key.path, owner=owner), key.identity))
 
     contexts = project.contexts.change_paths(follow)
     if contexts is project.contexts:
@@ -47,38 +57,39 @@ def follow_moved_texts(project: ProjectState, imported: Api) -> dict[str, str]:
     return {HARVESTED_CONTEXTS: format_harvested_contexts(contexts, project.model_texts[HARVESTED_CONTEXTS])}
 
 
-def _index_numbered_texts(api: Api) -> dict[tuple[Path, tuple[str, ...]], Path]:
-    """Return each path that has a position, by the rest of it and the names that identify the text instead."""
-    texts = [(each, each.path) for each in iter_descriptions(api)]
-    paths: dict[tuple[Path, tuple[str, ...]], Path] = {}
+def _index_numbered_texts(api: Api) -> dict[_StableKey, Path]:
+    """Return the paths that contain a position in a list."""
+    texts = [(described, described.path) for described in iter_descriptions(api)]
+    paths: dict[_StableKey, Path] = {}
     for described, path in (*texts, *iter_parameter_uses(api)):
         if any(described.identity):
             # The first of several namesakes stands for the name; the others keep their positions.
-            paths.setdefault((_drop_number(path), described.identity), path)
+            paths.setdefault(_StableKey(_drop_number(path), described.identity), path)
     return paths
 
 
 def _drop_number(path: Path) -> Path:
+    """Remove the last number from the dotted part of a path."""
     steps = path.part.split(".")
     last = max(index for index, step in enumerate(steps) if step.isdecimal())
     return replace(path, part=".".join(steps[:last] + steps[last + 1 :]))
 
 
 class _OwnerPairing:
-    """Pairs the operations and types of two models by the way to them.
+    """Pairs the operations and types of two models. A renamed type is recognized by the field or body that has it.
 
     Attributes:
         successors: The new `Path.owner` of each old one that has a certain counterpart.
     """
 
     def __init__(self, old: Api, new: Api) -> None:
-        self._old = {each.name: each for each in old.definitions()}
-        self._new = {each.name: each for each in new.definitions()}
+        self._old = {definition.name: definition for definition in old.definitions()}
+        self._new = {definition.name: definition for definition in new.definitions()}
         self.successors: dict[str, str] = {}
 
-        # An inline type, which has a heading, is named after its position.
+        # Start from the named types. An inline type, which has a heading, is named after its position.
         waiting: list[tuple[Type | None, Type | None]] = [
-            (Ref(name), Ref(name)) for name, each in self._old.items() if not each.heading
+            (Ref(name), Ref(name)) for name, definition in self._old.items() if not definition.heading
         ]
         for before, after in _pair_operations(old, new):
             self.successors[f"operations/{before.id}"] = f"operations/{after.id}"
@@ -100,28 +111,30 @@ class _OwnerPairing:
                 types = {field.name: field.type for field in self._new[other].fields}
                 yield from ((field.type, types[field.name]) for field in self._old[name].fields if field.name in types)
 
-    def _is_successor(self, name: str, other: str) -> bool:
-        if name not in self._old or other not in self._new or name in self.successors:
+    def _is_successor(self, old_name: str, new_name: str) -> bool:
+        if old_name not in self._old or new_name not in self._new or old_name in self.successors:
             return False
-        if name == other:
+        if old_name == new_name:
             return True
-        is_inline = bool(self._old[name].heading and self._new[other].heading)
-        is_renamed = name not in self._new and other not in self._old
-        return (is_inline or is_renamed) and other not in self.successors.values()
+        is_inline = bool(self._old[old_name].heading and self._new[new_name].heading)
+        is_renamed = old_name not in self._new and new_name not in self._old
+        return (is_inline or is_renamed) and new_name not in self.successors.values()
 
     def _pair_options(self, old: tuple[Type, ...], new: tuple[Type, ...]) -> Iterator[tuple[Type, Type]]:
         """Pair the alternatives that have the same shape, and then the only one that was edited."""
-        unmatched = [(_describe_shape(option, self._new), option) for option in new]
+        unmatched = list(new)
+        shapes = [_describe_shape(option, self._new) for option in new]
         edited = []
         for option in old:
             shape = _describe_shape(option, self._old)
-            if twin := next((each for each in unmatched if each[0] == shape), None):
-                unmatched.remove(twin)
-                yield option, twin[1]
+            if shape in shapes:
+                index = shapes.index(shape)
+                del shapes[index]
+                yield option, unmatched.pop(index)
             else:
                 edited.append(option)
         if len(edited) == len(unmatched) == 1:
-            yield edited[0], unmatched[0][1]
+            yield edited[0], unmatched[0]
 
 
 def _describe_shape(option: Type, definitions: Mapping[str, Definition]) -> Hashable:
@@ -129,15 +142,20 @@ def _describe_shape(option: Type, definitions: Mapping[str, Definition]) -> Hash
     definition = definitions.get(option.name) if isinstance(option, Ref) else None
     if definition is None or not definition.heading:
         return str(option)
-    fields = ((each.name, each.enum, isinstance(each.type, Scalar) and str(each.type)) for each in definition.fields)
+    fields = []
+    for field in definition.fields:
+        # The name of any other type may depend on the position.
+        scalar_type = str(field.type) if isinstance(field.type, Scalar) else None
+        fields.append((field.name, field.enum, scalar_type))
     return str(definition.title), definition.enum, frozenset(fields)
 
 
 def _pair_operations(old: Api, new: Api) -> Iterator[tuple[Operation, Operation]]:
     """Pair the operations that have the same `operationId`, or else the same method and path."""
-    known = {each.id for each in old.operations()}
-    by_id = {each.id: each for each in new.operations()}
-    renamed = {(each.source, each.request): each for each in new.operations() if each.id not in known}
+    old_ids = {operation.id for operation in old.operations()}
+    by_id = {operation.id: operation for operation in new.operations()}
+    with_new_id = [operation for operation in new.operations() if operation.id not in old_ids]
+    renamed = {(operation.source, operation.request): operation for operation in with_new_id}
     for operation in old.operations():
         if successor := by_id.get(operation.id) or renamed.get((operation.source, operation.request)):
             yield operation, successor

@@ -31,9 +31,13 @@ from apiglot.model.types import GroupVersionKind, version_priority
 from apiglot.record import Record
 
 _Matches = Mapping[str, list[GoTypeMatch]]
+"""The places of each Go type in the model, by its full name. The type's anchor leads to the first."""
 PAGE_SUFFIXES = frozenset({".md", ".markdown", ".mdx", ".rst", ".html", ".htm"})
 _NOT_A_PAGE = "names no kind, and is not Markdown, reStructuredText or HTML; pass the old page first"
 _WORD = re.compile(r"[A-Za-z0-9]+")
+_NUMBER_OR_VERSION = re.compile(r"\d+|v\d\w*")  # `2` or `v1beta1`
+_API_VERSION = re.compile(r"[a-z0-9.-]+/v\d\w*")  # `pottery.example.com/v1`
+_NOT_PROSE = re.compile(r"<[^<>\s]*>|\]\([^()\s]*\)|[\W\d_]")  # `<br>`, a link's `](target)`, or a non-letter
 
 
 class Unmatched(Record, frozen=True, kw_only=True):
@@ -62,7 +66,9 @@ class MatchedPage(Record, frozen=True, kw_only=True):
     types: dict[str, AdoptedType]
     forwards: tuple[Forward, ...]
     matched: int
+    """The number of the page's types that the model has."""
     superseded: int
+    """The number of those that the model has only in another version."""
     unmatched: tuple[Unmatched, ...]
     lost_comments: tuple[str, ...] = ()
     """The names of the matched Go types whose comment the model lacks, wholly or in part."""
@@ -88,14 +94,14 @@ def match_old_page(page: Path, api: Api) -> MatchedPage:
         old = read_go_page(text)
         packages = [go_type.package for go_type in old.types]
         result = _match_go_page(old, api)
-    if not packages:
+    if not packages:  # The page has neither of the known layouts.
         if problem and not text:
             raise SourceError(problem, where=str(page))
         result = _match_named_kinds(text, page, api)
         if not result.matched and page.suffix.lower() not in PAGE_SUFFIXES:
             raise SourceError(_NOT_A_PAGE, where=str(page))
         return result
-    if not result.matched + result.superseded:
+    if not result.matched and not result.superseded:
         names = ", ".join(dict.fromkeys(packages))
         raise SourceError(f"the model has none of its kinds; import the CRDs of {names} first", where=str(page))
     return result
@@ -105,32 +111,36 @@ def _match_named_kinds(text: str, page: Path, api: Api) -> MatchedPage:
     """Match a page of any layout. Each anchor leads to the kind that the last heading, or else the path, names."""
     kinds = _choose_versions(text, page, api)
     headings = list(iter_headings(parse_old_page(_mark_underlined_titles(text))))
-    own = _find_kind_in_name(page.stem, kinds)
-    if own and not any(own.kind in _WORD.findall(title) for _, title, _ in headings):
+    page_kind = _find_kind_in_name(page.stem, kinds)
+    if page_kind and not any(page_kind.kind in _WORD.findall(title) for _, title, _ in headings):
         # A page is about the kind in its file name, even if a heading that was copied names another.
-        kinds = {own.kind: own}
-    own = own or _find_kind_in_name(page.parent.name, kinds)
+        kinds = {page_kind.kind: page_kind}
+    page_kind = page_kind or _find_kind_in_name(page.parent.name, kinds)
 
-    current = own
+    current_kind = page_kind
     forwards: list[Forward] = []
-    found = {own} if own else set()
+    named_kinds = {page_kind} if page_kind else set()
     for _, title, anchors in headings:
         words = _WORD.findall(title)
-        named = next((kinds[word] for word in words if word in kinds), None)
-        if named:
-            current = named
-            found.add(named)
+        heading_kind = next((kinds[word] for word in words if word in kinds), None)
+        if heading_kind:
+            current_kind = heading_kind
+            named_kinds.add(heading_kind)
         if any(map(ANCHOR.fullmatch, anchors)):
-            target = str(FieldPath(kind=current)) if current else INDEX
-            forwards.append(Forward(anchors=anchors, target=target, is_exact=bool(named and words[0] == named.kind)))
+            target = str(FieldPath(kind=current_kind)) if current_kind else INDEX
+            # The heading "Kiln v1" is the kind itself, while "Firing a Kiln" only mentions it.
+            starts_with_kind = heading_kind is not None and words[0] == heading_kind.kind
+            forwards.append(Forward(anchors=anchors, target=target, is_exact=starts_with_kind))
 
-    # The adoption file knows the subject of a page only from its anchors.
-    if current and all(forward.target == INDEX for forward in forwards):
-        forwards.append(Forward(anchors=(current.kind.lower(),), target=str(FieldPath(kind=current)), is_exact=True))
+    # The adoption file knows the subject of a page only from its anchors, so add one if no heading has supplied it.
+    if current_kind and all(forward.target == INDEX for forward in forwards):
+        forwards.append(
+            Forward(anchors=(current_kind.kind.lower(),), target=str(FieldPath(kind=current_kind)), is_exact=True)
+        )
     return MatchedPage(
         types={},
         forwards=tuple(forwards),
-        matched=len(found),
+        matched=len(named_kinds),
         superseded=0,
         unmatched=(),
         redundant_anchors=_find_redundant_anchors(forwards),
@@ -148,7 +158,7 @@ def _find_redundant_anchors(forwards: list[Forward]) -> frozenset[str]:
 
 def _find_kind_in_name(name: str, kinds: Mapping[str, GroupVersionKind]) -> GroupVersionKind | None:
     """Return the kind that a file or folder is named after, with or without a position and a version: `2_kiln-v1`."""
-    letters = "".join(word for word in _WORD.findall(name) if not re.fullmatch(r"\d+|v\d\w*", word)).lower()
+    letters = "".join(word for word in _WORD.findall(name) if not _NUMBER_OR_VERSION.fullmatch(word)).lower()
     return next((kind for kind in kinds.values() if kind.kind.lower() == letters), None)
 
 
@@ -156,22 +166,32 @@ def _mark_underlined_titles(text: str) -> str:
     """Turn each title that is underlined in full, as in reStructuredText, into a Markdown heading."""
     lines = text.splitlines()
     for number, (title, below) in enumerate(pairwise(tuple(lines))):
-        if title[:1].isalnum() and len(below) >= len(title) and len(set(below)) == 1 and below[0] in punctuation:
-            lines[number : number + 2] = f"\n## {title}", ""
+        is_underline = len(set(below)) == 1 and below[0] in punctuation  # `=====` or `~~~~~`
+        if is_underline and title[:1].isalnum() and len(below) >= len(title):
+            lines[number] = f"\n## {title}"
+            lines[number + 1] = ""
     return "\n".join(lines) + "\n"
 
 
 def _choose_versions(text: str, page: Path, api: Api) -> dict[str, GroupVersionKind]:
     """Map the name of each kind to the group and version that a page mentions, or else to its preferred version."""
-    in_name, in_text = set(_WORD.findall(page.stem)), set(re.findall(r"[a-z0-9.-]+/v\d\w*", text))
+    file_name_words = set(_WORD.findall(page.stem))
+    mentioned_versions = set(_API_VERSION.findall(text))
 
     def rank(kind: GroupVersionKind) -> tuple[object, ...]:
-        return kind.api_version in in_text, kind.group in text, kind.version in in_name, version_priority(kind.version)
+        return (
+            kind.api_version in mentioned_versions,
+            kind.group in text,
+            kind.version in file_name_words,
+            version_priority(kind.version),
+        )
 
-    return {kind.kind: kind for kind in sorted((resource.gvk for resource in api.resources), key=rank)}
+    best_last = sorted((resource.gvk for resource in api.resources), key=rank)
+    return {kind.kind: kind for kind in best_last}
 
 
 def _match_sections(sections: tuple[PathSection, ...], api: Api) -> MatchedPage:
+    """Match a page with a section for each field path."""
     resolver = FieldPathResolver(api)
     forwards, unmatched = [], []
     described: list[Field] = []
@@ -180,12 +200,13 @@ def _match_sections(sections: tuple[PathSection, ...], api: Api) -> MatchedPage:
         if section.kind is None:
             forwards.append(Forward(anchors=section.anchors, target=INDEX, is_exact=True))
             continue
-        path, is_whole = match_path(section, resolver)
+        # If the model lacks the last fields of the section's path, `path` ends before them.
+        path, has_all_fields = match_path(section, resolver)
         target = str(path) if path else None
-        forwards.append(Forward(anchors=section.anchors, target=target, is_exact=is_whole and section.is_type))
+        forwards.append(Forward(anchors=section.anchors, target=target, is_exact=has_all_fields and section.is_type))
         if not section.is_type:
             continue
-        if path is None or not is_whole:
+        if path is None or not has_all_fields:
             reason = "the model has no such field" if path else "the model has no such kind"
             name = f"{section.kind.api_version}.{section.title}"
             unmatched.append(Unmatched(name=name, reason=reason, descriptions=0))
@@ -205,20 +226,21 @@ def _match_sections(sections: tuple[PathSection, ...], api: Api) -> MatchedPage:
 
 
 def _match_go_page(old: GoPage, api: Api) -> MatchedPage:
+    """Match a page with a section for each Go type."""
     matches = match_go_types(old.types, api)
-    superseded = sum(found[0].role == "successor" for found in matches.values())
+    superseded = sum(places[0].role == "successor" for places in matches.values())
     resolver = FieldPathResolver(api)
     described: list[Field] = []
     for go_type in old.types:
-        if found := matches.get(go_type.full_name):
-            described += _find_fields(found[0].path, go_type.described, resolver)
+        if places := matches.get(go_type.full_name):
+            described += _find_fields(places[0].path, go_type.described, resolver)
     return MatchedPage(
         types=dict(_iter_adopted_types(old, matches)),
         forwards=tuple(_iter_forwards(old, matches)),
         matched=len(matches) - superseded,
         superseded=superseded,
-        unmatched=tuple(_explain_unmatched(each) for each in old.types if each.full_name not in matches),
-        lost_comments=_find_lost_comments([each for each in old.types if each.full_name in matches], api),
+        unmatched=tuple(_explain_unmatched(go_type) for go_type in old.types if go_type.full_name not in matches),
+        lost_comments=_find_lost_comments([go_type for go_type in old.types if go_type.full_name in matches], api),
         described_fields=tuple(described),
     )
 
@@ -236,31 +258,43 @@ def _find_lost_comments(types: list[GoType], api: Api) -> tuple[str, ...]:
     """Return the names of the types that have a paragraph which is in no description of the model."""
     descriptions: set[str] = set()
     for definition in api.definitions():
-        descriptions.update(each.description for each in (definition, *definition.fields))
-    kept = " ".join(map(_strip_formatting, descriptions))
-    lost = (each.name for each in types if any(_strip_formatting(text) not in kept for text in each.comment))
+        descriptions.add(definition.description)
+        descriptions.update(field.description for field in definition.fields)
+    model_text = " ".join(map(_strip_formatting, descriptions))
+    lost = []
+    for go_type in types:
+        if any(_strip_formatting(paragraph) not in model_text for paragraph in go_type.comment):
+            lost.append(go_type.name)
     return tuple(dict.fromkeys(lost))
 
 
 def _strip_formatting(text: str) -> str:
     """Keep only the letters, since Markdown changes the punctuation, links, list numbers and `<words>` of a comment."""
-    return re.sub(r"<[^<>\s]*>|\]\([^()\s]*\)|[\W\d_]", "", text)
+    return _NOT_PROSE.sub("", text)
 
 
 def _iter_adopted_types(old: GoPage, matches: _Matches) -> Iterator[tuple[str, AdoptedType]]:
+    """Yield the fields that have each Go type, and the descriptions of the type's enum values."""
     for go_type in old.types:
-        found = [match for match in matches.get(go_type.full_name, ()) if match.path.fields]
-        values = dict(go_type.values) if any(text for _, text in go_type.values) else {}
-        paths = sorted(str(match.path) for match in found if match.role == "own")
-        key_paths = sorted(str(match.path) for match in found if match.role == "key" and values)
+        in_fields = [match for match in matches.get(go_type.full_name, ()) if match.path.fields]
+        paths = sorted(str(match.path) for match in in_fields if match.role == "own")
+        # The type of a map's keys has nothing to add but the descriptions of its values.
+        values = {}
+        key_paths = []
+        if any(description for _, description in go_type.values):
+            values = dict(go_type.values)
+            key_paths = sorted(str(match.path) for match in in_fields if match.role == "key")
         if paths or key_paths:
             yield go_type.full_name, AdoptedType(paths=tuple(paths), key_paths=tuple(key_paths), values=values)
 
 
 def _iter_forwards(old: GoPage, matches: _Matches) -> Iterator[Forward]:
-    targets = {name: str(found[0].path) for name, found in matches.items()}
+    targets = {name: str(places[0].path) for name, places in matches.items()}
     for anchors, owner in old.other_headings:
-        yield Forward(anchors=anchors, target=targets.get(owner) if owner else INDEX, is_exact=not owner)
+        if owner:  # A heading inside the section of a type.
+            yield Forward(anchors=anchors, target=targets.get(owner), is_exact=False)
+        else:
+            yield Forward(anchors=anchors, target=INDEX, is_exact=True)
     for go_type in old.types:
         target = targets.get(go_type.full_name)
         yield Forward(anchors=go_type.anchors, target=target, is_exact=target is not None)

@@ -79,13 +79,17 @@ def format_origins(
     """Return the file's content after an import that gave the model `api` and changed the `paths` of some sources."""
     updated = dict(origins)
     for name in {document.source for document in documents}:
-        own = [document for document in documents if document.source == name]
-        files = sorted({each.member for each in own if each.found and each.name not in result.skipped_files})
-        previous, location = origins.get(name, LastImport()), _checksum(min(each.location for each in own))
+        members = [document for document in documents if document.source == name]
+        readable = [document for document in members if document.name not in result.skipped_files]
+        files = tuple(sorted({document.member for document in readable if document.found}))
+        location = _checksum(min(document.location for document in members))
+        previous = origins.get(name, LastImport())
+        keeps_paths = name not in paths or paths[name] == previous.paths
         # A source that is read again from its recorded paths has no location, and keeps the recorded one.
-        if not location and previous.paths and paths.get(name, previous.paths) == previous.paths:
-            location, files = previous.location, files or list(previous.files)
-        updated[name] = replace(previous, location=location, files=tuple(files))
+        if not location and previous.paths and keeps_paths:
+            location = previous.location
+            files = files or previous.files
+        updated[name] = replace(previous, location=location, files=files)
     updated |= {name: replace(updated[name], paths=paths[name]) for name in paths.keys() & updated.keys()}
     in_model = {source.name for source in api.sources}
     # A source of which everything is hand-written is not in the model.
@@ -107,14 +111,14 @@ def find_source_at(location: str, origins: Mapping[str, LastImport]) -> str:
 
 def assign_names(documents: Sequence[InputFile], origins: Mapping[str, LastImport]) -> tuple[InputFile, ...]:
     """Give each file or folder the name that it had before, and distinct names to namesakes within one import."""
-    defaults = {each.location: each.source for each in documents if each.location}
+    defaults = {document.location: document.source for document in documents if document.location}
     known = {origin.location: name for name, origin in origins.items()}
     names = {location: known[_checksum(location)] for location in defaults if _checksum(location) in known}
     for location, default in sorted(defaults.items()):
         if location not in names:
             is_free = default not in names.values()
             names[location] = default if is_free else _qualify(location, default, {*names.values(), *origins})
-    return tuple(replace(each, source=names.get(each.location, each.source)) for each in documents)
+    return tuple(replace(document, source=names.get(document.location, document.source)) for document in documents)
 
 
 def rename_namesakes(
@@ -128,18 +132,19 @@ def rename_namesakes(
         SourceError: Such a source has no path from which to take another name.
     """
     current = project.imported
-    taken = {*(source.name for source in current.sources), *(each.source for each in documents)}
+    taken = {source.name for source in current.sources} | {document.source for document in documents}
     renamed: dict[str, str] = {}
-    readable = (each for each in documents if each.location and each.name not in result.skipped_files)
-    for name, location in sorted({(each.source, each.location) for each in readable}):
+    readable = [document for document in documents if document.location and document.name not in result.skipped_files]
+    for name, location in sorted({(document.source, document.location) for document in readable}):
         has_moved = location == STDIN or origins.get(name, LastImport()).location != _checksum(location)
-        if has_moved and not _is_next_version(name, current, result.api):
-            if location == STDIN:
-                # Another name would not help then.
-                refuse_to_replace_other_apis(project, result.api, [name], frozenset())
-                advice = f"pass --source NAME to add this one, or --source {name} to replace it"
-                raise SourceError(f"the model has a different source named {name}; {advice}", where="<stdin>")
-            renamed[name] = _qualify(location, name, {*taken, *renamed.values()})
+        if not has_moved or _is_next_version(name, current, result.api):
+            continue
+        if location == STDIN:
+            # This error comes first, because the advice below would not help with it.
+            refuse_to_replace_other_apis(project, result.api, [name], frozenset())
+            advice = f"pass --source NAME to add this one, or --source {name} to replace it"
+            raise SourceError(f"the model has a different source named {name}; {advice}", where="<stdin>")
+        renamed[name] = _qualify(location, name, {*taken, *renamed.values()})
     return renamed
 
 
@@ -149,11 +154,12 @@ def _is_next_version(name: str, current: Api, imported: Api) -> bool:
         return any((page.gvk.group, page.gvk.kind) in kinds for page in imported.resources)
     if describe_difference(current, name, imported, name):
         return False
-    old = {each.request for each in current.discovery if each.source == name}
-    new = {each.request for each in imported.operations()}
+    # More than half of its operations must remain, or of its types if it has no operations.
+    old = {operation.request for operation in current.discovery if operation.source == name}
+    new = {operation.request for operation in imported.operations()}
     if not old:
         old = {page.definitions[0].name for page in current.common if page.source == name}
-        new = {each.name for each in imported.definitions()}
+        new = {definition.name for definition in imported.definitions()}
     return not old or 2 * len(old & new) > len(old)
 
 
@@ -164,7 +170,9 @@ def _qualify(location: str, default: str, taken: Collection[str]) -> str:
 def _iter_longer_names(location: str, default: str) -> Iterator[str]:
     """Yield `b/openapi.yaml`, `apis/b/openapi.yaml` and so on, and last a name that only this location has."""
     parts = [part for part in PurePosixPath(location).parts if part != ".."]
-    yield from ("/".join(parts[-length:]) for length in range(default.count("/") + 2, len(parts) + 1))
+    default_length = len(default.split("/"))
+    for length in range(default_length + 1, len(parts) + 1):
+        yield "/".join(parts[-length:])
     yield f"{default}-{_checksum(location)}"
 
 
@@ -192,7 +200,10 @@ def refuse_doubtful_removals(documents: Sequence[InputFile], result: ImportResul
     sources = {source.name: source for source in current.sources}
     for document in documents:
         error, source = result.skipped_files.get(document.name), sources.get(document.source)
-        if error and source and _is_new(error, document, source) and any(list_removals(current, merged, source.name)):
+        if not error or not source or not _is_new_error(error, document, source):
+            continue
+        removals = list_removals(current, merged, source.name)
+        if removals.kinds or removals.operations or removals.types:
             advice = "The import would remove content that may be in it, so nothing was changed. Fix or move the file."
             raise _add_advice(error, advice)
 
@@ -201,9 +212,11 @@ def _add_advice(error: SourceError, advice: str) -> SourceError:
     return SourceError(f"{error.message.rstrip('.')}. {advice}", where=error.where, pointer=error.pointer)
 
 
-def _is_new(error: SourceError, document: InputFile, source: Source) -> bool:
+def _is_new_error(error: SourceError, document: InputFile, source: Source) -> bool:
     """Return whether the previous import of a source did not leave a file out for the same reason."""
     name = PurePosixPath(document.member).name
-    return not any(
-        each.what.partition(":")[0] == name and each.explanation == error.message for each in source.left_out
-    )
+    for omission in source.left_out:
+        file_name, _, _ = omission.what.partition(":")
+        if file_name == name and omission.explanation == error.message:
+            return False
+    return True

@@ -33,10 +33,11 @@ def describe_difference(current: Api, old: str, imported: Api, new: str) -> str:
     before, after = _find_rest_source(current, old), _find_rest_source(imported, new)
     if before is None or after is None:
         return ""
-    titles = [_normalize_title(source) for source in (before, after)]
-    if all(titles) and titles[0] != titles[1]:
+    old_title, new_title = _normalize_title(before), _normalize_title(after)
+    if old_title and new_title and old_title != new_title:
         return f"another title ({after.title!r}, not {before.title!r})"
-    old_urls, new_urls = (set(map(_normalize_url, source.servers)) for source in (before, after))
+    old_urls = set(map(_normalize_url, before.servers))
+    new_urls = set(map(_normalize_url, after.servers))
     if old_urls and new_urls and old_urls.isdisjoint(new_urls):
         return f"another server ({after.servers[0].url}, not {before.servers[0].url})"
     return ""
@@ -63,7 +64,8 @@ def refuse_to_replace_other_apis(
                     f"has {difference}, but would replace {format_list(specific, _NAMED)} of the source {old}"
                 )
 
-        for old, problem in clashes.items():
+        if clashes:
+            old, problem = next(iter(clashes.items()))
             advice = "To keep both, give each its own project."
             if len(clashes) == 1:
                 advice += f" If it is the next release, {_advise_replacing(project, old, new)}."
@@ -97,6 +99,7 @@ def _normalize_title(source: Source) -> list[str]:
 
 
 def _normalize_url(server: Server) -> str:
+    """Turn `https://API.example.com/v1.41/` into `api.example.com/v1`."""
     url = server.url
     for variable in server.variables:
         url = url.replace(f"{{{variable.name}}}", variable.default)

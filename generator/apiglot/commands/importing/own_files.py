@@ -9,6 +9,7 @@ from __future__ import annotations
 
 import re
 from collections.abc import Collection, Iterable
+from itertools import chain
 
 from msgspec.structs import replace
 
@@ -24,6 +25,7 @@ from apiglot.model.storage.files import ApiFile, format_file, index_files, split
 from apiglot.workspace.state import ProjectState
 
 _SOURCE_LINE = re.compile(rb"^source:[ \t]+[^\s#]+[ \t]*(?:\r?\n|(?=#)|\Z)", re.MULTILINE)
+"""`source: kubernetes` with its line break, or up to a comment, which stays."""
 _MIN_SHARE_OF_BUILT_IN_TEXTS = 0.25
 """Each release of the site has over two thirds of these texts, and Kubernetes' own documents have none."""
 
@@ -34,7 +36,7 @@ def mark_own_files(project: ProjectState, baseline: ImportBaseline, imported: Ap
     imported_types = {definition.name for definition in imported.definitions()}
     paths, stems = index_files(project.model_texts), Stems(current)
     files: dict[str, bytes] = {}
-    emptied = set()
+    emptied_sources = set()
     for source in current.sources:
         if source.name in baseline.sources or source.format == "crd" or not source.name:
             continue
@@ -45,9 +47,9 @@ def mark_own_files(project: ProjectState, baseline: ImportBaseline, imported: Ap
             files |= {path: _SOURCE_LINE.sub(b"", project.model_files[path], count=1) for path in unrecorded}
             has_operations = any(operation.source == source.name for operation in current.discovery)
             if len(unrecorded) == len(pages) and not has_operations:
-                emptied.add(source.name)
-    if emptied:
-        files[paths["api"]] = _remove_sources(project, paths["api"], emptied)
+                emptied_sources.add(source.name)
+    if emptied_sources:
+        files[paths["api"]] = _remove_sources(project, paths["api"], emptied_sources)
     return files
 
 
@@ -70,7 +72,7 @@ def _were_never_imported(project: ProjectState, pages: dict[str, Page]) -> bool:
 
 def _index_descriptions(pages: Iterable[Page]) -> dict[tuple[str, str], str]:
     descriptions = {}
-    for definition in (definition for page in pages for definition in page.definitions):
+    for definition in chain.from_iterable(page.definitions for page in pages):
         descriptions[definition.name, ""] = definition.description
         for field in definition.fields:
             descriptions[definition.name, field.name] = field.description
@@ -90,17 +92,17 @@ def forget_borrowed_parameters(baseline: ImportBaseline, api: Api) -> ImportBase
 
     The import of a CRD records the parameters that it borrows, unless they are known to be hand-written.
     """
-    described = {source.name for source in api.sources if source.format != "crd"}
-    own_keys, imported_keys = set(), set()
+    openapi_sources = {source.name for source in api.sources if source.format != "crd"}
+    handwritten_keys, imported_keys = set(), set()
     for page in api.resources:
         keys = {key for operation in page.operations for key in operation.parameters}
         if not page.source:
-            own_keys |= keys
-        elif page.source in described:
+            handwritten_keys |= keys
+        elif page.source in openapi_sources:
             imported_keys |= keys
     for operation in api.discovery:
         imported_keys.update(operation.parameters)
-    forgotten = {("parameters", key) for key in own_keys - imported_keys}
+    forgotten = {("parameters", key) for key in handwritten_keys - imported_keys}
     digests = {location: digest for location, digest in baseline.digests.items() if location not in forgotten}
     return replace(baseline, digests=digests)
 

@@ -121,9 +121,10 @@ def plan_import(project: ProjectState, request: ImportRequest) -> Import:
     baseline = read_baseline(project)
     sources = _import_sources(project, request, documents)
     marked_files = own_files.mark_own_files(project, baseline, sources.result.api)
-    # Sources are named after those of the model, which has one less once these files are marked.
-    state = own_files.open_with_files(project, marked_files) if marked_files else project
+    state = project
     if marked_files:
+        state = own_files.open_with_files(project, marked_files)
+        # Sources are named after those of the model, which has one less once these files are marked.
         sources = _import_sources(state, request, documents)
         baseline = own_files.forget_borrowed_parameters(baseline, state.imported)
 
@@ -136,18 +137,12 @@ def plan_import(project: ProjectState, request: ImportRequest) -> Import:
     if _supplies_nothing(merged, state.imported):
         return replace(_plan_shadowed_import(project, request, sources, review), differences=differences)
 
-    guard = EditGuard(state, finder, merged)
-    paths = [document.path for document in sources.documents if document.path]
-    guard.protect(request.edits, paths if len(paths) == len(sources.documents) else ())
-    if not request.keeps_handwritten:
-        handwritten = select_handwritten(state.imported, finder.is_handwritten)
-        guard.back_up_replaced(shadowing.list_shadowing_files(state.imported, handwritten, sources.result.api))
+    guard = _protect_edits(state, request, sources, finder, merged)
     plan = plan_model(state, merged.api, guard.files | follow_moved_texts(state, merged.api))
     if marked_files:
         plan = own_files.include_files(plan, project, marked_files)
-    # If the import is interrupted, an edit must already be in its overlay, and no old value may look like an edit.
-    changed = sorted(plan.changed, key=lambda file: (file.path == BASELINE_FILE, file.path not in guard.files))
-    plan = replace(plan, changed=tuple(changed), last=_plan_origins(state, request, sources, merged.api))
+    changed = _sort_for_writing(plan.changed, guard)
+    plan = replace(plan, changed=changed, last=_plan_origins(state, request, sources, merged.api))
 
     lines = (*sources.lines, *describe_import(state, sources.result, merged.api, sources.names))
     notices: list[str] = []
@@ -159,6 +154,28 @@ def plan_import(project: ProjectState, request: ImportRequest) -> Import:
         notices.append("marked as hand-written: the files that named a source, but that no import wrote")
     lines += tuple(map(StatusLine, (*notices, *guard.notices)))
     return replace(_create_import(project, merged.api, plan, sources, lines + review), differences=differences)
+
+
+def _protect_edits(
+    project: ProjectState, request: ImportRequest, sources: _Sources, finder: EditFinder, merged: MergedModel
+) -> EditGuard:
+    """Apply the request's policy for manual edits, and return the guard with its files and notices."""
+    guard = EditGuard(project, finder, merged)
+    paths = [document.path for document in sources.documents if document.path]
+    # Git's history can confirm an edit only if no document comes from a cluster or from standard input.
+    guard.protect(request.edits, paths if len(paths) == len(sources.documents) else ())
+    if not request.keeps_handwritten:
+        handwritten = select_handwritten(project.imported, finder.is_handwritten)
+        guard.back_up_replaced(shadowing.list_shadowing_files(project.imported, handwritten, sources.result.api))
+    return guard
+
+
+def _sort_for_writing(files: tuple[File, ...], guard: EditGuard) -> tuple[File, ...]:
+    """Put the overlays first, then the model files, and the baseline last.
+
+    If the import is interrupted, an edit must already be in its overlay, and no old value may look like an edit.
+    """
+    return tuple(sorted(files, key=lambda file: (file.path == BASELINE_FILE, file.path not in guard.files)))
 
 
 def _import_sources(project: ProjectState, request: ImportRequest, documents: tuple[InputFile, ...]) -> _Sources:
@@ -187,7 +204,9 @@ def _import_sources(project: ProjectState, request: ImportRequest, documents: tu
         # Standard input has no other name to take, and needs none with --only, which removes nothing.
         candidates = [document for document in candidates if document.path]
     if renamed := origins.rename_namesakes(candidates, known, project, result):
-        documents = tuple(replace(each, source=renamed.get(each.source, each.source)) for each in documents)
+        documents = tuple(
+            replace(document, source=renamed.get(document.source, document.source)) for document in documents
+        )
         result = import_documents(documents, only=request.only, options=options)
     if request.only and result.unmatched:
         names = ", ".join(result.unmatched)
@@ -204,11 +223,13 @@ def _merge(project: ProjectState, request: ImportRequest, sources: _Sources, fin
     """Merge an import into the model, unless that would replace another API or remove content by mistake."""
     current, imported = project.imported, sources.result.api
     # Earlier releases let two APIs overwrite each other, and stopped tracking the loser. Such imports still work.
-    untracked = {each.name for each in current.sources if not sources.known.get(each.name, origins.LastImport()).paths}
+    tracked = {name for name, origin in sources.known.items() if origin.paths}
+    untracked = {source.name for source in current.sources} - tracked
     refuse_to_replace_other_apis(project, imported, sources.names - untracked, sources.names)
 
     if not request.keeps_handwritten:
         current = shadowing.hand_over_to_import(current, imported)
+    # A selection adds to its source, and replaces only an earlier release under another name.
     replaced = sources.continued if request.only else sources.names
     marked = mark_mixed_sources(current, imported, replaced)
     merged = merge_import(current, marked, replaced, finder.is_handwritten, sources.result.alternative_keys)

@@ -36,8 +36,11 @@ def list_shadowed_parts(
     for name in sorted(origins.keys() & sources):
         owners |= dict.fromkeys(origins[name].shadowed, name)
     owners |= index_parts(imported)
-    own_parts = sorted(index_parts(handwritten))
-    return {name: tuple(part for part in own_parts if owners.get(part) == name) for name in sources}
+    handwritten_parts = sorted(index_parts(handwritten))
+    shadowed = {}
+    for name in sources:
+        shadowed[name] = tuple(part for part in handwritten_parts if owners.get(part) == name)
+    return shadowed
 
 
 def list_shadowing_files(current: Api, handwritten: Api, imported: Api) -> list[str]:
@@ -56,14 +59,16 @@ def list_shadowing_files(current: Api, handwritten: Api, imported: Api) -> list[
 def predates_shadowing(project: ProjectState) -> bool:
     """Return whether the model is from 0.7.0 or earlier, in which `--discard-edits` replaced hand-written parts."""
     path = index_files(project.model_texts).get("api")
-    number = read_format(project.model_texts[path], f"{project.config.paths.model}/{path}") if path else None
+    if not path:
+        return False
+    number = read_format(project.model_texts[path], f"{project.config.paths.model}/{path}")
     return number is not None and number < _FIRST_FORMAT_WITH_SHADOWING
 
 
 def hand_over_to_import(current: Api, imported: Api) -> Api:
     """Return a model in which no hand-written kind, type or operation shadows one of an import."""
     sources_of_kinds = {page.gvk: page.source for page in imported.resources}
-    sources_of_types = {each.name: page.source for page in imported.pages() for each in page.definitions}
+    sources_of_types = {definition.name: page.source for page in imported.pages() for definition in page.definitions}
     requests = {operation.request for operation in imported.operations()}
 
     def hand_over(page: _Page, source_of_kind: str = "") -> _Page:
@@ -79,5 +84,7 @@ def hand_over_to_import(current: Api, imported: Api) -> Api:
         current,
         resources=tuple(hand_over(page, sources_of_kinds.get(page.gvk, "")) for page in current.resources),
         common=tuple(map(hand_over, current.common)),
-        discovery=tuple(each for each in current.discovery if each.source or each.request not in requests),
+        discovery=tuple(
+            operation for operation in current.discovery if operation.source or operation.request not in requests
+        ),
     )

@@ -10,6 +10,7 @@ from __future__ import annotations
 
 import re
 from collections.abc import Iterator, Sequence
+from itertools import product
 from typing import NamedTuple
 
 from msgspec.structs import replace
@@ -47,9 +48,11 @@ class Succession:
         self._vanished = list_vanished_sources(project)
         stored = [source.name for source in project.imported.sources]
         names = {document.source for document in documents}
-        self._new = sorted({document.source for document in documents if document.location}.difference(stored))
+        self._new_names = sorted({document.source for document in documents if document.location}.difference(stored))
         """The names that were taken from a file or a folder, and that the model does not have."""
-        self._old = [name for name in stored if name and name not in names and self._is_selected(name, only)]
+        not_imported = [name for name in stored if name and name not in names]
+        self._old_names = [name for name in not_imported if self._is_selected(name, only)]
+        """The sources of the model that one of the new names may replace."""
 
     def _is_selected(self, source: str, only: Sequence[Selector]) -> bool:
         """Return whether the import covers all kinds of a source. Otherwise `--only` would mix two releases."""
@@ -63,7 +66,8 @@ class Succession:
 
     def guess(self) -> dict[str, str]:
         """Map new names to stored ones by their spelling alone. A right guess saves importing the documents twice."""
-        pairs = [(new, old) for new in self._new for old in self._old if self._has_like_name(new, old, RELEASE)]
+        candidates = product(self._new_names, self._old_names)
+        pairs = [(new, old) for new, old in candidates if self._has_similar_name(new, old, RELEASE)]
         return _keep_unambiguous(pairs)
 
     def confirm(self, imported: Api, guess: dict[str, str]) -> dict[str, str]:
@@ -75,14 +79,14 @@ class Succession:
             imported: The model from importing the documents under the guessed names.
             guess: The result of `guess`.
         """
-        if not (self._new and self._old):
+        if not (self._new_names and self._old_names):
             return {}
-        before = {old: _describe_content(self._project.imported, old) for old in self._old}
+        before = {old: _describe_content(self._project.imported, old) for old in self._old_names}
         pairs = []
-        for new in self._new:
+        for new in self._new_names:
             name = guess.get(new, new)
             after = _describe_content(imported, name)
-            for old in self._old:
+            for old in self._old_names:
                 is_other_api = describe_difference(self._project.imported, old, imported, name)
                 if not is_other_api and self._continues(new, old, before[old], after):
                     pairs.append((new, old))
@@ -90,41 +94,44 @@ class Succession:
 
     def rename(self, names: dict[str, str]) -> tuple[InputFile, ...]:
         """Return the documents under their stored names."""
-        return tuple(replace(each, source=names.get(each.source, each.source)) for each in self._documents)
+        return tuple(
+            replace(document, source=names.get(document.source, document.source)) for document in self._documents
+        )
 
     def _continues(self, new: str, old: str, before: _Content, after: _Content) -> bool:
+        """Return whether the source `new`, with the content `after`, is the next version of `old`."""
         shared = len(before.items & after.items)
         keeps_most = 2 * shared > len(before.items)
         # A release can move every kind to another version.
-        kept_kinds = len(before.kinds & after.kinds) / max(len(before.kinds), 1)
+        share_of_kinds = len(before.kinds & after.kinds) / max(len(before.kinds), 1)
         documents = [document for document in self._documents if document.source == new]
         # Standard input has no path, and is never a moved file.
         has_moved = old in self._vanished and all(document.path for document in documents)
-        if self._has_like_name(new, old, RELEASE) or (has_moved and self._shares_a_file(documents, old)):
-            return keeps_most or kept_kinds >= _HALF
+        if self._has_similar_name(new, old, RELEASE) or (has_moved and self._shares_a_file(documents, old)):
+            return keeps_most or share_of_kinds >= _HALF
         # Half is not enough here: a file with one of two kinds may be only a part of the missing source.
         if has_moved:
-            return keeps_most or kept_kinds > _HALF
+            return keeps_most or share_of_kinds > _HALF
         # Files such as `kettle-v1.yaml` and `kettle-v2.yaml` may stand side by side, so the versions have to agree.
-        is_alike = _is_other_release(before.source, after.source) or self._has_like_name(new, old, _NUMBER)
+        is_alike = _is_other_release(before.source, after.source) or self._has_similar_name(new, old, _NUMBER)
         return is_alike and keeps_most and 2 * shared > len(after.items)
 
     def _shares_a_file(self, documents: Sequence[InputFile], old: str) -> bool:
         files = read_origins(self._project).get(old, LastImport()).files
         return any(document.member in files for document in documents)
 
-    def _has_like_name(self, new: str, old: str, number: re.Pattern[str]) -> bool:
+    def _has_similar_name(self, new: str, old: str, number: re.Pattern[str]) -> bool:
         """Return whether a name differs from that of a source, or of its files, only in its numbers."""
-        names = [old, *self._tracked.get(old, ())]
+        old_spellings = [old, *self._tracked.get(old, ())]
         locations = {document.location for document in self._documents if document.source == new}
-        spellings = {new, *locations}
+        new_spellings = {new, *locations}
         if old not in self._tracked:
             # The name of a folder can start with that of someone's checkout.
-            names.append(old.split("/", 1)[-1])
+            old_spellings.append(old.split("/", 1)[-1])
             if not any(is_in_repository(self._project, location) for location in locations):
-                spellings.add(new.split("/", 1)[-1])
-        stripped = {_strip_numbers(name, number) for name in names}
-        return any(_strip_numbers(spelling, number) in stripped for spelling in spellings)
+                new_spellings.add(new.split("/", 1)[-1])
+        stripped = {_strip_numbers(name, number) for name in old_spellings}
+        return any(_strip_numbers(spelling, number) in stripped for spelling in new_spellings)
 
     def describe(self, names: dict[str, str]) -> Iterator[StatusLine]:
         """Yield a line for each replaced source, and one more if the settings would undo the replacement."""
@@ -158,5 +165,5 @@ def _describe_content(api: Api, source: str) -> _Content:
     return _Content(
         kinds=frozenset((kind.group, kind.kind) for kind in kinds),
         items=frozenset(kinds or specific or requests or types),
-        source=next((each for each in api.sources if each.name == source), None),
+        source=next((candidate for candidate in api.sources if candidate.name == source), None),
     )

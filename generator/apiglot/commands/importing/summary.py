@@ -1,9 +1,14 @@
-"""Summarize an import for the user."""
+"""Summarize an import for the user, in lines such as `removed: 1 field that the source no longer has: Lamp.watts`.
+
+Three models occur here: `current` is the project's model before the import, `api` the one after it, and `imported` that
+of the imported documents alone.
+"""
 
 from __future__ import annotations
 
 import shlex
 from collections.abc import Collection, Iterator
+from typing import NamedTuple
 
 from msgspec.structs import replace
 
@@ -55,6 +60,7 @@ def _describe_effects(project: ProjectState, result: ImportResult, api: Api, sou
 def _warn_of_incomplete_operations(whole: Api, public: Api) -> Iterator[str]:
     if requests := list_incomplete_operations(whole, public):
         remedy = "remove the mark if clients need that part"
+        # Suggest the setting only if it would help.
         if list_incomplete_operations(whole, withhold_internal(whole, show="used-types").api) != requests:
             remedy = "to publish the marked types that public operations use, set `show_internal: used-types`"
         yield f"x-internal withholds a body or a required field of {format_list(requests, 10)}; {remedy}"
@@ -72,33 +78,34 @@ def _describe_internal_parts(api: Api, withheld: Withheld) -> Iterator[str]:
     if counts := [format_count(len(names), noun) for noun, names in parts.items() if names]:
         yield f"not published because of x-internal: {', '.join(counts)}; to publish them, set `show_internal: true`"
     for source in withheld.api.sources:
-        for scheme in (each for each in source.security_schemes if each.internal):
+        internal_schemes = [scheme for scheme in source.security_schemes if scheme.internal]
+        for scheme in internal_schemes:
             yield f"the security scheme {scheme.name} is published despite x-internal, since an operation has no other"
 
 
 def _list_servers(api: Api) -> set[str]:
-    return {each.url for source in api.sources for each in source.servers}
+    return {server.url for source in api.sources for server in source.servers}
 
 
 def _list_schemes(api: Api) -> set[str]:
-    return {each.name for source in api.sources for each in source.security_schemes}
+    return {scheme.name for source in api.sources for scheme in source.security_schemes}
 
 
 def describe_kept_parts(imported: Api, merged: MergedModel) -> str:
     """Return a line that counts the hand-written parts that take the place of the source's, or "" if there are none."""
-    own = merged.handwritten
-    own_types = set(match_types(imported, own).values())
+    handwritten = merged.handwritten
+    kept_types = set(match_types(imported, handwritten).values())
     kinds = {page.gvk for page in imported.resources}
     requests = {operation.request for operation in imported.operations()}
-    own_kinds = [page for page in own.resources if page.gvk in kinds]
-    for page in own_kinds:
-        own_types -= {definition.name for definition in page.definitions}
+    kept_kinds = [page for page in handwritten.resources if page.gvk in kinds]
+    for page in kept_kinds:
+        kept_types -= {definition.name for definition in page.definitions}
     # The operations of a CRD are derived, and use the parameters of the project anyway.
     has_parameters = any(source.format != "crd" for source in imported.sources)
     parts: dict[str, Collection[str]] = {
-        "kind": [page.kind for page in own_kinds],
-        "type": [name.rpartition(".")[2] for name in own_types],
-        "operation": [operation.request for operation in own.discovery if operation.request in requests],
+        "kind": [page.kind for page in kept_kinds],
+        "type": [name.rpartition(".")[2] for name in kept_types],
+        "operation": [operation.request for operation in handwritten.discovery if operation.request in requests],
         "parameter": merged.replaced_parameters if has_parameters else (),
     }
     counts = [_count_and_name(names, noun) for noun, names in parts.items() if names]
@@ -113,20 +120,21 @@ def _count_and_name(names: Collection[str], noun: str) -> str:
 def describe_missing_types(whole: Api, merged: MergedModel, config: ConfigFile) -> Iterator[str]:
     """Yield the selectors that would add the types that the imported pages refer to, but cannot show."""
     known = {definition.name for definition in merged.api.definitions()} | config.links.keys()
-    names: dict[str, list[str]] = {}
+    types_by_selector: dict[str, list[str]] = {}
     for name, selector in find_missing_types(whole, merged.imported.pages(), known).items():
-        names.setdefault(str(selector), []).append(name.rpartition(".")[2])
-    for text, types in names.items():
+        types_by_selector.setdefault(str(selector), []).append(name.rpartition(".")[2])
+    for text, types in types_by_selector.items():
         yield f"not selected: {format_list(types, _NAMED_KINDS)}; to show the fields, add --only {text}"
 
 
 def describe_twins(merged: MergedModel) -> Iterator[str]:
     """Yield a line for each parameter with a key like `limit.2`, because the hand-written one has another schema."""
-    own = {parameter.key: parameter for parameter in merged.handwritten.parameters}
+    handwritten = {parameter.key: parameter for parameter in merged.handwritten.parameters}
     for parameter in merged.imported.parameters:
         key, _, number = parameter.key.rpartition(".")
-        differences = list_schema_differences(own[key], parameter) if key in own and number.isdigit() else ()
-        if differences:
+        if key not in handwritten or not number.isdigit():
+            continue
+        if differences := list_schema_differences(handwritten[key], parameter):
             yield f"imported as {parameter.key}: the hand-written parameter {key} differs in {', '.join(differences)}"
 
 
@@ -134,7 +142,8 @@ def describe_unlisted_sources(api: Api, config: ConfigFile, imported: frozenset[
     """After an import of the `sources` setting, name the other sources, whose pages stay."""
     for source in api.sources:
         pages = [page.definitions[0].short_name for page in api.pages() if page.source == source.name]
-        names = [*dict.fromkeys(pages), *(each.request for each in api.discovery if each.source == source.name)]
+        requests = [operation.request for operation in api.discovery if operation.source == source.name]
+        names = [*dict.fromkeys(pages), *requests]
         if names and source.name not in imported and source.name not in config.sources:
             yield (
                 f"kept: {format_list(names, _NAMED_KINDS)} of the source {source.name}, which apiglot.yml does not "
@@ -142,38 +151,52 @@ def describe_unlisted_sources(api: Api, config: ConfigFile, imported: frozenset[
             )
 
 
-def list_removals(current: Api, api: Api, source: str = "") -> tuple[list[str], list[str], list[str]]:
+class Removals(NamedTuple):
+    """The names of the parts that an import removes."""
+
+    kinds: list[str]
+    operations: list[str]
+    types: list[str]
+
+
+def list_removals(current: Api, api: Api, source: str = "") -> Removals:
     """Return the kinds, operations and types that an import removes, from one source or all.
 
     The operations and types on the page of a removed kind are not listed with it.
     """
-    kinds = {page.gvk for page in api.resources}
-    requests = {each.request for each in api.operations()}
-    types = {each.name for each in api.definitions()}
-    resources = [page for page in current.resources if source in {"", page.source}]
-    staying = [page for page in resources if page.gvk in kinds]
-    common = [page for page in current.common if source in {"", page.source}]
-    operations = [each for page in staying for each in page.operations]
-    operations += [each for each in current.discovery if not source or each.source in {"", source}]
+    new_kinds = {page.gvk for page in api.resources}
+    new_requests = {operation.request for operation in api.operations()}
+    new_types = {definition.name for definition in api.definitions()}
+
+    resources, common, operations_without_kind = current.resources, current.common, current.discovery
+    if source:
+        resources = tuple(page for page in resources if page.source == source)
+        common = tuple(page for page in common if page.source == source)
+        operations_without_kind = tuple(
+            operation for operation in current.discovery if operation.source in {"", source}
+        )
+    staying = [page for page in resources if page.gvk in new_kinds]
+    operations = [operation for page in staying for operation in page.operations]
+    operations += operations_without_kind
     pages: list[Page] = [*staying, *common]
-    definitions = [each for page in pages for each in page.definitions]
-    return (
-        [str(page.gvk) for page in resources if page.gvk not in kinds],
-        [each.request for each in operations if each.request not in requests],
-        [each.short_name for each in definitions if each.name not in types],
+    definitions = [definition for page in pages for definition in page.definitions]
+    return Removals(
+        kinds=[str(page.gvk) for page in resources if page.gvk not in new_kinds],
+        operations=[operation.request for operation in operations if operation.request not in new_requests],
+        types=[definition.short_name for definition in definitions if definition.name not in new_types],
     )
 
 
 def _describe_other_removals(current: Api, api: Api) -> Iterator[str]:
-    _, operations, types = list_removals(current, api)
-    staying = {each.name: {field.name for field in each.fields} for each in api.definitions()}
+    removals = list_removals(current, api)
+    new_types = {definition.name: definition for definition in api.definitions()}
     fields = []
     for owner in current.definitions():
         # The fields of a removed type are not listed.
-        if owner.name in staying:
-            removed = [field.name for field in owner.fields if field.name not in staying[owner.name]]
-            fields += [f"{owner.short_name}.{name}" for name in removed]
-    for noun, names in (("operation", operations), ("type", types), ("field", fields)):
+        if owner.name in new_types:
+            staying = {field.name for field in new_types[owner.name].fields}
+            fields += [f"{owner.short_name}.{field.name}" for field in owner.fields if field.name not in staying]
+    for noun, names in (("operation", removals.operations), ("type", removals.types), ("field", fields)):
         # The versions of a kind have types of the same name.
         if distinct := dict.fromkeys(names):
             yield f"removed: {format_count(len(distinct), noun)} that the source no longer has: {', '.join(distinct)}"
@@ -188,22 +211,23 @@ def describe_takeovers(current: Api, imported: Api, sources: frozenset[str]) -> 
 def find_takeovers(current: Api, imported: Api, sources: frozenset[str]) -> dict[str, list[str]]:
     """Return the kinds, and the differing types and operations, that an import takes from each other source."""
     kinds = {page.gvk for page in imported.resources}
-    types = {each.name: each for each in imported.definitions()}
-    requests = {each.request for each in imported.operations()}
+    types = {definition.name: definition for definition in imported.definitions()}
+    requests = {operation.request for operation in imported.operations()}
     sources_of_kinds = {page.source for page in current.resources}
     taken: dict[str, list[str]] = {}
     for page in current.pages():
         if isinstance(page, Resource) and page.gvk in kinds:
             names = [str(page.gvk)]
         else:
-            pairs = ((each, types[each.name]) for each in page.definitions if each.name in types)
+            shared = [definition for definition in page.definitions if definition.name in types]
             has_kinds = page.source in sources_of_kinds
-            names = [old.short_name for old, new in pairs if _is_other_type(old, new, only_fields=has_kinds)]
+            names = [old.short_name for old in shared if _is_other_type(old, types[old.name], only_fields=has_kinds)]
         taken.setdefault(page.source, []).extend(names)
     for operation in current.discovery:
         if operation.request in requests and operation.tag:
             taken.setdefault(operation.source, []).append(operation.request)
-    return {source: names for source, names in sorted(taken.items()) if names and source and source not in sources}
+    taken.pop("", None)  # The hand-written parts.
+    return {source: taken[source] for source in sorted(taken.keys() - sources) if taken[source]}
 
 
 def _is_other_type(old: Definition, new: Definition, *, only_fields: bool) -> bool:
@@ -237,14 +261,14 @@ def _iter_descriptions(api: Api) -> Iterator[str]:
     for parameter in api.parameters:
         yield from _iter_nested_descriptions(parameter)
     for definition in api.definitions():
-        for facts in (definition, *definition.fields):
-            yield from _iter_nested_descriptions(facts)
+        for schema in (definition, *definition.fields):
+            yield from _iter_nested_descriptions(schema)
 
 
-def _iter_nested_descriptions(facts: Facts) -> Iterator[str]:
-    yield facts.description
-    if facts.items:
-        yield from _iter_nested_descriptions(facts.items)
+def _iter_nested_descriptions(schema: Facts) -> Iterator[str]:
+    yield schema.description
+    if schema.items:
+        yield from _iter_nested_descriptions(schema.items)
 
 
 def _explain_missing_kinds(result: ImportResult) -> str:
@@ -265,34 +289,42 @@ def _describe_removed_kinds(current: Api, api: Api) -> Iterator[str]:
     if not removed:
         return
     names = ", ".join(map(str, sorted(removed)))
-    # These sources lost every kind that they had.
-    others = sorted({*removed.values()} - {page.source for page in current.resources if page.gvk in staying})
-    advice = f"; if this is not the next version of {', '.join(others)}, import each under its own --source name"
+    sources_with_kinds = {page.source for page in current.resources if page.gvk in staying}
+    emptied = sorted(set(removed.values()) - sources_with_kinds)
+    advice = f"; if this is not the next version of {', '.join(emptied)}, import each under its own --source name"
     count = format_count(len(removed), "kind")
-    yield f"removed: {count} that the source no longer has: {names}{advice if others else ''}"
+    yield f"removed: {count} that the source no longer has: {names}{advice if emptied else ''}"
 
 
-def _describe_kept_sources(current: Api, api: Api, brought: frozenset[str], config: ConfigFile) -> Iterator[str]:
+def _describe_kept_sources(
+    current: Api, api: Api, imported_sources: frozenset[str], config: ConfigFile
+) -> Iterator[str]:
     """Warn a user who may have meant to replace a source, but imported it under a new file name."""
     # A source that apiglot.yml lists, or that the model already has, cannot be the next version of another one.
-    new = brought - {source.name for source in current.sources} - config.sources.keys()
+    new_sources = imported_sources - {source.name for source in current.sources} - config.sources.keys()
+    # A new source may be meant to replace any other of its format, whatever the version of that format is.
     formats = {source.name: source.format.partition("-")[0] for source in api.sources}
-    meant = {formats[name] for name in new if name in formats}
-    names = [name for name, form in formats.items() if form in meant and name not in brought]
+    new_formats = {formats[name] for name in new_sources if name in formats}
+    names = [name for name, form in formats.items() if form in new_formats and name not in imported_sources]
     if not names:
         return
-    sources = [page.source for page in api.resources] + [page.source for page in api.common]
-    sources += [source for source, _ in {(each.source, operation_stem(each)) for each in api.discovery}]
-    pages = format_count(sum(map(sources.count, names)), "page")
-    document = "this document" if len(new) == 1 else "one of these documents"
-    again = "it" if len(new) == 1 else "that one"
+    pages = format_count(_count_pages(api, names), "page")
+    document = "this document" if len(new_sources) == 1 else "one of these documents"
+    pronoun = "it" if len(new_sources) == 1 else "that one"
     if len(names) == 1:
         yield (
             f"kept: {pages} of the source {names[0]}; "
-            f"if {document} replaces it, import {again} with --source {shlex.quote(names[0])}"
+            f"if {document} replaces it, import {pronoun} with --source {shlex.quote(names[0])}"
         )
         return
     yield (
         f"kept: {pages} of the sources {format_list(names, _NAMED_SOURCES)}; "
-        f"if {document} replaces one of them, import {again} with --source NAME"
+        f"if {document} replaces one of them, import {pronoun} with --source NAME"
     )
+
+
+def _count_pages(api: Api, sources: Collection[str]) -> int:
+    type_pages = [page for page in api.pages() if page.source in sources]
+    operations = [operation for operation in api.discovery if operation.source in sources]
+    operation_pages = {(operation.source, operation_stem(operation)) for operation in operations}
+    return len(type_pages) + len(operation_pages)

@@ -17,7 +17,7 @@ from apiglot.files.plan import relative_path
 from apiglot.sources import InputFile
 from apiglot.sources.selection import has_unselected_parts
 from apiglot.workspace.source_files import find_source_files, find_source_folders, read_documents
-from apiglot.workspace.state import ProjectState, path_in_repository
+from apiglot.workspace.state import ProjectState, find_repository_top
 
 
 def list_tracked_sources(project: ProjectState) -> dict[str, tuple[str, ...]]:
@@ -48,8 +48,11 @@ def list_missing_sources(project: ProjectState) -> dict[str, str]:
 
 def list_vanished_sources(project: ProjectState) -> set[str]:
     """Return the tracked sources of which no path is left."""
-    tracked = list_tracked_sources(project)
-    return {name for name, paths in tracked.items() if not any(source_exists(project.root, each) for each in paths)}
+    vanished = set()
+    for name, paths in list_tracked_sources(project).items():
+        if not any(source_exists(project.root, path) for path in paths):
+            vanished.add(name)
+    return vanished
 
 
 def can_import(project: ProjectState) -> bool:
@@ -93,7 +96,10 @@ def read_tracked_sources(project: ProjectState, *, skip_missing: bool) -> Iterat
         advice = "pass a document to `apiglot import`, or add `sources: {NAME: PATH}`"
         raise ConfigError(f"no sources are configured; {advice}", where=FILE_NAME)
     for name, paths in tracked.items():
-        for path in () if name in skipped else paths:
+        if name in skipped:
+            continue
+        for path in paths:
+            # `read_documents` finds the name of a configured source itself.
             yield from read_documents(str(root / path), config, root, "" if name in config.sources else name)
 
 
@@ -107,7 +113,7 @@ def read_tracked_source(project: ProjectState, name: str) -> tuple[InputFile, ..
     if reason := dict(iter_unchecked_sources(project)).get(name):
         raise ConfigError(reason)
     documents = keep_separate_sources(project, read_tracked_sources(project, skip_missing=True))
-    return tuple(each for each in documents if each.source == name)
+    return tuple(document for document in documents if document.source == name)
 
 
 def keep_separate_sources(project: ProjectState, documents: Iterable[InputFile]) -> Iterator[InputFile]:
@@ -127,8 +133,12 @@ def _find_separate_sources(project: ProjectState) -> dict[Path, str]:
     Up to 0.4.0, a glob with `..` or `**` did not give its name to its files. Joining them now could remove pages,
     because a source has only one title and introduction.
     """
-    root, origins, separate = project.root.resolve(), read_origins(project), {}
-    for pattern in project.config.sources.values() if origins else ():
+    root = project.root.resolve()
+    origins = read_origins(project)
+    if not origins:
+        return {}
+    separate = {}
+    for pattern in project.config.sources.values():
         if {"..", "**"}.isdisjoint(Path(pattern).parts) or (root / pattern).exists():
             continue
         with suppress(SourceError):
@@ -143,24 +153,30 @@ def find_trackable_paths(
 ) -> Mapping[str, tuple[str, ...]]:
     """Return the paths to record for each imported source. They are empty unless all are in the repository."""
     folders = [folder.resolve() for pattern in patterns for folder in find_source_folders(pattern)]
-    found: dict[str, set[str]] = {}
+    paths_by_source: dict[str, set[str]] = {}
     for document in documents:
-        owners = (
-            each for each in folders if document.path in (each / document.member, (each / document.member).resolve())
-        )
-        path = next(owners, document.path)
+        path = _find_searched_folder(document, folders) or document.path
         relative = Path(os.path.relpath(path, project.root.resolve())).as_posix() if path else ""
-        found.setdefault(document.source, set()).add(relative)
+        paths_by_source.setdefault(document.source, set()).add(relative)
     trackable = {}
-    for name, paths in found.items():
+    for name, paths in paths_by_source.items():
         if name not in project.config.sources:
             trackable[name] = tuple(sorted(paths)) if _are_in_repository(project, paths) else ()
     return trackable
 
 
+def _find_searched_folder(document: InputFile, folders: Iterable[Path]) -> Path | None:
+    """Return the folder in which a document was found, directly or through a symbolic link."""
+    for folder in folders:
+        member = folder / document.member
+        if document.path in (member, member.resolve()):
+            return folder
+    return None
+
+
 def is_in_repository(project: ProjectState, path: str) -> bool:
     """Return whether a path, relative to the project, is inside the project or its git repository."""
-    top = project.root.resolve().joinpath(*[".."] * path_in_repository(project.root).count("/")).resolve()
+    top = find_repository_top(project.root)
     return bool(path) and Path(os.path.realpath(project.root / path)).is_relative_to(top)
 
 

@@ -58,8 +58,8 @@ class SideReader:
         """
         conflict = self._conflict
         # The base of a criss-cross merge can have markers of its own.
-        base = self._read_leniently(split_sides(conflict.base or b"")[0])
-        versions = [base]
+        first_half, _ = split_sides(conflict.base or b"")
+        versions = [self._read_leniently(first_half)]
         for side, content in (("ours", conflict.ours), ("theirs", conflict.theirs)):
             try:
                 versions.append(self._read(content))
@@ -83,22 +83,8 @@ class SideReader:
             current = [self._read_leniently(half) for half in halves]
         by_git = split_sides(merge_lines(conflict.base or b"", conflict.ours or b"", conflict.theirs or b""))
 
-        known_work: set[tuple[MessageKey, object]] = set()
-        owners = defaultdict(set)
-        for catalog in (*sides, *map(self._read_leniently, by_git)):
-            known_work.update((entry.key, describe_work(entry)) for entry in catalog.entries)
-        for catalog in sides:
-            for entry in catalog.entries:
-                owners[entry.forms].add(entry.key)
-
-        edited = {}
-        for entry in (*current[0].entries, *current[1].entries):
-            # Git can put a text below another msgid.
-            is_misplaced = bool(owners[entry.forms]) and entry.key not in owners[entry.forms]
-            is_new = (entry.key, describe_work(entry)) not in known_work
-            if is_new and not entry.obsolete and not (entry.has_text and is_misplaced):
-                edited[entry.key] = entry
-        return HandWork(edited, _find_settled(current, sides))
+        git_halves = [self._read_leniently(half) for half in by_git]
+        return HandWork(_find_edited(current, git_halves, sides), _find_settled(current, sides))
 
     def _read(self, content: bytes | None) -> Catalog:
         if not content:
@@ -124,6 +110,28 @@ class SideReader:
             raise CatalogError(message, where=self._conflict.path, lineno=self._conflict.marker_line) from None
 
 
+def _find_edited(halves: list[Catalog], git_halves: list[Catalog], sides: Sides) -> dict[MessageKey, PoEntry]:
+    """Return the entries of the work tree's `halves` that neither a side nor git's line merge has in that form."""
+    known_work: set[tuple[MessageKey, object]] = set()
+    for catalog in (*sides, *git_halves):
+        known_work.update((entry.key, describe_work(entry)) for entry in catalog.entries)
+    keys_by_text = defaultdict(set)
+    for catalog in sides:
+        for entry in catalog.entries:
+            keys_by_text[entry.forms].add(entry.key)
+
+    edited = {}
+    for half in halves:
+        for entry in half.entries:
+            if entry.obsolete or (entry.key, describe_work(entry)) in known_work:
+                continue
+            # Git can put a text below another msgid.
+            is_misplaced = entry.has_text and entry.forms in keys_by_text and entry.key not in keys_by_text[entry.forms]
+            if not is_misplaced:
+                edited[entry.key] = entry
+    return edited
+
+
 def _find_settled(halves: list[Catalog], sides: Sides) -> dict[MessageKey, PoEntry]:
     """Return the entries that are the same in both halves, and equal to our version or to theirs."""
     versions: defaultdict[MessageKey, list[PoEntry]] = defaultdict(list)
@@ -135,6 +143,7 @@ def _find_settled(halves: list[Catalog], sides: Sides) -> dict[MessageKey, PoEnt
     for key, (entry, *others) in versions.items():
         candidates = {describe_work(side.by_key.get(key)) for side in (sides.ours, sides.theirs)}
         work = describe_work(entry)
-        if list(map(describe_work, others)) == [work] and work in candidates:
+        is_in_both_halves = len(others) == 1 and describe_work(others[0]) == work
+        if is_in_both_halves and work in candidates:
             settled[key] = entry
     return settled

@@ -65,14 +65,15 @@ def merge_catalog_files(project: ProjectState, conflicts: Sequence[Conflict]) ->
             result.files[conflict.path] = _merge_pot(conflict)
 
     for locale in layout.locales:
-        own = [each for each in conflicts if each.path == layout.po_path(locale, _name_domain(each.path))]
-        if own:
+        po_files = [file for file in conflicts if file.path == layout.po_path(locale, _name_domain(file.path))]
+        if po_files:
             merge = _LocaleMerge(project, layout, locale, result.files)
-            result.files.update(merge.merge(own))
+            result.files.update(merge.merge(po_files))
             result.read.update(merge.contents)
     for path, content in sorted(result.files.items()):
-        lines = (content.count(b"\n", 0, match.start()) + 1 for match in _OPEN_DISAGREEMENT.finditer(content))
-        result.disagreements.extend((path, line) for line in lines)
+        for marker in _OPEN_DISAGREEMENT.finditer(content):
+            line = content.count(b"\n", 0, marker.start()) + 1
+            result.disagreements.append((path, line))
     return result
 
 
@@ -81,7 +82,8 @@ def report_disagreements(places: Sequence[tuple[str, int]]) -> CatalogError | No
     if not places:
         return None
     (path, line), *others = places
-    more = f" (also {format_list([f'{file}:{number}' for file, number in others], _NAMED)})" if others else ""
+    other_places = [f"{file}:{number}" for file, number in others]
+    more = f" (also {format_list(other_places, _NAMED)})" if others else ""
     advice = "keep one of the two entries, delete the marker lines, and run `apiglot sync` again"
     return CatalogError(f"both sides translated this message differently{more}; {advice}", where=path, lineno=line)
 
@@ -95,7 +97,8 @@ def join_duplicates(stored: Catalogs) -> dict[str, bytes]:
         path = error.where.rpartition(":")[0]
         catalog = read_po_with_duplicates(contents[path], path, _name_domain(path))
         joined = join_duplicate_entries(catalog, keep_rivals=True)
-        if len(joined.by_key) == sum(not entry.obsolete for entry in joined.entries):
+        live_entries = [entry for entry in joined.entries if not entry.obsolete]
+        if len(live_entries) == len(joined.by_key):  # No message has two entries any more.
             files[path] = "\n".join(format_entries(contents[path], catalog, joined)).encode()
     return files
 
@@ -106,12 +109,15 @@ def _merge_pot(conflict: Conflict) -> bytes:
     reader = SideReader(conflict, empty, lambda stored: stored)
     base, ours, theirs = reader.read_sides()
 
+    def list_paths(version: Catalog, entry: PoEntry) -> tuple[str, ...]:
+        return version.by_key[entry.key].references if entry.key in version.by_key else ()
+
     def merge_paths(entry: PoEntry) -> PoEntry:
-        old, first, second = (side.by_key.get(entry.key, PoEntry(msgid="")).references for side in (base, ours, theirs))
-        removed = set(old) - set(first).intersection(second)
-        return replace(
-            entry, references=tuple(path for path in dict.fromkeys((*first, *second)) if path not in removed)
-        )
+        our_paths, their_paths = list_paths(ours, entry), list_paths(theirs, entry)
+        on_both_sides = set(our_paths) & set(their_paths)
+        removed = set(list_paths(base, entry)) - on_both_sides
+        united = dict.fromkeys((*our_paths, *their_paths))
+        return replace(entry, references=tuple(path for path in united if path not in removed))
 
     return format_po(merge_versions(base, ours, theirs).mapped(merge_paths)).encode()
 
@@ -129,7 +135,9 @@ class _LocaleMerge:
         self._archive_path = layout.po_path(locale, ARCHIVE)
         self.contents = read_tree(self._root, str(PurePosixPath(self._archive_path).parent), suffixes=(".po",))
         self._catalogs: dict[str, Catalog] = {}
+        """The locale's catalogs as merged so far, by path."""
         self._rivals: dict[str, Rivals] = {}
+        """The entries that a person has yet to decide, by the path of their catalog."""
 
     def merge(self, conflicts: Sequence[Conflict]) -> dict[str, bytes]:
         """Return the new content of files, by path."""
@@ -137,7 +145,7 @@ class _LocaleMerge:
         for conflict in conflicts:
             if _OPEN_DISAGREEMENT.search(conflict.content):
                 files[conflict.path] = conflict.content
-            elif _is_pending(conflict) and self._is_own(conflict.path, conflict.sides):
+            elif _is_pending(conflict) and self._is_apiglot_catalog(conflict.path, conflict.sides):
                 pending.append(conflict)
         if not pending:
             return files
@@ -154,25 +162,27 @@ class _LocaleMerge:
         marked = {conflict.path: conflict for conflict in pending if conflict.marker_line}
         for path, catalog in self._catalogs.items():
             if path in marked or catalog != before[path] or self._rivals.get(path):
-                layout = marked[path].sides[-1] if path in marked else self.contents[path]
-                files[path] = _format_catalog(catalog, layout, self._rivals.get(path, {}))
+                earlier_content = marked[path].sides[-1] if path in marked else self.contents[path]
+                files[path] = _format_catalog(catalog, earlier_content, self._rivals.get(path, {}))
         return files
 
-    def _is_own(self, path: str, versions: Sequence[bytes]) -> bool:
+    def _is_apiglot_catalog(self, path: str, versions: Sequence[bytes]) -> bool:
         """Return whether Apiglot wrote a version of a PO file, or its POT file. Other programs can share the folder."""
         pot = self._read_pot_content(_name_domain(path))
         return any(map(is_signed_catalog, (*versions, pot)))
 
     def _read_other_files(self, pending: set[str]) -> None:
+        """Add the files without a conflict to `_catalogs`, the archive first. An entry may have moved to them."""
         for path in sorted(self.contents.keys() - pending, key=lambda path: path != self._archive_path):
             # A copy of a catalog has no POT file. The update reports an unreadable file.
             is_in_use = path == self._archive_path or self._read_pot_content(_name_domain(path))
-            if is_in_use and self._is_own(path, [self.contents[path]]):
+            if is_in_use and self._is_apiglot_catalog(path, [self.contents[path]]):
                 with suppress(CatalogError):
                     stored = read_po(self.contents[path], path, _name_domain(path), self._locale)
                     self._catalogs[path] = self._interpret(stored)
 
     def _merge_file(self, conflict: Conflict) -> Sides:
+        """Merge one file into `_catalogs` and `_rivals`, and return its three versions."""
         empty = Catalog(domain=_name_domain(conflict.path), locale=self._locale, where=conflict.path)
         reader = SideReader(conflict, empty, self._interpret)
         sides = reader.read_sides()
@@ -212,7 +222,7 @@ def _is_pending(conflict: Conflict) -> bool:
     """Return whether a file has markers, or is still as the side that did not delete it left it."""
     if conflict.marker_line:
         return True
-    return [side.splitlines() for side in conflict.sides] == [conflict.content.splitlines()]
+    return len(conflict.sides) == 1 and conflict.sides[0].splitlines() == conflict.content.splitlines()
 
 
 def _find_rivals(sides: Sides) -> Iterator[tuple[tuple[str, str], tuple[PoEntry, PoEntry]]]:
@@ -222,10 +232,10 @@ def _find_rivals(sides: Sides) -> Iterator[tuple[tuple[str, str], tuple[PoEntry,
             yield key, (ours, theirs)
 
 
-def _format_catalog(catalog: Catalog, layout: bytes, rivals: Rivals) -> bytes:
+def _format_catalog(catalog: Catalog, earlier_content: bytes, rivals: Rivals) -> bytes:
     """Return a catalog in the layout of an earlier version, with both of each pair of rivals between markers."""
     try:
-        content = update_po(layout, catalog)
+        content = update_po(earlier_content, catalog)
     except DuplicateMessageError:
         content = update_po(None, catalog)
     if not rivals:

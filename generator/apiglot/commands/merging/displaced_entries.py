@@ -33,10 +33,10 @@ def follow_displaced_entries(path: str, sides: Sides, catalogs: MutableMapping[s
     """
     rivals: dict[str, Rivals] = {}
     for key, base in sides.base.by_key.items():
-        if (key in sides.ours.by_key) == (key in sides.theirs.by_key):
+        is_ours, is_theirs = key in sides.ours.by_key, key in sides.theirs.by_key
+        if is_ours == is_theirs:
             continue
-        is_ours = key in sides.ours.by_key
-        stayed = (sides.ours if is_ours else sides.theirs).by_key[key]
+        stayed = sides.ours.by_key[key] if is_ours else sides.theirs.by_key[key]
         home = _find_new_home(key, path, catalogs)
         if home is not None:
             moved = home.by_key[key]
@@ -47,6 +47,7 @@ def follow_displaced_entries(path: str, sides: Sides, catalogs: MutableMapping[s
             if is_disagreement(base, *pair):
                 rivals.setdefault(home.where, {})[key] = pair
         elif key in catalogs[path].by_key and describe_work(stayed) != describe_work(base):
+            # The source text changed on one side, and the translation on the other.
             _remove_copies(base, stayed, path, sides, catalogs)
     return rivals
 
@@ -70,12 +71,14 @@ def _remove_copies(
     if not has_own_text(stayed):
         return
     for where, catalog in catalogs.items():
-        archived = catalog.by_key.get(base.key) if catalog.domain == ARCHIVE else None
-        if archived and archived.forms == base.forms and set(archived.remarks) <= set(base.remarks):
+        if catalog.domain != ARCHIVE:
+            continue
+        archived = catalog.by_key.get(base.key)
+        if archived and archived.forms == base.forms and not _has_new_remarks(archived, base):
             catalogs[where] = replace_entries(catalog, {base.key: None})
 
     successors = _iter_untouched_successors(base, sides, catalogs[path])
-    catalogs[path] = replace_entries(catalogs[path], dict.fromkeys(successors))
+    catalogs[path] = replace_entries(catalogs[path], dict.fromkeys(successors, None))
 
 
 def _iter_untouched_successors(base: PoEntry, sides: Sides, merged: Catalog) -> Iterator[MessageKey]:
@@ -84,11 +87,17 @@ def _iter_untouched_successors(base: PoEntry, sides: Sides, merged: Catalog) -> 
     for key, entry in merged.by_key.items():
         if key in sides.base.by_key or identify_field(entry.comment) != field:
             continue
-        if not set(entry.remarks) <= set(base.remarks):
+        if _has_new_remarks(entry, base):
             continue
         is_outdated_copy = entry.state == "outdated" and entry.forms == base.forms
-        is_carried = entry.fuzzy == base.fuzzy and entry.msgstr == carry_translation(
-            base.msgstr, base.msgid, entry.msgid
-        )
-        if not has_own_text(entry) or is_outdated_copy or is_carried:
+        if not has_own_text(entry) or is_outdated_copy or _is_carried_over(entry, base):
             yield key
+
+
+def _has_new_remarks(entry: PoEntry, base: PoEntry) -> bool:
+    return any(remark not in base.remarks for remark in entry.remarks)
+
+
+def _is_carried_over(entry: PoEntry, base: PoEntry) -> bool:
+    """Return whether an entry has the text that an update keeps after a cosmetic change of the source text."""
+    return entry.fuzzy == base.fuzzy and entry.msgstr == carry_translation(base.msgstr, base.msgid, entry.msgid)

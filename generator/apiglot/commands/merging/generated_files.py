@@ -32,27 +32,27 @@ def reset_generated_files(project: ProjectState, conflicts: Sequence[Conflict]) 
     their checksums keep their markers, because `generate` looks for edits on both sides of those.
     """
     root, listings = project.root.resolve(), Records()
-    folders = tuple(_list_output_folders(project))
+    output_folders = tuple(_list_output_folders(project))
     locales = relative_path(root / project.config.paths.locales, root)
     files: dict[str, bytes] = {}
     records: dict[tuple[str, Writer], set[str]] = {}
 
-    def open_record(folder: str, writer: Writer) -> set[str]:
-        # A record with markers lists the files of both sides.
+    def rewrite_record(folder: str, writer: Writer) -> set[str]:
+        """Plan to write a record again, and return its paths. One with markers lists the files of both sides."""
         return records.setdefault((folder, writer), set(read_record(root / folder, writer) or ()))
 
     for conflict in conflicts:
         folder, name = posixpath.split(conflict.path)
-        is_output = any(is_inner_path(posixpath.relpath(conflict.path, each)) for each in folders)
+        is_output = any(is_inner_path(posixpath.relpath(conflict.path, output)) for output in output_folders)
         if not conflict.marker_line:
             # One side deleted the file, and its line in the record. Only a listed file can be removed.
             if is_output and len(conflict.sides) == 1 and (listing := _find_former_listing(root, conflict.path)):
                 record_folder, writer, listed_path = listing
-                open_record(record_folder, writer).add(listed_path)
+                rewrite_record(record_folder, writer).add(listed_path)
         elif name in _LISTS and posixpath.dirname(folder) == locales:
             files[conflict.path] = _unite_lines(conflict.content)
         elif is_output and (record_writer := _find_writer_of_record(name)):
-            open_record(folder, record_writer)
+            rewrite_record(folder, record_writer)
         elif is_output and _is_generated(root, conflict, listings):
             files[conflict.path] = conflict.sides[0]
 

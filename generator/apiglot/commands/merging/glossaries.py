@@ -21,9 +21,11 @@ def merge_seeded_glossaries(project: ProjectState, conflicts: Sequence[Conflict]
         was_empty = len((conflict.base or b"").splitlines()) <= 1
         if conflict.path not in paths or not was_empty or not conflict.marker_line or conflict.has_typed_lines:
             continue
+        # The side that people wrote in, if any, comes first.
         sides = sorted((side.splitlines() for side in conflict.sides), key=_is_seeded)
         kept, seeded = sides[0], sides[-1]
-        if _is_seeded(seeded) and kept[:1] == seeded[:1]:
+        has_same_header = kept[:1] == seeded[:1]
+        if _is_seeded(seeded) and has_same_header:
             terms = {row.partition(b",")[0] for row in kept}
             added = [row for row in seeded if row.partition(b",")[0] not in terms]
             files[conflict.path] = b"".join(row + b"\n" for row in (*kept, *added))

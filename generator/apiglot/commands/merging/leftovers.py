@@ -24,7 +24,7 @@ _NAMED = 5
 
 def describe_open_conflicts(root: Path) -> Iterator[str]:
     """Yield a line if files of a project still have markers, such as a hand-written page, which `sync` never reads."""
-    conflicts = [each for each in find_conflicts(root) if each.marker_line and is_inner_path(each.path)]
+    conflicts = [conflict for conflict in find_conflicts(root) if conflict.marker_line and is_inner_path(conflict.path)]
     if conflicts:
         first, *others = (f"{conflict.path}:{conflict.marker_line}" for conflict in conflicts)
         more = f" (also {format_list(others, _NAMED)})" if others else ""
@@ -66,9 +66,11 @@ def _count_dropped_translations(root: Path, conflict: Conflict) -> int:
             continue
         if key in kept.by_key:
             # If both sides worked on the entry, taking one is a person's choice.
-            count += describe_work(kept.by_key[key]) == describe_work(old)
+            is_lost = describe_work(kept.by_key[key]) == describe_work(old)
         else:
-            count += entry.forms not in remaining_texts
+            is_lost = entry.forms not in remaining_texts
+        if is_lost:
+            count += 1
     return count
 
 

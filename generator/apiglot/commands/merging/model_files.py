@@ -4,7 +4,7 @@ Values that only one side changed are all kept. If both changed a value, a manua
 of two imported values either will do, because the import that follows replaces it. Two edits are left to a person.
 
 The records are the baseline, which has a digest of each imported value, and the origins of the sources. A value is a
-manual edit if neither side's baseline has its digest.
+manual edit if neither side's baseline has its digest. A "stem" is the path of a model file without its extension.
 """
 
 from __future__ import annotations
@@ -13,7 +13,7 @@ import json
 import posixpath
 from collections.abc import Mapping, Sequence
 from contextlib import suppress
-from typing import Any
+from typing import Any, NamedTuple
 
 from apiglot.commands.importing import origins, tracking
 from apiglot.commands.merging.values import merge_entry, merge_mappings
@@ -31,7 +31,23 @@ from apiglot.workspace.decoding import decode_utf8
 from apiglot.workspace.state import ProjectState
 
 _SHARED_FILES = ("api", "discovery", "parameters")
-"""They name no source of their own."""
+"""The stems of the files that every import writes, and that have no `source` key."""
+
+
+class _Baselines(NamedTuple):
+    """The three versions of the baseline."""
+
+    base: ImportBaseline
+    ours: ImportBaseline
+    theirs: ImportBaseline
+
+    def list_digests(self, location: EntryPath) -> list[Mapping[str, str]]:
+        """Return the digests of an entry's attributes on each side that has recorded the entry, ours first."""
+        return [side.digests[location] for side in (self.ours, self.theirs) if location in side.digests]
+
+    def is_on_both_sides(self, location: EntryPath) -> bool:
+        """Return whether both sides have recorded an entry. An import that removes one also removes its digests."""
+        return location in self.ours.digests and location in self.theirs.digests
 
 
 def has_own_advice(path: str) -> bool:
@@ -46,25 +62,36 @@ def merge_model_files(project: ProjectState, conflicts: Sequence[Conflict]) -> d
         ModelError: A version of a file is invalid.
     """
     folder = relative_path(project.root / project.config.paths.model, project.root)
-    inside = {each.path.removeprefix(f"{folder}/"): each for each in conflicts if each.path.startswith(f"{folder}/")}
-    marked = {name: conflict for name, conflict in inside.items() if conflict.marker_line}
+    by_name = {}
+    for conflict in conflicts:
+        if conflict.path.startswith(f"{folder}/"):
+            by_name[conflict.path.removeprefix(f"{folder}/")] = conflict
+    return {f"{folder}/{name}": content for name, content in _merge_folder(project, by_name).items()}
+
+
+def _merge_folder(project: ProjectState, conflicts: Mapping[str, Conflict]) -> dict[str, bytes]:
+    """Merge the conflicts of the model folder. All paths are relative to that folder."""
+    marked = {name: conflict for name, conflict in conflicts.items() if conflict.marker_line}
     if baseline.FILE not in project.model_files or not marked:
         return {}
 
-    files = {origins.FILE: _merge_origins(marked[origins.FILE])} if origins.FILE in marked else {}
-    texts = {name: each for name, each in marked.items() if name.endswith((".yaml", ".yml")) and name[0] != "."}
-    imported = {name: conflict for name, conflict in texts.items() if _is_imported(name, conflict)}
-    if texts.keys() == imported.keys():
-        records = _read_baselines(project, marked.get(baseline.FILE))
-        files |= _choose_files(project, files, imported, records[1:])
-        if baseline.FILE in marked and imported.keys() <= files.keys():
-            stems = {_name_stem(name) for name in inside}
-            entries = flatten_model(_preview(project, files).imported)
-            files[baseline.FILE] = baseline.format_baseline(_merge_baselines(records, entries, stems)).encode()
-    else:
-        # The model cannot be read yet. The caller stops at the files that people wrote.
-        files |= {name: conflict.content for name, conflict in imported.items()}
-    return {f"{folder}/{name}": content for name, content in files.items()}
+    files = {}
+    if origins.FILE in marked:
+        files[origins.FILE] = _merge_origins(marked[origins.FILE])
+    yaml_names = [name for name in marked if name.endswith((".yaml", ".yml")) and not name.startswith(".")]
+    imported = {name: marked[name] for name in yaml_names if _is_imported(name, marked[name])}
+    if len(imported) < len(yaml_names):
+        # The model cannot be read yet. Return the imported files unchanged, so that the caller reports only the others.
+        return files | {name: conflict.content for name, conflict in imported.items()}
+
+    baselines = _read_baselines(project, marked.get(baseline.FILE))
+    files |= _choose_files(project, files, imported, baselines)
+    is_resolved = imported.keys() <= files.keys()
+    if baseline.FILE in marked and is_resolved:
+        stems = {_name_stem(name) for name in conflicts}
+        entries = flatten_model(_preview(project, files).imported)
+        files[baseline.FILE] = baseline.format_baseline(_merge_baselines(baselines, entries, stems)).encode()
+    return files
 
 
 def _is_imported(name: str, conflict: Conflict) -> bool:
@@ -79,60 +106,72 @@ def _is_imported(name: str, conflict: Conflict) -> bool:
 
 def _choose_files(
     project: ProjectState,
-    others: Mapping[str, bytes],
+    merged_files: Mapping[str, bytes],
     conflicts: Mapping[str, Conflict],
-    records: Sequence[ImportBaseline],
+    baselines: _Baselines,
 ) -> dict[str, bytes]:
     """Merge each file once in favor of each side, and return the result that has all manual edits."""
     if not conflicts:
         return {}
-    ours = {name: _merge_text(each, each.ours, each.theirs) for name, each in conflicts.items()}
-    theirs = {name: _merge_text(each, each.theirs, each.ours) for name, each in conflicts.items()}
-    our_state, their_state = _preview(project, {**others, **ours}), _preview(project, {**others, **theirs})
+    ours = {name: _merge_text(conflict, conflict.ours, conflict.theirs) for name, conflict in conflicts.items()}
+    theirs = {name: _merge_text(conflict, conflict.theirs, conflict.ours) for name, conflict in conflicts.items()}
+    our_state, their_state = _preview(project, {**merged_files, **ours}), _preview(project, {**merged_files, **theirs})
     our_entries, their_entries = flatten_model(our_state.imported), flatten_model(their_state.imported)
-    needs_ours = _find_needed_files(our_state, our_entries, their_entries, records)
-    needs_theirs = _find_needed_files(their_state, their_entries, our_entries, records)
+    needs_ours = _find_needed_files(our_state, our_entries, their_entries, baselines)
+    needs_theirs = _find_needed_files(their_state, their_entries, our_entries, baselines)
 
     our_files, their_files = split_into_files(our_state.imported), split_into_files(their_state.imported)
     chosen = {}
     for name, conflict in conflicts.items():
         stem = _name_stem(name)
-        if stem not in needs_ours & needs_theirs:
-            record = (their_files if stem in needs_theirs else our_files).get(stem)
-            text = format_file(record, name) if record else ours[name].decode()
-            chosen[name] = _add_comments(text, conflict).encode()
+        if stem in needs_ours and stem in needs_theirs:
+            continue  # Either choice would lose an edit, so a person decides.
+        content = their_files.get(stem) if stem in needs_theirs else our_files.get(stem)
+        text = format_file(content, name) if content else ours[name].decode()
+        chosen[name] = _add_comments(text, conflict).encode()
     return chosen
 
 
-def _find_needed_files(
-    state: ProjectState, entries: Entries, others: Entries, records: Sequence[ImportBaseline]
-) -> set[str]:
+def _find_needed_files(state: ProjectState, entries: Entries, others: Entries, baselines: _Baselines) -> set[str]:
     """Return the stems of the files in which `entries` have something that `others` lack and no import brings back."""
     can_import = tracking.can_import(state)
     unreadable = dict(tracking.iter_unchecked_sources(state))
 
-    def is_derived(location: EntryPath) -> bool:
-        """Return whether an entry differs only in imported values, which the next import writes again."""
-        entry, other = entries.get(location), others.get(location)
-        source = (entry or others[location]).source
-        # Without the source, nothing would correct a wrong choice. An entry that names none may be from any.
-        if not can_import or (source in unreadable if source else unreadable):
-            return False
-        recorded = [record.digests[location] for record in records if location in record.digests]
-        if entry is None:
-            # An import that removes an entry also removes its digests.
-            return len(recorded) < len(records)
-        digests = digest_attributes(entry)
-        if other is None:
-            return digests in recorded
-        changed = {name for name, _ in digests.items() ^ digest_attributes(other).items()}
-        return all(any(each.get(name) == digests.get(name) for each in recorded) for name in changed)
+    def will_be_imported(source: str) -> bool:
+        if not source:  # The entry may be from any source.
+            return can_import and not unreadable
+        return can_import and source not in unreadable
 
-    differing = (key for key in entries.keys() | others.keys() if entries.get(key) != others.get(key))
-    return {(entries.get(key) or others[key]).stem for key in differing if not is_derived(key)}
+    stems = set()
+    for location in entries.keys() | others.keys():
+        if entries.get(location) == others.get(location):
+            continue
+        entry = entries.get(location) or others[location]
+        # Without the source, nothing would correct a wrong choice.
+        if not will_be_imported(entry.source) or _is_manual_edit(location, entries, others, baselines):
+            stems.add(entry.stem)
+    return stems
+
+
+def _is_manual_edit(location: EntryPath, entries: Entries, others: Entries, baselines: _Baselines) -> bool:
+    """Return whether a person, not an import, made an entry of `entries` differ from that of `others`."""
+    if location not in entries:  # Removed.
+        return baselines.is_on_both_sides(location)
+    recorded = baselines.list_digests(location)
+    digests = digest_attributes(entries[location])
+    if location not in others:  # Added.
+        return digests not in recorded
+    changed = {name for name, _ in digests.items() ^ digest_attributes(others[location]).items()}
+    return not all(_was_imported(name, digests, recorded) for name in changed)
+
+
+def _was_imported(attribute: str, digests: Mapping[str, str], recorded: Sequence[Mapping[str, str]]) -> bool:
+    """Return whether the import of either side wrote the value that an attribute has in `digests`."""
+    return any(side.get(attribute) == digests.get(attribute) for side in recorded)
 
 
 def _merge_text(conflict: Conflict, first: bytes | None, second: bytes | None) -> bytes:
+    """Merge the two sides of a YAML file. Where both changed a value, `first` wins."""
     base = None
     # The base of a criss-cross merge can have markers of its own.
     with suppress(ModelError):
@@ -160,27 +199,31 @@ def _preview(project: ProjectState, files: Mapping[str, bytes]) -> ProjectState:
     return state
 
 
-def _read_baselines(project: ProjectState, conflict: Conflict | None) -> list[ImportBaseline]:
+def _read_baselines(project: ProjectState, conflict: Conflict | None) -> _Baselines:
     """Return the base's record, ours and theirs. If git merged the file, its result stands for all three."""
     where = f"{project.config.paths.model}/{baseline.FILE}"
     if conflict is None:
-        return [baseline.parse_baseline(project.model_files[baseline.FILE], where=where)] * 3
+        merged = baseline.parse_baseline(project.model_files[baseline.FILE], where=where)
+        return _Baselines(merged, merged, merged)
     base = ImportBaseline()
     with suppress(ModelError):
         base = baseline.parse_baseline(conflict.base, where=where)
-    return [base, *(baseline.parse_baseline(side, where=where) for side in (conflict.ours, conflict.theirs))]
+    ours = baseline.parse_baseline(conflict.ours, where=where)
+    theirs = baseline.parse_baseline(conflict.theirs, where=where)
+    return _Baselines(base, ours, theirs)
 
 
-def _merge_baselines(records: Sequence[ImportBaseline], entries: Entries, conflicted_stems: set[str]) -> ImportBaseline:
+def _merge_baselines(baselines: _Baselines, entries: Entries, conflicted_stems: set[str]) -> ImportBaseline:
     """Return a record in which a value counts as imported if one of the two sides imported it."""
-    base, ours, theirs = records
+    base, ours, theirs = baselines
     digests = {}
     for location in ours.digests.keys() | theirs.digests.keys():
-        sides = [side.digests[location] for side in (ours, theirs) if location in side.digests]
+        sides = baselines.list_digests(location)
         entry = entries.get(location)
         # One side's import removed the entry.
         if entry is None and len(sides) == 1 and location in base.digests:
             continue
+        # If only one side has the entry, it is merged with itself.
         merged = merge_mappings(base.digests.get(location, {}), sides[0], sides[-1])
         if entry is not None and entry.stem in conflicted_stems:
             merged = _prefer_matching_digests(merged, sides, digest_attributes(entry))
@@ -194,17 +237,17 @@ def _prefer_matching_digests(
     """Return the merged digests, but with that of each `current` value that one of the sides imported."""
     digests = {}
     for name in merged.keys() | current.keys():
-        is_imported = any(side.get(name) == current.get(name) for side in sides)
-        if digest := (current if is_imported else merged).get(name):
+        digest = current.get(name) if _was_imported(name, current, sides) else merged.get(name)
+        if digest:
             digests[name] = digest
     return digests
 
 
 def _merge_origins(conflict: Conflict) -> bytes:
     """Merge the record by source. The import corrects the list of a source's files."""
-    versions = [_parse_json(each) for each in (conflict.base, conflict.ours, conflict.theirs)]
-    sources = merge_mappings(*(version.get("sources", {}) for version in versions))
-    newest = max(versions[1:], key=lambda version: version.get("format", 0))
+    base, ours, theirs = map(_parse_json, (conflict.base, conflict.ours, conflict.theirs))
+    sources = merge_mappings(base.get("sources", {}), ours.get("sources", {}), theirs.get("sources", {}))
+    newest = max(ours, theirs, key=lambda version: version.get("format", 0))
     return json.dumps(newest | {"sources": sources}, indent=1, sort_keys=True, ensure_ascii=False).encode() + b"\n"
 
 

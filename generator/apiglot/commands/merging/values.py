@@ -36,23 +36,36 @@ def merge_entry(base: Any, first: Any, second: Any, section: str = "") -> Any:
     if not (isinstance(first, dict) and isinstance(second, dict)):
         return merge_value(base, first, second)
     base = base if isinstance(base, dict) else {}
-    # A default of null is a value too, so each is wrapped.
-    wrapped = ({key: [value] for key, value in version.items()} for version in (base, first, second))
-    merged = {key: value for key, (value,) in merge_mappings(*wrapped).items()}
+    # `default: null` is a value, but None means absent to `merge_mappings`. So each value is wrapped in a list.
+    wrapped = merge_mappings(_wrap_values(base), _wrap_values(first), _wrap_values(second))
+    merged = {key: value for key, [value] in wrapped.items()}
 
-    for key in (*CHILDREN.get(section, ()), *(() if section else _NAMED_LISTS)):
+    list_keys = list(CHILDREN.get(section, ()))
+    if not section:  # The top level of a file.
+        list_keys += _NAMED_LISTS
+    for key in list_keys:
         lists = [version.get(key, []) for version in (base, first, second)]
-        if any(lists) and all(isinstance(each, list) for each in lists):
+        if any(lists) and all(isinstance(items, list) for items in lists):
             merged[key] = _merge_list(key, *lists)
     return merged
 
 
+def _wrap_values(mapping: Mapping[str, Any]) -> dict[str, list[Any]]:
+    return {key: [value] for key, value in mapping.items()}
+
+
 def _merge_list(section: str, *versions: list[Any]) -> list[Any]:
-    base, first, second = ({_identify(section, item): item for item in version} for version in versions)
-    merged = (
-        merge_entry(base.get(key), first.get(key), second.get(key), section) for key in _unite_keys(first, second)
-    )
-    return [item for item in merged if item is not None]
+    base, first, second = (_index_items(section, version) for version in versions)
+    merged = []
+    for key in _unite_keys(first, second):
+        item = merge_entry(base.get(key), first.get(key), second.get(key), section)
+        if item is not None:
+            merged.append(item)
+    return merged
+
+
+def _index_items(section: str, items: list[Any]) -> dict[str, Any]:
+    return {_identify(section, item): item for item in items}
 
 
 def _identify(section: str, item: Any) -> str:
