@@ -12,7 +12,7 @@ from __future__ import annotations
 import math
 import re
 from collections.abc import Collection, Iterator
-from itertools import islice
+from itertools import islice, product
 from random import Random
 from typing import Any
 
@@ -52,19 +52,15 @@ class ValueSampler:
             raise BudgetError
         binding = list(islice(self._iter_binding_parts(schemas), _MAX_PARTS))
         parts = list(islice(_iter_parts([*hints, *schemas]), _MAX_PARTS))
-        if listed := next(filter(None, map(_list_constants, binding)), None):
-            return self._random.choice(listed)
+        for schema in binding:
+            if allowed := _list_constants(schema):
+                return self._random.choice(allowed)
         suggested = [value for part in parts for value in _list_constants(part)]
         # These constants bind nothing, so half of the draws ignore them.
         if suggested and self._random.randrange(2):
             return self._random.choice(suggested)
 
-        stated = next(filter(None, map(_list_types, binding)), None)
-        if stated and any(each.get("nullable") for each in binding):
-            stated = [*stated, "null"]
-        # Repetition weights the choice towards the types that some subschema mentions.
-        likely = [name for each in parts for name in _list_types(each)] * 4
-        match self._random.choice(stated or [*likely, *_TYPES]):
+        match self._random.choice(_list_type_choices(binding, parts)):
             case "object":
                 return self._draw_object(binding, parts, depth)
             case "array":
@@ -76,61 +72,87 @@ class ValueSampler:
         """Yield the schemas that apply to a value, with one branch of each choice."""
         pending = list(schemas)
         for schema in pending:
-            if isinstance(schema, dict):
-                yield schema
-                pending += [schema["$ref"].json] if "$ref" in schema else []
-                pending += schema.get("allOf", ())
-                pending += (self._random.choice(schema[key]) for key in ("anyOf", "oneOf") if schema.get(key))
+            if not isinstance(schema, dict):
+                continue
+            yield schema
+            if "$ref" in schema:
+                pending.append(schema["$ref"].json)
+            pending += schema.get("allOf", ())
+            for keyword in ("anyOf", "oneOf"):
+                if schema.get(keyword):
+                    pending.append(self._random.choice(schema[keyword]))
 
     def _draw_child(self, schemas: list[Any], hints: list[Any], depth: int) -> Any:
         """Draw an item or a property by rejection sampling. The last attempt is returned even if it is invalid."""
         for _ in range(_ATTEMPTS):
             value = self.draw(schemas, hints, depth + 1)
-            if all(is_valid(each, value) for each in schemas):
+            if all(is_valid(schema, value) for schema in schemas):
                 break
         return value
 
     def _draw_array(self, binding: list[JsonSchema], parts: list[JsonSchema], depth: int) -> list[Any]:
         """Draw a list that is short, or whose length is next to a limit or to the end of `prefixItems`."""
-        size = max((each.get("minItems", 0) for each in binding), default=0)
+        size = max((schema.get("minItems", 0) for schema in binding), default=0)
         if depth < _MAX_OPTIONAL_DEPTH:
-            tuples = [len(each["prefixItems"]) + step for each in parts if "prefixItems" in each for step in (0, 1)]
-            counts = _list_sizes(parts, ("minItems", "maxItems", "minContains", "maxContains"), _MAX_ITEMS)
-            size = max(size, self._random.choice([0, 1, 2, *tuples, *counts]))
-        contained = [each["contains"] for each in parts if "contains" in each]
-        return [
-            self._draw_child(_list_item_schemas(binding, index), _list_item_schemas(parts, index) + contained, depth)
-            for index in range(min(int(size), _MAX_ITEMS))
-        ]
+            sizes = [0, 1, 2]
+            for prefix_items in _collect_values(parts, "prefixItems"):
+                sizes += [len(prefix_items), len(prefix_items) + 1]
+            sizes += _list_sizes(parts, ("minItems", "maxItems", "minContains", "maxContains"), _MAX_ITEMS)
+            size = max(size, self._random.choice(sizes))
+
+        contained = _collect_values(parts, "contains")
+        items = []
+        for index in range(min(int(size), _MAX_ITEMS)):
+            hints = _list_item_schemas(parts, index) + contained
+            items.append(self._draw_child(_list_item_schemas(binding, index), hints, depth))
+        return items
 
     def _draw_object(self, binding: list[JsonSchema], parts: list[JsonSchema], depth: int) -> dict[str, Any]:
         """Draw an object with its required properties, a few optional ones, and their `dependentRequired`."""
-        names = [name for each in binding for name in each.get("required", ())]
-        optional = [name for name in _list_names(parts) if depth or name not in self._excluded]
+        names = [name for schema in binding for name in schema.get("required", ())]
+        optional = _list_names(parts)
+        if depth == 0:
+            optional = [name for name in optional if name not in self._excluded]
         count = self._random.randint(0, _MAX_OPTIONAL_FIELDS) if depth < _MAX_OPTIONAL_DEPTH else 0
         # The names of the hints come first, and matter most.
-        names += self._random.choices(optional, [1 / (rank + 4) for rank in range(len(optional))], k=count)
-        for each in binding:
-            names += [other for name in names for other in each.get("dependentRequired", {}).get(name, ())]
+        weights = [1 / (rank + 4) for rank in range(len(optional))]
+        names += self._random.choices(optional, weights, k=count)
+        for dependents in _collect_values(binding, "dependentRequired"):
+            for name in names.copy():
+                names += dependents.get(name, ())
 
-        def select(owners: list[JsonSchema], name: str) -> list[Any]:
-            return [schema for each in owners for schema in list_property_schemas(each, name)]
-
-        return {
-            name: self._draw_child(select(binding, name), select(parts, name), depth) for name in dict.fromkeys(names)
-        }
+        properties = {}
+        for name in dict.fromkeys(names):
+            schemas = _list_schemas_of_property(binding, name)
+            properties[name] = self._draw_child(schemas, _list_schemas_of_property(parts, name), depth)
+        return properties
 
 
 def _iter_parts(schemas: list[Any]) -> Iterator[JsonSchema]:
     """Yield every schema that says something about a value, whether or not the value must satisfy it."""
     pending = list(schemas)
     for schema in pending:
-        if isinstance(schema, dict):
-            yield schema
-            pending += [schema["$ref"].json] if "$ref" in schema else []
-            pending += (each for key in ("allOf", "anyOf", "oneOf") for each in schema.get(key, ()))
-            pending += (schema.get(key) for key in ("not", "if", "then", "else"))
-            pending += (each for key in ("dependentSchemas", "dependencies") for each in schema.get(key, {}).values())
+        if not isinstance(schema, dict):
+            continue
+        yield schema
+        if "$ref" in schema:
+            pending.append(schema["$ref"].json)
+        for keyword in ("allOf", "anyOf", "oneOf"):
+            pending += schema.get(keyword, ())
+        for keyword in ("not", "if", "then", "else"):
+            pending.append(schema.get(keyword))
+        for keyword in ("dependentSchemas", "dependencies"):
+            pending += schema.get(keyword, {}).values()
+
+
+def _collect_values(schemas: list[JsonSchema], *keywords: str) -> list[Any]:
+    """Return the values that some keywords have in any of the schemas."""
+    values = []
+    for schema in schemas:
+        for keyword in keywords:
+            if keyword in schema:
+                values.append(schema[keyword])
+    return values
 
 
 def _list_constants(schema: JsonSchema) -> list[Any]:
@@ -142,60 +164,85 @@ def _list_types(schema: JsonSchema) -> list[str]:
     return [stated] if isinstance(stated, str) else stated
 
 
-def _list_item_schemas(owners: list[JsonSchema], index: int) -> list[Any]:
-    return [
-        each["prefixItems"][index] if index < len(each.get("prefixItems", ())) else each.get("items", True)
-        for each in owners
-    ]
+def _list_type_choices(binding: list[JsonSchema], parts: list[JsonSchema]) -> list[str]:
+    for schema in binding:
+        if stated := _list_types(schema):
+            is_nullable = any(_collect_values(binding, "nullable"))
+            return [*stated, "null"] if is_nullable else stated
+    # Repetition weights the choice towards the types that some subschema mentions.
+    mentioned = [name for part in parts for name in _list_types(part)]
+    return mentioned * 4 + list(_TYPES)
 
 
-def _list_near(parts: list[JsonSchema], keywords: tuple[str, ...]) -> list[float]:
-    """Return each limit with its neighbors: 4, 5 and 6 for `maxItems: 5`."""
-    limits = (each[key] for each in parts for key in keywords if key in each)
-    return [limit + step for limit in limits if math.isfinite(limit) for step in (-1, 0, 1)]
+def _list_item_schemas(arrays: list[JsonSchema], index: int) -> list[Any]:
+    schemas = []
+    for array in arrays:
+        prefix_items = array.get("prefixItems", ())
+        schemas.append(prefix_items[index] if index < len(prefix_items) else array.get("items", True))
+    return schemas
+
+
+def _list_schemas_of_property(owners: list[JsonSchema], name: str) -> list[Any]:
+    return [schema for owner in owners for schema in list_property_schemas(owner, name)]
 
 
 def _list_sizes(parts: list[JsonSchema], keywords: tuple[str, ...], largest: int) -> list[int]:
-    return [int(size) for size in _list_near(parts, keywords) if 0 <= size <= largest]
+    """Return each limit with its neighbors: 4, 5 and 6 for `maxItems: 5`."""
+    sizes = []
+    for limit in _collect_values(parts, *keywords):
+        if math.isfinite(limit):
+            sizes += [limit - 1, limit, limit + 1]
+    return [int(size) for size in sizes if 0 <= size <= largest]
 
 
 def exceeds_sampled_sizes(schema: JsonSchema) -> bool:
     """Return whether a schema has a limit that no drawn value can reach."""
     limits = {"maxLength": MAX_LENGTH, "maxItems": _MAX_ITEMS, "maxProperties": _MAX_OPTIONAL_FIELDS}
     parts = islice(_iter_parts([schema]), _MAX_PARTS)
-    return any(each.get(keyword, 0) >= limit for each in parts for keyword, limit in limits.items())
+    return any(part.get(keyword, 0) >= limit for part in parts for keyword, limit in limits.items())
 
 
 def _list_names(parts: list[JsonSchema]) -> list[str]:
     """Return the property names that the schemas mention or describe."""
     names: list[str] = []
-    for each in parts:
+    for part in parts:
         dependencies = (
-            each.get("dependencies", {}) | each.get("dependentSchemas", {}) | each.get("dependentRequired", {})
+            part.get("dependencies", {}) | part.get("dependentSchemas", {}) | part.get("dependentRequired", {})
         )
-        names += (*dependencies, *each.get("required", ()), *each.get("properties", ()))
-        names += (name for others in dependencies.values() if isinstance(others, list) for name in others)
-        names += (sample_string(pattern) + end for pattern in each.get("patternProperties", ()) for end in ("", "a"))
-    if rules := list(islice(_iter_parts([each.get("propertyNames") for each in parts]), _MAX_PARTS)):
-        names += (name for each in rules for name in _list_constants(each) if isinstance(name, str))
-        names += _list_scalars("string", rules)
+        names += (*dependencies, *part.get("required", ()), *part.get("properties", ()))
+        for dependents in dependencies.values():
+            if isinstance(dependents, list):
+                names += dependents
+        for pattern in part.get("patternProperties", ()):
+            sample = sample_string(pattern)
+            names += [sample, sample + "a"]
+
+    name_schemas = list(islice(_iter_parts(_collect_values(parts, "propertyNames")), _MAX_PARTS))
+    if name_schemas:
+        for schema in name_schemas:
+            names += [name for name in _list_constants(schema) if isinstance(name, str)]
+        names += _list_strings(name_schemas)
     return list(dict.fromkeys([*names, UNKNOWN_FIELD]))
 
 
 def _list_scalars(type_name: str, parts: list[JsonSchema]) -> list[Any]:
     """Return the candidates for a scalar type. A repeated candidate is drawn more often."""
     if type_name in ("integer", "number"):
-        bounds = [each[key] for each in parts for key in _BOUNDS if key in each]
-        numbers = list(iter_numbers([0, 1000, *bounds]))
+        numbers = list(iter_numbers([0, 1000, *_collect_values(parts, *_BOUNDS)]))
         return list(map(math.floor, numbers)) if type_name == "integer" else numbers
-    if type_name != "string":
-        return [True, False] if type_name == "boolean" else [None]
-    patterns = [each["pattern"] for each in parts if "pattern" in each]
-    seeds = [
-        *map(sample_string, patterns),
-        *(REST_SAMPLES[each["format"]] for each in parts if each.get("format") in REST_SAMPLES),
-    ]
+    if type_name == "string":
+        return _list_strings(parts)
+    return [True, False] if type_name == "boolean" else [None]
+
+
+def _list_strings(parts: list[JsonSchema]) -> list[str]:
+    """Return a sample of each pattern and format, variations of those, and a few plain strings."""
+    patterns = _collect_values(parts, "pattern")
+    samples = [sample_string(pattern) for pattern in patterns]
+    samples += [REST_SAMPLES[name] for name in _collect_values(parts, "format") if name in REST_SAMPLES]
+
     lengths = _list_sizes(parts, ("minLength", "maxLength"), MAX_LENGTH)
-    stretched = [next(iter_resized(seed, size)) for seed in ("a", *seeds) for size in lengths]
-    ends = [seed + end for seed in seeds for end in dict.fromkeys(re.findall(r"\w", "".join(patterns)))]
-    return [*seeds * 3, *stretched, *ends[:_MAX_PARTS], "a", "", "A", "0", "a-b c"]
+    resized = [next(iter_resized(sample, length)) for sample, length in product(["a", *samples], lengths)]
+    pattern_characters = dict.fromkeys(re.findall(r"\w", "".join(patterns)))
+    extended = [sample + character for sample, character in product(samples, pattern_characters)]
+    return samples * 3 + resized + extended[:_MAX_PARTS] + ["a", "", "A", "0", "a-b c"]

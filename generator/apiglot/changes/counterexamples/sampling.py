@@ -11,7 +11,7 @@ from __future__ import annotations
 
 import re
 from collections import defaultdict
-from collections.abc import Collection, Iterator
+from collections.abc import Collection, Iterable, Iterator, Sequence
 from functools import lru_cache
 from itertools import chain, islice, product
 from typing import Any, NamedTuple
@@ -31,6 +31,10 @@ from apiglot.schema.scalars import iter_numbers
 _MAX_ITEMS = 300
 _MAX_REPAIRS = 6
 _MAX_ALTERNATIVES = 12
+_MAX_FIELD_SUBSETS = 40
+_MAX_OBJECT_SIZES = 6
+_MAX_COMBINED_VALUES = 6
+"""The values of each field that are tried in every combination with those of the other fields."""
 _EMBEDDED = {"apiVersion": "v1", "kind": "Example"}
 _ADDRESSES = (
     "192.0.2.1", "2001:db8::1", "192.0.2.1/32", "10.0.0.0/8", "0.0.0.0/0", "2001:db8::/64", "10.0.0.1/8",
@@ -42,7 +46,9 @@ _ARGUMENTS = {
     ("isSemver", "semver"): ("1.0.0", "0.0.0", "999.999.999", "1.0.0-rc.1", "v1.0"),
 }
 """For the CEL functions that parse a string, one string of each class that a rule can tell apart."""
+_CHARACTERS_PER_STEP = 200
 _ORDINARY_RULES = 20
+"""Each further CEL rule of a schema costs an extra step."""
 _ENUM_VALUES_PER_STEP = 100
 UNKNOWN_FIELD = "unlisted"
 """The name of a property that the schema does not declare."""
@@ -62,7 +68,10 @@ class Hints(NamedTuple):
     @property
     def sizes(self) -> list[int]:
         """The lengths next to each number."""
-        return sorted({int(number) + step for number in self.numbers for step in (-1, 0, 1) if number + step >= 0})
+        sizes: set[int] = set()
+        for number in self.numbers:
+            sizes.update(int(number) + offset for offset in (-1, 0, 1) if number + offset >= 0)
+        return sorted(sizes)
 
 
 NO_HINTS = Hints()
@@ -76,7 +85,7 @@ def extract_hints(*texts: str) -> Hints:
     text = "\n".join(texts)
     numbers = list(map(parse_literal, re.findall(r"-?\d{1,18}(?:\.\d+)?", text)))
     tokens = tokenize(text)
-    strings = [each for each in map(parse_literal, tokens) if isinstance(each, str)]
+    strings = [literal for literal in map(parse_literal, tokens) if isinstance(literal, str)]
     if "isURL" in tokens or "url" in tokens:
         strings += _list_urls(strings)
     strings += _sample_patterns(tokens)
@@ -89,11 +98,12 @@ def extract_hints(*texts: str) -> Hints:
     if samples := list_format_samples(text):
         strings += samples
         numbers += LENGTH_LIMITS
+    # The second pattern keeps a field name such as `example.com/tier` in one piece.
+    words = re.findall(r"\w+", text) + re.findall(r"[\w./-]+", text)
     return Hints(
-        tuple(dict.fromkeys(each for each in numbers if each is not None)),
-        tuple(dict.fromkeys(strings)),
-        # The second pattern keeps a field name such as `example.com/tier` in one piece.
-        frozenset(map(unescape_field, re.findall(r"\w+", text) + re.findall(r"[\w./-]+", text))),
+        numbers=tuple(dict.fromkeys(number for number in numbers if number is not None)),
+        strings=tuple(dict.fromkeys(strings)),
+        words=frozenset(map(unescape_field, words)),
     )
 
 
@@ -102,7 +112,8 @@ def _sample_patterns(tokens: list[str]) -> Iterator[str]:
     for function, argument in zip(tokens, tokens[2:], strict=False):
         if function in ("matches", "find", "findAll") and argument.endswith(("'", '"')):
             is_raw = argument[0] in "rR"
-            pattern = argument[1:].strip(argument[-1])
+            quote = argument[-1]
+            pattern = argument[1:].strip(quote)
             yield sample_string(pattern if is_raw else pattern.replace("\\\\", "\\"))
 
 
@@ -112,15 +123,20 @@ def _list_urls(literals: list[str]) -> list[str]:
     for text in literals:
         word = text.strip(":/")
         urls += (f"{word}://example.com", f"https://{word}", f"https://a{text}", f"https://example.com/{word}")
-        urls += [f"https://example.com:{word}"] if word.isdigit() else []
+        if word.isdigit():
+            urls.append(f"https://example.com:{word}")
     return urls
 
 
 @lru_cache(maxsize=256)
-def _extract_own_hints(node: SchemaNode) -> Hints:
-    facts = node.facts
-    members = (name for choice in facts.required_sets for member in choice.members for name in member)
-    return extract_hints(*(each.rule for each in facts.validations), *map(str, facts.other_rules), *members)
+def _extract_schema_hints(node: SchemaNode) -> Hints:
+    """Collect the hints of a schema's CEL rules, raw rules and choices between required fields."""
+    texts = [validation.rule for validation in node.facts.validations]
+    texts += [str(rule) for rule in node.facts.other_rules]
+    for choice in node.facts.required_sets:
+        for field_names in choice.members:
+            texts += field_names
+    return extract_hints(*texts)
 
 
 class Sampler:
@@ -137,6 +153,7 @@ class Sampler:
         self.obstacle = ""
         self._examples: defaultdict[SchemaNode, list[Any]] = defaultdict(list)
         self._simplest: dict[SchemaNode, tuple[Any, str]] = {}
+        """The result of `find_simplest`, and the `obstacle` that its search left."""
         self._results: dict[tuple[SchemaNode, str], Result] = {}
 
     def add_example(self, node: SchemaNode, value: Any) -> None:
@@ -144,7 +161,7 @@ class Sampler:
         self._examples[node].append(value)
         if isinstance(value, dict):
             for key, inner in value.items():
-                self.add_example(node.get_child(key) if key in node.fields else node.item, inner)
+                self.add_example(_get_property_schema(node, key), inner)
         elif isinstance(value, list):
             for inner in value:
                 self.add_example(node.item, inner)
@@ -155,7 +172,7 @@ class Sampler:
         Raises:
             BudgetError: No steps are left.
         """
-        steps = 1 + len(repr(value)) // 200
+        steps = 1 + len(repr(value)) // _CHARACTERS_PER_STEP
         self.budget -= steps
         self.work -= steps + (_count_extra_steps(node, value) if node else 0)
         if self.budget < 0 or self.work < 0:
@@ -164,19 +181,22 @@ class Sampler:
     def validate(self, node: SchemaNode, value: Any, old: Any = UNSET) -> Result:
         """Validate a value against one schema."""
         key = (node, repr((value, old)))
-        self.charge(None if key in self._results else node, value)
-        if key not in self._results:
+        if key in self._results:
+            self.charge(None, value)
+        else:
+            self.charge(node, value)
             validator = Validator(node.definitions)
             self._results[key] = validator.validate_value(node.declared_type, node.declared_facts, value, old)
         return self._results[key]
 
     def iter_valid(self, node: SchemaNode, hints: Hints = NO_HINTS) -> Iterator[Any]:
         """Yield distinct valid values, simplest first."""
-        own = _extract_own_hints(node)
-        hints = Hints(hints.numbers + own.numbers, hints.strings + own.strings, hints.words)
-        declared = [each.value for each in (node.facts.example, node.facts.default) if isinstance(each, Json)]
+        schema_hints = _extract_schema_hints(node)
+        hints = Hints(hints.numbers + schema_hints.numbers, hints.strings + schema_hints.strings, hints.words)
+        declared = [stated.value for stated in (node.facts.example, node.facts.default) if isinstance(stated, Json)]
         generated = self._iter_candidates(node, hints)
         seen = set()
+        # The simplest generated value, then the author's values, then all other generated ones.
         for value in chain(islice(generated, 1), self._examples[node], declared, generated):
             if value is not UNSET and value is not None and repr(value) not in seen:
                 seen.add(repr(value))
@@ -187,13 +207,18 @@ class Sampler:
 
     def note_obstacle(self, result: Result) -> None:
         """Set `obstacle` if a value has no errors, but a CEL rule could not be evaluated."""
-        if not result.errors:
-            self.obstacle = next((problem.obstacle for problem in result.unchecked if problem.obstacle), self.obstacle)
+        if result.errors:
+            return
+        for problem in result.unchecked:
+            if problem.obstacle:
+                self.obstacle = problem.obstacle
+                return
 
     def find_simplest(self, node: SchemaNode) -> Any:
         """Return a valid value, or UNSET."""
         if node not in self._simplest:
-            self._simplest[node] = next(self.iter_valid(node), UNSET), self.obstacle
+            simplest = next(self.iter_valid(node), UNSET)
+            self._simplest[node] = simplest, self.obstacle
         value, obstacle = self._simplest[node]
         if value is UNSET and obstacle:
             self.obstacle = obstacle
@@ -202,7 +227,7 @@ class Sampler:
     def _iter_candidates(self, node: SchemaNode, hints: Hints) -> Iterator[Any]:
         """Yield values of the schema's type, which may be invalid or UNSET."""
         if node.facts.enum:
-            yield from (each.value for each in node.facts.enum)
+            yield from (option.value for option in node.facts.enum)
         elif node.scalar == "boolean":
             yield from (False, True)
         elif isinstance(node.type, Array | Map):
@@ -224,17 +249,20 @@ class Sampler:
         """Yield lists or maps: first of each interesting size, then with each interesting key and item."""
         low, high = node.size_range
         if not low:
-            yield _collect(node, [])
-        if (first := self.find_simplest(node.item)) is UNSET:
+            yield _make_collection(node, [])
+        first = self.find_simplest(node.item)
+        if first is UNSET:
             return
         for size in sorted({low, 1, 2, *hints.sizes}):
             if max(low, 1) <= size <= min(high, _MAX_ITEMS):
-                yield _collect(node, [first] * size)
-                yield _collect(node, list(islice(self._iter_distinct(node, first), size)))
+                yield _make_collection(node, [first] * size)
+                yield _make_collection(node, list(islice(self._iter_distinct(node, first), size)))
         if isinstance(node.type, Map):
             yield from ({key: first} for key in (*hints.strings, "A b"))
         for item in self.iter_valid(node.item, hints):
-            yield from (self.wrap_item(node, item), _collect(node, [item, item]), _collect(node, [first, item]))
+            yield self.wrap_item(node, item)
+            yield _make_collection(node, [item, item])
+            yield _make_collection(node, [first, item])
 
     def _iter_distinct(self, collection: SchemaNode, first: Any) -> Iterator[Any]:
         """Yield `first`, then items that differ from it in their value or key."""
@@ -243,11 +271,11 @@ class Sampler:
         if not isinstance(first, dict):
             yield from self._iter_other_values(node, first)
             return
-        for name in collection.facts.list_map_keys or (*first, *node.fields):
+        fields_to_vary = collection.facts.list_map_keys or (*first, *node.fields)
+        for name in fields_to_vary:
             if name in node.fields:
-                yield from (
-                    first | {name: each} for each in self._iter_other_values(node.get_child(name), first.get(name))
-                )
+                for value in self._iter_other_values(node.get_child(name), first.get(name)):
+                    yield first | {name: value}
 
     def _iter_other_values(self, node: SchemaNode, first: Any) -> Iterator[Any]:
         """Return values other than `first`: a series such as `a1`, `a2` if its start is valid, or else samples."""
@@ -259,100 +287,136 @@ class Sampler:
 
     def wrap_item(self, node: SchemaNode, item: Any) -> Any:
         """Return the smallest list or map that contains an item."""
-        size = min(max(node.size_range[0], 1), _MAX_ITEMS)
+        min_size, _ = node.size_range
+        size = min(max(min_size, 1), _MAX_ITEMS)
         # These list types refuse duplicates, and a CEL rule may do so too.
         if node.facts.list_type in ("set", "map") or node.facts.validations:
-            return _collect(node, list(islice(self._iter_distinct(node, item), size)))
-        return _collect(node, [item] * size)
+            return _make_collection(node, list(islice(self._iter_distinct(node, item), size)))
+        return _make_collection(node, [item] * size)
 
     def _iter_objects(self, node: SchemaNode, hints: Hints) -> Iterator[Any]:
         """Yield the smallest object, then vary which fields are set, the value of one, and the values of several."""
         yield self.complete_object(node, {})
         if not node.prunes:
             yield from (self.complete_object(node, {UNKNOWN_FIELD: value}) for value in ("a", 1))
-        named = sorted(hints.words & node.fields.keys())
-        everything = list(node.fields)
-        groups = chain(islice(iter_subsets(named), 1, 40), (everything[:size] for size in (1, *hints.sizes[:6])))
-        # Fields that no rule mentions are the easiest way to grow an object.
-        unconstrained = sorted(node.fields.keys() - _extract_own_hints(node).words)
-        for group in (*groups, unconstrained[: max(hints.sizes, default=0)]):
-            yield self.complete_object(node, {name: self.find_simplest(node.get_child(name)) for name in group})
-        for name in named or everything[:1]:
-            for value in islice(self.iter_valid(node.get_child(name), hints), 3 * _MAX_ALTERNATIVES):
+        hinted_fields = sorted(hints.words & node.fields.keys())
+        for names in _list_field_sets(node, hinted_fields, hints.sizes):
+            yield self.complete_object(node, self._fill_fields(node, names))
+
+        for name in hinted_fields or list(node.fields)[:1]:
+            for value in self._iter_field_values(node, name, hints, limit=3 * _MAX_ALTERNATIVES):
                 yield self.complete_object(node, {name: value})
-        options = [list(islice(self.iter_valid(node.get_child(name), hints), 6)) for name in named]
+
+        options = [self._iter_field_values(node, name, hints, limit=_MAX_COMBINED_VALUES) for name in hinted_fields]
         for values in product(*options):
-            yield self.complete_object(node, dict(zip(named, values, strict=True)))
+            yield self.complete_object(node, dict(zip(hinted_fields, values, strict=True)))
+
+    def _fill_fields(self, node: SchemaNode, names: Iterable[str]) -> dict[str, Any]:
+        """Return the simplest value, or UNSET, for each of some fields of an object."""
+        return {name: self.find_simplest(node.get_child(name)) for name in names}
+
+    def _iter_field_values(self, node: SchemaNode, name: str, hints: Hints, limit: int) -> Iterator[Any]:
+        return islice(self.iter_valid(node.get_child(name), hints), limit)
 
     def complete_object(self, node: SchemaNode, fixed: dict[str, Any], omit: Collection[str] = ()) -> Any:
         """Return a valid object that has the `fixed` values and lacks the fields in `omit`, or UNSET."""
-        required = {
-            name: self.find_simplest(node.get_child(name))
-            for name, field in node.fields.items()
-            if field.required and field.default is UNSET and name not in fixed
-        }
-        required |= _EMBEDDED if node.facts.embedded_resource else {}
-        for start in (required, *(each for each in self._examples[node] if isinstance(each, dict))):
-            value = {name: each for name, each in (start | fixed).items() if name not in omit}
-            if UNSET not in value.values() and (value := self._repair(node, value, {*fixed, *omit})) is not UNSET:
-                return value
+        required = [name for name, field in node.fields.items() if field.required and field.default is UNSET]
+        smallest = self._fill_fields(node, (name for name in required if name not in fixed))
+        if node.facts.embedded_resource:
+            smallest |= _EMBEDDED
+        examples = [example for example in self._examples[node] if isinstance(example, dict)]
+        for start in (smallest, *examples):
+            candidate = {name: value for name, value in (start | fixed).items() if name not in omit}
+            if UNSET in candidate.values():
+                continue
+            repaired = self._repair(node, candidate, frozen={*fixed, *omit})
+            if repaired is not UNSET:
+                return repaired
         return UNSET
 
     def _repair(self, node: SchemaNode, value: dict[str, Any], frozen: set[str]) -> Any:
         """Greedily set other fields until the object satisfies its own rules."""
-
-        def count_errors(candidate: dict[str, Any]) -> int:
-            result = self.validate(node, candidate)
-            # Each property that is missing for `minProperties` counts, so that adding one of several is progress.
-            return len(result.errors) + max(0, node.size_range[0] - len(result.value))
-
-        errors = count_errors(value)
+        errors = self._count_errors(node, value)
+        if not errors:
+            return value
         for _ in range(_MAX_REPAIRS):
             best = value
-            for edit in self._iter_edits(node, frozen) if errors else ():
-                if UNSET not in edit.values() and (remaining := count_errors(value | edit)) < errors:
-                    best, errors = value | edit, remaining
-                    if not errors:
-                        break
+            for edit in self._iter_edits(node, frozen):
+                if UNSET in edit.values():
+                    continue
+                edited = value | edit
+                remaining = self._count_errors(node, edited)
+                if not remaining:
+                    return edited
+                if remaining < errors:
+                    best, errors = edited, remaining
             if best is value:
                 break
             value = best
-        return UNSET if errors else value
+        return UNSET
+
+    def _count_errors(self, node: SchemaNode, value: dict[str, Any]) -> int:
+        result = self.validate(node, value)
+        # Each property that is missing for `minProperties` counts, so that adding one of several is progress.
+        min_properties, _ = node.size_range
+        return len(result.errors) + max(0, min_properties - len(result.value))
 
     def _iter_edits(self, node: SchemaNode, frozen: set[str]) -> Iterator[dict[str, Any]]:
         """Yield the field assignments that `_repair` tries, simplest first. No `frozen` field is among them."""
-        hints, free = _extract_own_hints(node), node.fields.keys() - frozen
+        hints = _extract_schema_hints(node)
+        free = node.fields.keys() - frozen
+        for choice in node.facts.required_sets:
+            for member in choice.members:
+                yield self._fill_fields(node, sorted(free.intersection(member)))
+
+        # Any field helps to reach `minProperties`. Otherwise, only those that a rule names can help.
         names = sorted(free if node.facts.min_properties else free & hints.words)
-        members = (sorted(free & set(member)) for choice in node.facts.required_sets for member in choice.members)
-        for group in chain(members, ([name] for name in names)):
-            yield {name: self.find_simplest(node.get_child(name)) for name in group}
-        for name in sorted(names, key=lambda each: not node.get_child(each).scalar):
-            yield from (
-                {name: each} for each in islice(self.iter_valid(node.get_child(name), hints), _MAX_ALTERNATIVES)
-            )
+        for name in names:
+            yield self._fill_fields(node, [name])
+        scalars_first = sorted(names, key=lambda name: not node.get_child(name).scalar)
+        for name in scalars_first:
+            for value in self._iter_field_values(node, name, hints, limit=_MAX_ALTERNATIVES):
+                yield {name: value}
         # A rule such as `self.source == 'Secret' && has(self.secretRef)` needs two edits at once.
         yield from islice(self._iter_paired_edits(node, names, hints), _MAX_ALTERNATIVES)
 
     def _iter_paired_edits(self, node: SchemaNode, names: list[str], hints: Hints) -> Iterator[dict[str, Any]]:
         """Yield each enum value that a rule names, together with each other field that the rules name."""
         for selector in names:
-            choices = [each.value for each in node.get_child(selector).facts.enum if each.value in hints.strings]
+            choices = [option.value for option in node.get_child(selector).facts.enum if option.value in hints.strings]
             for choice, member in product(choices, names):
                 if member != selector:
                     yield {selector: choice, member: self.find_simplest(node.get_child(member))}
+
+
+def _list_field_sets(node: SchemaNode, hinted_fields: list[str], sizes: list[int]) -> list[Sequence[str]]:
+    """Return the fields to set together: non-empty subsets of the hinted ones, then enough fields for each size."""
+    field_sets: list[Sequence[str]] = list(islice(iter_subsets(hinted_fields), 1, _MAX_FIELD_SUBSETS))
+    for size in (1, *sizes[:_MAX_OBJECT_SIZES]):
+        field_sets.append(list(node.fields)[:size])
+    # Fields that no rule mentions are the easiest way to grow an object.
+    unconstrained = sorted(node.fields.keys() - _extract_schema_hints(node).words)
+    field_sets.append(unconstrained[: max(sizes, default=0)])
+    return field_sets
+
+
+def _get_property_schema(node: SchemaNode, key: str) -> SchemaNode:
+    return node.get_child(key) if key in node.fields else node.item
 
 
 def _count_extra_steps(node: SchemaNode, value: Any) -> int:
     """Return what the long enums and lists of rules that apply to a value add to the cost of its validation."""
     steps = max(0, len(node.facts.validations) - _ORDINARY_RULES) + len(node.facts.enum) // _ENUM_VALUES_PER_STEP
     if isinstance(value, dict):
-        children = ((node.get_child(key) if key in node.fields else node.item, each) for key, each in value.items())
-        steps += sum(_count_extra_steps(child, each) for child, each in children)
+        for key, child in value.items():
+            steps += _count_extra_steps(_get_property_schema(node, key), child)
     elif isinstance(value, list) and value:
         steps += len(value) * _count_extra_steps(node.item, value[-1])
     return steps
 
 
-def _collect(node: SchemaNode, items: list[Any]) -> Any:
+def _make_collection(node: SchemaNode, items: list[Any]) -> Any:
     """Return the items as a list, or as a map with the keys `key`, `key1`, `key2` and so on."""
-    return items if isinstance(node.type, Array) else {f"key{index or ''}": item for index, item in enumerate(items)}
+    if isinstance(node.type, Array):
+        return items
+    return {f"key{index or ''}": item for index, item in enumerate(items)}
