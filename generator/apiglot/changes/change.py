@@ -121,7 +121,8 @@ class Change(Record, frozen=True, kw_only=True):
     def fingerprint(self) -> str:
         """A short hash that identifies the change. Acknowledgement files store it, so its inputs must not change."""
         operations = self.operations if len(self.operations) > 1 else ()  # `path` names a single one.
-        return self._hash(*operations, *filter(None, [self.contents]))
+        contents = (self.contents,) if self.contents else ()
+        return self._hash(*operations, *contents)
 
     @property
     def former_fingerprint(self) -> str:
@@ -145,7 +146,9 @@ def join_fingerprints(fingerprints: Iterable[str]) -> str:
 
 def is_at_or_below(path: str, ancestor: str) -> bool:
     """Return whether a change's path or label equals `ancestor`, or is nested in it."""
-    return path == ancestor or (bool(ancestor) and path.startswith(tuple(ancestor + step for step in ".[ ")))
+    if path == ancestor:
+        return True
+    return bool(ancestor) and path.startswith((f"{ancestor}.", f"{ancestor}[", f"{ancestor} "))
 
 
 def change_order(change: Change) -> tuple[str, ...]:

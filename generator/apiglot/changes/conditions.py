@@ -19,8 +19,10 @@ from apiglot.model.types import Json
 
 def split_condition(change: Change, changes: Iterable[Change]) -> list[Change]:
     """Return one change for each changed keyword of a condition, as up to 0.7. Any other change is returned alone."""
-    keywords = _find_changed_keywords(change, changes).items()
-    return [_set_rule(change, Json({keyword: schema})) for keyword, schema in keywords] or [change]
+    keywords = _find_changed_keywords(change, changes)
+    if not keywords:
+        return [change]
+    return [_with_schema_rule(change, Json({keyword: schema})) for keyword, schema in keywords.items()]
 
 
 def list_former_forms(change: Change, changes: Iterable[Change]) -> list[list[Change]]:
@@ -30,15 +32,19 @@ def list_former_forms(change: Change, changes: Iterable[Change]) -> list[list[Ch
     """
     forms = [split_condition(change, changes)]
     if condition := _read_condition(change):
-        forms.append([_set_rule(change, Json(_find_changed_keywords(change, changes), keep_order=True))])
-        forms.append([_set_rule(change, Json({"allOf": [condition]}))])
+        changed_keywords = Json(_find_changed_keywords(change, changes), keep_order=True)
+        inside_all_of = Json({"allOf": [condition]})
+        forms.append([_with_schema_rule(change, changed_keywords)])
+        forms.append([_with_schema_rule(change, inside_all_of)])
     return forms
 
 
 def _find_changed_keywords(change: Change, changes: Iterable[Change]) -> dict[str, Any]:
-    """Leave out the keywords that the other half of an edit has too. An edit is a removal and an addition."""
+    """Return the keywords in which a removed condition differs from the one added at its path, or vice versa."""
     keywords = _read_condition(change)
-    for other in changes if keywords else ():
+    if not keywords:
+        return {}
+    for other in changes:
         if other.path == change.path and other.rule != change.rule:
             counterpart = _read_condition(other)
             keywords = {keyword: schema for keyword, schema in keywords.items() if counterpart.get(keyword) != schema}
@@ -54,5 +60,5 @@ def _read_condition(change: Change) -> dict[str, Any]:
     return rule if is_condition(rule) else {}
 
 
-def _set_rule(change: Change, rule: Json) -> Change:
+def _with_schema_rule(change: Change, rule: Json) -> Change:
     return replace(change, base=str(rule)) if change.base else replace(change, revision=str(rule))

@@ -8,6 +8,7 @@ For example, if v2 has `spec.color` and the storage version v1 does not, a color
 from __future__ import annotations
 
 from collections.abc import Iterator
+from typing import NamedTuple
 
 from apiglot.changes.change import Change
 from apiglot.changes.location import Location
@@ -18,9 +19,17 @@ from apiglot.changes.tables import compare_records
 from apiglot.changes.verdicts.effects import SurroundingSchemas
 from apiglot.model.types import Array, GroupVersionKind, Map
 
-Mismatch = tuple[Route, bool]
-"""A value whose schema differs, and whether storing the object drops it."""
 _MAX_DEPTH = 64
+_ROWS_WITHOUT_ITEMS = ((("items",), None), *FACTS)
+"""The comparison table for constraints. It skips `items`, which `_walk` visits itself."""
+
+
+class Mismatch(NamedTuple):
+    """A value whose schema differs between a served version and the storage version."""
+
+    route: Route
+    is_dropped: bool = False
+    """Whether storing the object drops the value."""
 
 
 def compare_conversions(models: ModelPair) -> Iterator[Change]:
@@ -28,8 +37,11 @@ def compare_conversions(models: ModelPair) -> Iterator[Change]:
     base, revision = models.base.resources, models.revision.resources
     versions = sorted(base.keys() | revision.keys())
     changed_kinds = {(gvk.group, gvk.kind) for gvk in versions if base.get(gvk) != revision.get(gvk)}
-    for gvk in (each for each in versions if (each.group, each.kind) in changed_kinds):
-        old, new = find_mismatches(models.base, gvk), find_mismatches(models.revision, gvk)
+    for gvk in versions:
+        if (gvk.group, gvk.kind) not in changed_kinds:
+            continue
+        old = find_mismatches(models.base, gvk)
+        new = find_mismatches(models.revision, gvk)
         location = locate_resource(revision.get(gvk) or base[gvk])
         if old - new and gvk in revision:  # Another rule reports a version that is gone.
             yield location.compare_optional("version-mismatch", _format_mismatches(old - new), None)
@@ -44,12 +56,14 @@ def list_lost_fields(models: ModelPair, gvk: GroupVersionKind) -> list[Route]:
         return []
     root = models.base.get_root(gvk)
     added = find_mismatches(models.revision, gvk) - find_mismatches(models.base, gvk)
-    return sorted((route for route, dropped in added if dropped and root.follow(route)), key=str)
+    lost = [mismatch.route for mismatch in added if mismatch.is_dropped and root.follow(mismatch.route)]
+    return sorted(lost, key=str)
 
 
 def find_mismatches(index: Index, gvk: GroupVersionKind) -> set[Mismatch]:
     """Return the differences between a served version and the storage version."""
-    resource, stored = index.resources.get(gvk), index.storage_versions.get((gvk.group, gvk.kind))
+    resource = index.resources.get(gvk)
+    stored = index.storage_versions.get((gvk.group, gvk.kind))
     if resource is None or resource.conversion or stored is None or stored == gvk:
         return set()
     return set(_walk(index.get_root(gvk), index.get_root(stored), ()))
@@ -57,28 +71,38 @@ def find_mismatches(index: Index, gvk: GroupVersionKind) -> set[Mismatch]:
 
 def _walk(served: SchemaNode, stored: SchemaNode, route: Route) -> Iterator[Mismatch]:
     """Compare two schemas recursively, and yield each value that the two versions treat differently."""
-    if len(route) > _MAX_DEPTH or (served.names and served.names == stored.names):
+    is_same_definition = bool(served.names) and served.names == stored.names
+    if is_same_definition or len(route) > _MAX_DEPTH:
         return
-    if (type(served.type), served.scalar) != (type(stored.type), stored.scalar):
-        yield route, False
+    if type(served.type) is not type(stored.type) or served.scalar != stored.scalar:
+        yield Mismatch(route)
         return
     # Writing converts to the storage version and reading converts back, so both directions must be compatible.
-    for first, second in ((served, stored), (stored, served)):
-        location = Location(context=SurroundingSchemas(first, second, is_crd=True))
-        differences = compare_records(first.facts, second.facts, location, ((("items",), None), *FACTS))
-        if any(each.effect != "compatible" for each in differences):
-            yield route, False
+    if not (_has_compatible_constraints(served, stored) and _has_compatible_constraints(stored, served)):
+        yield Mismatch(route)
     if isinstance(served.type, Array | Map):
         yield from _walk(served.item, stored.item, (*route, None))
-    for name in served.fields.keys() | stored.fields.keys():
-        if name not in served.fields or name not in stored.fields:
-            # The version without the field still keeps its value if it preserves unknown fields.
-            if (stored if name in served.fields else served).prunes:
-                yield (*route, name), name in served.fields
-            continue
+    yield from _walk_fields(served, stored, route)
+
+
+def _walk_fields(served: SchemaNode, stored: SchemaNode, route: Route) -> Iterator[Mismatch]:
+    # A version without a field still keeps its value if it preserves unknown fields.
+    if stored.prunes:
+        for name in served.fields.keys() - stored.fields.keys():
+            yield Mismatch((*route, name), is_dropped=True)
+    if served.prunes:
+        for name in stored.fields.keys() - served.fields.keys():
+            yield Mismatch((*route, name))
+    for name in served.fields.keys() & stored.fields.keys():
         if served.is_always_set(name) != stored.is_always_set(name):
-            yield (*route, name), False
+            yield Mismatch((*route, name))
         yield from _walk(served.get_child(name), stored.get_child(name), (*route, name))
+
+
+def _has_compatible_constraints(source: SchemaNode, target: SchemaNode) -> bool:
+    location = Location(context=SurroundingSchemas(source, target, is_crd=True))
+    changes = compare_records(source.facts, target.facts, location, _ROWS_WITHOUT_ITEMS)
+    return all(change.effect == "compatible" for change in changes)
 
 
 def _format_mismatches(mismatches: set[Mismatch]) -> str:

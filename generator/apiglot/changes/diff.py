@@ -9,7 +9,7 @@ from apiglot.changes.change import Change, change_order
 from apiglot.changes.conversion import compare_conversions
 from apiglot.changes.counterexamples.search import attach_counterexamples
 from apiglot.changes.location import Location
-from apiglot.changes.models import ModelPair
+from apiglot.changes.models import Index, ModelPair
 from apiglot.changes.replacements import split_replacement
 from apiglot.changes.resources import compare_resources
 from apiglot.changes.rest.operations import compare_operations
@@ -18,7 +18,7 @@ from apiglot.changes.schemas.alternatives import align_alternatives
 from apiglot.changes.schemas.constraints import compare_descriptions
 from apiglot.changes.schemas.structure import compare_definitions
 from apiglot.changes.verdicts.causes import hide_implied_changes
-from apiglot.model.api import Api
+from apiglot.model.api import Api, Source, Tag
 from apiglot.model.views.idioms import resolve_idioms
 
 
@@ -42,24 +42,40 @@ def find_changes(base: Api, revision: Api, *, examples: Iterable[Any] = (), sear
         compare_operations,
         _compare_introductions,
     )
-    differences = (change for step in steps for change in step(models))
-    # A date that only the revision has may not be new.
+    differences = [change for step in steps for change in step(models)]
     if may_lack_sunset_dates(base):
-        differences = (change for change in differences if change.rule != "sunset-changed" or change.base)
-    found = (part for change in hide_implied_changes(differences, models) for part in split_replacement(change))
-    yield from sorted(attach_counterexamples(found, models, examples) if search else found, key=change_order)
+        # A date that only the revision has may not be new.
+        differences = [change for change in differences if not _adds_sunset_date(change)]
+
+    changes = []
+    for change in hide_implied_changes(differences, models):
+        changes += split_replacement(change)
+    if search:
+        changes = attach_counterexamples(changes, models, examples)
+    yield from sorted(changes, key=change_order)
+
+
+def _adds_sunset_date(change: Change) -> bool:
+    return change.rule == "sunset-changed" and not change.base
 
 
 def _compare_introductions(models: ModelPair) -> Iterator[Change]:
     """Compare the descriptions of REST documents and their tags."""
-    old, new = (
-        {f"API {source.title}": source for source in index.sources.values()}
-        | {f"tag {tag.name}": tag for source in index.sources.values() for tag in source.tags}
-        for index in (models.base, models.revision)
-    )
+    old = _index_introductions(models.base)
+    new = _index_introductions(models.revision)
     for name in old.keys() & new.keys():
         if old[name].description != new[name].description:
             yield from compare_descriptions(old[name], new[name], Location(path=name, label=name))
+
+
+def _index_introductions(index: Index) -> dict[str, Source | Tag]:
+    """Return the documents and the tags of a model, by their name in reports."""
+    introductions: dict[str, Source | Tag] = {}
+    for source in index.sources.values():
+        introductions[f"API {source.title}"] = source
+        for tag in source.tags:
+            introductions[f"tag {tag.name}"] = tag
+    return introductions
 
 
 def _compare_all_definitions(models: ModelPair) -> Iterator[Change]:
@@ -67,5 +83,6 @@ def _compare_all_definitions(models: ModelPair) -> Iterator[Change]:
         for name in sorted(index.definitions.keys() - other.definitions.keys()):
             yield models.locate_definition(name).create_change(f"definition-{verb}")
     for name, old in models.base.definitions.items():
-        if (new := models.revision.definitions.get(name, old)) != old:
+        new = models.revision.definitions.get(name)
+        if new is not None and new != old:
             yield from compare_definitions(old, new, models)

@@ -65,17 +65,26 @@ class Location(Record, frozen=True, kw_only=True):
             direction=self.direction,
         )
         adjustment = adjustment or judge_change(change, self.context)
+        # In a REST API, the direction of the value overrides any verdict but "this changes nothing".
         if adjustment not in ("equivalent", "implied"):
             adjustment = get_rule(rule).get_case(variant).adjust_for(self.direction) or adjustment
         change = classify(change, adjustment)
-        return classify(change, "implied") if self.is_unused and change.effect != "compatible" else change
+        if self.is_unused and change.effect != "compatible":
+            return classify(change, "implied")
+        return change
 
     def compare_optional(
         self, subject: str, base: object | None, revision: object | None, *, variant: str = "", adjustment: str = ""
     ) -> Change:
         """Create `<subject>-added`, `-removed` or `-changed`, depending on which value is None."""
-        verb = "added" if base is None else "removed" if revision is None else "changed"
-        old, new = ("" if value is None else value for value in (base, revision))
+        if base is None:
+            verb = "added"
+        elif revision is None:
+            verb = "removed"
+        else:
+            verb = "changed"
+        old = "" if base is None else base
+        new = "" if revision is None else revision
         return self.create_change(f"{subject}-{verb}", old, new, variant=variant, adjustment=adjustment)
 
     def compare_sets(
@@ -99,9 +108,8 @@ class Location(Record, frozen=True, kw_only=True):
     def enter_items(self) -> Location:
         """Return the location of the list items or map values."""
         parent = self.context
-        return replace(
-            self.extend("[]"), context=SurroundingSchemas(parent.old.item, parent.new.item, parent.is_crd, parent)
-        )
+        context = SurroundingSchemas(parent.old.item, parent.new.item, parent.is_crd, parent)
+        return replace(self.extend("[]"), context=context)
 
     def enter_field(self, name: str, old: SchemaNode, new: SchemaNode) -> Location:
         """Return the location of a field. A REST field travels in one direction if it is read-only or write-only."""
@@ -111,5 +119,6 @@ class Location(Record, frozen=True, kw_only=True):
         elif direction and WRITE_ONLY in old.facts.other_rules and WRITE_ONLY in new.facts.other_rules:
             direction = "request"
         context = SurroundingSchemas(old, new, self.context.is_crd, self.context, name)
-        is_unused = self.is_unused or {self.direction, direction} == {"request", "response"}
+        opposes_parent = {self.direction, direction} == {"request", "response"}
+        is_unused = self.is_unused or opposes_parent
         return replace(self.extend(f".{name}"), field=name, direction=direction, is_unused=is_unused, context=context)

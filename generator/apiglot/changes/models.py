@@ -166,9 +166,9 @@ class Index:
 
         used: set[str] = set()
         # A discriminator can select a subtype that nothing refers to. Repeat until the subtypes lead to no new type.
-        while found := self._find_reachable(parts, skip=lambda _: False) - used:
-            used |= found
-            selectable = {name for name in found if self.get_node(name).facts.discriminator}
+        while newly_used := self._find_reachable(parts, skip=lambda _: False) - used:
+            used |= newly_used
+            selectable = {name for name in newly_used if self.get_node(name).facts.discriminator}
             parts = []
             for name, definition in self.definitions.items():
                 if not selectable.isdisjoint((*definition.bases, *iter_references(definition.type))):
@@ -247,8 +247,8 @@ def iter_used_names(type_: Type | None, facts: Facts | None) -> Iterator[str]:
         facts = facts.items
 
 
-def _has_enum(facts: Facts) -> bool:
-    return bool(facts.enum) or (facts.items is not None and _has_enum(facts.items))
+def _has_enum(keywords: Facts) -> bool:
+    return bool(keywords.enum) or (keywords.items is not None and _has_enum(keywords.items))
 
 
 class ComparisonHalf(NamedTuple):

@@ -119,9 +119,9 @@ class TranslationChange(Record, frozen=True, kw_only=True):
     """The language of `english` and `previous_english`."""
     context: str = ""
     previous_english: str = ""
-    """Set if the English changed."""
+    """Set if the source text changed."""
     before: Wording | None
-    """None if readers saw English."""
+    """None if readers saw the source text."""
     after: Wording | None
     causes: tuple[Cause, ...]
     reference: str = ""
@@ -143,7 +143,8 @@ class TranslationChange(Record, frozen=True, kw_only=True):
     def outcome(self) -> str:
         """The state, or `corrected` or `approved` if someone has reviewed the text of an unchanged message."""
         before, after = self.before, self.after
-        if after is None or not self.earlier_text or self.previous_english or "translation" not in self.causes:
+        is_translator_edit = "translation" in self.causes and not self.previous_english
+        if after is None or not self.earlier_text or not is_translator_edit:
             return self.state
         is_approved = after.origin == "project" and not after.is_draft
         if after.text == self.earlier_text:
@@ -154,7 +155,7 @@ class TranslationChange(Record, frozen=True, kw_only=True):
 
     @property
     def problem_path(self) -> str:
-        """The `path` of the problem that its loss is."""
+        """The `path` of the `translation-lost` problem for this message."""
         return ": ".join(filter(None, (self.locale, self.context, self.english)))
 
     @property
@@ -181,7 +182,7 @@ class PageProblem(Record, frozen=True, kw_only=True):
 
     rule: PageRule
     path: str
-    """The URL without its locale, the locale and the English of a message, or the file."""
+    """The URL without its locale, the locale and the source text of a message, or the file."""
     locales: tuple[str, ...]
     level: Level = "note"
     reason: str = ""
@@ -192,7 +193,9 @@ class PageProblem(Record, frozen=True, kw_only=True):
     @property
     def fingerprint(self) -> str:
         """A short hash that identifies the problem. Acknowledgement files store it, so its inputs must not change."""
-        return _hash_parts(self.rule, self.path, *filter(None, [self.edit]))
+        if self.edit:
+            return _hash_parts(self.rule, self.path, self.edit)
+        return _hash_parts(self.rule, self.path)
 
     @property
     def subjects(self) -> tuple[str, ...]:
@@ -234,4 +237,4 @@ class PageDiff(Record, frozen=True, kw_only=True):
     @property
     def open_problems(self) -> tuple[PageProblem, ...]:
         """The problems that are neither acknowledged nor hidden."""
-        return tuple(each for each in self.problems if not each.reason and each.level != "hidden")
+        return tuple(problem for problem in self.problems if not problem.reason and problem.level != "hidden")

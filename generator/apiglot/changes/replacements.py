@@ -10,7 +10,7 @@ from collections.abc import Iterable
 
 from msgspec.structs import replace
 
-from apiglot.changes.change import LEVELS, Change
+from apiglot.changes.change import LEVELS, Change, Level
 from apiglot.changes.rules import classify
 
 
@@ -18,18 +18,18 @@ def split_replacement(change: Change) -> list[Change]:
     """Return the change of a type, then the differences inside it. Any other change is returned alone."""
     if not change.differences:
         return [change]
-    head = whole = replace(change, differences=())
-    if whole.detail:  # Its verdict is that of a difference.
+    whole = replace(change, differences=())
+    type_change = whole
+    if whole.detail:
+        # The verdict of the whole is that of its most severe difference. The change of the type needs its own.
         variant = "compatible" if whole.effect == "compatible" else "replaced"
-        head = classify(replace(whole, variant=variant, detail=""), "")
-    return [replace(each, field=whole.field, replacement=whole) for each in (head, *change.differences)]
+        type_change = classify(replace(whole, variant=variant, detail=""), adjustment="")
+    return [replace(part, field=whole.field, replacement=whole) for part in (type_change, *change.differences)]
 
 
 def join_replacements(changes: Iterable[Change]) -> list[Change]:
     """Return the changes with one for each replaced type, at the highest level of its parts."""
-    joined: dict[Change, Change] = {}
+    levels: dict[Change, list[Level]] = {}
     for change in changes:
-        whole = change.replacement or change
-        level = min(change.level, joined.get(whole, change).level, key=LEVELS.index)
-        joined[whole] = replace(whole, level=level)
-    return list(joined.values())
+        levels.setdefault(change.replacement or change, []).append(change.level)
+    return [replace(whole, level=min(part_levels, key=LEVELS.index)) for whole, part_levels in levels.items()]

@@ -31,9 +31,6 @@ def compare_resources(models: ModelPair) -> Iterator[Change]:
     yield from _compare_storage(models)
 
 
-_SERVED = {"removed": "version-unserved", "added": "version-served"}
-
-
 def _find_unmatched_kinds(side: ComparisonHalf, models: ModelPair) -> Iterator[Change]:
     """Groups, kinds and versions that only one model has.
 
@@ -45,37 +42,59 @@ def _find_unmatched_kinds(side: ComparisonHalf, models: ModelPair) -> Iterator[C
     groups = {group: _group_change(group, members, verb) for group, members in _find_unmatched_groups(side).items()}
     yield from groups.values()
     for gvk in sorted(index.resources.keys() - other.resources.keys()):
-        location = locate_resource(index.resources[gvk])
-        versions = _list_versions(other, gvk)
-        named = ", ".join(each.version for each in versions)
-        operands = ("", named) if verb == "removed" else (named, "")
+        resource = index.resources[gvk]
         if gvk.group in groups:
-            change = hide_as_implied(location.create_change(f"kind-{verb}"), groups[gvk.group])
-        elif not versions:
-            change = location.create_change(f"kind-{verb}")
-        elif any(gvk.version in other.resources[each].unserved_versions for each in versions):
-            change = location.create_change(_SERVED[verb], *operands)
+            change = hide_as_implied(locate_resource(resource).create_change(f"kind-{verb}"), groups[gvk.group])
+        elif not _list_versions(other, gvk):
+            change = locate_resource(resource).create_change(f"kind-{verb}")
+        elif verb == "removed":
+            change = _report_removed_version(gvk, models)
         else:
-            graduated = {"removed": "graduated_to", "added": "graduated_from"}[verb]
-            change = location.create_change(f"version-{verb}", *operands)
-            change = replace(change, **{graduated: _find_graduation(gvk, versions, verb, models)})
-        yield replace(change, deprecated=verb == "removed" and index.resources[gvk].deprecated)
+            change = _report_added_version(gvk, models)
+        yield replace(change, deprecated=verb == "removed" and resource.deprecated)
+
+
+def _report_removed_version(gvk: GroupVersionKind, models: ModelPair) -> Change:
+    location = locate_resource(models.base.resources[gvk])
+    remaining = _list_versions(models.revision, gvk)
+    names = ", ".join(other.version for other in remaining)
+    if _is_unserved(gvk, models.revision):
+        return location.create_change("version-unserved", revision=names)
+    successors = (str(other) for other in remaining if _has_graduated(gvk, other, models))
+    return replace(location.create_change("version-removed", revision=names), graduated_to=next(successors, ""))
+
+
+def _report_added_version(gvk: GroupVersionKind, models: ModelPair) -> Change:
+    location = locate_resource(models.revision.resources[gvk])
+    existing = _list_versions(models.base, gvk)
+    names = ", ".join(other.version for other in existing)
+    if _is_unserved(gvk, models.base):
+        return location.create_change("version-served", base=names)
+    predecessors = (str(other) for other in existing if _has_graduated(other, gvk, models))
+    return replace(location.create_change("version-added", base=names), graduated_from=next(predecessors, ""))
+
+
+def _is_unserved(gvk: GroupVersionKind, index: Index) -> bool:
+    """Return whether a model's CRD lists a version with `served: false`."""
+    return any(gvk.version in index.resources[served].unserved_versions for served in _list_versions(index, gvk))
 
 
 def _find_unmatched_unserved(side: ComparisonHalf) -> Iterator[Change]:
     """Yield the unserved versions that the other model does not list at all."""
     verb, index, other = side
-    unserved = {
-        replace(gvk, version=version): index.resources[gvk]
-        for gvk in sorted(index.resources)
-        for version in index.resources[gvk].unserved_versions
-    }
+    unserved = {}
+    for served in sorted(index.resources):
+        for version in index.resources[served].unserved_versions:
+            unserved[replace(served, version=version)] = index.resources[served]
     for gvk, resource in unserved.items():
-        siblings = [other.resources[each] for each in _list_versions(other, gvk)]
-        if siblings and not any(gvk.version in (each.version, *each.unserved_versions) for each in siblings):
-            location = replace(locate_resource(resource), path=str(gvk), stage=get_stage(gvk.version))
-            operands = (gvk.version, None) if verb == "removed" else (None, gvk.version)
-            yield location.compare_optional("unserved-version", *operands)
+        is_listed = gvk in other.resources or _is_unserved(gvk, other)
+        if is_listed or not _list_versions(other, gvk):
+            continue
+        location = replace(locate_resource(resource), path=str(gvk), stage=get_stage(gvk.version))
+        if verb == "removed":
+            yield location.create_change("unserved-version-removed", base=gvk.version)
+        else:
+            yield location.create_change("unserved-version-added", revision=gvk.version)
 
 
 def _find_unmatched_groups(side: ComparisonHalf) -> dict[str, list[Resource]]:
@@ -93,27 +112,22 @@ def _group_change(group: str, members: list[Resource], verb: str) -> Change:
     name = group or "core"
     stages = [get_stage(resource.version) for resource in members]
     location = Location(path=f"group {name}", label=name, stage=min(stages), used_by=len(members))
-    return location.create_change(f"group-{verb}", *((name, "") if verb == "removed" else ("", name)))
+    if verb == "removed":
+        return location.create_change("group-removed", base=name)
+    return location.create_change("group-added", revision=name)
 
 
 def _list_versions(index: Index, gvk: GroupVersionKind) -> list[GroupVersionKind]:
     """The versions of a kind that a model has, the preferred one first."""
-    found = [each for each in index.resources if (each.group, each.kind) == (gvk.group, gvk.kind)]
-    return sorted(found, key=lambda each: version_priority(each.version), reverse=True)
+    versions = [other for other in index.resources if (other.group, other.kind) == (gvk.group, gvk.kind)]
+    return sorted(versions, key=lambda other: version_priority(other.version), reverse=True)
 
 
-def _find_graduation(gvk: GroupVersionKind, others: list[GroupVersionKind], verb: str, models: ModelPair) -> str:
-    """The newer version to which a removed one graduated, or the older one from which an added one did.
-
-    A version graduates if a newer one has the same structure, as when v1beta1 becomes v1. Without one, return "".
-    """
-    for other in others:
-        old, new = (gvk, other) if verb == "removed" else (other, gvk)
-        location = Location().with_schemas(models.base.get_root(old), models.revision.get_root(new))
-        is_newer = version_priority(new.version) > version_priority(old.version)
-        if is_newer and not SchemaComparer().compare_structure(location):
-            return str(other)
-    return ""
+def _has_graduated(old: GroupVersionKind, new: GroupVersionKind, models: ModelPair) -> bool:
+    """Return whether a version of the revision is newer than one of the base and has its structure: v1beta1 to v1."""
+    location = Location().with_schemas(models.base.get_root(old), models.revision.get_root(new))
+    is_newer = version_priority(new.version) > version_priority(old.version)
+    return is_newer and not SchemaComparer().compare_structure(location)
 
 
 def _compare_storage(models: ModelPair) -> Iterator[Change]:
@@ -145,7 +159,8 @@ def _map_storage_versions(index: Index) -> dict[tuple[str, str], str]:
 def _compare_scale(base: Resource, revision: Resource, location: Location) -> Iterator[Change]:
     """Compare the presence and the paths of the scale subresource."""
     old, new = base.scale_subresource, revision.scale_subresource
-    variant = "selector-added" if new and replace(new, label_selector_path="") == old else ""
+    adds_only_selector = new is not None and replace(new, label_selector_path="") == old
+    variant = "selector-added" if adds_only_selector else ""
     yield location.compare_optional("scale-subresource", _format_scale(old), _format_scale(new), variant=variant)
 
 
@@ -179,12 +194,14 @@ def _strip_operator_spaces(text: str) -> str:
 
     `[?(@.type == "Ready")]` becomes `[?(@.type=="Ready")]`.
     """
-    return re.sub(r"""("[^"]*"|'[^']*')| *([=!<>]=|[<>]) *""", lambda match: match[1] or match[2], text)
+    literal_or_operator = r"""(?P<literal>"[^"]*"|'[^']*')| *(?P<operator>[=!<>]=|[<>]) *"""
+    return re.sub(literal_or_operator, lambda match: match["literal"] or match["operator"], text)
 
 
 def _format_column(column: PrinterColumn) -> str:
-    facts = (column.type, column.format, column.json_path, f"priority {column.priority}" if column.priority else "")
-    return f"{column.name}: {', '.join(filter(None, facts))}"
+    priority = f"priority {column.priority}" if column.priority else ""
+    details = [detail for detail in (column.type, column.format, column.json_path, priority) if detail]
+    return f"{column.name}: {', '.join(details)}"
 
 
 RESOURCE: tuple[Comparison, ...] = (

@@ -27,7 +27,10 @@ def assign_operations(change: Change, part: str, owners: Mapping[str, Owner]) ->
     """
     requests = tuple(sorted(owners))
     is_shared = len(requests) > 1
-    path = (part or WHOLE_OPERATION) if is_shared else f"{requests[0]} {part}".strip()
+    if is_shared:
+        path = part or WHOLE_OPERATION
+    else:
+        path = f"{requests[0]} {part}".strip()
     gvks = {gvk for gvk, _ in owners.values()}
     pages = {page for _, page in owners.values()}
     return replace(
@@ -50,7 +53,7 @@ def split_by_operation(change: Change) -> list[Change]:
 
 def identify_parts(change: Change) -> set[tuple[str, str]]:
     """Return the rule and the path of a change in each of its operations, to find it in another comparison."""
-    return {(each.rule, each.path) for each in split_by_operation(change)}
+    return {(part.rule, part.path) for part in split_by_operation(change)}
 
 
 def select_operations(change: Change, requests: Collection[str]) -> Change:
@@ -74,9 +77,12 @@ def join_split_changes(changes: Iterable[Change]) -> dict[Change, Change]:
     joined: dict[Change, Change] = {}
     for group in groups.values():
         if len(group) > 1:
-            parts = [part for change in group for part in split_by_operation(change)]
-            owners = {part.operations[0]: (part.gvk, part.page) for part in parts}
-            joined |= dict.fromkeys(group, assign_operations(group[0], get_part(group[0]), owners))
+            owners = {}
+            for change in group:
+                for single in split_by_operation(change):
+                    owners[single.operations[0]] = single.gvk, single.page
+            merged = assign_operations(group[0], get_part(group[0]), owners)
+            joined.update(dict.fromkeys(group, merged))
     return joined
 
 

@@ -21,7 +21,8 @@ def value_row(attribute: str, rule: str) -> Comparison:
     """Return a row that reports any difference under one rule."""
 
     def compare(base: Any, revision: Any, location: Location) -> Iterator[Change]:
-        yield location.create_change(rule, *(operand or "" for operand in _format_operands(attribute, base, revision)))
+        old, new = _format_operands(attribute, base, revision)
+        yield location.create_change(rule, old or "", new or "")
 
     return (attribute,), compare
 
@@ -77,13 +78,13 @@ def compare_records(
             name for name in attributes if name in differing and _normalize(base, name) != _normalize(revision, name)
         ]
         if changed and comparison:
-            found = tuple(comparison(base, revision, location))
-            yield from found or _unclassified(base, revision, location, changed)
+            changes = tuple(comparison(base, revision, location))
+            yield from changes or _unclassified(base, revision, location, changed)
         differing.difference_update(attributes)
     yield from _unclassified(base, revision, location, sorted(differing))
 
 
-_NO_FACTS = Facts()
+_DEFAULT_KEYWORDS = Facts()
 _UNORDERED = frozenset(
     {
         *("enum", "list_map_keys", "validations", "required_sets", "unions", "other_rules"),
@@ -103,11 +104,22 @@ def _normalize(record: Any, attribute: str) -> Any:
     if isinstance(value, Type):
         return normalize_type(value)
     if isinstance(value, Facts):
+        return _normalize_keywords(value) or None
+    if attribute in _UNORDERED:
+        return {repr(_sort_members(member)) for member in value}
+    return value
+
+
+def _normalize_keywords(keywords: Facts) -> dict[str, Any]:
+    """Return the keywords that differ from their defaults, by name."""
+    stated = {}
+    for name in Facts.__struct_fields__:
         # `any_of` belongs to the type, which is compared by itself. Models before format 4 have no `xml`.
-        stated = [name for name in Facts.__struct_fields__ if getattr(value, name) != getattr(_NO_FACTS, name)]
-        normalized = {name: _normalize(value, name) for name in stated if name not in {"any_of", "xml"}}
-        return {name: each for name, each in normalized.items() if (name, each) != ("items", None)} or None
-    return sorted(set(map(repr, map(_sort_members, value)))) if attribute in _UNORDERED else value
+        if name not in {"any_of", "xml"} and getattr(keywords, name) != getattr(_DEFAULT_KEYWORDS, name):
+            stated[name] = _normalize(keywords, name)
+    if stated.get("items") is None:  # Items without a keyword are the same as no `items`.
+        stated.pop("items", None)
+    return stated
 
 
 def normalize_type(type_: Type) -> str:
@@ -143,5 +155,5 @@ def format_value(value: object) -> str:
         return ""
     if isinstance(value, str):
         return value
-    data = to_builtins(value, enc_hook=lambda each: each.value if isinstance(each, Json) else str(each))
+    data = to_builtins(value, enc_hook=lambda item: item.value if isinstance(item, Json) else str(item))
     return Json(data).text

@@ -30,6 +30,9 @@ _RAW_REFERENCE = re.compile(r"#/[^\"]*/([^\"/]+)")
 """Captures `Pet` in `"#/components/schemas/Pet"`."""
 _LITERAL_SEGMENT = re.compile(r"/[^/{}]+(?=/|\Z)")
 """Matches `/pets`, but not `/{id}`."""
+_NO_OPERATION = ""
+_UNKNOWN_NAME = ""
+"""See `Spelling.names`."""
 
 
 class Spelling(NamedTuple):
@@ -43,28 +46,39 @@ class Spelling(NamedTuple):
     """Whether it is a whole group, kind or operation, which a release may have in any file."""
 
 
+class _Entrance(NamedTuple):
+    """A field, operation or older type that refers to new types."""
+
+    new_name: str | None
+    """Its search term if it is an addition itself, and None if the release has it too."""
+    new_types: set[str]
+
+
 class ReleaseComparison:
     """What the base of a comparison has gained since a release."""
 
     def __init__(self, release: Api, base: Api, revision: Api) -> None:
         self._apis = release, revision
-        self._release, self._base, self._revision = Index(release), Index(base), Index(revision)
+        self._release = Index(release)
+        self._base = Index(base)
+        self._revision = Index(revision)
         self._since_release = join_replacements(find_changes(release, base, search=False))
-        self._kinds = {change.gvk for change in self._select("kind-added")}
-        self._versions = {change.gvk for change in self._select("version-added")}
-        self._groups = {change.path for change in self._select("group-added")}
-        self._types = {change.type for change in self._select("definition-added")}
-        self._operations = {change.path for change in self._select("operation-added")}
-        self._values = self._select("enum-value-added")
+        self._new_kinds = {change.gvk for change in self._select("kind-added")}
+        self._new_versions = {change.gvk for change in self._select("version-added")}
+        self._new_groups = {change.path for change in self._select("group-added")}
+        self._new_types = {change.type for change in self._select("definition-added")}
+        self._new_operations = {change.path for change in self._select("operation-added")}
+        self._new_enum_values = self._select("enum-value-added")
         places = self._select("field-added", "parameter-added", "response-added", "body-added")
         # Shortest path first, so that the outermost addition is found first.
-        self._places = sorted(places, key=lambda place: len(_name_place(place)))
+        self._new_parts = sorted(places, key=lambda place: len(_get_relative_path(place)))
 
     def is_same_api(self) -> bool:
         """Return whether the base still has at least half of the release's kinds, operations or else types."""
-        old, new = ({(gvk.group, gvk.kind) for gvk in index.resources} for index in (self._release, self._base))
-        if old:
-            total, lost = len(old), len(old - new)
+        released_kinds = {(gvk.group, gvk.kind) for gvk in self._release.resources}
+        base_kinds = {(gvk.group, gvk.kind) for gvk in self._base.resources}
+        if released_kinds:
+            total, lost = len(released_kinds), len(released_kinds - base_kinds)
         elif self._release.operations:
             total, lost = len(self._release.operations), len(self._select("operation-removed"))
         else:
@@ -93,34 +107,38 @@ class ReleaseComparison:
     def _find_addition(self, change: Change) -> Spelling | None:
         """Return the search terms of the outermost addition that contains a change, or None if there is none."""
         kind = change.gvk.kind if change.gvk else ""
-        if change.path in self._groups:
+        if change.path in self._new_groups:
             return Spelling(frozenset({change.path}), is_top_level=True)
-        if change.gvk in self._kinds:
+        if change.gvk in self._new_kinds:
             return Spelling(frozenset({kind}), is_top_level=True)
-        if change.gvk and change.gvk in self._versions:
+        if change.gvk and change.gvk in self._new_versions:
             return Spelling(frozenset({change.gvk.version}), kind)
 
-        names = [self._name_addition(change, operation) for operation in change.operations or [""]]
+        operations = change.operations or (_NO_OPERATION,)
+        names = [self._name_addition(change, operation) for operation in operations]
         # A shared change must be inside an addition in every one of its operations.
         if None not in names:
-            is_top_level = not self._operations.isdisjoint(change.operations)
-            return Spelling(frozenset(name or "" for name in names), kind, is_top_level)
-        if change.type in self._types:
+            is_top_level = not self._new_operations.isdisjoint(change.operations)
+            return Spelling(frozenset(name or _UNKNOWN_NAME for name in names), kind, is_top_level)
+        if change.type in self._new_types:
             return Spelling(self._name_ways_to_type(change), kind)
         return None
 
     def _name_addition(self, change: Change, operation: str) -> str | None:
         """Return the name of the new operation, field or value that a change is in, for one of its operations."""
-        if operation in self._operations:
+        if operation in self._new_operations:
             return _name_operation(operation)
-        path = _name_place(change)
-        for place in self._places:
-            if _is_in_operation(place, operation) and is_at_or_below(path, _name_place(place)):
+        path = _get_relative_path(change)
+        for place in self._new_parts:
+            if _is_in_operation(place, operation) and is_at_or_below(path, _get_relative_path(place)):
                 return _name_part(place)
-        for value in self._values if change.rule == "enum-value-removed" else ():
-            if _is_in_operation(value, operation) and (path, change.base) == (_name_place(value), value.revision):
+        if change.rule != "enum-value-removed":
+            return None
+        for addition in self._new_enum_values:
+            is_same_value = path == _get_relative_path(addition) and change.base == addition.revision
+            if is_same_value and _is_in_operation(addition, operation):
                 # Numbers, booleans and null have several spellings.
-                return change.base.strip('"') if change.base.startswith('"') else ""
+                return change.base.strip('"') if change.base.startswith('"') else _UNKNOWN_NAME
         return None
 
     def _name_ways_to_type(self, change: Change) -> frozenset[str]:
@@ -132,20 +150,24 @@ class ReleaseComparison:
         return frozenset(names)
 
     @cached_property
-    def _entrances(self) -> list[tuple[str | None, set[str]]]:
-        """The new types that each field or operation refers to, with its name if it is new itself."""
-        entrances: list[tuple[str | None, Iterable[str]]] = []
-        new_fields = {(place.type, place.field) for place in self._places}
+    def _entrances(self) -> list[_Entrance]:
+        entrances: list[_Entrance] = []
+
+        def add(new_name: str | None, used_types: Iterable[str]) -> None:
+            if new_types := self._new_types.intersection(used_types):
+                entrances.append(_Entrance(new_name, new_types))
+
+        new_fields = {(place.type, place.field) for place in self._new_parts}
         for name, definition in self._base.definitions.items():
-            if name not in self._types:
-                entrances.append((None, _iter_own_references(definition)))
+            if name not in self._new_types:
+                add(None, _iter_own_references(definition))
                 for field in definition.documented_fields:
                     new_name = field.name if (name, field.name) in new_fields else None
-                    entrances.append((new_name, iter_used_names(field.type, field)))
+                    add(new_name, iter_used_names(field.type, field))
         for request, (operation, _) in self._base.operations.items():
-            new_name = _name_operation(request) if request in self._operations else None
-            entrances.append((new_name, _iter_operation_references(operation, self._base)))
-        return [(name, types) for name, used in entrances if (types := self._types.intersection(used))]
+            new_name = _name_operation(request) if request in self._new_operations else None
+            add(new_name, _iter_operation_references(operation, self._base))
+        return entrances
 
     @cached_property
     def _harms(self) -> Sequence[Change]:
@@ -162,13 +184,13 @@ class ReleaseComparison:
         if harm.rule == "operation-removed":
             return self._has_moved(harm.path, change.operations)
         shares_operation = not set(harm.operations).isdisjoint(change.operations)
-        return shares_operation and is_at_or_below(_name_place(change), _name_place(harm))
+        return shares_operation and is_at_or_below(_get_relative_path(change), _get_relative_path(harm))
 
     def _leads_to_type(self, harm: Change, change: Change) -> bool:
         """Return whether the release's users meet a changed type under another name, or as a parent type."""
         if harm.type != change.type and harm.type in self._revision.definitions:
-            is_same_field = harm.field == change.field or not (harm.field and change.field)
-            if is_same_field and change.type in self._revision.get_node(harm.type).names:
+            are_different_fields = harm.field and change.field and harm.field != change.field
+            if not are_different_fields and change.type in self._revision.get_node(harm.type).names:
                 return True
         if harm.rule == "type-changed" and harm.revision:
             named = set(iter_references(parse_type(harm.revision)))
@@ -179,20 +201,21 @@ class ReleaseComparison:
     def _has_moved(self, released: str, requests: Collection[str]) -> bool:
         """Return whether an operation of the release is one of the base's at another URL."""
         ids = {operation.id for request, (operation, _) in self._base.operations.items() if request in requests}
-        return self._release.operations[released][0].id in ids
+        released_operation, _ = self._release.operations[released]
+        return released_operation.id in ids
 
 
 def _is_unrelated_rule(harm: Change, addition: Spelling) -> bool:
-    """Return whether a change is that of a rule which does not name an addition, and so does not depend on it."""
+    """Return whether a harm is a validation rule that does not name an addition, and so does not depend on it."""
     if not harm.rule.startswith(("validation-", "one-of-", "schema-rule-")):
         return False
     rule = unescape_field(harm.revision_expression) or harm.revision
-    if "" in addition.names or _RAW_REFERENCE.search(rule):  # Either could hide the name.
+    if _UNKNOWN_NAME in addition.names or _RAW_REFERENCE.search(rule):  # Either could hide the name.
         return False
     return not any(re.search(rf"(?<!\w){re.escape(name)}(?!\w)", rule) for name in addition.names)
 
 
-def _name_place(change: Change) -> str:
+def _get_relative_path(change: Change) -> str:
     """Return the path of a change. Within an operation it is relative, so it is the same however many have it."""
     if not change.operations:
         return change.path
@@ -206,33 +229,42 @@ def _name_place(change: Change) -> str:
 def _name_part(addition: Change) -> str:
     """Return the name of a new field, parameter, header or response. A body has none."""
     if addition.rule == "body-added":
-        return ""
+        return _UNKNOWN_NAME
     if addition.rule == "parameter-added":
-        return _name_place(addition).partition(" ")[2]  # After the location. It may have spaces.
-    return addition.field or _name_place(addition).split()[-1]
+        _, _, name = _get_relative_path(addition).partition(" ")  # `query limit`. The name may have spaces.
+        return name
+    return addition.field or _get_relative_path(addition).split()[-1]
 
 
 def _is_in_operation(change: Change, operation: str) -> bool:
-    return operation in change.operations if operation else not change.operations
+    if operation == _NO_OPERATION:
+        return not change.operations
+    return operation in change.operations
 
 
 def _name_operation(request: str) -> str:
     """Return the last literal segment of the path: `/pets` for `GET /shop/pets/{id}`."""
-    return "".join(_LITERAL_SEGMENT.findall(request)[-1:])
+    segments: list[str] = _LITERAL_SEGMENT.findall(request)
+    return segments[-1] if segments else _UNKNOWN_NAME
 
 
 def _is_stored_for(change: Change, mismatch: Change) -> bool:
     """Return whether a change is at a field in which another version differs from the one that stores its objects."""
     version, other = change.gvk, mismatch.gvk
-    if not (version and other) or version == other or (version.group, version.kind) != (other.group, other.kind):
+    if not version or not other:
         return False
+    is_same_kind = (version.group, version.kind) == (other.group, other.kind)
+    if not is_same_kind or version == other:
+        return False
+    # The mismatch lists paths such as `.spec.ports[].name`, whose label is `Lamp.spec.ports.name`.
     labels = (version.kind + path.replace("[]", "").rstrip(".") for path in mismatch.revision.split(", "))
     return any(is_at_or_below(change.label, label) for label in labels)
 
 
 def _find_reachable(names: Iterable[str], index: Index) -> set[str]:
     """Return some definitions, and those that they refer to directly or not."""
-    pending, reached = list(names), set()
+    pending = list(names)
+    reached: set[str] = set()
     while pending:
         definition = index.definitions.get(pending.pop())
         if definition and definition.name not in reached:

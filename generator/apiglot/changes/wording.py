@@ -14,9 +14,15 @@ from apiglot.model.types import Array, Map, OneOf, Ref, Type, parse_type
 _TYPE_RULES = frozenset(
     {
         "type-changed",
-        *(f"{subject}-{verb}" for subject in ("field", "parameter", "body") for verb in ("added", "removed")),
+        "field-added",
+        "field-removed",
+        "parameter-added",
+        "parameter-removed",
+        "body-added",
+        "body-removed",
     }
 )
+"""The rules whose `base` and `revision` are type expressions."""
 _OPERATIONS = "operations."
 _ALTERNATIVE = re.compile(r"\.option(\d+)(?=\.|\[|\s|\Z)")
 """Matches `.option2` in `Payment.option2.iban`: the importer's name for an alternative without a title."""
@@ -26,8 +32,10 @@ _MAX_REPEATED_ALTERNATIVES = 1
 
 def format_name(name: str, field: str = "") -> str:
     """Return a type's name or a path without the parts that the importer made up. A final `field` is left alone."""
-    owner, separator, rest = name.rpartition(f".{field}") if field and f".{field}" in name else (name, "", "")
-    return _ALTERNATIVE.sub(r" (alternative \1)", owner.removeprefix(_OPERATIONS)) + separator + rest
+    if field and f".{field}" in name:
+        owner, dotted_field, rest = name.rpartition(f".{field}")
+        return format_name(owner) + dotted_field + rest
+    return _ALTERNATIVE.sub(r" (alternative \1)", name.removeprefix(_OPERATIONS))
 
 
 def format_placeholders(change: Change) -> dict[str, str]:
@@ -44,17 +52,21 @@ def format_placeholders(change: Change) -> dict[str, str]:
 def _format_types(change: Change) -> tuple[str, str]:
     """Format both operands. The alternatives that two long unions share become a count."""
     try:
-        old, new = (_list_options(each) for each in (change.base, change.revision))
+        old = _list_options(change.base)
+        new = _list_options(change.revision)
     except ValueError:
         return change.base, change.revision
-    shared = {each for each in old if each in new}
+    shared = set(old) & set(new)
     if len(shared) <= _MAX_REPEATED_ALTERNATIVES:
         shared = set()
-    counted = [f"{len(shared)} unchanged alternatives"] if shared else []
-    before, after = (
-        _join([*(_format_type(each, change) for each in side if each not in shared), *counted]) for side in (old, new)
-    )
-    return before, after
+    return _format_options(old, shared, change), _format_options(new, shared, change)
+
+
+def _format_options(options: tuple[Type, ...], shared: set[Type], change: Change) -> str:
+    names = [_format_type(option, change) for option in options if option not in shared]
+    if shared:
+        names.append(f"{len(shared)} unchanged alternatives")
+    return _join(names)
 
 
 def _list_options(expression: str) -> tuple[Type, ...]:
@@ -68,16 +80,22 @@ def _format_type(type_: Type, change: Change) -> str:
     match type_:
         case Ref(name):
             is_inline = name.startswith((_OPERATIONS, f"{change.type}.")) or _ALTERNATIVE.search(name)
-            return name if not is_inline else "object" if change.gvk else _INLINE
+            if not is_inline:
+                return name
+            return "object" if change.gvk else _INLINE
         case Array(inner):
             return f"[]{_format_type(inner, change)}"
         case Map(inner):
             return f"map[string]{_format_type(inner, change)}"
         case OneOf(options):
-            return f"({_join([_format_type(each, change) for each in options])})"
+            names = [_format_type(option, change) for option in options]
+            return f"({_join(names)})"
     return str(type_)
 
 
 def _join(alternatives: list[str]) -> str:
-    counts = Counter(alternatives)
-    return " or ".join(f"{count} {name}s" if name == _INLINE and count > 1 else name for name, count in counts.items())
+    """Return a text such as `Card or 2 inline schemas`."""
+    names = []
+    for name, count in Counter(alternatives).items():
+        names.append(f"{count} {name}s" if name == _INLINE and count > 1 else name)
+    return " or ".join(names)

@@ -17,7 +17,7 @@ from msgspec.structs import replace
 from apiglot.kubernetes.schema import NO_FACTS
 from apiglot.model.api import Definition, Facts
 from apiglot.model.resolution import ResolvedType
-from apiglot.model.types import AnyType, Array, Map, Object, OneOf, Ref, Scalar, Type
+from apiglot.model.types import AnyType, Array, Json, Map, Object, OneOf, Ref, Scalar, Type
 
 Route = tuple[str | None, ...]
 """The field names that lead to a value. None stands for any list item or map value."""
@@ -52,25 +52,39 @@ class SchemaNode(ResolvedType):
         if not isinstance(self.type, OneOf) or not any(layer.any_of for layer in self.layers):
             return
         options = self.type.options
-        named = (self.definitions.get(each.name) if isinstance(each, Ref) else None for each in options)
-        types = {definition.type if definition else option for option, definition in zip(options, named, strict=True)}
-        if self.fields and not {AnyType(), Object()}.isdisjoint(options):
+        has_open_option = AnyType() in options or Object() in options
+        if self.fields and has_open_option:
             self.type = Object()
         elif AnyType() in options:
             self.type = AnyType()
-        elif len(types) == 1 and isinstance(shared := types.pop(), Scalar | Object) and shared in options:
-            self.type = shared  # `{}` took the type that stands beside the `anyOf`.
+        else:
+            # On import, `{}` takes the type that stands beside the `anyOf`. All options then have that type.
+            types = {self._dereference(option) for option in options}
+            shared = types.pop() if len(types) == 1 else None
+            if isinstance(shared, Scalar | Object) and shared in options:
+                self.type = shared
+
+    def _get_definition(self, option: Type) -> Definition | None:
+        return self.definitions.get(option.name) if isinstance(option, Ref) else None
+
+    def _dereference(self, option: Type) -> Type:
+        definition = self._get_definition(option)
+        return definition.type if definition else option
 
     def _normalize_enum(self) -> None:
         """Read a choice between string constants, or an enum of strings without a type, as an enum of strings."""
+        enum = next((layer.enum for layer in self.layers if layer.enum), ())
         if isinstance(self.type, OneOf):
-            options = [self.definitions.get(each.name) if isinstance(each, Ref) else None for each in self.type.options]
-            if not all(map(_is_plain_enum, options)) or any(layer.enum for layer in self.layers):
+            if enum:
                 return
-            enum = tuple(value for each in options if each for value in each.enum)
-        else:
-            enum = next((layer.enum for layer in self.layers if layer.enum), ())
-        if enum and all(isinstance(each.value, str) for each in enum):
+            values: list[Json] = []
+            for option in self.type.options:
+                definition = self._get_definition(option)
+                if definition is None or not _is_plain_enum(definition):
+                    return
+                values += definition.enum
+            enum = tuple(values)
+        if enum and all(isinstance(member.value, str) for member in enum):
             self.type = Scalar("string")
             self.layers.append(Facts(enum=enum))
 
@@ -145,11 +159,13 @@ class SchemaNode(ResolvedType):
     @property
     def value_range(self) -> tuple[float, float]:
         """The lowest and highest allowed number, both inclusive."""
-        facts, limit = self.facts, INTEGER_LIMITS.get(self.format, math.inf)
+        keywords = self.facts
         # Negating the minimum turns it into a maximum, so one function rounds both.
-        low = self._make_inclusive(None if facts.minimum is None else -facts.minimum, exclusive=facts.exclusive_minimum)
-        high = self._make_inclusive(facts.maximum, exclusive=facts.exclusive_maximum)
-        return max(-low, -limit), min(high, limit - 1)
+        negated_minimum = None if keywords.minimum is None else -keywords.minimum
+        low = -self._make_inclusive(negated_minimum, exclusive=keywords.exclusive_minimum)
+        high = self._make_inclusive(keywords.maximum, exclusive=keywords.exclusive_maximum)
+        format_limit = INTEGER_LIMITS.get(self.format, math.inf)
+        return max(low, -format_limit), min(high, format_limit - 1)
 
     def _make_inclusive(self, maximum: float | None, *, exclusive: bool) -> float:
         if maximum is None or not math.isfinite(maximum):
@@ -161,27 +177,27 @@ class SchemaNode(ResolvedType):
     @property
     def size_range(self) -> tuple[int, float]:
         """The declared limits on the number of items, properties or characters."""
-        facts = self.facts
-        low, high = facts.min_length, facts.max_length
+        keywords = self.facts
+        low, high = keywords.min_length, keywords.max_length
         if isinstance(self.type, Array):
-            low, high = facts.min_items, facts.max_items
+            low, high = keywords.min_items, keywords.max_items
         elif isinstance(self.type, Map | Object):
-            low, high = facts.min_properties, facts.max_properties
+            low, high = keywords.min_properties, keywords.max_properties
         return low or 0, math.inf if high is None else high
 
     def list_all_values(self) -> list[Any]:
         """Return a short list that contains every valid value except null, or [] if there is no such list."""
         if self.facts.enum:
-            return [each.value for each in self.facts.enum if each.value is not None]
+            return [member.value for member in self.facts.enum if member.value is not None]
         low, high = self.value_range
         if self.scalar == "integer" and high - low < _MAX_LISTED_INTEGERS:
             return list(range(int(low), int(high) + 1))
         return [False, True] if self.scalar == "boolean" else []
 
 
-def _is_plain_enum(definition: Definition | None) -> bool:
+def _is_plain_enum(definition: Definition) -> bool:
     """Return whether a definition is a list of values and has no other constraint."""
-    if definition is None or not definition.enum or definition.type not in (AnyType(), Scalar("string")):
+    if not definition.enum or definition.type not in (AnyType(), Scalar("string")):
         return False
     constraints = set(Facts.__struct_fields__) - {"enum", *_TEXTS}
     return all(getattr(definition, name) == getattr(NO_FACTS, name) for name in constraints)
@@ -190,7 +206,8 @@ def _is_plain_enum(definition: Definition | None) -> bool:
 def iter_json_leaves(value: Any) -> Iterator[Any]:
     """Yield every scalar in a JSON value."""
     if isinstance(value, dict | list):
-        for inner in value.values() if isinstance(value, dict) else value:
-            yield from iter_json_leaves(inner)
+        children = value.values() if isinstance(value, dict) else value
+        for child in children:
+            yield from iter_json_leaves(child)
     else:
         yield value

@@ -53,16 +53,24 @@ class Ack(Record, frozen=True, kw_only=True):
 
 def _list_subjects(change: Change) -> set[str]:
     """Return the names that fit no other change. The path of a change to several operations names none of them."""
-    subjects = {change.fingerprint, change.group or change.fingerprint}
-    if whole := change.replacement:
-        subjects |= _list_subjects(whole) | _list_subjects(select_operations(whole, change.operations))
-    return subjects if change.owners else subjects | {f"{change.rule} {change.path}"}
+    subjects = {change.fingerprint}
+    if change.group:
+        subjects.add(change.group)
+    if not change.owners:
+        subjects.add(f"{change.rule} {change.path}")
+    if change.replacement:
+        # An entry for a replaced type accepts each difference inside it.
+        subjects |= _list_subjects(change.replacement)
+        subjects |= _list_subjects(select_operations(change.replacement, change.operations))
+    return subjects
 
 
 def _list_broad_subjects(change: Change) -> set[str]:
     """Return the names that also fit the same change in other operations, or other changes inside a type."""
     subjects = {change.former_fingerprint, f"{change.rule} {change.path}"}
-    return subjects | _list_broad_subjects(change.replacement) if change.replacement else subjects
+    if change.replacement:
+        subjects |= _list_broad_subjects(change.replacement)
+    return subjects
 
 
 def list_subtree(subtree: str, changes: Iterable[Change]) -> list[Change]:
@@ -119,18 +127,20 @@ def apply_acknowledgements(changes: Iterable[Change], acks: tuple[Ack, ...], spe
     matcher = _Matcher(changes, acks, spent)
     # Up to 0.7, each keyword of a condition had an entry, and counted in the fingerprint of a subtree.
     former_changes = tuple(part for change in changes for part in split_condition(change, changes))
-    former = _Matcher(former_changes, acks, spent) if former_changes != changes else None
+    former_matcher = _Matcher(former_changes, acks, spent) if former_changes != changes else None
     remaining: list[Change] = []
     acknowledged: list[Acknowledged] = []
     for change in changes:
-        accepted = former.accept_former_form(change, changes) if former else None
+        accepted_in_former_form = former_matcher.accept_former_form(change, changes) if former_matcher else None
         outcomes = list(matcher.judge(change))
-        for outcome in [accepted] if accepted and not _are_accepted(outcomes) else outcomes:
+        if accepted_in_former_form and not _are_accepted(outcomes):
+            outcomes = [accepted_in_former_form]
+        for outcome in outcomes:
             if isinstance(outcome, Acknowledged):
                 acknowledged.append(outcome)
             else:
                 remaining.append(outcome)
-    used = matcher.used | former.used if former else matcher.used
+    used = (matcher.used | former_matcher.used) if former_matcher else matcher.used
     unused = tuple(ack for ack in acks if ack not in used)
     return AckResult(remaining=tuple(remaining), acknowledged=tuple(acknowledged), unused=unused)
 
@@ -147,24 +157,32 @@ class _Matcher:
         self._acks = acks
         self._positions = {ack.subject: position for position, ack in enumerate(acks) if not ack.subtree}
         self._spent = {ack.subject for ack in spent}
-        self._joined = join_split_changes(dict.fromkeys(each.replacement or each for each in changes))
+        unsplit_changes = dict.fromkeys(change.replacement or change for change in changes)
+        self._joined = join_split_changes(unsplit_changes)
+        """The merged changes for which Apiglot 0.5 proposed entries."""
         self._subtrees = self._match_subtrees(changes)
 
     def judge(self, change: Change) -> Iterator[Acknowledged | Change]:
         """Yield the accepted parts of a change, then what remains of it."""
-        whole = self._accept(change)
+        accepted_whole = self._accept(change)
+        if not change.owners:  # It is not shared by several operations.
+            yield accepted_whole or self._accept_broadly(change, change) or change
+            return
+
+        accepted_parts = []
         open_requests: list[str] = []
         # This runs even if the whole change is accepted, so that entries for single operations count as used.
-        for part in split_by_operation(change) if change.owners else ():
-            accepted = self._accept(part)
-            if not accepted:
+        for part in split_by_operation(change):
+            if accepted := self._accept(part):
+                accepted_parts.append(accepted)
+            else:
                 open_requests += part.operations
-            elif not whole:
-                yield accepted
+        if accepted_whole:
+            yield accepted_whole
+            return
 
-        if whole:
-            yield whole
-        elif open_requests or not change.owners:
+        yield from accepted_parts
+        if open_requests:
             rest = select_operations(change, open_requests)
             yield self._accept(rest) or self._accept_broadly(rest, change) or rest
 
@@ -184,9 +202,9 @@ class _Matcher:
 
     def _accept_broadly(self, rest: Change, whole: Change) -> Acknowledged | None:
         """Accept the remaining operations of a change if a broad entry that is not spent names the whole change."""
-        subjects = _list_broad_subjects(whole) | _list_broad_subjects(
-            self._joined.get(whole.replacement or whole, whole)
-        )
+        subjects = _list_broad_subjects(whole)
+        if joined := self._joined.get(whole.replacement or whole):
+            subjects |= _list_broad_subjects(joined)
         covering = self._find_entries(subjects - self._spent)
         if not covering:
             return None
@@ -201,13 +219,17 @@ class _Matcher:
         """Return the entries for subtrees that accept each change, by its fingerprint."""
         covering: dict[str, list[Ack]] = {}
         for ack in self._acks:
-            members = list_subtree(ack.subtree, changes) if ack.subtree else []
+            if not ack.subtree:
+                continue
+            members = list_subtree(ack.subtree, changes)
             # A stored fingerprint may count a replaced type as one change, or each difference inside it.
-            fingerprints = {fingerprint_changes(members), fingerprint_changes(joined := join_replacements(members))}
+            joined = join_replacements(members)
+            fingerprints = {fingerprint_changes(members), fingerprint_changes(joined)}
             if ack.subject not in self._spent:
                 fingerprints.add(join_fingerprints(change.former_fingerprint for change in joined))
-            for change in members if ack.fingerprint in fingerprints else ():
-                covering.setdefault(change.fingerprint, []).append(ack)
+            if ack.fingerprint in fingerprints:
+                for change in members:
+                    covering.setdefault(change.fingerprint, []).append(ack)
         return covering
 
 
@@ -239,12 +261,19 @@ def parse_acks(text: str, *, where: str) -> tuple[Ack, ...]:
 def _find_problem(ack: Ack, seen: set[str]) -> str:
     if not ack.reason.strip():
         return "the reason is empty; say why the change is accepted"
-    if bool(ack.fingerprint or ack.subtree) == bool(ack.rule or ack.path) or bool(ack.rule) != bool(ack.path):
+    if not _has_one_subject(ack):
         return "an entry needs either a fingerprint, or a rule and a path"
     if ack.fingerprint and not _FINGERPRINT.match(ack.fingerprint):
         return f"{ack.fingerprint!r} is not a fingerprint; copy the 12 lowercase hex digits from the report"
-    if ack.rule and ack.rule not in (known := (*RULE_IDS, *PAGE_RULES)):
+    known = (*RULE_IDS, *PAGE_RULES)
+    if ack.rule and ack.rule not in known:
         return f"unknown rule {ack.rule!r}{suggest_name(ack.rule, known)}"
     if ack.subject in seen:
         return "the change is acknowledged twice; keep one entry"
     return ""
+
+
+def _has_one_subject(ack: Ack) -> bool:
+    if ack.fingerprint or ack.subtree:
+        return not ack.rule and not ack.path
+    return bool(ack.rule and ack.path)

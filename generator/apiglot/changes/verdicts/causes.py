@@ -21,6 +21,9 @@ _KIND_RULES = {
 }
 _FIELD_RULES = ("type-changed", "body-removed", "body-added", "field-removed", "field-added")
 
+_Causes = dict[tuple[str, str], Change]
+"""The cause of each implied change, by the implied change's rule and subject."""
+
 
 def hide_as_implied(change: Change, cause: Change) -> Change:
     """Hide a change that follows from another one."""
@@ -29,14 +32,15 @@ def hide_as_implied(change: Change, cause: Change) -> Change:
 
 def hide_implied_changes(changes: Iterable[Change], models: ModelPair) -> Iterator[Change]:
     """Yield all changes. Implied ones are hidden and carry the fingerprint of their cause."""
-    found = sorted(changes, key=change_order)
-    causes: dict[tuple[str, str], Change] = {}
+    ordered = sorted(changes, key=change_order)
+    causes: _Causes = {}
     for side in models.sides:
-        causes |= _find_causes(found, side)
-    for change in found:
-        what = change.type if change.rule.startswith("definition-") else change.base or change.revision
-        what = change.path if change.rule.startswith("operation-") else what
-        cause = causes.get((change.rule, what))
+        kind_changes = [change for change in ordered if change.rule in _KIND_RULES[side.verb]]
+        causes |= _find_causes_of_types(kind_changes, ordered, side)
+        causes |= _find_causes_of_operations(kind_changes, side)
+        causes |= _find_causes_by_group_version(kind_changes, side)
+    for change in ordered:
+        cause = causes.get((change.rule, _get_subject(change)))
         yield hide_as_implied(change, cause) if cause else change
         if cause and cause.rule == "field-removed":
             yield from _iter_nested_fields(change, cause, models.base)
@@ -44,12 +48,23 @@ def hide_implied_changes(changes: Iterable[Change], models: ModelPair) -> Iterat
             yield from _iter_nested_fields(change, cause, models.revision)
 
 
+def _get_subject(change: Change) -> str:
+    """Return the type, the operation or else the value, such as a GVK, that a change adds or removes."""
+    if change.rule.startswith("definition-"):
+        return change.type
+    if change.rule.startswith("operation-"):
+        return change.path
+    return change.base or change.revision
+
+
 def _iter_nested_fields(change: Change, cause: Change, index: Index) -> Iterator[Change]:
     """Yield a hidden change for each field of an inline object that was added or removed as a whole."""
-    if not f"{change.type}.".startswith(f"{cause.path}."):
+    # An inline object is named after its field: `Lamp.spec.shade`.
+    is_inline = change.type == cause.path or change.type.startswith(f"{cause.path}.")
+    if not is_inline:
         return
     for field in index.definitions[change.type].fields:
-        found = replace(
+        field_change = replace(
             change,
             rule=cause.rule,
             field=field.name,
@@ -58,27 +73,31 @@ def _iter_nested_fields(change: Change, cause: Change, index: Index) -> Iterator
             base=str(field.type) if cause.base else "",
             revision=str(field.type) if cause.revision else "",
         )
-        yield hide_as_implied(found, cause)
+        yield hide_as_implied(field_change, cause)
 
 
-def _find_causes(found: list[Change], side: ComparisonHalf) -> dict[tuple[str, str], Change]:
-    """Map each rule and its type, operation or GVK to the change that implies it."""
+def _find_causes_of_types(kind_changes: list[Change], changes: list[Change], side: ComparisonHalf) -> _Causes:
+    """A type that only one model has follows from the first kind or field that leads to it through such types."""
     verb, index, other = side
-    kinds = [change for change in found if change.rule in _KIND_RULES[verb]]
-    # A type that only this side has follows from the first kind or field that leads to it through such types.
-    gone = {name: index.definitions[name] for name in sorted(index.definitions.keys() - other.definitions.keys())}
-    seeds = [(change, _iter_kind_types(change, index)) for change in kinds]
-    seeds += [(change, _operand_refs(change, verb)) for change in found]
-    causes: dict[tuple[str, str], Change] = {}
-    for change, names in seeds:
-        heads = gone.keys() & set(names)
-        for name in (*heads, *claim_reachable(heads, gone, set(heads))):
+    unmatched = {name: index.definitions[name] for name in sorted(index.definitions.keys() - other.definitions.keys())}
+    used_types = [(change, _iter_kind_types(change, index)) for change in kind_changes]
+    used_types += [(change, _iter_field_types(change, verb)) for change in changes]
+    causes: _Causes = {}
+    for change, names in used_types:
+        direct = unmatched.keys() & set(names)
+        nested = claim_reachable(direct, unmatched, set(direct))
+        for name in (*direct, *nested):
             causes.setdefault((f"definition-{verb}", name), change)
-    for change in kinds:
+    return causes
+
+
+def _find_causes_of_operations(kind_changes: list[Change], side: ComparisonHalf) -> _Causes:
+    causes: _Causes = {}
+    for change in kind_changes:
         if change.gvk:
-            for operation in index.resources[change.gvk].operations:
-                causes.setdefault((f"operation-{verb}", operation.request), change)
-    return causes | _version_causes(kinds, side)
+            for operation in side.model.resources[change.gvk].operations:
+                causes.setdefault((f"operation-{side.verb}", operation.request), change)
+    return causes
 
 
 def _iter_kind_types(change: Change, index: Index) -> Iterator[str]:
@@ -90,30 +109,34 @@ def _iter_kind_types(change: Change, index: Index) -> Iterator[str]:
             yield from operation.used_types()
 
 
-def _operand_refs(change: Change, verb: str) -> Iterator[str]:
+def _iter_field_types(change: Change, verb: str) -> Iterator[str]:
     """Yield the types that a changed field or body refers to."""
     operand = change.base if verb == "removed" else change.revision
     if change.rule in _FIELD_RULES and operand:
         yield from iter_references(parse_type(operand))
 
 
-def _version_causes(kinds: list[Change], side: ComparisonHalf) -> dict[tuple[str, str], Change]:
+def _find_causes_by_group_version(kind_changes: list[Change], side: ComparisonHalf) -> _Causes:
     """Find the discovery operations and type registrations that come or go with a group version."""
     verb, index, other = side
-    others = {(gvk.group, gvk.version) for gvk in other.resources}
-    versions: dict[tuple[str, str], Change] = {}
-    groups: dict[str, Change] = {}  # by the group's discovery path
-    for change in kinds:
-        if change.gvk and (change.gvk.group, change.gvk.version) not in others:
-            versions.setdefault((change.gvk.group, change.gvk.version), change)
-            if change.gvk.group not in {group for group, _ in others}:
-                groups.setdefault(f"/apis/{change.gvk.group}", change)
-    causes: dict[tuple[str, str], Change] = {}
+    other_versions = {(gvk.group, gvk.version) for gvk in other.resources}
+    other_groups = {gvk.group for gvk in other.resources}
+    # The first change of each group version, and of each group, that the other model lacks.
+    by_version: dict[tuple[str, str], Change] = {}
+    by_group_path: dict[str, Change] = {}
+    for change in kind_changes:
+        if change.gvk and (change.gvk.group, change.gvk.version) not in other_versions:
+            by_version.setdefault((change.gvk.group, change.gvk.version), change)
+            if change.gvk.group not in other_groups:
+                by_group_path.setdefault(f"/apis/{change.gvk.group}", change)
+
+    causes: _Causes = {}
     for operation in index.discovery:
-        if cause := versions.get(parse_group_version(operation)) or groups.get(operation.path.rstrip("/")):
+        cause = by_version.get(parse_group_version(operation)) or by_group_path.get(operation.path.rstrip("/"))
+        if cause:
             causes[f"operation-{verb}", operation.request] = cause
     for definition in index.definitions.values():
         for gvk in definition.kinds:
-            if cause := versions.get((gvk.group, gvk.version)):
+            if cause := by_version.get((gvk.group, gvk.version)):
                 causes[f"gvk-{verb}", str(gvk)] = cause
     return causes

@@ -24,6 +24,7 @@ from apiglot.model.types import Array, Json, Map
 
 _PATH = r"\w+(?: \. \w+)*"
 """Matches `self . spec . watts`. All texts here are tokens joined by spaces."""
+_SIZE_CALL = " . size ( )"
 _FLIPPED = {"<": ">", "<=": ">=", ">": "<", ">=": "<=", "==": "==", "!=": "!="}
 _MAX_TOKENS = 2000
 _MAX_PREMISES = 32
@@ -41,6 +42,17 @@ class Expression(NamedTuple):
     """The variable of a macro, or the literal of a comparison."""
 
 
+class _Schemas(NamedTuple):
+    """The schemas of one value in the base and in the revision."""
+
+    old: SchemaNode
+    new: SchemaNode
+
+
+_Interval = tuple[float, float]
+"""The lowest and the highest number, both inclusive."""
+
+
 def always_holds(rule: Validation, old: SchemaNode, new: SchemaNode) -> bool:
     """Return whether the old schema and its rules guarantee that `rule` passes."""
     tokens = tokenize(rule.rule)
@@ -48,7 +60,8 @@ def always_holds(rule: Validation, old: SchemaNode, new: SchemaNode) -> bool:
         return False
     # The server skips a rule with `oldSelf` if there is no old value, unless the rule has `optionalOldSelf`.
     only_updates = "oldSelf" in tokens and not rule.optional_old_self
-    scope = _Scope(dict.fromkeys(("self", "oldSelf") if only_updates else ("self",), (old, new)), frozenset())
+    variables = ("self", "oldSelf") if only_updates else ("self",)
+    scope = _Scope(dict.fromkeys(variables, _Schemas(old, new)), present=frozenset())
 
     def runs_whenever_rule_does(old_rule: Validation) -> bool:
         if "oldSelf" not in old_rule.rule:
@@ -75,14 +88,14 @@ def _is_guaranteed(condition: Expression, premises: list[Expression], scope: _Sc
 def _select_premises(node: SchemaNode, goal: str) -> list[Validation]:
     """Return a schema's rules or, if there are very many, those that sort next to the goal."""
     rules = _sort_rules(node)
-    start = bisect(rules, goal, key=lambda each: each.rule) - _MAX_PREMISES // 2
+    start = bisect(rules, goal, key=lambda validation: validation.rule) - _MAX_PREMISES // 2
     start = max(0, min(start, len(rules) - _MAX_PREMISES))
     return rules[start : start + _MAX_PREMISES]
 
 
 @lru_cache(maxsize=8)
 def _sort_rules(node: SchemaNode) -> list[Validation]:
-    return sorted(node.facts.validations, key=lambda each: each.rule)
+    return sorted(node.facts.validations, key=lambda validation: validation.rule)
 
 
 @lru_cache(maxsize=1024)
@@ -99,12 +112,15 @@ def _parse(tokens: list[str]) -> Expression:
     if operator == "(":
         return _parse(operands[0])
     if operator == "call":
-        function, arguments = " ".join(operands[0]), operands[1]
+        function = " ".join(operands[0])
+        arguments = operands[1]
         if function == "has":
             return Expression("has", text=" ".join(arguments))
         # For example, `self.ports.all(p, p > 0)`.
-        if (macro := re.fullmatch(rf"({_PATH}) \. (all|exists|filter)", function)) and arguments[1:2] == [","]:
-            return Expression(macro[2], (_parse(arguments[2:]),), macro[1], arguments[0])
+        macro = re.fullmatch(rf"(?P<target>{_PATH}) \. (?P<name>all|exists|filter)", function)
+        match arguments:
+            case [variable, ",", *condition] if macro:
+                return Expression(macro["name"], (_parse(condition),), text=macro["target"], value=variable)
     return Expression("", text=" ".join(tokens))
 
 
@@ -115,10 +131,12 @@ def _parse_comparison(left: str, operator: str, right: str) -> Expression:
     """
     if operator in _FLIPPED and parse_literal(left) is not None:
         left, operator, right = right, _FLIPPED[operator], left
-    left, value = re.sub(rf"\Asize \( ({_PATH}) \)\Z", r"\1 . size ( )", left), parse_literal(right)
+    left = re.sub(rf"\Asize \( ({_PATH}) \)\Z", r"\1 . size ( )", left)
+    value = parse_literal(right)
     if operator == "in" and isinstance(value, list):
-        return Expression("||", tuple(Expression("==", text=left, value=each) for each in value))
+        return Expression("||", tuple(Expression("==", text=left, value=item) for item in value))
     if operator in ("==", "!=") and value is None:
+        # Neither side is a literal, as in `has(self.a) == has(self.b)`.
         return Expression(operator, tuple(_parse(tokenize(side)) for side in sorted((left, right))))
     if operator == "in" or value is None:
         return Expression("", text=f"{left} {operator} {right}")
@@ -132,10 +150,10 @@ def _implies(premise: Expression, goal: Expression, scope: _Scope) -> bool:
     if goal.operator == "&&":
         return all(_implies(premise, part, scope) for part in goal.operands)
     if premise.operator in ("||", "&&"):
+        is_alternative_of_goal = goal.operator == "||" and premise in goal.operands
         # `a || b` implies the goal if both do, and `a && b` if either does.
         combine = all if premise.operator == "||" else any
-        whole = goal.operator == "||" and premise in goal.operands
-        return whole or combine(_implies(part, goal, scope) for part in premise.operands)
+        return is_alternative_of_goal or combine(_implies(part, goal, scope) for part in premise.operands)
     if goal.operator == "||":
         return any(_implies(premise, part, scope) for part in goal.operands)
     # With the same macro, list and variable, only the conditions need comparing.
@@ -144,14 +162,22 @@ def _implies(premise: Expression, goal: Expression, scope: _Scope) -> bool:
     return premise.text == goal.text and _is_within(scope.find_interval(premise), scope.find_interval(goal))
 
 
-def _is_within(inner: tuple[float, float] | None, outer: tuple[float, float] | None) -> bool:
-    return bool(inner and outer and outer[0] <= inner[0] and inner[1] <= outer[1])
+def _is_within(inner: _Interval | None, outer: _Interval | None) -> bool:
+    if inner is None or outer is None:
+        return False
+    inner_low, inner_high = inner
+    outer_low, outer_high = outer
+    return outer_low <= inner_low and inner_high <= outer_high
+
+
+def _negate(result: bool | None) -> bool | None:  # noqa: FBT001 - a value of three-valued logic
+    return None if result is None else not result
 
 
 class _Scope(NamedTuple):
     """Evaluates expressions over all old values at once. None means "it depends", or "it may be an error"."""
 
-    variables: dict[str, tuple[SchemaNode, SchemaNode]]
+    variables: dict[str, _Schemas]
     """The old and the new schema of `self`, `oldSelf` and the variables of enclosing macros."""
     present: frozenset[str]
     """The paths that an enclosing `has` guards."""
@@ -159,16 +185,14 @@ class _Scope(NamedTuple):
     def decide(self, expression: Expression) -> bool | None:
         result = None
         match expression:
-            case Expression("&&" | "||"):
-                result = self._decide_junction(expression)
+            case Expression("&&", operands):
+                result = self._decide_and(operands)
+            case Expression("||", operands):
+                result = self._decide_or(operands)
             case Expression("!", (operand,)):
-                inner = self.decide(operand)
-                result = None if inner is None else not inner
+                result = _negate(self.decide(operand))
             case Expression("?", (condition, then, otherwise)):
-                if (known := self.decide(condition)) is not None:
-                    result = self.decide(then if known else otherwise)
-                elif self._is_guard(condition) and self._assume(condition).decide(then) and self.decide(otherwise):
-                    result = True
+                result = self._decide_conditional(condition, then, otherwise)
             case Expression("has"):
                 result = self._decide_presence(expression.text)
             case Expression("all" | "exists"):
@@ -181,106 +205,156 @@ class _Scope(NamedTuple):
                 result = {"true": True, "false": False}.get(expression.text)
         return result
 
-    def _decide_junction(self, expression: Expression) -> bool | None:
-        """Evaluate `||` or `&&`. One operand with the `decisive` value, true or false respectively, settles it."""
-        decisive, scope, results = expression.operator == "||", self, []
-        for operand in expression.operands:
+    def _decide_and(self, operands: tuple[Expression, ...]) -> bool | None:
+        scope = self
+        results = []
+        for operand in operands:
             results.append(scope.decide(operand))
-            # What follows `has(x) &&` or `!has(x) ||` only matters when x is present.
-            guard = operand.operands[0] if operand.operator == "!" else operand
-            if (operand.operator == "!") == decisive and scope._is_guard(guard):
-                scope = scope._assume(guard)
-        if decisive and scope.covers_enum(expression.operands):
+            # What follows `has(x) &&` only matters when x is present.
+            if scope._is_guard(operand):
+                scope = scope._assume(operand)
+        if False in results:
+            return False
+        return None if None in results else True
+
+    def _decide_or(self, operands: tuple[Expression, ...]) -> bool | None:
+        scope = self
+        results = []
+        for operand in operands:
+            results.append(scope.decide(operand))
+            # What follows `!has(x) ||` only matters when x is present.
+            if operand.operator == "!" and scope._is_guard(operand.operands[0]):
+                scope = scope._assume(operand.operands[0])
+        if scope.covers_enum(operands) or True in results:
             return True
-        return decisive if decisive in results else None if None in results else not decisive
+        return None if None in results else False
+
+    def _decide_conditional(self, condition: Expression, then: Expression, otherwise: Expression) -> bool | None:
+        is_met = self.decide(condition)
+        if is_met is not None:
+            return self.decide(then if is_met else otherwise)
+        # `has(x) ? a : b` holds if both branches do.
+        if self._is_guard(condition) and self._assume(condition).decide(then) and self.decide(otherwise):
+            return True
+        return None
 
     def _is_guard(self, expression: Expression) -> bool:
-        return expression.operator == "has" and self._resolve(expression.text.rpartition(" . ")[0]) is not None
+        """Return whether an expression is `has(a.b)` and cannot be an error, because `a` is always present."""
+        parent_path, _, _ = expression.text.rpartition(" . ")
+        return expression.operator == "has" and self._resolve(parent_path) is not None
 
     def _assume(self, guard: Expression) -> _Scope:
         return self._replace(present=self.present | {guard.text})
 
     def _decide_presence(self, path: str) -> bool | None:
         """Evaluate `has(path)`."""
-        parent, _, identifier = path.rpartition(" . ")
-        nodes, name = self._resolve(parent), unescape_field(identifier)
-        if nodes is None or name not in nodes[1].fields:
-            return None
-        old, new = nodes
-        if name not in old.fields:
-            # If the old schema pruned unknown fields, only a default can set a new field.
-            return new.get_child(name).has_default if old.prunes else None
-        return path in self.present or (old.is_always_set(name) and not old.fields[name].nullable) or None
-
-    def _resolve(self, path: str) -> tuple[SchemaNode, SchemaNode] | None:
-        """Return the old and new schema of a path, if its value is certain to be present."""
-        parent, _, identifier = path.rpartition(" . ")
-        if not parent:
-            return self.variables.get(path)
-        if not self._decide_presence(path) or not (nodes := self._resolve(parent)):
-            return None
+        parent_path, _, identifier = path.rpartition(" . ")
+        parent = self._resolve(parent_path)
         name = unescape_field(identifier)
-        new = nodes[1].get_child(name)
-        if name in nodes[0].fields:
-            return nodes[0].get_child(name), new
+        if parent is None or name not in parent.new.fields:
+            return None
+        if name not in parent.old.fields:
+            # If the old schema pruned unknown fields, only a default can set a new field.
+            return parent.new.get_child(name).has_default if parent.old.prunes else None
+        always_has_value = parent.old.is_always_set(name) and not parent.old.fields[name].nullable
+        return True if always_has_value or path in self.present else None
+
+    def _resolve(self, path: str) -> _Schemas | None:
+        """Return the old and new schema of a path, if its value is certain to be present."""
+        parent_path, _, identifier = path.rpartition(" . ")
+        if not parent_path:
+            return self.variables.get(path)
+        if not self._decide_presence(path):
+            return None
+        parent = self._resolve(parent_path)
+        assert parent
+        name = unescape_field(identifier)
+        new = parent.new.get_child(name)
+        if name in parent.old.fields:
+            return _Schemas(parent.old.get_child(name), new)
         # In an old manifest, a new field can only have its default.
         default = new.facts.default
-        return (
-            (SchemaNode(new.type, Facts(enum=(default,)), {}), new)
-            if new.scalar and isinstance(default, Json)
-            else None
-        )
+        if new.scalar and isinstance(default, Json):
+            only_default = SchemaNode(new.type, Facts(enum=(default,)), {})
+            return _Schemas(only_default, new)
+        return None
 
     def _decide_body(self, macro: Expression) -> bool | None:
         """Evaluate the condition of `all`, `exists` or `filter` for an arbitrary item of its list."""
-        nodes = self._resolve(macro.text)
-        if nodes is None or not isinstance(nodes[0].type, Array) or macro.value in self.variables:
+        target = self._resolve(macro.text)
+        shadows_variable = macro.value in self.variables
+        if target is None or not isinstance(target.old.type, Array) or shadows_variable:
             return None
-        variables = self.variables | {macro.value: (nodes[0].item, nodes[1].item)}
+        variables = self.variables | {macro.value: _Schemas(target.old.item, target.new.item)}
         return self._replace(variables=variables).decide(macro.operands[0])
 
     def covers_enum(self, alternatives: tuple[Expression, ...]) -> bool:
         """Return whether `x == a || x == b || ...` lists every value of x."""
         path = alternatives[-1].text
-        listed = [each.value for each in alternatives if (each.operator, each.text) == ("==", path)]
-        values = nodes[0].list_all_values() if (nodes := self._resolve(path)) else []
+        listed = [option.value for option in alternatives if option.operator == "==" and option.text == path]
+        values = self._list_old_values(path)
         return bool(values) and all(value in listed for value in values)
+
+    def _list_old_values(self, path: str) -> list[Any]:
+        """Return every value that the old schema allows at a path, or [] if they cannot be listed."""
+        schemas = self._resolve(path)
+        return schemas.old.list_all_values() if schemas else []
 
     def _decide_comparison(self, comparison: Expression) -> bool | None:
         """Evaluate a comparison from the values, sizes or numeric range that the old schema allows."""
-        if comparison.operands:
+        if comparison.operands:  # Two conditions, as in `has(self.a) == has(self.b)`.
             left, right = map(self.decide, comparison.operands)
-            return None if None in (left, right) else (left == right) == (comparison.operator == "==")
-        target = comparison.text.removesuffix(" . size ( )")
-        nodes, actual = self._resolve(target), None
-        if target != comparison.text:
-            inner = _parse(tokenize(target))
-            if inner.operator == "filter" and self._decide_body(inner) is False:
-                actual = (0.0, 0.0)
-            elif nodes and (nodes[0].scalar == "string" or isinstance(nodes[0].type, Array | Map)):
-                actual = nodes[0].size_range
-        elif nodes and comparison.operator in ("==", "!=") and (values := nodes[0].list_all_values()):
-            results = {(value == comparison.value) == (comparison.operator == "==") for value in values}
-            return results.pop() if len(results) == 1 else None
-        elif nodes and nodes[0].scalar in ("integer", "number"):
-            actual = nodes[0].value_range
-        return _is_within(actual, self.find_interval(comparison)) or None
+            is_equal = None if None in (left, right) else left == right
+        elif comparison.text.endswith(_SIZE_CALL):
+            return self._decide_range(comparison, self._find_size_range(comparison.text.removesuffix(_SIZE_CALL)))
+        elif comparison.operator in ("==", "!=") and (values := self._list_old_values(comparison.text)):
+            results = {value == comparison.value for value in values}
+            is_equal = results.pop() if len(results) == 1 else None
+        else:
+            return self._decide_range(comparison, self._find_number_range(comparison.text))
+        return is_equal if comparison.operator == "==" else _negate(is_equal)
 
-    def find_interval(self, comparison: Expression) -> tuple[float, float] | None:
-        """Return the inclusive range of numbers that satisfy a comparison.
+    def _decide_range(self, comparison: Expression, old_range: _Interval | None) -> bool | None:
+        return True if _is_within(old_range, self.find_interval(comparison)) else None
+
+    def _find_size_range(self, target: str) -> _Interval | None:
+        """Return the sizes that the old schema allows for a path, or for the result of a `filter`."""
+        expression = _parse(tokenize(target))
+        if expression.operator == "filter" and self._decide_body(expression) is False:
+            return 0, 0
+        schemas = self._resolve(target)
+        if schemas and (schemas.old.scalar == "string" or isinstance(schemas.old.type, Array | Map)):
+            return schemas.old.size_range
+        return None
+
+    def _find_number_range(self, path: str) -> _Interval | None:
+        schemas = self._resolve(path)
+        if schemas and schemas.old.scalar in ("integer", "number"):
+            return schemas.old.value_range
+        return None
+
+    def find_interval(self, comparison: Expression) -> _Interval | None:
+        """Return the range of numbers that satisfy a comparison, or None if they form no range.
 
         `x < 5` gives `(-inf, 4)` for an integer or a size. Otherwise the range ends at the last float below 5.
         """
         value = comparison.value
         if not isinstance(value, int | float) or abs(value) > 2**64:
             return None
-        nodes = self._resolve(comparison.text)
         below, above = math.nextafter(value, -math.inf), math.nextafter(value, math.inf)
-        if isinstance(value, int) and (
-            comparison.text.endswith("size ( )") or (nodes and nodes[0].scalar == "integer")
-        ):
+        if isinstance(value, int) and self._is_integer(comparison.text):
             below, above = value - 1, value + 1
-        lows, highs = {">": above, ">=": value, "==": value}, {"<": below, "<=": value, "==": value}
-        if comparison.operator == "!=":
-            return None
-        return lows.get(comparison.operator, -math.inf), highs.get(comparison.operator, math.inf)
+        intervals: dict[str, _Interval] = {
+            "<": (-math.inf, below),
+            "<=": (-math.inf, value),
+            "==": (value, value),
+            ">=": (value, math.inf),
+            ">": (above, math.inf),
+        }
+        return intervals.get(comparison.operator)
+
+    def _is_integer(self, text: str) -> bool:
+        if text.endswith("size ( )"):
+            return True
+        schemas = self._resolve(text)
+        return schemas is not None and schemas.old.scalar == "integer"

@@ -92,7 +92,8 @@ def _accepts_all_old_values(old: SchemaNode, new: SchemaNode) -> bool:
     valid_values = [value for value in values if not _validate_beside_enum(old, value).errors]
     if not valid_values:
         return False
-    if new.facts.enum and not _normalize_enum(new).issuperset(normalize_json(Json(value)) for value in valid_values):
+    valid_texts = (normalize_json(Json(value)) for value in valid_values)
+    if new.facts.enum and not _normalize_enum(new).issuperset(valid_texts):
         return False
     return all(_validate_beside_enum(new, value).is_valid for value in valid_values)
 
@@ -132,8 +133,8 @@ def _judge_added_field(change: Change, context: SurroundingSchemas) -> str:
 
 
 def _accepts_anything(node: SchemaNode) -> bool:
-    facts = replace(node.facts, description="", title="", nullable=False, preserve_unknown_fields=False)
-    return isinstance(node.type, AnyType) and facts == Facts()
+    keywords = replace(node.facts, description="", title="", nullable=False, preserve_unknown_fields=False)
+    return isinstance(node.type, AnyType) and keywords == Facts()
 
 
 def _judge_removed_field(_change: Change, context: SurroundingSchemas) -> str:
@@ -286,7 +287,7 @@ def _find_effective_bound(node: SchemaNode, keyword: str, *, is_crd: bool) -> fl
     elif keyword.endswith("Properties"):
         low, high = _find_property_range(node, is_crd=is_crd)
 
-    attribute = re.sub("([A-Z])", r"_\1", keyword).lower()
+    attribute = re.sub("([A-Z])", r"_\1", keyword).lower()  # `max_items` for `maxItems`
     stated: float | None = getattr(node.facts, attribute)
     if keyword.startswith("min"):
         return low if stated is None else max(low, stated)
@@ -308,17 +309,17 @@ def _round_down(number: float, step: int) -> float:
 
 def _find_property_range(node: SchemaNode, *, is_crd: bool) -> tuple[float, float]:
     """Return the fewest and most properties that the fields of an object allow."""
-    facts = node.facts
+    keywords = node.facts
     if is_crd:
         fewest = sum(map(node.is_always_set, node.fields))
     else:
         fewest = sum(field.required for field in node.fields.values())
-    if any(choice.rule in ("exactly-one", "at-least-one") for choice in facts.required_sets):
+    if any(choice.rule in ("exactly-one", "at-least-one") for choice in keywords.required_sets):
         fewest = max(fewest, 1)
-    if facts.embedded_resource:
+    if keywords.embedded_resource:
         fewest = max(fewest, 2)  # apiVersion and kind
 
-    has_only_known_fields = is_crd and node.prunes and not facts.embedded_resource
+    has_only_known_fields = is_crd and node.prunes and not keywords.embedded_resource
     return fewest, len(node.fields) if has_only_known_fields else math.inf
 
 
@@ -396,13 +397,19 @@ def _was_rule_of_list(rule: Validation, context: SurroundingSchemas) -> bool:
         return False
     for validation in context.parent.old.facts.validations:
         match parse_operation(tokenize(validation.rule)):
-            # In the condition, `self` and `oldSelf` would be the list.
-            case "call", (["self", ".", "all"], [item, ",", *condition]) if {"self", "oldSelf"}.isdisjoint(condition):
-                pairs = pairwise(["", *condition])
-                renamed = ["self" if token == item and before not in (".", ".?") else token for before, token in pairs]
-                if renamed == tokenize(rule.rule):
+            case "call", (["self", ".", "all"], [variable, ",", *condition]):
+                refers_to_list = "self" in condition or "oldSelf" in condition
+                if not refers_to_list and _rename_to_self(variable, condition) == tokenize(rule.rule):
                     return True
     return False
+
+
+def _rename_to_self(variable: str, tokens: list[str]) -> list[str]:
+    renamed = []
+    for previous, token in pairwise(["", *tokens]):
+        is_field_name = previous in (".", ".?")
+        renamed.append("self" if token == variable and not is_field_name else token)
+    return renamed
 
 
 def _mentions_new_field(words: set[str], old: SchemaNode, new: SchemaNode, depth: int = 8) -> bool:

@@ -30,8 +30,10 @@ def mark_due_removals(changes: Sequence[Change], base: Api, now: datetime) -> li
 
 
 def _is_due(change: Change, now: datetime) -> bool:
-    if not (change.deprecated and change.sunset):
-        return change.deprecated
+    if not change.deprecated:
+        return False
+    if not change.sunset:
+        return True
     try:
         sunset = datetime.fromisoformat(change.sunset)
     except ValueError:
@@ -44,8 +46,10 @@ def date_deprecations(changes: Sequence[Change], releases: Sequence[Release]) ->
     since: dict[tuple[str, ...], str] = {}
     for release in reversed(releases):
         for recorded in release.changes:
-            if recorded.rule in ("deprecation-added", "deprecation-removed"):
-                since[_identify_subject(recorded)] = release.name if recorded.rule == "deprecation-added" else ""
+            if recorded.rule == "deprecation-added":
+                since[_identify_subject(recorded)] = release.name
+            elif recorded.rule == "deprecation-removed":
+                since.pop(_identify_subject(recorded), None)
 
     dated = []
     for change in changes:
@@ -73,18 +77,23 @@ def mark_unstable_changes(
     unstable = _list_tagged(old, tags)
     for release in map(Index, released):
         tagged = _list_tagged(release, tags)
-        unstable -= {after for before, after in match_operations(release, old).items() if before not in tagged}
+        for released_request, base_request in match_operations(release, old).items():
+            if released_request not in tagged:
+                unstable.discard(base_request)
     # A change names an operation by its request in the revision, unless the operation was removed.
-    renamed = {after for before, after in match_operations(old, new).items() if before in unstable}
+    unstable_in_revision = {after for before, after in match_operations(old, new).items() if before in unstable}
     # A type is unstable only if no stable operation uses it.
-    types = old.find_used_types(unstable) - old.find_used_types(old.operations.keys() - unstable)
+    unstable_types = old.find_used_types(unstable) - old.find_used_types(old.operations.keys() - unstable)
 
     marked: list[Change] = []
     for change in changes:
         if change.operations:
-            marked += _split_off_unstable(change, unstable if change.rule == "operation-removed" else renamed)
+            requests = unstable if change.rule == "operation-removed" else unstable_in_revision
+            marked += _split_off_unstable(change, requests)
+        elif change.type in unstable_types and not change.used_by:  # A type that a kind uses has that kind's stability.
+            marked.append(replace(change, unstable=True))
         else:
-            marked.append(replace(change, unstable=True) if change.type in types and not change.used_by else change)
+            marked.append(change)
     return marked
 
 

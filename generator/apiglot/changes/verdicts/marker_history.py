@@ -3,8 +3,8 @@
 If the base's newest field is from 1.28, and its PodSpec gains fields from 1.30 and 1.31, the update spans 1.30 and
 1.31. A new marker, such as `required` or a default, is attributed to Kubernetes only if it dates from one of those.
 
-That Kubernetes has the marker proves nothing: the project may have removed it with a patch, and lost the patch.
-Nor does a base without any marker of the kind: an older generator looks like a patch that strips them all.
+An older marker may appear because the project used to remove it with a patch, and has lost that patch. This holds even
+if the base has no marker of that kind at all, because an older generator looks like a patch that strips them all.
 """
 
 from __future__ import annotations
@@ -38,7 +38,8 @@ class EmbeddedCopies:
     @cached_property
     def release(self) -> int:
         """The oldest Kubernetes release that has all the copied fields. The libraries may be newer."""
-        return max((first for fields in self.dated_fields.values() for first in fields.values()), default=UNDATED)
+        first_releases = [release for fields in self.dated_fields.values() for release in fields.values()]
+        return max(first_releases, default=UNDATED)
 
 
 def list_crossed_releases(base: EmbeddedCopies, revision: EmbeddedCopies) -> range:
@@ -46,9 +47,10 @@ def list_crossed_releases(base: EmbeddedCopies, revision: EmbeddedCopies) -> ran
 
     Only a field that a copy gains shows that the base was older. A type that is newly embedded does not.
     """
-    gained: set[int] = set()
+    newer = []
     for name in base.dated_fields.keys() & revision.dated_fields.keys():
-        fields = revision.dated_fields[name]
-        gained.update(fields[field] for field in fields.keys() - base.dated_fields[name].keys())
-    newer = [release for release in gained if release > base.release]
+        for field, first_release in revision.dated_fields[name].items():
+            is_gained = field not in base.dated_fields[name]
+            if is_gained and first_release > base.release:
+                newer.append(first_release)
     return range(min(newer), revision.release + 1) if newer else range(0)

@@ -34,6 +34,8 @@ _IN_ANY_COPY = frozenset({"default-added", "map-type-changed"})
 """The rules of `_MARKERS` that also apply in a type that the author may have written or trimmed."""
 _ROUTINE = frozenset({"field-added", *TEXT_RULES})
 """The compatible changes that every update brings."""
+_NO_OWNER = ""
+"""The group of the changes that may come from a newer CRD generator."""
 
 
 def mark_embedded_changes(changes: Sequence[Change], base: Api, revision: Api) -> list[Change]:
@@ -50,7 +52,7 @@ def mark_embedded_changes(changes: Sequence[Change], base: Api, revision: Api) -
         if owner := update.find_owner(change):
             groups[owner].append(change)
         elif update.may_come_from_generator(change):
-            groups[""].append(change)
+            groups[_NO_OWNER].append(change)
 
     marked: dict[Change, Change] = {}
     for owner, members in groups.items():
@@ -64,7 +66,7 @@ class _Update:
 
     def __init__(self, base: EmbeddedCopies, revision: EmbeddedCopies) -> None:
         self._base, self._revision = base, revision
-        self._releases = list_crossed_releases(base, revision)
+        self._crossed_releases = list_crossed_releases(base, revision)
 
     def find_owner(self, change: Change) -> str:
         """Return the embedded Kubernetes type that caused a change, or "" if the CRD's author is responsible."""
@@ -75,17 +77,20 @@ class _Update:
             is_harmless = change.effect == "compatible" and is_routine
             if copy.is_certain and (is_harmless or self._is_dropped_field(change, copy)):
                 return copy.outermost
-        markers = load_tables().markers
-        return next((owner for marker, owner in self._list_markers(change) if markers[marker] in self._releases), "")
+        for marker, owner in self._list_markers(change):
+            first_release = load_tables().markers[marker]
+            if first_release in self._crossed_releases:
+                return owner
+        return ""
 
     def may_come_from_generator(self, change: Change) -> bool:
         """Return whether a change gives a copy the default, list type or map type that Kubernetes has."""
         if change.cause or change.effect == "compatible" or change.rule == "field-became-required":
             return False
-        target = self._revision.copies.get(f"{change.type}.{change.field}")
+        target = self._find_field_copy(change)
         # Losing `atomic` also brings a copy in line with Kubernetes, if the original is not atomic.
         if target and (change.rule, change.base, change.revision) == ("map-type-changed", "atomic", ""):
-            return _mark_atomic(target.original.name) not in load_tables().markers
+            return _make_atomic_marker(target.original.name) not in load_tables().markers
         return bool(self._list_markers(change))
 
     def _find_copy(self, change: Change) -> Copy | None:
@@ -96,22 +101,31 @@ class _Update:
         if not change.field:
             # What is stated beside the outermost type, such as a default, is stated by the author.
             return new if new.is_nested else None
-        having = old if change.rule == "field-removed" else new
-        return new if change.field in having.original.fields else None
+        copy_with_field = old if change.rule == "field-removed" else new
+        return new if change.field in copy_with_field.original.fields else None
+
+    def _find_field_copy(self, change: Change) -> Copy | None:
+        """Return the type of the changed field itself, if that is an embedded type in the revision."""
+        return self._revision.copies.get(f"{change.type}.{change.field}")
 
     def _is_dropped_field(self, change: Change, copy: Copy) -> bool:
         """Return whether the update removed a field, or replaced its type by one without it."""
         if change.rule != "field-removed":
             return False
         lifetime = copy.original.fields.get(change.field)
-        return (lifetime.last + 1 if lifetime else copy.original.lifetime.first) in self._releases
+        if lifetime:
+            first_release_without_field = lifetime.last + 1
+        else:
+            first_release_without_field = copy.original.lifetime.first
+        return first_release_without_field in self._crossed_releases
 
     def _list_markers(self, change: Change) -> list[tuple[Marker, str]]:
         """Return the markers of Kubernetes that would each explain a change, with the embedded type that has it."""
         kind = _MARKERS.get(change.rule)
-        # A stated `granular` was the author's choice.
-        if kind is None or (kind == "map-type" and (change.base, change.revision) != ("", "atomic")):
+        if kind is None:
             return []
+        if kind == "map-type" and (change.base, change.revision) != ("", "atomic"):
+            return []  # A stated `granular` was the author's choice.
 
         candidates = []
         copy = self._find_copy(change)
@@ -119,12 +133,14 @@ class _Update:
             value = "" if kind == "required" else change.revision
             candidates.append((Marker(copy.original.name, change.field, kind, value), copy.outermost))
             if kind == "map-type":
-                candidates.append((_mark_atomic(copy.original.targets.get(change.field, "")), copy.outermost))
+                field_type = copy.original.targets.get(change.field, "")
+                candidates.append((_make_atomic_marker(field_type), copy.outermost))
         # Kubernetes makes its selectors and references atomic, and a generator states that at the field that has one.
-        if kind == "map-type" and (target := self._revision.copies.get(f"{change.type}.{change.field}")):
-            candidates.append((_mark_atomic(target.original.name), target.outermost))
+        target = self._find_field_copy(change)
+        if kind == "map-type" and target:
+            candidates.append((_make_atomic_marker(target.original.name), target.outermost))
         return [(marker, owner) for marker, owner in candidates if marker in load_tables().markers]
 
 
-def _mark_atomic(type_name: str) -> Marker:
+def _make_atomic_marker(type_name: str) -> Marker:
     return Marker(type_name, "", "map-type", "atomic")

@@ -23,7 +23,7 @@ def apply_policy(changes: Iterable[Change], policy: Diff) -> list[Change]:
         ConfigError: The policy names an unknown rule.
     """
     check_policy(policy, where=FILE_NAME)
-    return [_lower(_apply(change, policy), policy) for change in changes]
+    return [_limit_level(_apply_stability_and_overrides(change, policy), policy) for change in changes]
 
 
 def check_policy(policy: Diff, *, where: str) -> None:
@@ -35,7 +35,7 @@ def check_policy(policy: Diff, *, where: str) -> None:
             raise ConfigError(f"Unknown rule {rule!r} in diff.levels{hint}", where=where)
 
 
-def _lower(change: Change, policy: Diff) -> Change:
+def _limit_level(change: Change, policy: Diff) -> Change:
     """Limit the level of a change that is unreleased, announced, or made by Kubernetes."""
     level = change.level
     if change.unreleased:
@@ -47,7 +47,7 @@ def _lower(change: Change, policy: Diff) -> Change:
     return change if level == change.level else replace(change, level=level, lowered_from=change.level)
 
 
-def _apply(change: Change, policy: Diff) -> Change:
+def _apply_stability_and_overrides(change: Change, policy: Diff) -> Change:
     if change.level == "hidden":
         return change
     if change.unstable:
@@ -57,4 +57,6 @@ def _apply(change: Change, policy: Diff) -> Change:
     # An override can hide a change without effect, but not raise its level.
     has_no_effect = change.adjustment in ("equivalent", "respelled", "implied") or change.variant == "same-shape"
     level = policy.levels.get(change.rule, change.level)
-    return change if has_no_effect and level != "hidden" else replace(change, level=level)
+    if has_no_effect and level != "hidden":
+        return change
+    return replace(change, level=level)

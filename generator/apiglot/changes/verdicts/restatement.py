@@ -76,14 +76,14 @@ def _may_restate_own_schema(change: Change, node: SchemaNode) -> bool:
 
 def _has_indirect_limits(change: Change, node: SchemaNode) -> bool:
     """Return whether a keyword of another kind limits the value, as `format: date` limits the length of a string."""
-    facts = node.facts
+    keywords = node.facts
     if node.scalar == "string":
-        return bool(facts.pattern or node.format)
+        return bool(keywords.pattern or node.format)
     if isinstance(node.type, Array | Map):
         # Items that must be distinct may run out.
-        return facts.list_type in ("set", "map")
+        return keywords.list_type in ("set", "map")
     if change.rule.startswith(("bound-", "enum-")):
-        return bool(facts.multiple_of or facts.required_sets)
+        return bool(keywords.multiple_of or keywords.required_sets)
     return False
 
 
@@ -149,16 +149,16 @@ def _iter_words_from_above(root: SchemaNode, route: Route) -> Iterator[frozenset
 @lru_cache(maxsize=256)
 def _collect_words(node: SchemaNode) -> frozenset[str]:
     """Return the tokens of a schema's CEL rules and raw JSON Schema rules, and the fields that its choices require."""
-    facts = node.facts
-    rule_texts = [validation.rule for validation in facts.validations]
-    rule_texts += [rule.text for rule in facts.other_rules]
+    keywords = node.facts
+    rule_texts = [validation.rule for validation in keywords.validations]
+    rule_texts += [rule.text for rule in keywords.other_rules]
 
     words: set[str] = set()
     for text in rule_texts:
         for token in tokenize(text):
             # A field's name is an escaped identifier in CEL, and a quoted string in JSON.
             words.add(unescape_field(token).strip('"'))
-    for choice in facts.required_sets:
+    for choice in keywords.required_sets:
         for field_names in choice.members:
             words.update(field_names)
     return frozenset(words)

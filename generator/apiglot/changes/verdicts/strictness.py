@@ -6,6 +6,7 @@ because it guarantees each keyword of the latter. As in JSON Schema, `True` acce
 
 from __future__ import annotations
 
+from itertools import zip_longest
 from typing import Any
 
 from apiglot.changes.schemas.nodes import SchemaNode
@@ -27,8 +28,8 @@ _SUBSCHEMAS = frozenset({"items", "additionalProperties", "propertyNames", "then
 
 def is_implied(rule: Any, node: SchemaNode) -> bool:
     """Return whether the raw rules of a schema guarantee another rule."""
-    own = (each.value for each in node.facts.other_rules)
-    return any(is_stricter(each, rule) for each in (True, *own))
+    accepts_everything = is_stricter(True, rule)
+    return accepts_everything or any(is_stricter(existing.value, rule) for existing in node.facts.other_rules)
 
 
 def is_stricter(first: Any, second: Any) -> bool:
@@ -52,12 +53,17 @@ def _spell_const_as_enum(schema: dict[str, Any]) -> dict[str, Any]:
 
 def _is_guaranteed(key: str, value: Any, first: dict[str, Any], second: dict[str, Any]) -> bool:
     """Return whether `first` guarantees one keyword of `second`."""
-    if key in _TEXTS or key == "nullable" or (key in _SUBSCHEMAS and is_stricter(True, value)):
+    allows_anything = key in _SUBSCHEMAS and is_stricter(True, value)
+    if allows_anything or key in _TEXTS or key == "nullable":
         return True
-    if key not in first or any(first.get(each) != second.get(each) for each in _NEEDS_EQUAL.get(key, ())):
+    if key not in first:
         return False
-    if any(_list_covered(first.get(each)) != _list_covered(second.get(each)) for each in _COVERED_BY.get(key, ())):
-        return False
+    for sibling in _NEEDS_EQUAL.get(key, ()):
+        if first.get(sibling) != second.get(sibling):
+            return False
+    for sibling in _COVERED_BY.get(key, ()):
+        if _list_covered(first.get(sibling)) != _list_covered(second.get(sibling)):
+            return False
     if key in _SUBSCHEMAS:
         return is_stricter(first[key], value)
     return bool(first[key] == value) or _is_stricter_keyword(key, first[key], value)
@@ -65,26 +71,33 @@ def _is_guaranteed(key: str, value: Any, first: dict[str, Any], second: dict[str
 
 def _list_covered(value: Any) -> set[Any]:
     """Return the keys of `properties` or `patternProperties`, or the indexes of `prefixItems`."""
-    return set(value if isinstance(value, dict) else range(len(value)) if isinstance(value, list) else ())
+    if isinstance(value, dict):
+        return set(value)
+    if isinstance(value, list):
+        return set(range(len(value)))
+    return set()
 
 
 def _is_stricter_keyword(key: str, first: Any, second: Any) -> bool:
+    """Return whether one value of a keyword accepts nothing that another value of it refuses."""
     result = False
     match key, first, second:
         case "enum", list(), list():
-            result = all(each in second for each in first)
+            result = all(value in second for value in first)
         case "type", str() | list(), str() | list():
             result = _list_types(first) <= _list_types(second)
         case "anyOf", list(), list():
-            result = all(any(is_stricter(each, other) for other in second) for each in first)
+            # Each alternative must fit into some alternative of the second schema.
+            result = all(any(is_stricter(option, other) for other in second) for option in first)
         case "allOf" | "required", list(), list():
-            result = all(any(is_stricter(each, other) for each in first) for other in second)
+            # Each demand of the second schema must follow from one of the first.
+            result = all(any(is_stricter(given, demand) for given in first) for demand in second)
         case "prefixItems", list(), list():
-            result = all(map(is_stricter, [*first, *[True] * len(second)], second))
+            result = all(is_stricter(given, demand) for given, demand in zip_longest(first, second, fillvalue=True))
         case "dependentRequired", dict(), dict():
-            result = all(_is_stricter_keyword("required", first.get(name, []), each) for name, each in second.items())
+            result = all(_is_stricter_keyword("required", first.get(name, []), second[name]) for name in second)
         case "properties" | "patternProperties" | "dependentSchemas", dict(), dict():
-            result = all(is_stricter(first.get(name, True), each) for name, each in second.items())
+            result = all(is_stricter(first.get(name, True), second[name]) for name in second)
         case "not", _, _:
             result = is_stricter(second, first)
         case _, int() | float(), int() | float() if key.startswith(("min", "max")):
@@ -94,4 +107,6 @@ def _is_stricter_keyword(key: str, first: Any, second: Any) -> bool:
 
 def _list_types(stated: str | list[Any]) -> set[str]:
     names = {stated} if isinstance(stated, str) else set(map(str, stated))
-    return names | ({"integer"} if "number" in names else set())
+    if "number" in names:
+        names.add("integer")
+    return names

@@ -2,9 +2,11 @@
 
 from __future__ import annotations
 
+import codecs
 import re
 from collections.abc import Iterator
 from contextlib import suppress
+from operator import attrgetter
 from pathlib import Path
 from typing import Any, Literal
 
@@ -20,7 +22,7 @@ from apiglot.commands.comparing.api.translations import find_side_impacts
 from apiglot.commands.comparing.api.untried import report_untried_changes
 from apiglot.commands.comparing.sides.loading import Side
 from apiglot.commands.comparing.sides.trees import CommitTree
-from apiglot.config import Diff
+from apiglot.config import ConfigFile, Diff
 from apiglot.errors import ApiglotError, ConfigError
 from apiglot.model.api import Api, Facts, Omission
 from apiglot.model.storage.yaml_reader import parse_yaml
@@ -32,7 +34,7 @@ from apiglot.workspace.state import ProjectState
 
 _ACK_LIST = re.compile(rb"""acknowledgements["']?\s*:""")
 """The key `acknowledgements:` in YAML or JSON."""
-_UNKNOWN_KEYS = ("vendor-extension", "operation-keyword", "annotation")
+_UNKNOWN_KEY_REASONS = ("vendor-extension", "operation-keyword", "annotation")
 _OLD_IMPORT = Omission(
     reason="old-import",
     what="servers, security, parameter encodings, response headers, body constraints",
@@ -74,8 +76,9 @@ def compare_sides(
 def find_side_changes(base: Side, revision: Side, project: ProjectState | None) -> list[Change]:
     """Return the differences between two sides, at the levels of their rules."""
     examples = _iter_examples(base, revision, project)
-    found = list(find_changes(base.imported or base.api, revision.imported or revision.api, examples=examples))
-    return _add_overlay_changes(found, base, revision) if base.imported or revision.imported else found
+    changes = list(find_changes(base.imported or base.api, revision.imported or revision.api, examples=examples))
+    has_overlays = base.imported or revision.imported
+    return _add_overlay_changes(changes, base, revision) if has_overlays else changes
 
 
 def build_report(
@@ -118,63 +121,80 @@ def find_policy(revision: Side, project: ProjectState | None) -> Diff:
 
 def _iter_examples(base: Side, revision: Side, project: ProjectState | None) -> Iterator[Any]:
     """Yield the example manifests. Reporting the broken ones is left to `check`."""
-    texts = [text for each in (*base.api.resources, *revision.api.resources) for text in (each.example, *each.samples)]
+    texts = []
+    for resource in (*base.api.resources, *revision.api.resources):
+        texts += [resource.example, *resource.samples]
     if project:
-        texts += (
-            sample.text
-            for sample in read_samples(project.root, project.config.examples, project.config.source_root).samples
-        )
-    elif inputs := revision.inputs:
+        texts += _read_sample_texts(project.root, project.config)
+    elif revision.inputs:
         with suppress(ConfigError):
-            files = read_samples(inputs.root, inputs.config.examples, inputs.config.source_root)
-            texts += (sample.text for sample in files.samples)
+            texts += _read_sample_texts(revision.inputs.root, revision.inputs.config)
     for text in dict.fromkeys(filter(None, texts)):
         with suppress(ApiglotError):
             yield parse_yaml(text, where="example")
 
 
+def _read_sample_texts(root: Path, config: ConfigFile) -> list[str]:
+    return [sample.text for sample in read_samples(root, config.examples, config.source_root).samples]
+
+
 def _list_not_compared(base: Api, revision: Api, unread: tuple[Omission, ...]) -> tuple[NotCompared, ...]:
     """Return what the imports left out, except extensions such as `x-logo` that both sides have."""
-    old, new = _collect_omissions(base), _collect_omissions(revision)
-    new.update(unread)
-    for api, omissions in ((base, old), (revision, new)):
-        if api.may_have_first_import:
-            omissions.add(_OLD_IMPORT)
-    extensions = {each for each in old & new if each.what.startswith("x-") and each.reason in _UNKNOWN_KEYS}
-    return tuple(
-        NotCompared(
-            reason=each.reason,
-            what=each.what,
-            explanation=each.explanation,
-            side="revision" if each not in old else "both" if each in new else "base",
+    old = _collect_omissions(base)
+    new = _collect_omissions(revision).union(unread)
+    entries = []
+    for omission in sorted(old | new, key=attrgetter("reason", "what", "explanation")):
+        side: Literal["base", "revision", "both"]
+        if omission not in old:
+            side = "revision"
+        elif omission not in new:
+            side = "base"
+        elif omission.what.startswith("x-") and omission.reason in _UNKNOWN_KEY_REASONS:
+            continue
+        else:
+            side = "both"
+        entries.append(
+            NotCompared(reason=omission.reason, what=omission.what, explanation=omission.explanation, side=side)
         )
-        for each in sorted((old | new) - extensions, key=lambda each: (each.reason, each.what, each.explanation))
-    )
+    return tuple(entries)
 
 
 def _collect_omissions(api: Api) -> set[Omission]:
     """Return what the import left out. Raw JSON Schema is compared, unless it refers to another type."""
-    omissions = {each for source in api.sources for each in source.left_out}
-    # What `--only` left out is no part of the documented API.
-    omissions = {each for each in omissions if each.reason != NOT_SELECTED}
-    raw = {each for each in omissions if each.reason == "raw-schema"}
-    if not raw:
+    omissions = {_OLD_IMPORT} if api.may_have_first_import else set()
+    for source in api.sources:
+        # What `--only` left out is no part of the documented API.
+        omissions.update(omission for omission in source.left_out if omission.reason != NOT_SELECTED)
+    raw_schemas = {omission for omission in omissions if omission.reason == "raw-schema"}
+    if not raw_schemas:
         return omissions
-    rules = (rule for part in iter_parts(api) if isinstance(part, Facts) for rule in part.other_rules)
-    with_references = {min(rule.value) for rule in rules if '"$ref": "' in rule.text}
-    return omissions - {each for each in raw if each.what not in with_references}
+    referring_keywords = set(_iter_raw_keywords_with_references(api))
+    compared = {omission for omission in raw_schemas if omission.what not in referring_keywords}
+    return omissions - compared
+
+
+def _iter_raw_keywords_with_references(api: Api) -> Iterator[str]:
+    """Yield `not` for a raw rule such as `{"not": {"$ref": "#/components/schemas/Cat"}}`."""
+    for part in iter_parts(api):
+        if isinstance(part, Facts):
+            for rule in part.other_rules:
+                if '"$ref": "' in rule.text:
+                    yield min(rule.value)
 
 
 def _add_overlay_changes(source_changes: list[Change], base: Side, revision: Side) -> list[Change]:
     """Add the texts that changed through overlays, and mark the changed source texts that an overlay replaces."""
     overlaid = find_changes(base.api, revision.api, search=False)
     published = {change.fingerprint: change for change in overlaid if change.rule in TEXT_RULES}
-    others = (
-        replace(change, adjustment="under-overlay") if change.rule in TEXT_RULES else change
-        for change in source_changes
-        if change.fingerprint not in published
-    )
-    return [*published.values(), *others]
+    changes = list(published.values())
+    for change in source_changes:
+        if change.fingerprint in published:
+            continue
+        if change.rule in TEXT_RULES:
+            changes.append(replace(change, adjustment="under-overlay"))
+        else:
+            changes.append(change)
+    return changes
 
 
 def read_acknowledgements(path: Path | None) -> tuple[Ack, ...]:
@@ -199,12 +219,12 @@ def read_former_acknowledgements(path: Path | None, base: Side) -> tuple[Ack, ..
     tree = base.inputs.tree if base.inputs else None
     if not (path and isinstance(tree, CommitTree)):
         return ()
-    own = tree.read(tree.locate(path.resolve())) if tree.working.contains(path.resolve()) else None
-    if own is None:
+    same_file = tree.read(tree.locate(path.resolve())) if tree.working.contains(path.resolve()) else None
+    if same_file is None:
         files = tree.revision.read_files(".", suffixes=(".yml", ".yaml", ".json"))
         contents = [content for content in files.values() if _ACK_LIST.search(content)]
     else:
-        contents = [own]
+        contents = [same_file]
 
     entries: list[Ack] = []
     for content in contents:
@@ -215,7 +235,8 @@ def read_former_acknowledgements(path: Path | None, base: Side) -> tuple[Ack, ..
 
 def _decode_acknowledgements(data: bytes, where: str) -> tuple[Ack, ...]:
     try:
-        text = data.decode("utf-16" if data.startswith((b"\xff\xfe", b"\xfe\xff")) else "utf-8-sig")
+        is_utf16 = data.startswith((codecs.BOM_UTF16_LE, codecs.BOM_UTF16_BE))
+        text = data.decode("utf-16" if is_utf16 else "utf-8-sig")
     except UnicodeError:
         raise ConfigError("Cannot decode the file. Save it as UTF-8.", where=where) from None
     return parse_acks(text, where=where)

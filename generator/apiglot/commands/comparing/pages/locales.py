@@ -5,7 +5,8 @@ paragraph gets the cause of the steps that added or removed it. A page whose HTM
 "restyled".
 
 A partial is the file of a shared parameter. A new translation of `fieldManager` is reported once, with all pages that
-include it.
+include it. A parameter has up to three partials: the collapsible one, an expanded copy in the folder `OPEN`, and its
+first sentence in the folder `FIRST`.
 """
 
 from __future__ import annotations
@@ -28,7 +29,14 @@ from apiglot.changes.pages import (
     sort_causes,
 )
 from apiglot.commands.comparing.pages.editions import EditionStep, blame_steps
-from apiglot.commands.comparing.pages.passages import Hunk, Passage, find_hunks, split_passages, split_versions
+from apiglot.commands.comparing.pages.passages import (
+    Hunk,
+    Passage,
+    find_hunks,
+    join_passages,
+    split_passages,
+    split_versions,
+)
 from apiglot.commands.comparing.pages.reading import PageReader, list_includes, read_partial
 from apiglot.commands.comparing.pages.sites import IncludingPage
 from apiglot.document.nodes import Outline
@@ -45,6 +53,7 @@ class _Edit(NamedTuple):
     after: Runs
     causes: tuple[Cause, ...]
     partial: str = ""
+    """The name of the partial that has the passage, if one does."""
     is_back_reference: bool = False
 
 
@@ -53,12 +62,17 @@ class LocaleComparison:
 
     def __init__(self, steps: Sequence[EditionStep], readers: Sequence[PageReader]) -> None:
         self.readers = readers
-        self._has_same_layout = self.readers[0].layout == self.readers[-1].layout
+        self._base = readers[0]
+        self._revision = readers[-1]
         self._steps = steps
-        self._locale = readers[-1].document.locale.folder
-        self._src_uris = [{page.src_uri for page in step.edition.outline.pages} for step in steps]
+        self._locale = self._revision.document.locale.folder
+        self._pages_by_step = [{page.src_uri for page in step.edition.outline.pages} for step in steps]
+        self._old_pages = self._pages_by_step[0]
+        self._new_pages = self._pages_by_step[-1]
         self._places: defaultdict[_Edit, list[PassagePosition]] = defaultdict(list)
+        """Where each edit appears. The `_record` methods fill it."""
         self._partial_edits: dict[str, _Edit | None] = {}
+        """The cache of `_find_partial_edit`."""
 
     def compare(self, handwritten: Iterable[IncludingPage] = ()) -> tuple[list[PageChange], list[PassageChange]]:
         """Return the pages that differ, and their changed passages. A `handwritten` one differs by its partials.
@@ -66,14 +80,21 @@ class LocaleComparison:
         Raises:
             RenderError: A template fails.
         """
-        old, new = self._src_uris[0], self._src_uris[-1]
-        pages = [page for src_uri in sorted(self._find_candidates() & old & new) if (page := self._compare(src_uri))]
-        for src_uri in sorted(old ^ new):
-            causes = self._blame([src_uri in each for each in self._src_uris])
-            pages.append(self._describe_page(src_uri, "added" if src_uri in new else "removed", causes))
-        pages += filter(None, map(self._compare_handwritten, handwritten))
-        places = self._places.items()
-        return pages, [PassageChange(locale=self._locale, places=tuple(at), **edit._asdict()) for edit, at in places]
+        pages = []
+        for src_uri in sorted(self._find_candidates() & self._old_pages & self._new_pages):
+            if change := self._compare_page(src_uri):
+                pages.append(change)
+        for src_uri in sorted(self._old_pages ^ self._new_pages):
+            pages.append(self._describe_added_or_removed(src_uri))
+        for page in handwritten:
+            if change := self._compare_handwritten(page):
+                pages.append(change)
+
+        passages = [
+            PassageChange(locale=self._locale, places=tuple(places), **edit._asdict())
+            for edit, places in self._places.items()
+        ]
+        return pages, passages
 
     def read_added_pages(self) -> Iterator[AddedPage]:
         """Yield the text of each page that only the revision has.
@@ -81,109 +102,157 @@ class LocaleComparison:
         Raises:
             RenderError: A template fails.
         """
-        reader = self.readers[-1]
-        for src_uri in sorted(self._src_uris[-1] - self._src_uris[0]):
-            html = reader.convert_page(src_uri, reader.expand(reader.render_page(src_uri), {}))
-            passages = (AddedPassage(each.runs, each.role, each.is_back_reference) for each in split_passages(html))
-            yield AddedPage(locale=self._locale, src_uri=src_uri, passages=tuple(passages))
+        for src_uri in sorted(self._new_pages - self._old_pages):
+            html = _render_html(self._revision, src_uri, {})
+            passages = tuple(
+                AddedPassage(passage.runs, passage.role, passage.is_back_reference) for passage in split_passages(html)
+            )
+            yield AddedPage(locale=self._locale, src_uri=src_uri, passages=passages)
 
     def _find_candidates(self) -> set[str]:
         """Return the pages that can differ, without rendering any."""
-        base, revision = self.readers[0], self.readers[-1]
-        if not self._has_same_layout:
-            return self._src_uris[-1]
-        return find_affected_pages(base.document, revision.document, revision.edition.usage)
+        if self._base.layout != self._revision.layout:
+            return self._new_pages
+        return find_affected_pages(self._base.document, self._revision.document, self._revision.edition.usage)
 
-    def _compare(self, src_uri: str) -> PageChange | None:
-        base, revision = self.readers[0], self.readers[-1]
-        new = revision.render_page(src_uri)
-        old = new if _has_same_source(base, revision, src_uri) else base.render_page(src_uri)
-        # A partial is compared once, so on the page both sides get its new text.
-        included = sorted(set(base.partials).intersection(revision.partials, *map(list_includes, {old, new})))
-        partials = {path: revision.partials[path] for path in included}
-        text_causes = self._record_partials(src_uri, included)
-        markup_causes = [
-            cause for path in included for cause in self._blame([each.partials.get(path) for each in self.readers])
-        ]
-        sources = base.expand(old, partials), revision.expand(new, partials)
-        if sources[0] != sources[1] or base.render_notices(src_uri) != revision.render_notices(src_uri):
-            versions = [base.convert_page(src_uri, sources[0]), revision.convert_page(src_uri, sources[1])]
-            # Fill in the steps between them backwards, so that an unchanged one reuses the HTML of the next.
-            for index in range(len(self.readers) - 2, 0, -1):
-                versions.insert(1, self._convert_between(index, src_uri, partials, versions[1]))
-            text_causes += self._record_passages(src_uri, split_versions(versions))
-            markup_causes += self._blame(versions)
+    def _compare_page(self, src_uri: str) -> PageChange | None:
+        """Compare a generated page that both sides have, and record its changed passages."""
+        base, revision = self._base, self._revision
+        new_markdown = revision.render_page(src_uri)
+        old_markdown = new_markdown if _has_same_source(base, revision, src_uri) else base.render_page(src_uri)
+
+        # First, the partials that the page includes on both sides.
+        includes = list_includes(new_markdown)
+        if old_markdown != new_markdown:
+            includes &= list_includes(old_markdown)
+        partial_paths = self._select_common_partials(includes)
+        text_causes = self._record_partials(src_uri, partial_paths)
+        markup_causes: list[Cause] = []
+        for path in partial_paths:
+            markup_causes += self._blame([reader.partials.get(path) for reader in self.readers])
+
+        # Then the rest of the page. Every step gets the new text of those partials, so that they do not differ again.
+        partials = {path: revision.partials[path] for path in partial_paths}
+        old_expanded = base.expand(old_markdown, partials)
+        new_expanded = revision.expand(new_markdown, partials)
+        if old_expanded != new_expanded or base.render_notices(src_uri) != revision.render_notices(src_uri):
+            old_html = base.convert_page(src_uri, old_expanded)
+            new_html = revision.convert_page(src_uri, new_expanded)
+            html_by_step = [old_html, *self._render_intermediate_steps(src_uri, partials, new_html), new_html]
+            text_causes += self._record_passages(src_uri, split_versions(html_by_step))
+            markup_causes += self._blame(html_by_step)
+
         if text_causes:
-            return self._describe_page(src_uri, "changed", text_causes)
-        return self._describe_page(src_uri, "restyled", markup_causes) if markup_causes else None
+            return describe_page(revision, src_uri, "changed", sort_causes(text_causes))
+        if markup_causes:
+            return describe_page(revision, src_uri, "restyled", sort_causes(markup_causes))
+        return None
+
+    def _select_common_partials(self, paths: Iterable[str]) -> list[str]:
+        return sorted(path for path in paths if path in self._base.partials and path in self._revision.partials)
 
     def _compare_handwritten(self, page: IncludingPage) -> PageChange | None:
         src_uri, url = page.location
-        included = page.includes.intersection(self.readers[0].partials, self.readers[-1].partials)
-        if not (causes := sort_causes(self._record_partials(src_uri, sorted(included)))):
+        causes = sort_causes(self._record_partials(src_uri, self._select_common_partials(page.includes)))
+        if not causes:
             return None
         return PageChange(
             locale=self._locale, src_uri=src_uri, url=url, title=page.title, state="changed", causes=causes
         )
 
-    def _convert_between(self, index: int, src_uri: str, partials: dict[str, str], following: str) -> str:
-        """Return the HTML of a page at an intermediate step, given that at the next one."""
-        if src_uri not in self._src_uris[index]:
-            return ""
-        reader, next_reader = self.readers[index : index + 2]
-        is_unchanged = (
-            _has_same_source(reader, next_reader, src_uri)
-            and reader.partials == next_reader.partials
-            and reader.render_notices(src_uri) == next_reader.render_notices(src_uri)
-        )
-        if is_unchanged:
-            return following
-        return reader.convert_page(src_uri, reader.expand(reader.render_page(src_uri), partials))
+    def _render_intermediate_steps(self, src_uri: str, partials: dict[str, str], new_html: str) -> list[str]:
+        """Return the HTML of a page at each step between the base and the revision; "" if a step lacks the page."""
+        html_by_step: list[str] = []
+        # Go backwards, so that a step at which the page is the same keeps the HTML of the next step.
+        html = new_html
+        for index in reversed(range(1, len(self.readers) - 1)):
+            reader = self.readers[index]
+            if src_uri not in self._pages_by_step[index]:
+                html = ""
+            elif not _has_same_html(reader, self.readers[index + 1], src_uri):
+                html = _render_html(reader, src_uri, partials)
+            html_by_step.insert(0, html)
+        return html_by_step
 
     def _record_passages(self, src_uri: str, versions: Sequence[Sequence[Passage]]) -> list[Cause]:
         """Record the changed passages of a page, given its passages at each step. Return their causes."""
-        found: list[Cause] = []
+        page_causes: list[Cause] = []
         for hunk, causes in blame_hunks(self._steps, versions):
             first = (hunk.after or hunk.before)[0]
             place = PassagePosition(src_uri=src_uri, anchor=first.anchor, label=first.label)
-            self._places[_Edit(*hunk.texts, causes, is_back_reference=hunk.is_back_reference)].append(place)
-            found += causes
-        return found
+            edit = _Edit(*hunk.texts, causes, is_back_reference=hunk.is_back_reference)
+            self._places[edit].append(place)
+            page_causes += causes
+        return page_causes
 
     def _record_partials(self, src_uri: str, paths: Sequence[str]) -> list[Cause]:
         """Record the page under each changed partial that it includes. Return the causes."""
-        edits = {path: edit for path in paths if (edit := self._compare_partial(path))}
+        edits = {path: self._find_partial_edit(path) for path in paths}
+        causes: list[Cause] = []
         for path, edit in edits.items():
-            # The file with the first sentence repeats the change of the whole one, unless its template changed.
-            is_repeat = f"/{FIRST}/" in path and path.replace(f"/{FIRST}/", "/") in edits
+            if not edit:
+                continue
+            causes += edit.causes
+            # The file with the first sentence repeats the change of the full text, unless its template changed.
+            full_text_path = path.replace(f"/{FIRST}/", "/")
+            is_repeat = full_text_path != path and edits.get(full_text_path) is not None
             if not is_repeat or "template" in edit.causes:
                 self._places[edit].append(PassagePosition(src_uri=src_uri, label=edit.partial))
-        return [cause for edit in edits.values() for cause in edit.causes]
+        return causes
 
-    def _compare_partial(self, path: str) -> _Edit | None:
+    def _find_partial_edit(self, path: str) -> _Edit | None:
         """Return all changed passages of a partial as one edit, or None if its words are the same."""
         if path not in self._partial_edits:
-            self._partial_edits[path] = None
-            # The unfolded copy has the same words, so its pages count as pages of the same passage.
-            folded = path.replace(f"/{PARTIALS}/{OPEN}/", f"/{PARTIALS}/")
-            edit = self._compare_partial(folded) if folded != path else None
-            if edit and "template" not in edit.causes:
-                self._partial_edits[path] = edit
-            elif self.readers[0].partials[path] != self.readers[-1].partials[path]:
-                passages = [read_partial(reader.partials.get(path, "")) for reader in self.readers]
-                if hunks := list(find_hunks(passages[0], passages[-1])):
-                    whole = Hunk(*([each for part in side for each in part] for side in zip(*hunks, strict=True)))
-                    name = posixpath.basename(path).removesuffix(".md")
-                    self._partial_edits[path] = _Edit(*whole.texts, self._blame(passages), name)
+            self._partial_edits[path] = self._find_collapsible_edit(path) or self._compare_partial(path)
         return self._partial_edits[path]
 
-    def _blame(self, values: Sequence[object]) -> tuple[Cause, ...]:
-        return blame_steps(self._steps, values)
+    def _find_collapsible_edit(self, path: str) -> _Edit | None:
+        """For an expanded partial, return the edit of the collapsible one, so that their pages are listed together.
 
-    def _describe_page(self, src_uri: str, state: PageState, causes: Iterable[Cause]) -> PageChange:
-        reader = self.readers[0 if state == "removed" else -1]
-        redirect = _find_redirect(self._steps[-1].edition.outline, src_uri) if state == "removed" else ""
-        return describe_page(reader, src_uri, state, sort_causes(causes), redirect)
+        Both have the same words, but a change to a template may affect only one of them.
+        """
+        collapsible_path = path.replace(f"/{PARTIALS}/{OPEN}/", f"/{PARTIALS}/")
+        if collapsible_path == path:
+            return None
+        edit = self._find_partial_edit(collapsible_path)
+        return edit if edit and "template" not in edit.causes else None
+
+    def _compare_partial(self, path: str) -> _Edit | None:
+        if self._base.partials[path] == self._revision.partials[path]:
+            return None
+        passages_by_step = [read_partial(reader.partials.get(path, "")) for reader in self.readers]
+        hunks = list(find_hunks(passages_by_step[0], passages_by_step[-1]))
+        if not hunks:
+            return None
+        return _Edit(
+            before=join_passages([passage for hunk in hunks for passage in hunk.before]),
+            after=join_passages([passage for hunk in hunks for passage in hunk.after]),
+            causes=self._blame(passages_by_step),
+            partial=posixpath.basename(path).removesuffix(".md"),
+        )
+
+    def _blame(self, value_by_step: Sequence[object]) -> tuple[Cause, ...]:
+        return blame_steps(self._steps, value_by_step)
+
+    def _describe_added_or_removed(self, src_uri: str) -> PageChange:
+        causes = self._blame([src_uri in pages for pages in self._pages_by_step])
+        if src_uri in self._new_pages:
+            return describe_page(self._revision, src_uri, "added", causes)
+        redirect = _find_redirect(self._steps[-1].edition.outline, src_uri)
+        return describe_page(self._base, src_uri, "removed", causes, redirect)
+
+
+def _render_html(reader: PageReader, src_uri: str, partials: dict[str, str]) -> str:
+    markdown = reader.expand(reader.render_page(src_uri), partials)
+    return reader.convert_page(src_uri, markdown)
+
+
+def _has_same_html(first: PageReader, second: PageReader, src_uri: str) -> bool:
+    return (
+        _has_same_source(first, second, src_uri)
+        and first.partials == second.partials
+        and first.render_notices(src_uri) == second.render_notices(src_uri)
+    )
 
 
 def _has_same_source(first: PageReader, second: PageReader, src_uri: str) -> bool:
@@ -200,9 +269,10 @@ def blame_hunks(
     page_causes = blame_steps(steps, [[passage.runs for passage in version] for version in versions])
     for hunk in find_hunks(versions[0], versions[-1]):
         causes: list[Cause] = []
-        for step, (old, new) in zip(steps[1:], pairwise(counts), strict=True):
-            has_removed = any(new[passage.key] < old[passage.key] for passage in hunk.before)
-            if has_removed or any(new[passage.key] > old[passage.key] for passage in hunk.after):
+        for step, (old_counts, new_counts) in zip(steps[1:], pairwise(counts), strict=True):
+            has_removed = any(new_counts[passage.key] < old_counts[passage.key] for passage in hunk.before)
+            has_added = any(new_counts[passage.key] > old_counts[passage.key] for passage in hunk.after)
+            if has_removed or has_added:
                 causes += step.causes
         # A passage that only moved is on the page at every step.
         yield hunk, sort_causes(causes) or page_causes
@@ -212,7 +282,8 @@ def describe_page(
     reader: PageReader, src_uri: str, state: PageState, causes: tuple[Cause, ...], redirect: str = ""
 ) -> PageChange:
     """Return the record of a page. `redirect` is the `src_uri` of the page that replaces a removed one."""
-    locale, page = reader.document.locale.folder, reader.document.page(src_uri)
+    locale = reader.document.locale.folder
+    page = reader.document.page(src_uri)
     gvk = getattr(page, "gvk", None)
     return PageChange(
         locale=locale,
@@ -221,10 +292,10 @@ def describe_page(
         title=f"{page.title} {gvk.version}" if gvk else page.title,
         state=state,
         causes=causes,
-        redirect=redirect and f"{locale}/{folder_uri(redirect)}",
+        redirect=f"{locale}/{folder_uri(redirect)}" if redirect else "",
     )
 
 
 def _find_redirect(outline: Outline, src_uri: str) -> str:
     """Return the page to which the URL of a former page redirects, or an empty string."""
-    return next((each.target for each in outline.redirects if each.uri == folder_uri(src_uri)), "")
+    return next((redirect.target for redirect in outline.redirects if redirect.uri == folder_uri(src_uri)), "")

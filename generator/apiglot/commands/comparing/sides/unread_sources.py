@@ -7,11 +7,10 @@ unchanged, and the break would pass without this check.
 from __future__ import annotations
 
 from collections.abc import Iterable, Iterator
-from functools import partial
 
 from msgspec.structs import replace
 
-from apiglot.changes.notices import API_RULES, DiffNotice, report_unchecked_api
+from apiglot.changes.notices import DiffNotice, report_unchecked_api
 from apiglot.commands.checking.model import check_sources
 from apiglot.commands.comparing.sides.loading import Inputs, Side
 from apiglot.commands.comparing.sides.trees import CommitTree, strip_glob
@@ -28,9 +27,13 @@ from apiglot.i18n.checks.suppression import apply_ignores
 from apiglot.model.api import Omission
 from apiglot.workspace.state import ProjectState
 
-_CHANGED, _BROKEN, _UNCHECKED = "source-changed", "source-broken", "source-unchecked"
+_CHANGED = "source-changed"
+_BROKEN = "source-broken"
+_UNCHECKED = "source-unchecked"
 _DIFFERS = "source-differs"
-_HINT = "; run `apiglot sync` first"
+_ALL_SOURCES = "the sources"
+_OUTDATED = "they changed since the last import"
+_OUTDATED_WITH_FIX = f"{_OUTDATED}; run `apiglot sync` first"
 
 
 def add_unread_sources(revision: Side, base: Side, project: ProjectState) -> Side:
@@ -38,45 +41,47 @@ def add_unread_sources(revision: Side, base: Side, project: ProjectState) -> Sid
 
     Against a commit, a source that may hide a breaking change also gets a notice that fails the run.
     """
-    unread, notices = _try_import(project)
-    is_commit = base.inputs and isinstance(base.inputs.tree, CommitTree)
-    # The failure at the top of the report says what to do, so nothing else needs to.
-    has_failure = is_commit and any(notice.what == "the sources" for notice in notices)
-    if has_failure:
-        unread = [replace(each, explanation=each.explanation.removesuffix(_HINT)) for each in unread]
-    accepts_unchecked = any(each.id == _UNCHECKED for each in project.config.checks.ignore)
-    if not accepts_unchecked:
+    if base.inputs and isinstance(base.inputs.tree, CommitTree):
+        omission, notices = _try_import(project, can_fail_run=True)
+        if not _accepts_unchecked(project) and any(iter_unchecked_sources(project)):
+            notices += _report_deleted_sources(project, base.inputs.tree)
+            notices += _report_untracked_sources(project, base.inputs)
+    else:
+        omission, _ = _try_import(project, can_fail_run=False)
+        notices = []
+
+    unread = [omission] if omission else []
+    if not _accepts_unchecked(project):
         for name, reason in iter_unchecked_whole_sources(project):
             unread.append(Omission(reason=_UNCHECKED, what=f"changes to {name} since its import", explanation=reason))
-    warnings = (f"warning: {each.what}: {each.explanation}" for each in unread if each.reason != _UNCHECKED)
-    revision = replace(revision, unread=tuple(unread))
-    if not has_failure and (warning := next(warnings, "")):
-        revision = replace(revision, note=warning, is_note_a_warning=True)
-    if not (base.inputs and isinstance(base.inputs.tree, CommitTree)):
-        return revision
-    if not accepts_unchecked and any(iter_unchecked_sources(project)):
-        notices += _report_deleted_sources(project, base.inputs.tree)
-        notices += _report_untracked_sources(project, base.inputs)
-    return revision.add_notices(*notices)
+
+    has_failure = any(notice.what == _ALL_SOURCES for notice in notices)
+    if omission and not has_failure:
+        revision = replace(revision, note=f"warning: {omission.what}: {omission.explanation}", is_note_a_warning=True)
+    return replace(revision, unread=tuple(unread)).add_notices(*notices)
 
 
-def _try_import(project: ProjectState) -> tuple[list[Omission], list[DiffNotice]]:
+def _accepts_unchecked(project: ProjectState) -> bool:
+    return any(ignored.id == _UNCHECKED for ignored in project.config.checks.ignore)
+
+
+def _try_import(project: ProjectState, *, can_fail_run: bool) -> tuple[Omission | None, list[DiffNotice]]:
     """Return an omission if an import would fail or change the model, and notices of what also fails `check`."""
-    notice = partial(DiffNotice, reason="not-checked", what="the sources", rules=(API_RULES,))
     try:
         findings = list(check_sources(project))
     except ApiglotError as error:
-        omission = Omission(reason=_BROKEN, what="the sources", explanation=f"they cannot be imported: {error}")
-        return [omission], [notice(explanation="fix them, and run `apiglot sync`", detail=str(error))]
-    remaining = apply_ignores(findings, project.config.checks.ignore, {}, ())
-    notices = list(_report_shadowed_breaks(remaining))
+        omission = Omission(reason=_BROKEN, what=_ALL_SOURCES, explanation=f"they cannot be imported: {error}")
+        return omission, [report_unchecked_api(_ALL_SOURCES, "fix them, and run `apiglot sync`", str(error))]
+    unignored = apply_ignores(findings, project.config.checks.ignore, {}, ())
+    notices = list(_report_shadowed_breaks(unignored))
     if not any(finding.check == _CHANGED for finding in findings):
-        return [], notices
-    explanation = f"they changed since the last import{_HINT}"
-    if any(finding.check == _CHANGED for finding in remaining):
-        notices.append(notice(explanation=explanation))
-    omission = Omission(reason=_CHANGED, what="the sources", explanation=explanation)
-    return [omission], notices
+        return None, notices
+
+    if can_fail_run and any(finding.check == _CHANGED for finding in unignored):
+        # The failure at the top of the report says what to do, so the omission need not.
+        notices.append(report_unchecked_api(_ALL_SOURCES, _OUTDATED_WITH_FIX))
+        return Omission(reason=_CHANGED, what=_ALL_SOURCES, explanation=_OUTDATED), notices
+    return Omission(reason=_CHANGED, what=_ALL_SOURCES, explanation=_OUTDATED_WITH_FIX), notices
 
 
 def _report_shadowed_breaks(findings: Iterable[Finding]) -> Iterator[DiffNotice]:
@@ -99,7 +104,7 @@ def _report_deleted_sources(project: ProjectState, base: CommitTree) -> Iterator
     for source in list_missing_sources(project).values():
         path = base.working.describe(project.root.resolve() / strip_glob(source))
         if base.revision.list_files(path):
-            yield DiffNotice(reason="not-checked", what=path, explanation=explanation, rules=(API_RULES,))
+            yield report_unchecked_api(path, explanation)
 
 
 def _report_untracked_sources(project: ProjectState, base: Inputs) -> list[DiffNotice]:
@@ -114,4 +119,4 @@ def _report_untracked_sources(project: ProjectState, base: Inputs) -> list[DiffN
         f"or add `{_UNCHECKED}` to `checks.ignore`"
     )
     names = sorted(untracked & {*recorded, *base.config.sources})
-    return [DiffNotice(reason="not-checked", what=name, explanation=explanation, rules=(API_RULES,)) for name in names]
+    return [report_unchecked_api(name, explanation) for name in names]

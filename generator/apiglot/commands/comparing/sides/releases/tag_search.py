@@ -7,8 +7,8 @@ Suppose that a pull request removes `door`, which the last release lacks. The se
 1. A text search drops the files that do not have `door` as a key or a value.
 2. name_places.py finds its key paths in the others. A tag is a suspect if it has one that the last release lacks.
 
-A `Spelling` has the names to search for. `files` maps the paths of one tag to git's object ids, so that tags share the
-results for an unchanged file.
+A `Spelling` has the names to search for. An "outside API" is an API document that is not among the sources: a copy
+such as an installation bundle, another API, or a source at its former path.
 """
 
 from __future__ import annotations
@@ -29,6 +29,10 @@ _PLAIN_NAME = re.compile(r"/?[\w.-]+", re.ASCII)
 _FILE_REFERENCE = re.compile(rb"""\$ref["']?\s*:\s*["']?[^#\s"'{]""")
 """`$ref: types/crop.json`, but not a reference that starts with `#`."""
 _MODEL_INDEXES = ("api.yaml", "api.yml")
+"""The file that marks a folder as a stored model."""
+
+_Files = Mapping[str, str]
+"""Git's object id for each path of one tag. Results are cached by id, so tags share those of an unchanged file."""
 
 
 class Suspect(NamedTuple):
@@ -47,10 +51,13 @@ class _Trace(NamedTuple):
 
 
 class _Document(NamedTuple):
+    """What the text search found in one version of a file."""
+
     is_api: bool
     is_self_contained: bool
+    """Whether it has no `$ref` to another file."""
     kinds: frozenset[str]
-    """The kinds of the spellings that it may describe. An API document may describe the empty kind."""
+    """The values of `Spelling.kind` that it may describe. That is "" for a name outside any kind, as in a REST API."""
     mentioned: frozenset[Spelling]
 
 
@@ -77,115 +84,148 @@ class TagSearch:
         self._documents: dict[str, _Document] = {}
         """By object id. A submodule is not among them."""
         self._places: dict[str, dict[Names, frozenset[Place]]] = {}
+        """By object id."""
         self._finder = PlaceFinder()
-        self._tags = base.list_tagged_trees()
-
-        files_by_tag = base.list_tagged_files(self._tags, SUFFIXES, sources)
-        api_paths = self._find_api_paths(files_by_tag.values())
-        self._files = {tag: _select(files, api_paths) for tag, files in files_by_tag.items()}
-        self._read(self._files.values())
-        for tag, files in self._files.items():
-            if folders := self._list_referenced_folders(files):
-                is_referenced = match_paths([*folders, *source_roots])
-                files |= {path: object_id for path, object_id in files_by_tag[tag].items() if is_referenced(path)}
-        self._read(self._files.values())
+        self._tags_by_tree = base.list_tagged_trees()
+        self._files_by_tag = self._scan_tags(source_roots)
 
     def list_suspects(self, spelling: Spelling, lacking: str) -> list[Suspect]:
         """Return the tags that may contain an addition. `lacking` is a tag whose sources are known to lack it.
 
         Of the tags that have the name in the same places, one stands for all.
         """
-        lacking_files = self._files[self._tags[self._base.find_tree(lacking)]]
-        traces_there = self._iter_traces(spelling, lacking_files)
-        known = {trace for trace in traces_there if not self._is_other_api(trace.path, lacking_files)}
-        known_places = {trace.place for trace in known}
+        unrelated = self._find_unrelated_traces(spelling, lacking)
+        unrelated_places = {trace.place for trace in unrelated}
 
-        def is_new(trace: _Trace) -> bool:
-            if trace in known:
-                return False
-            return self._is_source(trace.path) or trace.place not in known_places
+        def is_unrelated(trace: _Trace) -> bool:
+            if self._is_source(trace.path):
+                return trace in unrelated
+            # A copied or moved document has the same key paths under another file name.
+            return trace.place in unrelated_places
 
         suspects: dict[frozenset[_Trace], Suspect] = {}
-        for tag, files in self._files.items():
-            traces = {trace for trace in self._iter_traces(spelling, files) if is_new(trace)}
-            # An import follows a document that has moved, but only to the kinds and operations of the revision.
-            others = {trace.path for trace in traces if self._is_other_api(trace.path, files)}
-            is_elsewhere = any(spelling.is_top_level or self._base.get_object_id(path) for path in others)
-            if traces:
-                suspects.setdefault(frozenset(traces), Suspect(tag, is_elsewhere))
+        for tag, files in self._files_by_tag.items():
+            traces = frozenset(trace for trace in self._iter_traces(spelling, files) if not is_unrelated(trace))
+            if traces and traces not in suspects:
+                paths = {trace.path for trace in traces}
+                is_elsewhere = any(self._would_import_miss(spelling, path, files) for path in paths)
+                suspects[traces] = Suspect(tag, is_elsewhere)
         return list(suspects.values())
 
-    def _iter_traces(self, spelling: Spelling, files: Mapping[str, str]) -> Iterator[_Trace]:
-        """Yield the occurrences of a name in the files of a tag.
+    def _find_unrelated_traces(self, spelling: Spelling, lacking: str) -> set[_Trace]:
+        """Return the occurrences of a name in a tag that lacks the addition, such as the `door` of another type."""
+        # Of the tags with identical content, only one was scanned.
+        scanned_tag = self._tags_by_tree[self._base.find_tree(lacking)]
+        files = self._files_by_tag[scanned_tag]
+        # An outside API was not imported, so it may well have the addition.
+        return {trace for trace in self._iter_traces(spelling, files) if not self._is_outside_api(trace.path, files)}
 
-        If its key paths are unknown, object ids replace them. The trace then equals that of another tag only if the
-        file is identical, and so are the files that it may refer to.
+    def _would_import_miss(self, spelling: Spelling, path: str, files: _Files) -> bool:
+        """Return whether importing a tag would overlook an addition in one of its files.
+
+        An import follows a document that has moved, but only to the kinds and operations of the revision.
         """
+        if spelling.is_top_level:
+            return self._is_outside_api(path, files)
+        return self._is_unmoved_outside_api(path, files)
+
+    def _iter_traces(self, spelling: Spelling, files: _Files) -> Iterator[_Trace]:
+        """Yield the occurrences of a name in the files of a tag."""
+        # If the sources describe the field's kind, they decide, and a copy such as an installation bundle is skipped.
         if not spelling.is_top_level and self._has_source_for(spelling, files):
-            files = {path: each for path, each in files.items() if not self._is_copy(path, files)}
+            files = {path: files[path] for path in files if not self._is_unmoved_outside_api(path, files)}
         for path, object_id in files.items():
             document = self._documents.get(object_id)
             if document and spelling not in document.mentioned:
                 continue
             places = self._find_places(spelling, path, object_id)
-            if places is not None:
-                yield from (_Trace(path, place) for place in places)
-            elif document and document.is_api and document.is_self_contained:
-                yield _Trace(path, (object_id,))
+            if places is None:
+                yield _Trace(path, self._identify_content(object_id, files))
             else:
-                yield _Trace(path, (object_id, *sorted(files.values())))
+                yield from (_Trace(path, place) for place in places)
 
-    def _is_other_api(self, path: str, files: Mapping[str, str]) -> bool:
+    def _identify_content(self, object_id: str, files: _Files) -> Place:
+        """Return a substitute for unknown key paths: the ids of a file and of all files that it may depend on.
+
+        The traces of two tags are then equal only if those files are identical.
+        """
+        document = self._documents.get(object_id)
+        if document and document.is_api and document.is_self_contained:
+            return (object_id,)
+        return (object_id, *sorted(files.values()))
+
+    def _is_outside_api(self, path: str, files: _Files) -> bool:
         document = self._documents.get(files[path])
         return document is not None and document.is_api and not self._is_source(path)
 
-    def _is_copy(self, path: str, files: Mapping[str, str]) -> bool:
-        """Return whether the base too has an API document outside its sources, such as an installation bundle."""
-        return self._is_other_api(path, files) and bool(self._base.get_object_id(path))
+    def _is_unmoved_outside_api(self, path: str, files: _Files) -> bool:
+        """Return whether the base still has an outside API at the same path, so that it is not a former source."""
+        return self._is_outside_api(path, files) and bool(self._base.get_object_id(path))
 
-    def _has_source_for(self, spelling: Spelling, files: Mapping[str, str]) -> bool:
-        """Return whether the sources of a tag have a whole document with the kind, or a whole OpenAPI document."""
-        documents = [self._documents.get(object_id) for path, object_id in files.items() if self._is_source(path)]
-        if not all(document and document.is_self_contained for document in documents):
-            return False
-        return any(document and spelling.kind in document.kinds for document in documents)
+    def _has_source_for(self, spelling: Spelling, files: _Files) -> bool:
+        """Return whether all sources of a tag are self-contained, and one of them may describe the kind."""
+        described_kinds: set[str] = set()
+        for path, object_id in files.items():
+            if self._is_source(path):
+                document = self._documents.get(object_id)
+                if not document or not document.is_self_contained:
+                    return False
+                described_kinds |= document.kinds
+        return spelling.kind in described_kinds
 
     def _find_places(self, spelling: Spelling, path: str, object_id: str) -> frozenset[Place] | None:
+        """Return the key paths of a name in a file, or None if they cannot be determined."""
         document = self._documents.get(object_id)
         if not (document and document.is_api and _is_plain(spelling)):
             return None
         if object_id not in self._places:
-            ((_, content),) = self._base.iter_blobs([object_id])
-            self._search_document(path, object_id, content)
+            for _, content in self._base.iter_blobs([object_id]):
+                self._search_document(path, object_id, content)
         return self._places[object_id].get(_lower_names(spelling))
 
     def _search_document(self, path: str, object_id: str, content: bytes) -> None:
-        searches = {_lower_names(each) for each in self._documents[object_id].mentioned if _is_plain(each)}
+        """Record the key paths of all names that a document mentions."""
+        mentioned = self._documents[object_id].mentioned
+        searches = {_lower_names(spelling) for spelling in mentioned if _is_plain(spelling)}
         self._places[object_id] = self._finder.find_places(path, content, searches) if searches else {}
 
-    def _find_api_paths(self, listings: Collection[Mapping[str, str]]) -> set[str]:
+    def _scan_tags(self, source_roots: Sequence[str]) -> dict[str, dict[str, str]]:
+        """Scan the API documents of each tag, then the files that they may refer to. Return both by tag."""
+        all_files = self._base.list_tagged_files(self._tags_by_tree, SUFFIXES, self._sources)
+        api_paths = self._find_api_paths(list(all_files.values()))
+        selected = {tag: _select(files, api_paths) for tag, files in all_files.items()}
+        self._scan_files(selected.values())
+
+        for tag, files in selected.items():
+            if folders := self._list_referenced_folders(files):
+                is_referenced = match_paths([*folders, *source_roots])
+                files.update({path: object_id for path, object_id in all_files[tag].items() if is_referenced(path)})
+        self._scan_files(selected.values())
+        return selected
+
+    def _find_api_paths(self, listings: Sequence[_Files]) -> set[str]:
         """Return the paths of the sources, and those that have an API document in their first or last version."""
-        first: dict[str, str] = {}
-        last: dict[str, str] = {}
+        first_versions: dict[str, str] = {}
+        for files in reversed(listings):
+            first_versions.update(files)
+        last_versions: dict[str, str] = {}
         for files in listings:
-            last |= files
-        for files in reversed(list(listings)):
-            first |= files
-        self._read([first, last])
+            last_versions.update(files)
+        self._scan_files([first_versions, last_versions])
 
-        paths = set()
-        for path, object_id in (*first.items(), *last.items()):
-            document = self._documents.get(object_id)
-            # A submodule matters if it is inside a source, or contains one.
-            if document is None:
-                is_wanted = self._is_source(path) or any(map(match_paths([path]), self._sources))
-            else:
-                is_wanted = document.is_api or self._is_source(path) or posixpath.basename(path) in _MODEL_INDEXES
-            if is_wanted:
-                paths.add(path)
-        return paths
+        versions = (*first_versions.items(), *last_versions.items())
+        return {path for path, object_id in versions if self._may_have_api(path, object_id)}
 
-    def _list_referenced_folders(self, files: Mapping[str, str]) -> Sequence[str]:
+    def _may_have_api(self, path: str, object_id: str) -> bool:
+        if self._is_source(path):
+            return True
+        document = self._documents.get(object_id)
+        if document is None:
+            is_in_submodule = match_paths([path])
+            return any(is_in_submodule(source) for source in self._sources)
+        return document.is_api or posixpath.basename(path) in _MODEL_INDEXES
+
+    def _list_referenced_folders(self, files: _Files) -> Sequence[str]:
         """Return the folders of the documents that have a `$ref` to another file, and those of models."""
         folders = set()
         for path, object_id in files.items():
@@ -195,31 +235,46 @@ class TagSearch:
                     folders.add(posixpath.dirname(path) or ".")
         return sorted(folders)
 
-    def _read(self, listings: Iterable[Mapping[str, str]]) -> None:
-        paths = {object_id: path for files in listings for path, object_id in files.items()}
-        unread = [each for each in paths if each not in self._documents and not each.startswith("submodule")]
-        for object_id, content in self._base.iter_blobs(unread):
-            is_api = looks_like_api(content)
-            is_crd = is_api and not is_openapi(content)
-            text = content.lower()  # The name of a header has no case.
-            kinds = {spelling.kind for spelling in self._spellings}
-            if is_crd:
-                # A CRD can only describe a kind that it names.
-                kinds = {kind for kind in kinds if not kind or _mentions(text, kind)}
-            self._documents[object_id] = _Document(
-                is_api=is_api,
-                is_self_contained=is_crd or not _FILE_REFERENCE.search(content),
-                kinds=frozenset(kinds if is_api else ()),
-                mentioned=frozenset(self._iter_mentioned(text, kinds)),
-            )
-            if is_api and self._is_source(paths[object_id]):  # Other documents are often not needed.
-                self._search_document(paths[object_id], object_id, content)
+    def _scan_files(self, listings: Iterable[_Files]) -> None:
+        """Run the text search on the files that `_documents` does not have yet."""
+        paths_by_id = {}
+        for files in listings:
+            for path, object_id in files.items():
+                is_submodule = object_id.startswith("submodule")
+                if not is_submodule and object_id not in self._documents:
+                    paths_by_id[object_id] = path
+        for object_id, content in self._base.iter_blobs(list(paths_by_id)):
+            path = paths_by_id[object_id]
+            document = _scan_text(content, self._spellings)
+            self._documents[object_id] = document
+            # The key paths of other documents are often not needed, so `_find_places` reads those on demand.
+            if document.is_api and self._is_source(path):
+                self._search_document(path, object_id, content)
 
-    def _iter_mentioned(self, text: bytes, kinds: Collection[str]) -> Iterator[Spelling]:
-        is_opaque = b"\0" in text  # UTF-16
-        for spelling in self._spellings:
-            if is_opaque or (spelling.kind in kinds and any(_mentions(text, name) for name in spelling.names)):
-                yield spelling
+
+def _scan_text(content: bytes, spellings: Collection[Spelling]) -> _Document:
+    is_api = looks_like_api(content)
+    is_crd = is_api and not is_openapi(content)
+    text = content.lower()  # The name of a header has no case.
+    kinds = {spelling.kind for spelling in spellings}
+    if is_crd:
+        # A CRD can only describe a kind that it names.
+        kinds = {kind for kind in kinds if not kind or _mentions(text, kind)}
+    return _Document(
+        is_api=is_api,
+        is_self_contained=is_crd or not _FILE_REFERENCE.search(content),
+        kinds=frozenset(kinds if is_api else ()),
+        mentioned=frozenset(_iter_mentioned(text, spellings, kinds)),
+    )
+
+
+def _iter_mentioned(text: bytes, spellings: Collection[Spelling], kinds: Collection[str]) -> Iterator[Spelling]:
+    if b"\0" in text:  # UTF-16 is not searched, so it may have any name.
+        yield from spellings
+        return
+    for spelling in spellings:
+        if spelling.kind in kinds and any(_mentions(text, name) for name in spelling.names):
+            yield spelling
 
 
 def _is_plain(spelling: Spelling) -> bool:
@@ -233,14 +288,16 @@ def _lower_names(spelling: Spelling) -> Names:
 def _mentions(text: bytes, name: str) -> bool:
     """Return whether a lower-case document may have a name as a key or a value, and not only inside a sentence."""
     if not _PLAIN_NAME.fullmatch(name):
-        return True
-    word = re.escape(name.lower().encode())
-    if name.startswith("/") and b"variables" in text and _mentions(text, name[1:]):
+        return True  # The document may write it with escapes.
+    is_url_segment = name.startswith("/")
+    if is_url_segment and b"variables" in text and _mentions(text, name.removeprefix("/")):
         return True  # A variable of a server may have the segment.
-    # `door` matches in `door: {}`, but not in `outdoor` or `the door opens`.
-    starts_word = b"" if name.startswith("/") else rb"(?<!\w" + word + rb")"
-    return re.search(word + starts_word + rb"(?! ?\w)", text) is not None
+
+    word = re.escape(name.lower().encode())
+    not_inside_word = b"" if is_url_segment else rb"(?<!\w" + word + rb")"  # not `outdoor`
+    not_before_word = rb"(?! ?\w)"  # not `doors` or `the door opens`
+    return re.search(word + not_inside_word + not_before_word, text) is not None
 
 
-def _select(files: Mapping[str, str], paths: set[str]) -> dict[str, str]:
+def _select(files: _Files, paths: set[str]) -> dict[str, str]:
     return {path: files[path] for path in paths & files.keys()}
