@@ -3,7 +3,11 @@
 from random import Random
 
 import pytest
-from apiglot.harvest.alignment import PARAGRAPH, Block, align
+from apiglot.harvest.alignment import align
+from apiglot.harvest.blocks import (
+    PARAGRAPH,
+    Block,
+)
 
 EXTRA = Block(PARAGRAPH, "Fragen beantwortet die Werkstatt.")
 

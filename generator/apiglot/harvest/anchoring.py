@@ -57,6 +57,14 @@ class AlignedPair(NamedTuple):
     is_certain: bool
 
 
+class _Option(NamedTuple):
+    """A move, with the cost of the cheapest whole alignment that has it."""
+
+    total_cost: float
+    start: _Cell
+    target: _Cell
+
+
 def pair_blocks(sources: Sequence[BlockShape], translations: Sequence[BlockShape]) -> list[AlignedPair]:
     """Return the blocks that translate each other one to one, in order. Neither side may be empty."""
     moves = list(_iter_moves(sources, translations))
@@ -72,19 +80,25 @@ def pair_blocks(sources: Sequence[BlockShape], translations: Sequence[BlockShape
 
     # Every alignment has exactly one move that uses up a given block of the source.
     # A block's options are its moves in the alignments that are within the margin of the cheapest.
-    options: list[list[tuple[float, _Cell, _Cell]]] = [[] for _ in sources]
+    options: list[list[_Option]] = [[] for _ in sources]
+    lowest_total = after.get((0, 0), math.inf)
     for start, target, cost in moves:
         total = before.get(start, math.inf) + cost + after.get(target, math.inf)
-        if total < after.get((0, 0), math.inf) + _MIN_MARGIN:
-            for index in range(start[0], target[0]):
-                options[index].append((total, start, target))
+        if total < lowest_total + _MIN_MARGIN:
+            start_row, _ = start
+            target_row, _ = target
+            for row in range(start_row, target_row):
+                options[row].append(_Option(total, start, target))
 
     pairs: list[AlignedPair] = []
-    for close in filter(None, options):
-        _, (row, column), target = min(close)
-        # Keep only one-to-one moves. With tied costs, two blocks can choose different paths, so check the order too.
-        if target == (row + 1, column + 1) and (not pairs or column > pairs[-1].translation):
-            pairs.append(AlignedPair(row, column, is_certain=len(close) == 1))
+    for block_options in filter(None, options):
+        best = min(block_options)
+        row, column = best.start
+        is_one_to_one = best.target == (row + 1, column + 1)
+        # With tied costs, two blocks can choose different paths.
+        is_in_order = not pairs or column > pairs[-1].translation
+        if is_one_to_one and is_in_order:
+            pairs.append(AlignedPair(row, column, is_certain=len(block_options) == 1))
     return pairs
 
 
@@ -106,23 +120,26 @@ def _iter_moves(
 
 def _estimate_scale(sources: Sequence[BlockShape], translations: Sequence[BlockShape]) -> float:
     """Return how much longer the source's average block is. Few blocks say little, so they give a value near 1."""
-    one, other = (fmean(each.length for each in shapes) + 1 for shapes in (sources, translations))
+    source_length = fmean(shape.length for shape in sources) + 1
+    translated_length = fmean(shape.length for shape in translations) + 1
     count = min(len(sources), len(translations))
-    return math.pow(one / other, count / (count + _FEW_BLOCKS))
+    return math.pow(source_length / translated_length, count / (count + _FEW_BLOCKS))
 
 
 def _price(source: Sequence[BlockShape], translation: Sequence[BlockShape], scale: float) -> float:
     """Return the cost of one move, which has up to two blocks on each side."""
     if not source or not translation:
         return _SKIP_COST
-    one, other = _join(source), _join(translation)
-    deviation = math.log((other.length * scale + _SMOOTHING) / (one.length + _SMOOTHING))
-    names = len(one.names - other.words) + len(other.names - one.words)
-    cost = _LENGTH_COST * deviation**2 + _NAME_COST * min(names, _MAX_NAMES)
-    cost += _SENTENCE_COST * abs(one.sentences - other.sentences) + _KIND_COST * (one.kind != other.kind)
-    for parts, whole in ((source, other), (translation, one)):
+    original, translated = _join(source), _join(translation)
+    deviation = math.log((translated.length * scale + _SMOOTHING) / (original.length + _SMOOTHING))
+    missing_names = len(original.names - translated.words) + len(translated.names - original.words)
+    cost = _LENGTH_COST * deviation**2 + _NAME_COST * min(missing_names, _MAX_NAMES)
+    kind_cost = 0.0 if original.kind == translated.kind else _KIND_COST
+    cost += _SENTENCE_COST * abs(original.sentences - translated.sentences) + kind_cost
+    for parts, whole in ((source, translated), (translation, original)):
         if len(parts) > 1:
-            cost += _JOIN_COST * (1 + any(part.sentences >= whole.sentences for part in parts))
+            is_one_part_enough = any(part.sentences >= whole.sentences for part in parts)
+            cost += 2 * _JOIN_COST if is_one_part_enough else _JOIN_COST
     return cost
 
 

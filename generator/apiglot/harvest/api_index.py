@@ -7,6 +7,7 @@ from __future__ import annotations
 
 import re
 from collections.abc import Iterator
+from typing import NamedTuple
 
 from apiglot.i18n.extraction.texts import Path
 from apiglot.model.api import Api, Definition, Operation
@@ -30,9 +31,16 @@ class PageText(Record, frozen=True, kw_only=True):
     text: str
     """In the syntax of descriptions. Empty if the page should have this description but none was found."""
     english: str = ""
-    """The English that the text was translated from, if known."""
+    """The source text that the description was translated from, if known."""
     trail: tuple[str, ...] = ()
     """In a CRD, the kind's type and the keys that lead to the schema. Several schemas can share one `path`."""
+
+
+class ResolvedField(NamedTuple):
+    """A field of the API that a page names."""
+
+    path: Path
+    type: Type
 
 
 class ApiIndex:
@@ -41,25 +49,30 @@ class ApiIndex:
     def __init__(self, api: Api) -> None:
         self.api = api
         self._types = {definition.name: definition for definition in api.definitions()}
-        self._short: dict[str, list[Definition]] = {}
+        self._by_short_name: dict[str, list[Definition]] = {}
         for definition in self._types.values():
-            self._short.setdefault(definition.name.rpartition(".")[2], []).append(definition)
-        self._operations = {(each.method, _VARIABLE.sub("{}", each.path)): each for each in api.operations()}
+            self._by_short_name.setdefault(definition.name.rpartition(".")[2], []).append(definition)
+        self._operations = {
+            (operation.method, _VARIABLE.sub("{}", operation.path)): operation for operation in api.operations()
+        }
         self._parameters = {parameter.key: parameter for parameter in api.parameters}
-        self.short_names = self._short.keys()
+        self.short_names = self._by_short_name.keys()
         """The names that pages use for types."""
 
     def find_type(self, name: str, go_import: str = "", kind: str = "") -> Definition | None:
         """Find a definition by its short name, on a page about `kind` in the package `go_import`."""
-        known = self._short.get(name, [])
+        candidates = self._by_short_name.get(name, [])
+        if len(candidates) <= 1:
+            return candidates[0] if candidates else None
         package = _package(go_import)
-        own = [each for each in known if each.name == f"{package}.{name}"]
-        if own or len(known) <= 1:
-            return next(iter(own or known), None)
+        for candidate in candidates:
+            if candidate.name == f"{package}.{name}":
+                return candidate
+
         root = self._types.get(f"{package}.{kind}")
         reachable = claim_reachable([root.name], self._types, {root.name}) if root else ()
-        near = [each for each in known if each.name in reachable]
-        return near[0] if len(near) == 1 else None
+        used_by_kind = [candidate for candidate in candidates if candidate.name in reachable]
+        return used_by_kind[0] if len(used_by_kind) == 1 else None
 
     def find_custom_resource(self, group: str, version: str, plural: str) -> Definition | None:
         """Find the root type of a custom resource. An empty group matches any group."""
@@ -68,30 +81,32 @@ class ApiIndex:
                 return resource.definitions[0]
         return None
 
-    def find_field(self, definition: Definition, dotted: str) -> tuple[Path, Type] | None:
+    def find_field(self, definition: Definition, dotted: str) -> ResolvedField | None:
         """Find the path and type of a field, which may be nested: `drivers.allocatable.count`."""
         owner: Definition | None = definition
-        found: tuple[Path, Type] | None = None
+        resolved: ResolvedField | None = None
         rest = dotted
         while rest:
-            # A field name can contain dots, so the longest match wins.
-            names = [] if owner is None else [each for each in owner.fields if f"{rest}.".startswith(f"{each.name}.")]
-            if owner is None or not names:
+            if owner is None:
                 return None
-            field = max(names, key=lambda each: len(each.name))
-            found = (Path(owner=owner.name, field=field.name), field.type)
+            candidates = [field for field in owner.fields if f"{rest}.".startswith(f"{field.name}.")]
+            if not candidates:
+                return None
+            # A field name can contain dots, so the longest match wins.
+            field = max(candidates, key=lambda candidate: len(candidate.name))
+            resolved = ResolvedField(Path(owner=owner.name, field=field.name), field.type)
             owner = self.resolve(field.type)
             rest = rest[len(field.name) + 1 :]
-        return found
+        return resolved
 
     def locate_items(self, field: Path, type_: Type) -> Path:
         """Return the path of the description of a field's items. Objects are described by their type."""
-        has_own = any(
-            each.name == field.field and each.items and each.items.description
-            for each in self._types[field.owner].fields
+        describes_items = any(
+            member.name == field.field and member.items and member.items.description
+            for member in self._types[field.owner].fields
         )
         item_type = self.resolve(type_)
-        if item_type and not has_own:
+        if item_type and not describes_items:
             return Path(owner=item_type.name)
         return Path(owner=field.owner, field=field.field, part="items")
 
@@ -107,8 +122,10 @@ class ApiIndex:
         """Find a parameter of an operation or, without one, the shared parameter of that name."""
         if operation is None:
             return Path(owner=f"parameters/{name}") if name in self._parameters else None
-        keys = (key for key in operation.parameters if self._parameters[key].name == name)
-        return next((Path(owner=f"parameters/{key}") for key in keys), None)
+        for key in operation.parameters:
+            if self._parameters[key].name == name:
+                return Path(owner=f"parameters/{key}")
+        return None
 
     def parameter_names(self, operation: Operation) -> Iterator[str]:
         """Yield the names of an operation's parameters."""

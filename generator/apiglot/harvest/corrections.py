@@ -12,7 +12,12 @@ from __future__ import annotations
 from collections.abc import Iterator, Sequence
 from difflib import SequenceMatcher
 
-from apiglot.harvest.alignment import Aligned, Block, align, join_sentences
+from apiglot.harvest.alignment import align
+from apiglot.harvest.blocks import (
+    Aligned,
+    Block,
+    join_sentences,
+)
 
 _MIN_SIMILARITY = 0.6
 _MIN_CERTAINTY = 0.9
@@ -22,25 +27,24 @@ _REGROUPED = "paragraphs were added, split or joined around it"
 def match_corrections(written: Sequence[Block], edited: Sequence[Block]) -> list[Aligned]:
     """Return the new text of each written block, which is empty if it was removed. Added blocks are left out."""
     aligned: list[Aligned] = []
-    start = 0
-    # Each round takes the blocks before a pair, and then the pair. One beyond the last blocks ends the final run.
-    for old, new in (*_find_pairs(written, edited), (len(written), len(edited))):
-        between, replacements = written[len(aligned) : old], edited[start:new]
-        if len(between) == len(replacements):
-            aligned += (Aligned(block.text) for block in replacements)
-        else:
-            aligned += _regroup(between, replacements)
-        aligned += (Aligned(block.text) for block in edited[new : new + 1])
-        start = new + 1
-    return aligned
+    old_start = new_start = 0
+    for old_index, new_index in _find_pairs(written, edited):
+        aligned += _match_unpaired(written[old_start:old_index], edited[new_start:new_index])
+        aligned.append(Aligned(edited[new_index].text))
+        old_start, new_start = old_index + 1, new_index + 1
+    return aligned + _match_unpaired(written[old_start:], edited[new_start:])
 
 
-def _regroup(written: Sequence[Block], edited: Sequence[Block]) -> list[Aligned]:
-    """Align blocks that were split, joined or rewritten. Only a text that is nearly the same needs no review."""
+def _match_unpaired(written: Sequence[Block], edited: Sequence[Block]) -> list[Aligned]:
+    """Match the blocks between two pairs: by position if both sides have equally many."""
+    if len(written) == len(edited):
+        return [Aligned(block.text) for block in edited]
+
+    # Blocks were split or joined. Only a text that is nearly the same needs no review.
     aligned = []
-    for block, each in zip(written, align(written, edited), strict=True):
-        is_certain = not each.text or _measure(block.text, each.text) >= _MIN_CERTAINTY
-        aligned.append(Aligned(each.text, "" if is_certain else _REGROUPED))
+    for block, result in zip(written, align(written, edited), strict=True):
+        is_certain = not result.text or _similarity(block.text, result.text) >= _MIN_CERTAINTY
+        aligned.append(Aligned(result.text, "" if is_certain else _REGROUPED))
     return aligned
 
 
@@ -52,26 +56,33 @@ def _find_pairs(written: Sequence[Block], edited: Sequence[Block]) -> Iterator[t
             yield from zip(range(old_start, old_end), range(start, end), strict=True)
         else:
             similar = _pair_similar(old[old_start:old_end], new[start:end])
-            yield from ((old_start + left, start + right) for left, right in similar)
+            yield from ((old_start + old_index, start + new_index) for old_index, new_index in similar)
 
 
 def _pair_similar(old: Sequence[str], new: Sequence[str]) -> list[tuple[int, int]]:
     """Return the most similar pairs that do not cross."""
     ranked = []
-    for left, before in enumerate(old):
-        ranked += [(_measure(before, after), left, right) for right, after in enumerate(new)]
+    for old_index, before in enumerate(old):
+        ranked += [(_similarity(before, after), old_index, new_index) for new_index, after in enumerate(new)]
 
     pairs: list[tuple[int, int]] = []
-    for similarity, left, right in sorted(ranked, reverse=True):
-        # The product is negative if two pairs cross, and zero if they share a block.
-        if similarity < _MIN_SIMILARITY or any((left - x) * (right - y) <= 0 for x, y in pairs):
+    for similarity, old_index, new_index in sorted(ranked, reverse=True):
+        if similarity < _MIN_SIMILARITY or not all(_keeps_order(old_index, new_index, pair) for pair in pairs):
             continue
         # A part of a block that was split or joined is similar to the whole, but less so than with its neighbour.
-        wholes = [_measure(old[left], text) for text in _join_neighbors(new, right)]
-        wholes += [_measure(text, new[right]) for text in _join_neighbors(old, left)]
-        if similarity >= max(wholes, default=0):
-            pairs.append((left, right))
+        when_joined = [_similarity(old[old_index], text) for text in _join_neighbors(new, new_index)]
+        when_joined += [_similarity(text, new[new_index]) for text in _join_neighbors(old, old_index)]
+        if similarity >= max(when_joined, default=0):
+            pairs.append((old_index, new_index))
     return sorted(pairs)
+
+
+def _keeps_order(old_index: int, new_index: int, pair: tuple[int, int]) -> bool:
+    """Return whether two blocks are both before a pair, or both after it."""
+    paired_old, paired_new = pair
+    is_before = old_index < paired_old and new_index < paired_new
+    is_after = old_index > paired_old and new_index > paired_new
+    return is_before or is_after
 
 
 def _join_neighbors(texts: Sequence[str], index: int) -> list[str]:
@@ -80,5 +91,5 @@ def _join_neighbors(texts: Sequence[str], index: int) -> list[str]:
     return [join_sentences(texts[start : start + 2]) for start in starts]
 
 
-def _measure(old: str, new: str) -> float:
+def _similarity(old: str, new: str) -> float:
     return SequenceMatcher(None, old, new, autojunk=False).ratio()

@@ -52,9 +52,9 @@ def read_occurrences(occurrences: Iterable[Occurrence], found: Mapping[Spot, str
     """Return the translation that `found` has for each occurrence, at its own spot or at one of its `links`."""
     readings: dict[Spot, str] = {}
     for spot, _, links in occurrences:
-        for each in (spot, *(links or ())):
-            if each in found:
-                readings.setdefault(spot, found[each])
+        for candidate in (spot, *(links or ())):
+            if candidate in found:
+                readings.setdefault(spot, found[candidate])
     return readings
 
 
@@ -74,30 +74,45 @@ def divide_message(
         stored: The translation in the catalog. If no place has it, a translator chose it, and it stands.
         taken: The keys that are in use. The new ones are added.
     """
-    texts = dict.fromkeys(readings[each.spot] for each in occurrences if each.spot in readings)
+    texts = dict.fromkeys(readings[spot] for spot, _, _ in occurrences if spot in readings)
     if len(texts) <= 1 or (stored and stored not in texts):
         return None
 
     readings = _add_other_versions(occurrences, readings)
-    current, msgid = key
+    current_context, msgid = key
     # A context is named after the first place that has its translation.
     labels: dict[str, str] = {}
-    for each in occurrences:
-        if each.spot in readings:
-            labels.setdefault(readings[each.spot], " ".join(each.label.split()))
-    # `keeper` is the translation that stays under the current msgctxt. If there is such a context, that is preferably
-    # the catalog's translation, and then that of the place after which the context is named.
-    if current:
-        named = next((text for text, label in labels.items() if HARVESTED + label == current), UNTRANSLATED)
-        keeper = stored or (named if named in texts else next(iter(texts)))
-    else:
-        keeper = UNTRANSLATED
-    by_text = {text: current if text == keeper else _name_context(labels[text], msgid, taken) for text in texts}
+    for spot, label, _ in occurrences:
+        if spot in readings:
+            labels.setdefault(readings[spot], " ".join(label.split()))
+
+    kept_text = _choose_kept_text(current_context, stored, list(texts), labels)
+    context_by_text = {}
+    for text in texts:
+        context_by_text[text] = current_context if text == kept_text else _name_context(labels[text], msgid, taken)
 
     # A place that was not read goes on showing what it shows now.
-    unread = by_text[stored] if stored else current
-    contexts = {each.spot: by_text[readings[each.spot]] if each.spot in readings else unread for each in occurrences}
-    return Division(contexts | _follow_sources(occurrences, contexts), {unread} if stored else set())
+    unread_context = context_by_text[stored] if stored else current_context
+    contexts = {}
+    for spot, _, _ in occurrences:
+        contexts[spot] = context_by_text[readings[spot]] if spot in readings else unread_context
+    inheriting = {unread_context} if stored else set()
+    return Division(contexts | _follow_sources(occurrences, contexts), inheriting)
+
+
+def _choose_kept_text(context: str, stored: str, texts: Sequence[str], labels: Mapping[str, str]) -> str:
+    """Return the translation that stays under a message's current msgctxt."""
+    if not context:
+        return UNTRANSLATED
+    if stored:
+        return stored
+    # Prefer the translation of the place after which the context is named.
+    preferred = UNTRANSLATED
+    for text, label in labels.items():
+        if HARVESTED + label == context:
+            preferred = text
+            break
+    return preferred if preferred in texts else texts[0]
 
 
 def _add_other_versions(occurrences: Sequence[Occurrence], readings: Mapping[Spot, str]) -> dict[Spot, str]:
@@ -107,8 +122,9 @@ def _add_other_versions(occurrences: Sequence[Occurrence], readings: Mapping[Spo
         versions.setdefault(drop_version(spot.place), set()).add(text)
     inferred = {}
     for spot, _, _ in occurrences:
-        if len(texts := versions.get(drop_version(spot.place), set())) == 1:
-            (inferred[spot],) = texts
+        texts = versions.get(drop_version(spot.place), set())
+        if len(texts) == 1:
+            inferred[spot] = next(iter(texts))
     return inferred | dict(readings)
 
 
@@ -128,4 +144,4 @@ def _follow_sources(occurrences: Sequence[Occurrence], contexts: Mapping[Spot, s
     for spot, _, links in occurrences:
         for link in links or ():
             linked.setdefault(link, set()).add(contexts[spot])
-    return {link: min(found) if len(found) == 1 else "" for link, found in linked.items()}
+    return {link: choices.pop() if len(choices) == 1 else "" for link, choices in linked.items()}

@@ -1,6 +1,6 @@
 """Find the text of hand-kept OpenAPI documents that would be lost if generated ones replaced them.
 
-A harvest takes only the prose that the English has too. A copy can also have operations of its own, translated examples
+A harvest takes only the prose that the source has too. A copy can also have operations of its own, translated examples
 and extensions, and comments.
 
 Each such value becomes a line, after its key path, in one archive entry for the file.
@@ -50,24 +50,31 @@ def collect_document_leftovers(
         for keys, content in _list_values(replacement.new, replacement.source):
             kept.update((*keys, str(content)))
     stored = StoredText(catalogs, sorted(kept))
-    known = set(map(_squeeze, kept))
+    known = set(map(_remove_spaces, kept))
 
     for replacement in replacements:
         lines = []
-        for keys, content in _list_values(replacement.old, replacement.source):
-            text = content.strip() if isinstance(content, str) else json.dumps(content)
-            # Under an unknown key, even a number or a known text is new information. A list index is no key.
-            has_new_key = bool(keys) and not keys[-1].isdigit() and _squeeze(keys[-1]) not in known
-            if not has_new_key:
-                text = _find_lost_text(text, known, stored) if isinstance(content, str) else ""
-            if text:
-                lines.append(f"{format_trail(keys)}: {text}" if keys else text)
+        for value in _list_values(replacement.old, replacement.source):
+            if text := _find_lost_value(value, known, stored):
+                lines.append(f"{format_trail(value.keys)}: {text}" if value.keys else text)
         if lines:
             yield PoEntry(msgctxt=CONTEXT, msgid=replacement.path, msgstr="\n".join(lines)).as_fuzzy()
 
 
+def _find_lost_value(value: _Value, known: set[str], stored: StoredText) -> str:
+    """Return the part of a value that would be lost, as text."""
+    is_string = isinstance(value.content, str)
+    text: str = value.content.strip() if is_string else json.dumps(value.content)
+    if value.keys:
+        key = value.keys[-1]
+        # Under an unknown key, even a number or a known text is new information. A list index is no key.
+        if not key.isdigit() and _remove_spaces(key) not in known:
+            return text
+    return _find_lost_text(text, known, stored) if is_string else ""
+
+
 def _find_lost_text(text: str, known: set[str], stored: StoredText) -> str:
-    if _squeeze(text) in known:
+    if _remove_spaces(text) in known:
         return ""
     # A single line may be a name or an example, so it does not count as stored because its words occur elsewhere.
     if "\n" not in text:
@@ -99,11 +106,12 @@ def _list_values(content: bytes, source: SourceFile) -> list[_Value]:
 
 def _iter_scalars(value: Any, keys: tuple[str, ...]) -> Iterator[_Value]:
     if isinstance(value, dict | list):
-        for key, item in value.items() if isinstance(value, dict) else enumerate(value):
+        children = value.items() if isinstance(value, dict) else enumerate(value)
+        for key, item in children:
             yield from _iter_scalars(item, (*keys, str(key)))
     else:
         yield _Value(keys, value)
 
 
-def _squeeze(text: str) -> str:
+def _remove_spaces(text: str) -> str:
     return "".join(text.split())

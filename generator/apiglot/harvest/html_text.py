@@ -21,7 +21,7 @@ _MARKDOWN = MarkdownIt("commonmark").disable(["code", "lheading"]).enable("table
 # Hugo's `{{< ref "lamp" >}}` or `{{< glossary_tooltip text="Pod" >}}`. The next pattern finds the quoted text.
 _SHORTCODE = re.compile(r"\{\{[<%]\s*(?P<name>[\w-]*)(?P<rest>[^{}]*)[%>]\}\}")
 _SHORTCODE_TEXT = re.compile(r'(?:text=|^\s*)"([^"]*)"')
-_TAG_START = re.compile(r"<(/?([A-Za-z][\w:.-]*))")
+_TAG_START = re.compile(r"</?(?P<name>[A-Za-z][\w:.-]*)")
 # Word processors write `<o:p>`. The names that are left out count as placeholders, as in `<address>:<port>`.
 _HTML_TAGS = (defs.tags | {"main", "svg", "o:p"}) - {"label", "object", "map", "source", "address", "time"}
 _PARSER = html.HTMLParser(encoding="utf-8")
@@ -49,16 +49,30 @@ def is_html(text: str) -> bool:
 
 def parse_page(text: str) -> HtmlElement:
     """Parse a page. A Hugo shortcode is replaced by its URL or text argument."""
-    text = _SHORTCODE.sub(lambda match: "".join(_SHORTCODE_TEXT.findall(match["rest"])[:1]), text)
+    text = _SHORTCODE.sub(_read_shortcode_text, text)
     if not is_html(text):
-        tokens = _MARKDOWN.parse(text)
-        for token in (child for block in tokens for child in block.children or ()):
-            if token.markup == "__":  # Part of a name such as __dot__, not bold text.
-                token.type, token.content = "text", token.markup
-        text = _MARKDOWN.renderer.render(tokens, _MARKDOWN.options, {})
-        # An unescaped placeholder such as <name> would disappear as an unknown element.
-        text = _TAG_START.sub(lambda match: match[0] if match[2].lower() in _HTML_TAGS else f"&lt;{match[1]}", text)
+        text = _TAG_START.sub(_escape_placeholder, _convert_markdown(text))
     return html.document_fromstring(f"<div>{text}</div>".encode(), parser=_PARSER)
+
+
+def _read_shortcode_text(shortcode: re.Match[str]) -> str:
+    argument = _SHORTCODE_TEXT.search(shortcode["rest"])
+    return argument[1] if argument else ""
+
+
+def _convert_markdown(text: str) -> str:
+    blocks = _MARKDOWN.parse(text)
+    for block in blocks:
+        for token in block.children or ():
+            if token.markup == "__":  # Part of a name such as __dot__, not bold text.
+                token.type = "text"
+                token.content = token.markup
+    return str(_MARKDOWN.renderer.render(blocks, _MARKDOWN.options, {}))
+
+
+def _escape_placeholder(tag: re.Match[str]) -> str:
+    """Escape a placeholder such as `<name>`, which would disappear as an unknown element."""
+    return tag[0] if tag["name"].lower() in _HTML_TAGS else tag[0].replace("<", "&lt;")
 
 
 def iter_nodes(element: HtmlElement) -> Iterator[Node]:
@@ -76,9 +90,11 @@ def is_skipped(element: HtmlElement) -> bool:
 
 def extract_text(nodes: Iterable[Node]) -> str:
     """Return the visible text: paragraphs, `* items`, and code in backticks."""
+    text = "".join(map(_render, nodes))
     # Drop trailing spaces and a single leading one. A longer indentation belongs to a list or to code.
-    text = re.sub(r" +$|(?<=\n) (?=\S)", "", "".join(map(_render, nodes)), flags=re.MULTILINE)
-    return re.sub(r"\n{3,}", "\n\n", re.sub(r"(?<=\S) {2,}", " ", text)).strip()
+    text = re.sub(r" +$|(?<=\n) (?=\S)", "", text, flags=re.MULTILINE)
+    text = re.sub(r"(?<=\S) {2,}", " ", text)
+    return re.sub(r"\n{3,}", "\n\n", text).strip()
 
 
 def extract_comments(element: HtmlElement) -> str:
@@ -93,23 +109,27 @@ def _render(node: Node) -> str:
         return re.sub(r"\s+", " ", unwrapped).replace(_KEPT_BREAK, "\n")
     if is_skipped(node):
         return ""
-    tag, text = str(node.tag), "".join(map(_render, iter_nodes(node)))
+    tag = str(node.tag)
+    text = "".join(map(_render, iter_nodes(node)))
     if tag == "br":
         text = "\n"
     elif tag == "pre":
         text = "\n\n```\n" + node.text_content().strip("\n") + "\n```\n\n"
     elif tag == "code":
-        text = f"`{code}`" if (code := " ".join(node.text_content().split())) else ""
+        code = " ".join(node.text_content().split())
+        text = f"`{code}`" if code else ""
     elif tag == "a":
         text = _render_link(text, node.get("href") or "")
     elif tag in _EMPHASIS:
         # Markdown reads two literal asterisks, as in "*" or "*/scale", as emphasis. Restore them.
         text = _EMPHASIS[tag] + text + _EMPHASIS[tag]
     elif tag == "li":
+        indented = re.sub(r"\n(?![-•] )(?=[^\n])", "\n  ", text.strip())
         # Markdown reads an item that is indented too far as part of the previous one.
-        text = "\n* " + re.sub(r"\n(?![-•] )(?=[^\n])", "\n  ", text.strip()).replace("\n- ", "\n* ")
+        text = "\n* " + indented.replace("\n- ", "\n* ")
     elif tag in {"ul", "ol"} or tag in _BLOCKS:
-        text = ("\n\n" if tag in _BLOCKS or node.getparent().tag != "li" else "") + text + "\n\n"
+        is_nested_list = tag in {"ul", "ol"} and node.getparent().tag == "li"
+        text = f"{text}\n\n" if is_nested_list else f"\n\n{text}\n\n"
     return text
 
 

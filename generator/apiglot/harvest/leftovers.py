@@ -42,40 +42,41 @@ _EDGE = "|"
 """Marks where a sentence starts or ends, so that a part of a stored sentence does not pass for a whole one."""
 _WORD = re.compile(r"[^\W_]+")
 _TYPES = "array boolean byte int32 int64 integer map number object string"
-_MIN_ENGLISH_WORDS = 5
+_MIN_PROSE_WORDS = 5
 """A shorter phrase made of the API's own words is a name, a type or a heading."""
 
 
 class StoredText:
-    """The phrases that one locale's catalogs have in any entry, in English or translated."""
+    """The phrases that one locale's catalogs have in any entry, as source text or translated."""
 
     def __init__(self, catalogs: Iterable[Catalog], english: Iterable[str]) -> None:
         """Index the catalogs. `english` has more text that needs no keeping, such as the names in the API."""
-        english_texts = list(english)
+        source_texts = list(english)
         translations: list[str] = []
         for catalog in catalogs:
             for entry in catalog.entries:
-                english_texts += (entry.msgid, entry.previous)
+                source_texts += (entry.msgid, entry.previous)
                 translations += (*entry.forms, entry.notes.replace("\n", " "))
-        self._english_words = {word for text in (*english_texts, _TYPES) for word in _split_words(text)}
+        self._source_words = {word for text in (*source_texts, _TYPES) for word in _split_words(text)}
         self._phrases: set[str] = set()
         self._letters = _EDGE
         """All stored sentences as `|thepower|itisfixed|`, to find a phrase that markup cut out of one."""
         self._typed = ""
         """All stored text as written, in which URLs are looked up."""
-        self.add("\n.\n".join((*translations, *english_texts)))
+        self.add("\n.\n".join((*translations, *source_texts)))
 
     def add(self, text: str) -> None:
         """Count a text as stored."""
         phrases = [phrase for phrase, _ in _split_phrases(text, starts_sentence=True)]
         self._phrases.update(phrases)
-        self._letters += _EDGE.join("".join(_split_words(sentence)) for sentence in _split_sentences(text)) + _EDGE
+        sentences = ["".join(_split_words(sentence)) for sentence in _split_sentences(text)]
+        self._letters += _EDGE.join(sentences) + _EDGE
         self._typed += text
 
     def has(self, line: str, *, starts_sentence: bool) -> bool:
         """Return whether every phrase and address of a line is stored, apart from case, spacing and markup."""
         for phrase, words in _split_phrases(line, starts_sentence=starts_sentence):
-            is_label = len(words) < _MIN_ENGLISH_WORDS and self._english_words.issuperset(words)
+            is_label = len(words) < _MIN_PROSE_WORDS and self._source_words.issuperset(words)
             if not (is_label or phrase in self._phrases or phrase in self._letters):
                 return False
             self._phrases.add(phrase)
@@ -102,7 +103,8 @@ def _split_sentences(text: str) -> list[str]:
     def keep_captions(tag: re.Match[str]) -> str:
         return "\n" + "".join(f"{caption}\n" for _, caption in _CAPTION.findall(tag[0]))
 
-    text = _TAG.sub(keep_captions, _SHORTCODE.sub(lambda found: keep_captions(found).replace("\n", " "), text))
+    text = _SHORTCODE.sub(lambda shortcode: keep_captions(shortcode).replace("\n", " "), text)
+    text = _TAG.sub(keep_captions, text)
     text = replace_literals(text, find_literals(text, ("url",), also=_NOT_TEXT), "\n")
     return _SENTENCE_END.split(html.unescape(text))
 
@@ -111,10 +113,12 @@ def _split_phrases(text: str, *, starts_sentence: bool) -> Iterator[tuple[str, l
     """Yield the letters and the words of each run of text between markup and the ends of sentences."""
     sentences = _split_sentences(text)
     for number, sentence in enumerate(sentences, 1):
+        has_start = starts_sentence or number > 1
+        has_end = number < len(sentences)
         runs = list(filter(None, map(_split_words, _MARKUP.split(sentence))))
         for position, words in enumerate(runs, 1):
-            start = _EDGE if position == 1 and (starts_sentence or number > 1) else ""
-            end = _EDGE if position == len(runs) and number < len(sentences) else ""
+            start = _EDGE if has_start and position == 1 else ""
+            end = _EDGE if has_end and position == len(runs) else ""
             yield start + "".join(words) + end, words
 
 

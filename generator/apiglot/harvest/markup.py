@@ -36,16 +36,34 @@ def match_markup(msgid: str, translation: str, names: Names) -> str:
     if "*" not in msgid:
         translation = _EMPHASIS.sub(r"\1", translation).strip("* ")
     translation = _drop_added_backticks(translation, source)
-    translation = _restore_urls(translation, (*source.urls, *(target for _, target in _LINK.findall(msgid))))
-    for name in _longest_first((*source.urls, *source.tags, *source.codes, *names.find_in_english(msgid))):
-        # The English may spell a name in two ways, such as readOnly and ReadOnly. Either one is right.
-        if name not in translation and not any(each in msgid for each in _loose_pattern(name).findall(translation)):
-            translation = _replace_literal(_loose_pattern(name), name, translation)
+    link_targets = [target for _, target in _LINK.findall(msgid)]
+    translation = _restore_urls(translation, (*source.urls, *link_targets))
+    translation = _restore_spelling(translation, msgid, source, names)
+    return _restore_backticks(translation, source)
+
+
+def _restore_spelling(translation: str, msgid: str, source: MaskedText, names: Names) -> str:
+    """Give names the letter case of the msgid, and join those that a line break has split."""
+    source_names = names.find_in_english(msgid)
+    for name in _longest_first((*source.urls, *source.tags, *source.codes, *source_names)):
+        if name in translation:
+            continue
+        pattern = _loose_pattern(name)
+        # The msgid may spell a name in two ways, such as readOnly and ReadOnly. Either one is right.
+        if not any(spelling in msgid for spelling in pattern.findall(translation)):
+            translation = _replace_literal(pattern, name, translation)
+
     # An API name that only the translation has can be a word of the msgid in another letter case.
-    for name in sorted(names.find_in_prose(MaskedText(translation)) - names.find_in_english(msgid)):
-        if name not in msgid and (other := _loose_pattern(name).search(msgid)):
-            translation = _replace_literal(_loose_pattern(name), other[0], translation)
-    # Put back the backticks that the page omitted.
+    for name in sorted(names.find_in_prose(MaskedText(translation)) - source_names):
+        if name in msgid:
+            continue
+        pattern = _loose_pattern(name)
+        if source_word := pattern.search(msgid):
+            translation = _replace_literal(pattern, source_word[0], translation)
+    return translation
+
+
+def _restore_backticks(translation: str, source: MaskedText) -> str:
     for code in _longest_first(source.codes):
         if f"`{code}`" not in translation:
             unquoted = re.compile(rf"(?<![A-Za-z0-9_`./#-]){re.escape(code)}(?![A-Za-z0-9_`])")
@@ -82,23 +100,24 @@ def _loose_pattern(name: str) -> re.Pattern[str]:
 
 
 def _restore_urls(translation: str, wanted: Iterable[str]) -> str:
-    """Replace localized URLs with those of the English, keeping translated link texts."""
+    """Replace localized URLs with those of the msgid, keeping translated link texts."""
     by_page = {_page_key(url): url for url in wanted}
 
-    def link(match: re.Match[str]) -> str:
-        url = by_page.get(_page_key(match[2]))
-        if "://" in match[1]:
+    def restore_link(link: re.Match[str]) -> str:
+        label, target = link.groups()
+        source_url = by_page.get(_page_key(target))
+        if "://" in label:
             # The link's text is itself a URL, so write a bare URL.
-            return url or match[1]
-        if url:
-            return f"[{match[1]}]({url})"
+            return source_url or label
+        if source_url:
+            return f"[{label}]({source_url})"
         # A relative link would be broken on the new site.
-        return match[1] if match[2].startswith("/") else match[0]
+        return label if target.startswith("/") else link[0]
 
-    translation = _LINK.sub(link, translation)
+    translation = _LINK.sub(restore_link, translation)
     for span in parse_spans(translation):
-        if span.kind == "link" and span.typed == span.href and (better := by_page.get(_page_key(span.href))):
-            translation = translation.replace(span.href, better)
+        if span.is_bare_url and (source_url := by_page.get(_page_key(span.href))):
+            translation = translation.replace(span.href, source_url)
     return translation
 
 
@@ -114,9 +133,11 @@ def insert_placeholders(translation: str, values: Mapping[str, str]) -> str | No
     >>> insert_placeholders("Name von Lamp", {"kind": "Lamp"})
     'Name von {kind}'
     """
-    for placeholder, value in sorted(values.items(), key=lambda item: -len(item[1])):
+    longest_first = sorted(values.items(), key=lambda item: -len(item[1]))
+    for placeholder, value in longest_first:
         # English has a plural where other languages put the name after "objects".
-        forms = "|".join(map(re.escape, (value, *(singular_candidates(value) if value.endswith("s") else ()))))
+        singulars = singular_candidates(value) if value.endswith("s") else ()
+        forms = "|".join(map(re.escape, (value, *singulars)))
         name = re.compile(rf"(?<![A-Za-z0-9{{])(?:{forms})(?![A-Za-z0-9}}])")
         if not name.search(translation):
             return None

@@ -16,11 +16,13 @@ from collections.abc import Iterable, Iterator, Mapping, Sequence
 
 from msgspec.structs import replace
 
-from apiglot.harvest.alignment import iter_sentences
 from apiglot.harvest.api_index import PageText
+from apiglot.harvest.blocks import (
+    iter_sentences,
+)
 from apiglot.harvest.markup import insert_placeholders, match_markup
 from apiglot.harvest.matching import BlockMatch, match_description
-from apiglot.harvest.results import Candidate, Outcome, PageReport, State
+from apiglot.harvest.results import Candidate, Outcome, PageReport
 from apiglot.i18n.checks.finding import CheckContext, Finding
 from apiglot.i18n.checks.formatting import apply_safe_fixes
 from apiglot.i18n.checks.length import LengthLimits
@@ -44,8 +46,8 @@ _LITERAL_ASTERISK = re.compile(r"""["'“‘«`/.]\*""")
 """An asterisk in a value, as in `"*"` or `pods/*`."""
 _GAP_OF_ASTERISK = re.compile("\"\"|''|/[\"']")
 """What remains of such a value without its asterisk."""
-_ENGLISH_SHARE = 0.85
-"""A text with this share of its words in the English is untranslated, perhaps from another release."""
+_UNTRANSLATED_SHARE = 0.85
+"""A text with this share of its words in the source is untranslated, perhaps from another release."""
 _MIN_ENGLISH_WORDS = 4
 _BLOCKING_WARNINGS = frozenset({
     "language-wrong", "sentence-missing", "sentence-added", "length-unusual", "negation-missing", "meaning-reversed",
@@ -69,8 +71,8 @@ class Harvester:
 
     def __init__(self, api: Api, messages: Iterable[Message], context: CheckContext) -> None:
         self.seen: set[Spot] = set()
-        self._shown_english = {description.path: description.text for description in iter_descriptions(api)}
-        self._full_english = self._shown_english | find_untrimmed_descriptions(api)
+        self._shown_texts = {description.path: description.text for description in iter_descriptions(api)}
+        self._full_texts = self._shown_texts | find_untrimmed_descriptions(api)
         """The descriptions with the boilerplate that Apiglot's pages omit, but other pages have."""
         self._messages: dict[Path, Message] = {}
         self._flags: dict[MessageKey, tuple[str, ...]] = {}
@@ -103,7 +105,8 @@ class Harvester:
                 paths.add(description.path)
 
         missing_paths = list(self._find_missing(texts))
-        self._mark_as_seen([*texts, *(PageText(label="", path=path, text="") for path in missing_paths)])
+        missing_texts = [PageText(label="", path=path, text="") for path in missing_paths]
+        self._mark_as_seen([*texts, *missing_texts])
 
         outcomes = []
         for copies in repetitions.values():
@@ -126,7 +129,7 @@ class Harvester:
 
     def _list_spots(self, description: PageText) -> list[Spot]:
         path = description.path
-        return list_spots(path, list_msgids(self._shown_english.get(path, ""))) if path else []
+        return list_spots(path, list_msgids(self._shown_texts.get(path, ""))) if path else []
 
     def finish(self) -> tuple[PageReport, ...]:
         """Run the translation checks, with length limits learned from all pages, and return the reports."""
@@ -159,6 +162,7 @@ class Harvester:
         given_paths = {description.path for description in texts if description.text}
         owners = [description.path.owner for description in texts if description.path]
         for owner in dict.fromkeys(owners):
+            # The path without a field is that of the type's description.
             for field in ("", *self._field_names.get(owner, ())):
                 path = Path(owner=owner, field=field)
                 if path not in given_paths and self._needs_translation(path):
@@ -182,21 +186,31 @@ class Harvester:
         path = description.path
         if path is None:
             return Outcome(label=description.label, state="orphan", why="not in the API")
-        english = self._full_english.get(path)
-        if not english:
+        source_text = self._full_texts.get(path)
+        if not source_text:
             return Outcome(label=description.label, state="orphan", why="the API has no description for it")
 
         outcome = Outcome(label=description.label, path=format_place(path), state="english")
         if not self._needs_translation(path):
+            # Boilerplate has no message at all.
             is_native = path.at(1) in self._messages
             why = _NATIVE if is_native else "Apiglot's pages omit this boilerplate"
             return replace(outcome, state="kept", why=why, needed=False, is_native=is_native)
-        if self._is_untranslated(description, english):
+        if self._is_untranslated(description, source_text):
             return outcome
         if whole := self._match_whole(description, path):
             return replace(outcome, state="taken", found=(whole,))
 
         placement_doubt = self._check_placement(description.text, path, paths_with_same_text)
+        candidates, message_count = self._collect_candidates(description, path, placement_doubt)
+        untranslated = message_count - len(candidates)
+        why = f"the page has no translation for {untranslated} of {message_count} messages" if untranslated else ""
+        return replace(outcome, state="doubtful" if why else "taken", why=why, found=tuple(candidates))
+
+    def _collect_candidates(
+        self, description: PageText, path: Path, placement_doubt: str
+    ) -> tuple[list[Candidate], int]:
+        """Return a candidate for each translated block, and the number of blocks that need a translation."""
         matches = self._match_blocks(description, path)
         spots = self._list_spots(description)
         candidates = []
@@ -209,17 +223,16 @@ class Harvester:
             if match.translation and not self._is_untranslated_block(match):
                 placed = match._replace(doubt=placement_doubt) if placement_doubt else match
                 candidates.append(replace(self._create_candidate(message, placed), spot=spots[block_number - 1]))
+        return candidates, message_count
 
-        untranslated = message_count - len(candidates)
-        why = f"the page has no translation for {untranslated} of {message_count} messages" if untranslated else ""
-        return replace(outcome, state="doubtful" if why else "taken", why=why, found=tuple(candidates))
+    # `DocumentHarvester` overrides the following steps.
 
     def _select_new_text(self, description: PageText) -> str:
         """Return the part of a description that a translator may have written."""
         return description.text
 
-    def _is_untranslated(self, description: PageText, english: str) -> bool:
-        return _is_english(self._select_new_text(description), f"{english} {description.english}")
+    def _is_untranslated(self, description: PageText, source_text: str) -> bool:
+        return _repeats_source(self._select_new_text(description), f"{source_text} {description.english}")
 
     def _is_untranslated_block(self, match: BlockMatch) -> bool:
         return _is_english_prose(match.translation, match.english)
@@ -229,14 +242,15 @@ class Harvester:
         return None
 
     def _match_blocks(self, description: PageText, path: Path) -> list[BlockMatch]:
-        """Return a match for each block of the English."""
-        full, shown = self._full_english[path], self._shown_english[path]
+        """Return a match for each block of the source text."""
+        full, shown = self._full_texts[path], self._shown_texts[path]
         return match_description(description.text, description.english, full, shown)
 
     def _create_candidate(self, message: Message, match: BlockMatch) -> Candidate:
         msgstr = match_markup(match.english, match.translation, self._context.names)
-        is_from_english = self._context.source.has_english(match.english)
-        doubt = match.doubt or (_find_damage(msgstr, match.english) if is_from_english else "")
+        doubt = match.doubt
+        if not doubt and self._context.source.has_english(match.english):
+            doubt = _find_damage(msgstr, match.english)
 
         # "name of the Lamp" has the message "name of the {kind}", so its translation needs that placeholder too.
         shared_message = match_pattern(match.english)
@@ -262,13 +276,13 @@ class Harvester:
         """Return why a text seems to belong to another field, or an empty string."""
         if not path.field:
             return ""
-        english = self._full_english[path]
+        source_text = self._full_texts[path]
 
         leading_name = _LEADING_NAME.match(text)
         if leading_name:
             name = leading_name[1]
             is_sibling = name != path.field and name in self._field_names.get(path.owner, ())
-            if is_sibling and name.lower() not in english.lower():
+            if is_sibling and name.lower() not in source_text.lower():
                 return f"it starts with {name}, the name of another field"
 
         # Two fields may share a translation only if their source texts have nearly the same words.
@@ -276,8 +290,8 @@ class Harvester:
         for other in paths_with_same_text - {path}:
             if other.owner != path.owner or not other.field:
                 continue
-            other_english = self._full_english.get(other) or english
-            if not _is_english(other_english, english):
+            other_text = self._full_texts.get(other) or source_text
+            if not _repeats_source(other_text, source_text):
                 different_siblings.append(other.field)
         if different_siblings:
             return f"{', '.join(sorted(different_siblings))} has the same translation, but a different source text"
@@ -291,9 +305,11 @@ def _add_doubts(outcome: Outcome, findings: Mapping[_Translation, list[Finding]]
     candidates, warnings = [], []
     for candidate in outcome.found:
         doubt = candidate.doubt
-        for finding in findings[candidate.key, candidate.msgstr] if candidate.is_usable else ():
+        candidate_findings = findings[candidate.key, candidate.msgstr] if candidate.is_usable else []
+        for finding in candidate_findings:
             # A warning does not hold back a text that the team has already published. It is only reported.
-            if finding.severity == "error" or (finding.check in _BLOCKING_WARNINGS and not candidate.is_published):
+            is_blocking_warning = finding.check in _BLOCKING_WARNINGS and not candidate.is_published
+            if finding.severity == "error" or is_blocking_warning:
                 doubt = doubt or finding.advice
             elif candidate.is_published and finding.check in CONTENT_CHECKS:
                 warnings.append(f"{finding.name}: {finding.advice}")
@@ -301,34 +317,35 @@ def _add_doubts(outcome: Outcome, findings: Mapping[_Translation, list[Finding]]
 
     reasons = [candidate.problem for candidate in candidates] + [outcome.why]
     why = "; ".join(reason for reason in dict.fromkeys(reasons) if reason)
-    state: State = "doubtful" if why else "taken"
-    return replace(outcome, found=tuple(candidates), why=why or "; ".join(dict.fromkeys(warnings)), state=state)
+    if why:
+        return replace(outcome, found=tuple(candidates), state="doubtful", why=why)
+    return replace(outcome, found=tuple(candidates), state="taken", why="; ".join(dict.fromkeys(warnings)))
 
 
-def _is_english(text: str, english: str) -> bool:
-    """Return whether nearly all words of a text are also in the given English text."""
+def _repeats_source(text: str, source_text: str) -> bool:
+    """Return whether nearly all words of a text are also in the source text."""
     words = _WORD.findall(MaskedText(text).lower)
-    english_words = set(_WORD.findall(english.lower()))
-    other_words = [word for word in words if word not in english_words]
+    source_words = set(_WORD.findall(source_text.lower()))
+    other_words = [word for word in words if word not in source_words]
     # One word in another script is enough to make a list of names a translation.
     if not words or not all(word.isascii() for word in other_words):
         return False
-    return len(words) - len(other_words) >= _ENGLISH_SHARE * len(words)
+    return len(words) - len(other_words) >= _UNTRANSLATED_SHARE * len(words)
 
 
-def _is_english_prose(text: str, english: str) -> bool:
+def _is_english_prose(text: str, source_text: str) -> bool:
     """Tell untranslated sentences from formulas and names, which are the same in every language."""
     prose = re.sub(r'"[^"]*"', "", MaskedText(text).prose)
     is_sentence = _FUNCTION_WORD.search(prose) or _PLAIN_SENTENCE.fullmatch(prose)
-    return bool(is_sentence) and _is_english(text, english)
+    return bool(is_sentence) and _repeats_source(text, source_text)
 
 
-def _find_damage(translation: str, english: str) -> str:
+def _find_damage(translation: str, source_text: str) -> str:
     """Return why a translation seems to be incomplete or damaged by its page, or an empty string."""
     for sentence in iter_sentences(translation):
-        if len(sentence.split()) >= _MIN_ENGLISH_WORDS and _is_english_prose(sentence, english):
+        if len(sentence.split()) >= _MIN_ENGLISH_WORDS and _is_english_prose(sentence, source_text):
             return f"“{sentence}” is still English"
-    lacks_asterisks = len(_LITERAL_ASTERISK.findall(english)) > translation.count("*")
+    lacks_asterisks = len(_LITERAL_ASTERISK.findall(source_text)) > translation.count("*")
     if lacks_asterisks and _GAP_OF_ASTERISK.search(translation):
         return "an asterisk of the English is missing, probably because the page read it as emphasis"
     return ""

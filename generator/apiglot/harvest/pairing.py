@@ -3,8 +3,12 @@
 from __future__ import annotations
 
 import re
+from collections.abc import Sequence
 
-from apiglot.harvest.alignment import count_sentences, split_blocks
+from apiglot.harvest.blocks import (
+    count_sentences,
+    split_blocks,
+)
 from apiglot.harvest.matching import BlockMatch
 from apiglot.i18n.merging.predecessors import pair_blocks
 from apiglot.text.translated.escaping import unescape_markup
@@ -46,36 +50,64 @@ def suggests_shift(source: str, translation: str) -> bool:
     originals, texts = _list_texts(source), _list_texts(translation)
     if len(texts) <= 1:
         return False
-    names = [[set(_NAME.findall(text)) for text in side] for side in (originals, texts)]
-    # A feature has a number for each block of both sides, such as [1, 0] and [0, 1] for "has the word TCP". The same
-    # numbers in another order show a shift.
-    features = [[[int(name in block) for block in side] for side in names] for name in set().union(*names[0])]
-    features.append([list(map(count_sentences, side)) for side in (originals, texts)])
-    if any(before != after and sorted(before) == sorted(after) for before, after in features):
-        return True
+    return (
+        _has_moved_name(originals, texts) or _has_moved_sentences(originals, texts) or _has_odd_length(originals, texts)
+    )
 
-    # So does a block that is much longer or shorter than the ratio of the whole texts predicts.
-    old, new = ([len(text.encode()) for text in side] for side in (originals, texts))
-    scale = sum(new) / sum(old)
-    ratios = ((after + _SMOOTHING) / (before * scale + _SMOOTHING) for before, after in zip(old, new, strict=True))
-    return any(max(ratio, 1 / ratio) > _MAX_STRETCH for ratio in ratios)
+
+def _has_moved_name(originals: list[str], translations: list[str]) -> bool:
+    """Return whether an ASCII word is in equally many blocks on both sides, but not in the same ones."""
+    original_names = [set(_NAME.findall(text)) for text in originals]
+    translated_names = [set(_NAME.findall(text)) for text in translations]
+    for name in set[str]().union(*original_names):
+        in_originals = [name in names for names in original_names]
+        in_translations = [name in names for names in translated_names]
+        if _is_reordered(in_originals, in_translations):
+            return True
+    return False
+
+
+def _has_moved_sentences(originals: list[str], translations: list[str]) -> bool:
+    return _is_reordered(list(map(count_sentences, originals)), list(map(count_sentences, translations)))
+
+
+def _is_reordered(before: Sequence[int], after: Sequence[int]) -> bool:
+    return before != after and sorted(before) == sorted(after)
+
+
+def _has_odd_length(originals: list[str], translations: list[str]) -> bool:
+    """Return whether a block is much longer or shorter than the ratio of the whole texts predicts."""
+    original_lengths = [len(text.encode()) for text in originals]
+    translated_lengths = [len(text.encode()) for text in translations]
+    scale = sum(translated_lengths) / sum(original_lengths)
+    for original, translated in zip(original_lengths, translated_lengths, strict=True):
+        ratio = (translated + _SMOOTHING) / (original * scale + _SMOOTHING)
+        if max(ratio, 1 / ratio) > _MAX_STRETCH:
+            return True
+    return False
 
 
 def match_by_position(translation: str, original: str, current: str) -> list[BlockMatch]:
     """Return a match for each block of `current`. The translation has the blocks of `original`, if that is known."""
     texts = _list_texts(translation)
     # `pair_blocks` takes the keys of messages: (msgctxt, msgid).
-    old, new = ([("", block.text) for block in split_blocks(each)] for each in (original or current, current))
-    if old == new:
-        return [BlockMatch(key[1], text, original and key[1], "") for key, text in zip(new, texts, strict=True)]
-    # The source has changed. Each current block gets the translations of the old blocks that it came from.
-    translated = dict(zip(old, texts, strict=True))
-    sources = {key: earlier for earlier, key in pair_blocks(old, new)} | {key: [key] for key in old}
+    old_keys = [("", msgid) for msgid in _list_texts(original or current)]
+    new_keys = [("", msgid) for msgid in _list_texts(current)]
     matches = []
-    for key in new:
-        earlier = sources.get(key, ())
-        text, source = " ".join(translated[each] for each in earlier), " ".join(msgid for _, msgid in earlier)
-        matches.append(BlockMatch(key[1], text, source, ""))
+    if old_keys == new_keys:
+        for (_, msgid), text in zip(new_keys, texts, strict=True):
+            matches.append(BlockMatch(msgid, text, source=msgid if original else "", doubt=""))
+        return matches
+
+    # The source has changed. Each current block gets the translations of the old blocks that it came from.
+    translations = dict(zip(old_keys, texts, strict=True))
+    predecessors = {key: replaced for replaced, key in pair_blocks(old_keys, new_keys)}
+    for key in new_keys:
+        _, msgid = key
+        origins = [key] if key in translations else predecessors.get(key, [])
+        text = " ".join(translations[old_key] for old_key in origins)
+        source = " ".join(old_msgid for _, old_msgid in origins)
+        matches.append(BlockMatch(msgid, text, source, doubt=""))
     return matches
 
 

@@ -18,7 +18,7 @@ _MAX_LINES, _MAX_NAMES = 20, 3
 def format_lines(harvest: Harvest, *, verbose: bool = False) -> Iterator[str]:
     """Yield a table of the pages, then the descriptions that need attention. A short report has the worst pages."""
     rows = [(page.page, summarize([page])) for page in harvest.pages if page.texts or page.missing]
-    shown = rows if verbose else sorted(rows, key=lambda row: (row[1]["percent"], row[0]))[:_MAX_LINES]
+    shown = rows if verbose else sorted(rows, key=_rank_worst_first)[:_MAX_LINES]
     width = max(map(len, [harvest.locale, *(name for name, _ in shown)]))
     yield " " * width + "".join(f"  {column}" for column in (*_COLUMNS, "share"))
     yield from (_format_row(name, summary, width) for name, summary in shown)
@@ -26,10 +26,16 @@ def format_lines(harvest: Harvest, *, verbose: bool = False) -> Iterator[str]:
         yield f"... and {format_count(len(rows) - len(shown), 'more page')}; --verbose shows all"
     yield _format_row(harvest.locale, summarize(harvest.pages), width)
     problems = list(_list_problems(harvest, verbose=verbose))
-    yield from ("", *(problems if verbose else problems[:_MAX_LINES]))
+    yield ""
+    yield from problems if verbose else problems[:_MAX_LINES]
     if len(problems) > _MAX_LINES and not verbose:
         yield f"... and {len(problems) - _MAX_LINES} more; --verbose shows all"
     yield from _list_drift(harvest, verbose=verbose)
+
+
+def _rank_worst_first(row: tuple[str, Mapping[str, int]]) -> tuple[int, str]:
+    name, summary = row
+    return summary["percent"], name
 
 
 def _list_drift(harvest: Harvest, *, verbose: bool) -> Iterator[str]:
@@ -38,20 +44,20 @@ def _list_drift(harvest: Harvest, *, verbose: bool) -> Iterator[str]:
             continue
         places = format_count(len(page.drift), "place")
         yield from ("", f"{page.page} differs from the original in more than prose, in {places}:")
-        shown = page.drift if verbose else _vary(page.drift)[:_MAX_LINES]
+        shown = page.drift if verbose else _sort_rarest_first(page.drift)[:_MAX_LINES]
         yield from (f"  {drift.label}: {drift.why}" for drift in shown)
         if len(shown) < len(page.drift):
             yield f"  ... and {len(page.drift) - len(shown)} more; --verbose shows all"
 
 
-def _vary(drifts: Sequence[Drift]) -> list[Drift]:
+def _sort_rarest_first(drifts: Sequence[Drift]) -> list[Drift]:
     """Put the rare kinds of drift first, so that fifty other `operationId`s do not hide a missing parameter."""
 
-    def find_key(drift: Drift) -> str:
+    def find_kind(drift: Drift) -> str:
         return "example" if "example" in drift.label else re.split("[ .]", drift.label)[-1]
 
-    counts = Counter(map(find_key, drifts))
-    return sorted(drifts, key=lambda drift: counts[find_key(drift)])
+    counts = Counter(map(find_kind, drifts))
+    return sorted(drifts, key=lambda drift: counts[find_kind(drift)])
 
 
 def _format_row(name: str, summary: Mapping[str, int], width: int) -> str:
@@ -64,6 +70,7 @@ def _list_problems(harvest: Harvest, *, verbose: bool) -> Iterator[str]:
     for page in harvest.pages:
         if page.missing:
             expected = summarize([page])["expected"]
+            # `io.k8s.api.core.v1.PodSpec/hostname` becomes `PodSpec.hostname`.
             short_names = [path.rpartition(".")[2].replace("/", ".") for path in page.missing]
             names = list(page.missing) if page.is_document else short_names
             yield (

@@ -14,22 +14,29 @@ from apiglot.i18n.po.entries import DOUBTFUL, OUTDATED, MessageKey, PoEntry
 
 def rank_candidates(pages: Iterable[PageReport]) -> dict[MessageKey, list[Candidate]]:
     """Return the distinct translations of each message: usable ones first, then verified, then more frequent ones."""
-    return rank_candidates_of([candidate for page in pages for text in page.texts for candidate in text.found])
+    candidates: list[Candidate] = []
+    for page in pages:
+        for outcome in page.texts:
+            candidates += outcome.found
+    return rank_candidates_of(candidates)
 
 
 def rank_candidates_of(candidates: Sequence[Candidate]) -> dict[MessageKey, list[Candidate]]:
     """Return the distinct translations of each message among `candidates`, in the order of `rank_candidates`."""
     counts: Counter[tuple[MessageKey, str]] = Counter()
-    for each in candidates:
-        counts[each.key, each.msgstr] += each.count
-    # A text that one page shows to be outdated is not rescued by a page that does not give its English.
-    outdated = {(each.key, each.msgstr) for each in candidates if each.previous}
-    candidates = [
-        each for each in candidates if each.verified or each.previous or (each.key, each.msgstr) not in outdated
-    ]
+    for candidate in candidates:
+        counts[candidate.key, candidate.msgstr] += candidate.count
+    outdated = {(candidate.key, candidate.msgstr) for candidate in candidates if candidate.previous}
+
+    def rank(candidate: Candidate) -> tuple[bool, bool, int]:
+        return not candidate.is_usable, not candidate.verified, -counts[candidate.key, candidate.msgstr]
+
     ranked: dict[MessageKey, dict[str, Candidate]] = {}
-    for each in sorted(candidates, key=lambda c: (not c.is_usable, not c.verified, -counts[c.key, c.msgstr])):
-        ranked.setdefault(each.key, {}).setdefault(each.msgstr, each)
+    for candidate in sorted(candidates, key=rank):
+        # A text that one page shows to be outdated is not rescued by a page that does not give its source text.
+        has_known_source = candidate.verified or candidate.previous
+        if has_known_source or (candidate.key, candidate.msgstr) not in outdated:
+            ranked.setdefault(candidate.key, {}).setdefault(candidate.msgstr, candidate)
     return {key: list(distinct.values()) for key, distinct in ranked.items()}
 
 
@@ -39,31 +46,34 @@ def store_candidates(entry: PoEntry, candidates: Sequence[Candidate]) -> PoEntry
         return entry
     best, *others = candidates
     if not takes_proposal(entry, best.msgstr, best.previous):
-        # A later run can supply the English that an earlier one lacked.
-        same = next((each for each in candidates if each.msgstr == entry.msgstr), None)
+        # A later run can supply the source text that an earlier one lacked.
+        same = next((candidate for candidate in candidates if candidate.msgstr == entry.msgstr), None)
         if same and entry.state == "unverified":
             entry = _propose(entry, same, [])
-        return entry.with_alternatives(*(each.msgstr for each in candidates))
-    alternatives = [
-        proposal_note(each.page, "alternative" if each.is_usable else "doubtful", " ".join(each.msgstr.split()))
-        for each in others
-    ]
-    return _propose(entry, best, [proposal_note(best.page), *alternatives])
+        return entry.with_alternatives(*(candidate.msgstr for candidate in candidates))
+    notes = [proposal_note(best.page)]
+    for other in others:
+        one_line = " ".join(other.msgstr.split())
+        notes.append(proposal_note(other.page, "alternative" if other.is_usable else "doubtful", one_line))
+    return _propose(entry, best, notes)
 
 
 def _propose(entry: PoEntry, candidate: Candidate, notes: list[str]) -> PoEntry:
     """Store a candidate for review, with the source text that it translates and a note on any problem."""
-    status = OUTDATED if candidate.previous else DOUBTFUL + " ".join(candidate.doubt.split()) if candidate.doubt else ""
-    return add_proposal(
-        entry, candidate.msgstr, entry.msgid if candidate.verified else candidate.previous, [*notes, status]
-    )
+    status = ""
+    if candidate.previous:
+        status = OUTDATED
+    elif candidate.doubt:
+        status = DOUBTFUL + " ".join(candidate.doubt.split())
+    source_text = entry.msgid if candidate.verified else candidate.previous
+    return add_proposal(entry, candidate.msgstr, source_text, [*notes, status])
 
 
 def mark_kept(outcome: Outcome, entries: Mapping[MessageKey, PoEntry]) -> Outcome:
     """Change an outcome to `kept` if the catalogs have a reviewed or different translation for it."""
-    stored = [(entries[each.key], each.msgstr) for each in outcome.found if each.key in entries]
+    stored = [(entries[candidate.key], candidate.msgstr) for candidate in outcome.found if candidate.key in entries]
     # The page lacks some blocks of the description, which stays doubtful even if the others are reviewed.
-    is_partial = outcome.state == "doubtful" and all(each.is_usable for each in outcome.found)
+    is_partial = outcome.state == "doubtful" and all(candidate.is_usable for candidate in outcome.found)
     if stored and not is_partial and all(entry.translated for entry, _ in stored):
         return replace(outcome, state="kept", why="")
     if outcome.state == "taken" and not any(entry.msgstr == msgstr for entry, msgstr in stored):
@@ -73,5 +83,5 @@ def mark_kept(outcome: Outcome, entries: Mapping[MessageKey, PoEntry]) -> Outcom
 
 def is_stored(outcome: Outcome, entries: Mapping[MessageKey, PoEntry]) -> bool:
     """Return whether the catalogs have all the translations of a description, at least as alternatives in comments."""
-    pairs = ((entries[each.key], each.msgstr) for each in outcome.found if each.key in entries)
+    pairs = ((entries[candidate.key], candidate.msgstr) for candidate in outcome.found if candidate.key in entries)
     return all(entry.with_alternatives(msgstr) == entry for entry, msgstr in pairs)

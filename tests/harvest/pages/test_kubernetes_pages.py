@@ -3,7 +3,10 @@
 from __future__ import annotations
 
 import pytest
-from apiglot.harvest.alignment import Block, align
+from apiglot.harvest.alignment import align
+from apiglot.harvest.blocks import (
+    Block,
+)
 
 from tests.harvest.lanterns import Harvested, new_layout
 

@@ -14,7 +14,8 @@ from pathlib import Path
 from apiglot.commands.translating.edited_documents import EditedDocuments
 from apiglot.errors import ConfigError, SourceError
 from apiglot.harvest.dividing import Occurrence
-from apiglot.harvest.documents import DocumentHarvester, English, choose_counterpart, load_documents, require_original
+from apiglot.harvest.document_files import choose_counterpart, load_documents, require_original
+from apiglot.harvest.documents import DocumentHarvester, English
 from apiglot.harvest.pages.files import HarvestedPage
 from apiglot.harvest.record import digest_page
 from apiglot.i18n.extraction.contexts import list_spots

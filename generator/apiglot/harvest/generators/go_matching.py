@@ -41,22 +41,29 @@ class _Matcher:
     def __init__(self, types: tuple[GoType, ...], api: Api) -> None:
         self._types = types
         self._resolver = FieldPathResolver(api)
-        self._by_anchor = {anchor: each for each in types for anchor in each.anchors}
-        self._by_slug = {(each.package, each.name.lower()): each for each in types}
+        self._by_anchor: dict[str, GoType] = {}
+        for go_type in types:
+            self._by_anchor |= dict.fromkeys(go_type.anchors, go_type)
+        self._by_slug = {(go_type.package, go_type.name.lower()): go_type for go_type in types}
         self._inlined: defaultdict[str, list[GoType]] = defaultdict(list)
         """The structs that each type embeds, by its full name."""
-        for each in types:
-            for owner in filter(None, (self._follow(mention, each) for mention in each.appears_in)):
-                if self._is_inlined(each, owner):
-                    self._inlined[owner.full_name].append(each)
+        for go_type in types:
+            for mention in go_type.appears_in:
+                owner = self._follow(mention, go_type)
+                if owner and self._is_inlined(go_type, owner):
+                    self._inlined[owner.full_name].append(go_type)
 
     def match_all(self) -> dict[str, list[GoTypeMatch]]:
-        found: defaultdict[str, list[GoTypeMatch]] = defaultdict(list)
+        matches: defaultdict[str, list[GoTypeMatch]] = defaultdict(list)
         for root in self._types:
             for go_type, match in self._walk_kind(root):
-                found[go_type.full_name].append(match)
-        matched = (each for each in self._types if each.full_name in found)
-        return {each.full_name: sorted(found[each.full_name], key=partial(_rank, each)) for each in matched}
+                matches[go_type.full_name].append(match)
+
+        ranked = {}
+        for go_type in self._types:
+            if go_type.full_name in matches:
+                ranked[go_type.full_name] = sorted(matches[go_type.full_name], key=partial(_rank, go_type))
+        return ranked
 
     def _walk_kind(self, root: GoType) -> Iterator[tuple[GoType, GoTypeMatch]]:
         """Yield the types that a kind contains, or nothing if the type is not a kind."""
@@ -76,8 +83,11 @@ class _Matcher:
             if key in seen or (place.field and not _has_same_shape(go_type, place.target)):
                 continue
             seen.add(key)
-            role: Role = "part" if go_type.is_collection else match.role
-            yield go_type, replace(match, role=role if kind == wanted else "successor")
+            if kind != wanted:
+                match = replace(match, role="successor")
+            elif go_type.is_collection:
+                match = replace(match, role="part")
+            yield go_type, match
             pending += self._iter_contained(go_type, match.path, place.target)
 
     def _iter_contained(
@@ -91,15 +101,16 @@ class _Matcher:
                     yield go_type, GoTypeMatch(path=at, role="key" if mention.is_key else role)
 
         yield from mentioned(owner.underlying, path, "own" if owner.is_collection else "part")
-        yield from ((each, GoTypeMatch(path=path, role="part")) for each in self._inlined[owner.full_name])
-        names = {field.name for field in definition.fields} if definition else set()
+        yield from ((inlined, GoTypeMatch(path=path, role="part")) for inlined in self._inlined[owner.full_name])
+        model_fields = {field.name for field in definition.fields} if definition else set()
         for name, mentions in owner.fields:
-            if name in names:
+            if name in model_fields:
                 yield from mentioned(mentions, path.child(name), "own")
             elif not name[:1].islower():
                 # gen-crd-api-reference-docs lists an embedded struct as a field, under its Go name.
-                embedded = mentioned(mentions, path, "part")
-                yield from (each for each in embedded if any(field in names for field, _ in each[0].fields))
+                for embedded, match in mentioned(mentions, path, "part"):
+                    if any(field in model_fields for field, _ in embedded.fields):
+                        yield embedded, match
 
     def _follow(self, mention: Mention, owner: GoType) -> GoType | None:
         """Prefer the owner's package: crd-ref-docs links all versions of a type to the same anchor."""
@@ -107,18 +118,22 @@ class _Matcher:
 
     def _is_inlined(self, inner: GoType, owner: GoType) -> bool:
         """Return whether a type is embedded. crd-ref-docs then copies its fields, and only links back to the owner."""
-        is_linked = any(self._follow(each, owner) is inner for _, mentions in owner.fields for each in mentions)
-        return bool(inner.fields) and not is_linked and dict(inner.fields).keys() <= dict(owner.fields).keys()
+        for _, mentions in owner.fields:
+            if any(self._follow(mention, owner) is inner for mention in mentions):
+                return False
+        inner_names = {name for name, _ in inner.fields}
+        owner_names = {name for name, _ in owner.fields}
+        return bool(inner_names) and inner_names <= owner_names
 
 
 def _has_same_shape(go_type: GoType, definition: Definition | None) -> bool:
     """Reject a field whose type was replaced after the page was generated."""
-    names = {field.name for field in definition.fields} if definition else set()
-    own = {name for name, _ in go_type.fields if name[:1].islower()}
-    if not names or go_type.is_collection:
+    model_fields = {field.name for field in definition.fields} if definition else set()
+    page_fields = {name for name, _ in go_type.fields if name[:1].islower()}
+    if not model_fields or go_type.is_collection:
         return True  # A struct can have a schema without properties.
     # The model has an object here. A struct must share a field with it, and an enum cannot be it.
-    return bool(own & names) if own else not go_type.values
+    return bool(page_fields & model_fields) if page_fields else not go_type.values
 
 
 def _rank(go_type: GoType, match: GoTypeMatch) -> tuple[bool, bool, bool, int, bool, int, str]:

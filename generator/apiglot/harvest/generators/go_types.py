@@ -11,7 +11,6 @@ from __future__ import annotations
 import re
 from collections import Counter
 from collections.abc import Iterator
-from itertools import takewhile
 from urllib.parse import unquote
 
 from lxml.html import HtmlElement
@@ -19,6 +18,7 @@ from lxml.html import HtmlElement
 from apiglot.harvest.generators.headings import (
     HEADINGS,
     PACKAGE,
+    Heading,
     iter_headings,
     list_api_versions,
     parse_old_page,
@@ -87,24 +87,34 @@ def read_go_page(text: str) -> GoPage:
     """Return the types and anchors of a page. A page of another kind has no types."""
     root = parse_old_page(text)
     headings = list(iter_headings(root))
-    # A Go comment can have headings too, but types are the majority.
-    levels = Counter(each.tag for each, title, _ in headings if each.tag in HEADINGS and _TYPE.fullmatch(title))
-    type_level = max(sorted(levels, reverse=True), key=levels.__getitem__, default="")
+    type_level = _find_type_level(headings)
     stated_packages = [*_PACKAGE_IN_FRONT_MATTER.findall(text)[:1], *list_api_versions(root).values()]
     types: list[GoType] = []
-    others: list[tuple[tuple[str, ...], str]] = []
-    package = owner = ""
+    other_headings: list[tuple[tuple[str, ...], str]] = []
+    package = current_type = ""
     for element, title, anchors in headings:
         if PACKAGE.fullmatch(title):
-            package, owner = title, ""
+            package, current_type = title, ""
         signature = _TYPE.fullmatch(title) if element.tag == type_level else None
-        own_package = signature and (package or _find_genref_package(signature["name"], anchors[0], stated_packages))
-        if signature and own_package:
-            types.append(_read_type(own_package, signature, anchors, element))
-            owner = types[-1].full_name
+        type_package = package
+        if signature and not package:
+            type_package = _find_genref_package(signature["name"], anchors[0], stated_packages)
+        if signature and type_package:
+            types.append(_read_type(type_package, signature, anchors, element))
+            current_type = types[-1].full_name
         else:
-            others.append((anchors, owner))
-    return GoPage(types=tuple(types), other_headings=tuple(others))
+            other_headings.append((anchors, current_type))
+    return GoPage(types=tuple(types), other_headings=tuple(other_headings))
+
+
+def _find_type_level(headings: list[Heading]) -> str:
+    """Return the tag of the types' headings, such as `h4`. A Go comment can have headings too, but fewer."""
+    counts = Counter[str]()
+    for element, title, _ in headings:
+        if element.tag in HEADINGS and _TYPE.fullmatch(title):
+            counts[element.tag] += 1
+    deepest_first = sorted(counts, reverse=True)
+    return max(deepest_first, key=lambda tag: counts[tag], default="")
 
 
 def _find_genref_package(name: str, anchor: str, packages: list[str]) -> str:
@@ -114,7 +124,10 @@ def _find_genref_package(name: str, anchor: str, packages: list[str]) -> str:
     """
     if not packages or anchor.rpartition("-")[2] != name:
         return ""
-    return next((each for each in packages if anchor == re.sub(r"[./]", "-", f"{each}/{name}")), packages[0])
+    for package in packages:
+        if anchor == re.sub(r"[./]", "-", f"{package}/{name}"):
+            return package
+    return packages[0]
 
 
 def _read_type(package: str, signature: re.Match[str], anchors: tuple[str, ...], heading: HtmlElement) -> GoType:
@@ -124,13 +137,16 @@ def _read_type(package: str, signature: re.Match[str], anchors: tuple[str, ...],
     appears_in: list[Mention] = []
     rows: list[list[HtmlElement]] = []
     comment: list[str] = []
-    for element in takewhile(lambda each: not _starts_section(each, heading), heading.itersiblings("*")):
+    for element in heading.itersiblings("*"):
+        if _starts_section(element, heading):
+            break
         text = " ".join(element.text_content().split())
         if tables := element.xpath("descendant-or-self::table"):
             # The table of a kind repeats the fields of its spec in a nested table.
             rows += (row.findall("td") for row in tables[0].xpath("tr | tbody/tr"))
         elif text.startswith(_UNDERLYING):
-            underlying, aliased = text.removeprefix(_UNDERLYING).strip(), tuple(_iter_mentions(element))
+            underlying = text.removeprefix(_UNDERLYING).strip()
+            aliased = tuple(_iter_mentions(element))
         elif alias := _ALIAS_OF.fullmatch(text):
             underlying = alias[1]
             aliased = _mention_by_name(underlying, anchors[0].removesuffix(signature["name"]))
@@ -138,18 +154,21 @@ def _read_type(package: str, signature: re.Match[str], anchors: tuple[str, ...],
             appears_in += _iter_mentions(element)
             if text and not _is_generated(element):
                 comment.append(text)
+
     rows = [row for row in rows if len(row) > 1]
+    field_rows = [(name, description) for name, description, *_ in rows if _is_field(name)]
+    value_rows = [(name, description) for name, description, *_ in rows if not _is_field(name)]
     return GoType(
         package=package,
         name=signature["name"],
         anchors=anchors,
-        fields=tuple((_read_name(row[0]), tuple(_iter_mentions(row[0]))) for row in rows if _is_field(row[0])),
-        values=tuple((_read_value(row[0]), _read_description(row[1])) for row in rows if not _is_field(row[0])),
+        fields=tuple((_read_name(name), tuple(_iter_mentions(name))) for name, _ in field_rows),
+        values=tuple((_read_value(name), _read_description(description)) for name, description in value_rows),
         underlying=aliased,
         is_collection=bool(_COLLECTION.search(underlying)),
         appears_in=tuple(appears_in),
         comment=tuple(comment),
-        described=tuple(_read_name(row[0]) for row in rows if _is_field(row[0]) and _has_prose(row[1])),
+        described=tuple(_read_name(name) for name, description in field_rows if _has_prose(description)),
     )
 
 
@@ -203,7 +222,8 @@ def _read_description(cell: HtmlElement) -> str:
 
 def _iter_mentions(element: HtmlElement) -> Iterator[Mention]:
     for link in element.iter("a"):
-        if (href := link.get("href") or "").startswith("#"):
+        href = link.get("href") or ""
+        if href.startswith("#"):
             # A map is written as `object (keys:Name, values:Timer)`.
             is_key = (link.tail or "").startswith(", values:")
             yield Mention(anchor=unquote(href[1:]), is_key=is_key)

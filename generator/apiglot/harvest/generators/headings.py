@@ -27,11 +27,14 @@ def parse_old_page(text: str) -> HtmlElement:
     """Parse a generator's output, or the HTML that a site generator made of it."""
     text = _FRONT_MATTER.sub("", text.replace("\r\n", "\n"))
     # gen-crd-api-reference-docs writes an HTML fragment, usually into a .md file.
-    root = parse_page(f"<html>{text}" if _HTML_HEADING.search(text) and not is_html(text) else text)
+    if _HTML_HEADING.search(text) and not is_html(text):
+        text = f"<html>{text}"
+    root = parse_page(text)
     # Themes put a link such as "¶" into each heading, which is not part of its title.
     for permalink in root.xpath("//a[contains(@class, 'headerlink') or contains(@class, 'hash-link')]"):
         permalink.drop_tree()
-    return next(iter(root.xpath("//article") or root.xpath("//main")), root)
+    contents = root.xpath("//article") or root.xpath("//main")
+    return contents[0] if contents else root
 
 
 def iter_headings(root: HtmlElement) -> Iterator[Heading]:
@@ -44,7 +47,7 @@ def iter_headings(root: HtmlElement) -> Iterator[Heading]:
             inner = filter(None, map(_read_anchor, element.iterdescendants("a", "span")))
             yield element, title, tuple(dict.fromkeys((*anchors, *before_heading, *inner)))
             before_heading = []
-        elif (anchor := _read_anchor(element)) and next(element.iterancestors(*HEADINGS), None) is None:
+        elif (anchor := _read_anchor(element)) and not _is_in_heading(element):
             if _precedes_heading(element):
                 before_heading.append(anchor)
             else:
@@ -56,24 +59,27 @@ def read_heading(heading: HtmlElement, slugs: Counter[str]) -> tuple[str, tuple[
     title = _read_text(heading)
     if custom := _CUSTOM_ID.search(title):
         return title[: custom.start()], (custom[1],)
-    if own := heading.get("id"):
-        return title, (own,)
+    if element_id := heading.get("id"):
+        return title, (element_id,)
     slug = create_markdown_slug(title)
-    earlier = slugs[slug]
+    repetition = slugs[slug]
     slugs[slug] += 1
+    if not repetition:
+        return title, (slug,)
     # MkDocs numbers a repeated heading with `_`. GitHub, Hugo and Docusaurus use `-`.
-    return title, (f"{slug}_{earlier}", f"{slug}-{earlier}") if earlier else (slug,)
+    return title, (f"{slug}_{repetition}", f"{slug}-{repetition}")
 
 
 def list_api_versions(root: HtmlElement) -> dict[HtmlElement, str]:
     """Return each table that has a row for `apiVersion`, with the group and version in that row."""
-    found = {}
+    api_versions = {}
     for cell in root.xpath("//td[1][starts-with(normalize-space(), 'apiVersion')]"):
-        values = filter(PACKAGE.fullmatch, map(_read_text, cell.itersiblings("td")))
+        texts = map(_read_text, cell.itersiblings("td"))
+        packages = [text for text in texts if PACKAGE.fullmatch(text)]
         table = next(cell.iterancestors("table"), None)
-        if table is not None and (value := next(values, "")):
-            found[table] = value
-    return found
+        if table is not None and packages:
+            api_versions[table] = packages[0]
+    return api_versions
 
 
 def _read_text(element: HtmlElement) -> str:
@@ -81,9 +87,15 @@ def _read_text(element: HtmlElement) -> str:
 
 
 def _read_anchor(element: HtmlElement) -> str:
-    anchor = element.get("id") or (element.get("name") if element.tag == "a" else "") or ""
+    anchor = element.get("id") or ""
+    if not anchor and element.tag == "a":
+        anchor = element.get("name") or ""
     # Themes number the lines of code blocks with such ids.
     return "" if anchor.startswith("__") else anchor
+
+
+def _is_in_heading(element: HtmlElement) -> bool:
+    return next(element.iterancestors(*HEADINGS), None) is not None
 
 
 def _precedes_heading(anchor: HtmlElement) -> bool:

@@ -6,6 +6,7 @@ crdoc reads CRDs, so it knows no Go types. It names each object by its path: `La
 from __future__ import annotations
 
 import re
+from collections.abc import Iterable
 
 from lxml.html import HtmlElement
 from msgspec.structs import replace
@@ -40,28 +41,42 @@ def read_path_sections(text: str) -> tuple[PathSection, ...]:
     root = parse_old_page(text)
     headings = list(iter_headings(root))
     api_versions = list_api_versions(root)
-    paths = [path for _, title, _ in headings if (path := _PATH.fullmatch(title))]
-    # A lone word can be any heading. It is a kind if a path starts with it, or if its table has an `apiVersion`.
-    kinds = {path["kind"] for path in paths if path["fields"]} & {path["kind"] for path in paths if not path["fields"]}
+    kinds = _find_kinds(title for _, title, _ in headings)
     if not kinds:
         return ()
     sections: list[PathSection] = []
-    package, current = "", PathSection(anchors=(), title="")
+    package = ""
+    current_type = PathSection(anchors=(), title="")
     for element, title, anchors in headings:
         path = _PATH.fullmatch(title)
-        stated = _find_api_version(element, api_versions) if path and not path["fields"] else ""
+        api_version = _find_api_version(element, api_versions) if path and not path["fields"] else ""
         if PACKAGE.fullmatch(title):
-            package, current = title, PathSection(anchors=(), title="")
-        package = stated or package
-        if path and package and (stated or path["kind"] in kinds):
+            package = title
+            current_type = PathSection(anchors=(), title="")
+        package = api_version or package
+        # A lone word can be any heading. It is a kind if a path starts with it, or if its table has an `apiVersion`.
+        if path and package and (api_version or path["kind"] in kinds):
             group, _, version = package.partition("/")
             kind = GroupVersionKind(group=group, version=version, kind=path["kind"])
             words = tuple(_ITEM.sub("", path["fields"]).split(".")[1:])
-            current = PathSection(anchors=anchors, title=title, kind=kind, words=words, is_type=True)
-            sections.append(replace(current, described=_list_described_fields(element)))
+            current_type = PathSection(anchors=anchors, title=title, kind=kind, words=words, is_type=True)
+            sections.append(replace(current_type, described=_list_described_fields(element)))
         else:
-            sections.append(replace(current, anchors=anchors, title=title, is_type=False))
+            sections.append(replace(current_type, anchors=anchors, title=title, is_type=False))
     return tuple(sections) if any(section.words for section in sections) else ()
+
+
+def _find_kinds(titles: Iterable[str]) -> set[str]:
+    """Return the words that are a whole title and also start a path: `Lamp`, if there is a `Lamp.spec`."""
+    lone_words = set()
+    path_roots = set()
+    for title in titles:
+        path = _PATH.fullmatch(title)
+        if path and path["fields"]:
+            path_roots.add(path["kind"])
+        elif path:
+            lone_words.add(path["kind"])
+    return lone_words & path_roots
 
 
 def match_path(section: PathSection, resolver: FieldPathResolver) -> tuple[FieldPath | None, bool]:

@@ -1,4 +1,4 @@
-"""Read translated pages, and the English pages that they were translated from, from disk."""
+"""Read translated pages, and the source pages that they were translated from, from disk."""
 
 from __future__ import annotations
 
@@ -40,7 +40,7 @@ class HarvestedPage(NamedTuple):
 def load_pages(
     paths: Iterable[Path], source_paths: Sequence[Path], index: ApiIndex, *, documents: Collection[Path] = ()
 ) -> Iterator[HarvestedPage]:
-    """Read translated pages, and give each description its English from a comment or else from `source_paths`.
+    """Read translated pages, and give each description its source from a comment or else from `source_paths`.
 
     `documents` are the resolved paths of the files that belong to OpenAPI documents, which are skipped.
 
@@ -49,20 +49,31 @@ def load_pages(
     """
     files = [(name, file) for name, file in _find_files(paths) if file.resolve() not in documents]
     source_files = [(name, file) for name, file in _find_files(source_paths) if file.resolve() not in documents]
-    # The English of each description, by file name. Several pages can describe the same type.
-    sources: dict[_Place, dict[str, str]] = {}
-    for name, file in source_files:
-        # Translated CRDs share a folder with their originals.
-        for text in _load(name, file, index).texts if original_file_name(file.name) == file.name else ():
-            if _locate(text) and text.text:
-                sources.setdefault(_locate(text), {}).setdefault(file.name, text.text)
+    sources = _index_source_texts(source_files, index)
     if source_paths and not documents and not any(isinstance(place, MessagePath) for place in sources):
         message = "no description of this API was found; --source-pages needs the originals of the pages"
         raise ConfigError(message, where=str(source_paths[0]))
     for name, file in files:
         page = _load(name, file, index)
-        texts = [replace(t, english=t.english or _choose_source(sources.get(_locate(t), {}), file)) for t in page.texts]
+        texts = []
+        for text in page.texts:
+            original = text.english or _choose_source(sources.get(_locate(text), {}), file)
+            texts.append(replace(text, english=original))
         yield _identify(page._replace(texts=texts), file)
+
+
+def _index_source_texts(files: Iterable[tuple[str, Path]], index: ApiIndex) -> dict[_Place, dict[str, str]]:
+    """Return the source text of each place, by file name. Several pages can describe the same type."""
+    sources: dict[_Place, dict[str, str]] = {}
+    for name, file in files:
+        # Translated CRDs share a folder with their originals.
+        if original_file_name(file.name) != file.name:
+            continue
+        for description in _load(name, file, index).texts:
+            place = _locate(description)
+            if place and description.text:
+                sources.setdefault(place, {}).setdefault(file.name, description.text)
+    return sources
 
 
 def _locate(text: PageText) -> _Place:
@@ -86,10 +97,12 @@ def _identify(page: HarvestedPage, file: Path) -> HarvestedPage:
 
 
 def _choose_source(by_file: dict[str, str], file: Path) -> str:
-    """Prefer the English page of the same name. If the other pages disagree, the source is unknown."""
-    if own := by_file.get(original_file_name(file.name)):
-        return own
-    return next(iter(by_file.values())) if len(set(map(fingerprint, by_file.values()))) == 1 else ""
+    """Prefer the source page of the same name. If the other pages disagree, the source is unknown."""
+    if text := by_file.get(original_file_name(file.name)):
+        return text
+    texts = list(by_file.values())
+    all_agree = len(set(map(fingerprint, texts))) == 1
+    return texts[0] if all_agree else ""
 
 
 def _find_files(paths: Iterable[Path]) -> Iterator[tuple[str, Path]]:
@@ -106,10 +119,14 @@ def _find_files(paths: Iterable[Path]) -> Iterator[tuple[str, Path]]:
 def _load(name: str, file: Path, index: ApiIndex) -> HarvestedPage:
     content, file_problem = read_text(file)
     crd = file.with_name(original_file_name(file.name))
-    original = read_text(crd)[0] if crd != file and crd.is_file() else ""
+    original = ""
+    if crd != file and crd.is_file():
+        original, _ = read_text(crd)
     texts, problem = read_page(content.replace("\r\n", "\n").replace("\r", "\n"), file.name, index, original=original)
     # A section index is not expected to describe anything.
-    return HarvestedPage(name, texts, file_problem or ("" if file.name == "_index.md" else problem))
+    if file.name == "_index.md":
+        problem = ""
+    return HarvestedPage(name, texts, file_problem or problem)
 
 
 def read_text(file: Path) -> tuple[str, str]:

@@ -63,19 +63,22 @@ _MERGE_HINT = re.compile(
 
 def read_kubernetes_page(text: str, index: ApiIndex) -> Iterator[PageText]:
     """Yield the descriptions on a page, with the English from its comments. The front matter may be invalid YAML."""
-    match = _FRONT_MATTER.match(text)
-    settings = dict(_SETTING.findall(match[1])) if match else {}
-    body = _STRAY_SETTING.sub("", text[match.end() :] if match else text)
+    front_matter = _FRONT_MATTER.match(text)
+    settings = dict(_SETTING.findall(front_matter[1])) if front_matter else {}
+    body = _STRAY_SETTING.sub("", text[front_matter.end() :] if front_matter else text)
     if is_html(body) or not any(map(_FIELD_LINE.match, body.split("\n"))):
         yield from _PageReader(settings, index).read(body)
         return
     # The list layout is read twice: first its comments, for the English, and then the rest.
-    english: dict[tuple[str, Path | None], dict[str, None]] = {}
+    comments: dict[tuple[str, Path | None], list[str]] = {}
     if "<!--" in body:
-        for each in _PageReader(settings, index).read(_flatten_fields(_rebuild_english_page(body))):
-            english.setdefault((each.label, each.path), {})[each.text] = None
-    for each in _PageReader(settings, index).read(_flatten_fields(_COMMENT.sub("", body))):
-        yield replace(each, english="\n\n".join(english.get((each.label, each.path), ())).strip())
+        english_page = _flatten_fields(_rebuild_english_page(body))
+        for comment in _PageReader(settings, index).read(english_page):
+            comments.setdefault((comment.label, comment.path), []).append(comment.text)
+    translated_page = _flatten_fields(_COMMENT.sub("", body))
+    for description in _PageReader(settings, index).read(translated_page):
+        distinct_comments = dict.fromkeys(comments.get((description.label, description.path), ()))
+        yield replace(description, english="\n\n".join(distinct_comments).strip())
 
 
 def _rebuild_english_page(body: str) -> str:
@@ -134,7 +137,7 @@ class _PageReader:
                 self._enter_section(element)
             elif element.tag == "table" and (rows := list(self._read_table(element))):
                 yield from (*self._flush_intro(), *rows)
-            elif element.tag in {"ul", "ol"} and any(map(self._find_field_name, element)):
+            elif self._is_field_list(element):
                 fields = self._read_list(element, self._intro)
                 yield from (*self._flush_intro(), *fields)
             elif element.tag == "hr":
@@ -156,20 +159,24 @@ class _PageReader:
         match = _ID.search(text)
         title = _ID.sub("", text).strip()
         name = (match[1] if match else heading.get("id")) or title
-        self._type, self._operation = self._find_type(name) or self._find_type(title), None
-        self._other_name = (
-            name if self._type is None and _NAME.fullmatch(name) and not _OTHER_SECTION.fullmatch(name) else ""
-        )
+        self._type = self._find_type(name) or self._find_type(title)
+        self._operation = None
+        self._other_name = ""
         if self._type is not None:
             self._kind = self._kind or name
+        elif _NAME.fullmatch(name) and not _OTHER_SECTION.fullmatch(name):
+            self._other_name = name
 
     def _read_paragraph(self, element: HtmlElement) -> None:
         text = " ".join(element.text_content().split())
         if request := REQUEST.fullmatch(text):
             self._operation = self._index.find_operation(request[1], request[2])
-            self._type, self._other_name, self._intro = None, "" if self._operation else text, []
+            self._type = None
+            self._other_name = "" if self._operation else text
+            self._intro = []
         elif match := IMPORT.fullmatch(text):
-            self._import, self._intro = match[1], []
+            self._import = match[1]
+            self._intro = []
             self._type = self._find_type(self._kind)
         elif not _API_VERSION.fullmatch(text):
             self._intro.append(element)
@@ -177,10 +184,12 @@ class _PageReader:
     def _flush_intro(self) -> Iterator[PageText]:
         """Yield the text below a heading as the description of its type or shared parameter."""
         intro, self._intro = self._intro, []
-        text, english = _extract_description(intro), "\n\n".join(filter(None, map(extract_comments, intro)))
+        text = _extract_description(intro)
+        english = "\n\n".join(filter(None, map(extract_comments, intro)))
         if self._type is not None:
             yield PageText(label=self._type.short_name, path=Path(owner=self._type.name), text=text, english=english)
-        elif text and _NAME.fullmatch(name := self._other_name):
+        elif text and _NAME.fullmatch(self._other_name):
+            name = self._other_name
             yield PageText(label=name, path=self._index.find_parameter(name), text=text, english=english)
 
     def _resolve(self, name: str) -> tuple[str, Path | None]:
@@ -190,7 +199,7 @@ class _PageReader:
         if self._type is None:
             return f"{self._other_name}.{name}".strip("."), None
         field = self._index.find_field(self._type, name)
-        return f"{self._type.short_name}.{name}", field[0] if field else None
+        return f"{self._type.short_name}.{name}", field.path if field else None
 
     def _read_table(self, table: HtmlElement) -> Iterator[PageText]:
         for number, row in enumerate(table.iter("tr")):
@@ -198,23 +207,36 @@ class _PageReader:
             if len(cells) <= 1:
                 continue
             code = cells[0].find(".//code")
-            name = _NAME.match(extract_text(iter_nodes(cells[0] if code is None else code)).lstrip("*"))
-            label, path = self._resolve(name[0]) if name else ("", None)
+            name_element = cells[0] if code is None else code
+            name = _NAME.match(extract_text(iter_nodes(name_element)).lstrip("*"))
+            if not name:
+                continue
+            label, path = self._resolve(name[0])
             # The first row may be a header that uses ordinary cells.
-            if name and (path or number or code is not None):
+            is_header = number == 0 and not path and code is None
+            if not is_header:
                 text = _extract_description(list(iter_nodes(cells[-1])))
                 yield PageText(label=label, path=path, text=text, english=extract_comments(cells[-1]))
 
     def _find_field_name(self, item: HtmlElement) -> str:
         """Return the bold name that starts a list item, unless the item is an ordinary bullet."""
         bold = item.find(".//strong") if item.tag == "li" else None
-        name = "" if bold is None else str(bold.text_content()).strip()
-        if bold is None or not _NAME.fullmatch(name) or not item.text_content().lstrip().startswith(name):
+        if bold is None:
+            return ""
+        name = str(bold.text_content()).strip()
+        if not _NAME.fullmatch(name) or not item.text_content().lstrip().startswith(name):
+            return ""
+        # A nested field has a dotted name, so a nested item without one is a bullet of a description.
+        if "." not in name and item.getparent().getparent().tag == "li":
             return ""
         has_type = (bold.tail or "").lstrip().startswith(("(", "（"))
-        # A nested field has a dotted name, so a nested item without one is a bullet of a description.
-        is_nested = "." not in name and item.getparent().getparent().tag == "li"
-        return name if not is_nested and (has_type or self._resolve(name)[1]) else ""
+        if has_type:
+            return name
+        _, path = self._resolve(name)
+        return name if path else ""
+
+    def _is_field_list(self, node: Node) -> bool:
+        return not isinstance(node, str) and node.tag in {"ul", "ol"} and any(map(self._find_field_name, node))
 
     def _read_list(self, items: HtmlElement, prose: list[Node]) -> list[PageText]:
         """Return the descriptions of the fields in a list. Ordinary bullets among them are added to `prose`."""
@@ -228,23 +250,22 @@ class _PageReader:
 
     def _read_field(self, name: str, item: HtmlElement) -> Iterator[PageText]:
         """Yield the description of a field, then that of its inline type, then those of its nested fields."""
-        own: list[Node] = []
-        of_type: list[Node] = []
+        field_nodes: list[Node] = []
+        type_nodes: list[Node] = []
         type_name = ""
         nested: list[PageText] = []
         for node in _skip_title(item):
-            if not isinstance(node, str) and node.tag == "p" and (anchor := node.find("a[@name]")) is not None:
-                type_name = type_name or str(anchor.get("name"))
-            target = of_type if type_name else own
-            if not isinstance(node, str) and node.tag in {"ul", "ol"} and any(map(self._find_field_name, node)):
+            type_name = type_name or _read_type_anchor(node)
+            target = type_nodes if type_name else field_nodes
+            if self._is_field_list(node):
                 nested += self._read_list(node, target)
             else:
                 target.append(node)
         label, path = self._resolve(name)
-        text = _strip_merge_hints(extract_text(own))
-        type_text = extract_text(of_type)
+        text = _strip_merge_hints(extract_text(field_nodes))
+        type_text = extract_text(type_nodes)
         field = self._index.find_field(self._type, name) if self._type else None
-        type_ = self._index.resolve(field[1]) if field else None
+        type_ = self._index.resolve(field.type) if field else None
         # A type without a link is inline, and some pages drop the anchor before its description.
         if type_ and not type_name and item.find("p/a[@href]") is None:
             text, type_text = _split_type_description(text, type_.short_name)
@@ -261,11 +282,9 @@ class _PageReader:
 def _iter_blocks(parent: HtmlElement) -> Iterator[HtmlElement]:
     """Yield the block elements and comments of a page, however they are wrapped."""
     for child in parent:
-        if (
-            not isinstance(child.tag, str)
-            or child.tag in _BLOCKS
-            or (child.tag == "details" and "draft" in child.classes)
-        ):
+        is_comment = not isinstance(child.tag, str)
+        is_draft = child.tag == "details" and "draft" in child.classes
+        if is_comment or is_draft or child.tag in _BLOCKS:
             yield child
         elif not is_skipped(child):
             yield from _iter_blocks(child)
@@ -273,14 +292,25 @@ def _iter_blocks(parent: HtmlElement) -> Iterator[HtmlElement]:
 
 def _extract_description(nodes: list[Node]) -> str:
     """Return the text of some nodes, unless an Apiglot export labels it as an unreviewed draft."""
-    folds = (fold for node in nodes if not isinstance(node, str) for fold in node.iter("details"))
-    return "" if any("draft" in fold.classes for fold in folds) else extract_text(nodes)
+    for node in nodes:
+        if not isinstance(node, str) and any("draft" in fold.classes for fold in node.iter("details")):
+            return ""
+    return extract_text(nodes)
+
+
+def _read_type_anchor(node: Node) -> str:
+    """Return `Timer` for a paragraph with `<a name="Timer">`, and "" for any other node."""
+    if isinstance(node, str) or node.tag != "p":
+        return ""
+    anchor = node.find("a[@name]")
+    return "" if anchor is None else str(anchor.get("name"))
 
 
 def _skip_title(item: HtmlElement) -> list[Node]:
     """Return the content of a field's list item after its first line, which has the name and type."""
     nodes = list(iter_nodes(item))
     if item[0].tag == "p":
+        # Unwrap the first paragraph, which is the second node.
         nodes = [*iter_nodes(item[0]), *nodes[2:]]
     for position, node in enumerate(nodes[1:], 1):
         if isinstance(node, str) and "\n" in node:

@@ -34,17 +34,19 @@ def read_page(text: str, file: str, index: ApiIndex, *, original: str = "") -> t
         try:
             definition = next(_parse_yaml(original), {})
             # The name of a `doc-ru-` file identifies one CRD. Any other file can have several whole ones.
-            count = None if original_file_name(file) == file else 1
-            found: list[PageText] = []
-            for translated in islice(_parse_yaml(text), count):
-                found += _read_crd(translated, file, definition, index)
+            max_documents = None if original_file_name(file) == file else 1
+            descriptions: list[PageText] = []
+            for translated in islice(_parse_yaml(text), max_documents):
+                descriptions += _read_crd(translated, file, definition, index)
         except SourceError as error:
             return [], f"line {error.where.rpartition(':')[2]}: {error.message}"
     elif _MARKED_UP.search(text):
-        found = list(read_kubernetes_page(text, index))
+        descriptions = list(read_kubernetes_page(text, index))
     else:
-        found = list(read_print_view(text, index))
-    return found, "" if any(each.text for each in found) else "no description of a type, field or parameter was found"
+        descriptions = list(read_print_view(text, index))
+    if not any(description.text for description in descriptions):
+        return descriptions, "no description of a type, field or parameter was found"
+    return descriptions, ""
 
 
 def _parse_yaml(text: str) -> Iterator[dict[str, Any]]:
@@ -63,20 +65,23 @@ def _read_crd(translated: dict[str, Any], file: str, definition: Any, index: Api
     """Yield the descriptions of a translated CRD; `definition` is the original, or empty."""
     spec = _mapping(_mapping(definition).get("spec")) or _mapping(translated.get("spec"))
     plural = _mapping(spec.get("names")).get("plural") or original_file_name(file).partition(".")[0]
-    for version in _mapping(translated.get("spec")).get("versions") or ():
-        name = str(_mapping(version).get("name", ""))
+    versions = _mapping(translated.get("spec")).get("versions") or ()
+    for version in map(_mapping, versions):
+        name = str(version.get("name", ""))
         root = index.find_custom_resource(str(spec.get("group", "")), name, str(plural))
-        schema = _mapping(_mapping(_mapping(version).get("schema")).get("openAPIV3Schema"))
+        schema = _mapping(_mapping(version.get("schema")).get("openAPIV3Schema"))
         trail = (root.name,) if root else ()
         if text := _description(schema):
             path = Path(owner=root.name) if root else None
             yield PageText(label=f"{plural} {name}", path=path, text=text, trail=trail)
         yield from _read_properties(schema, root, "", index, trail)
-        yield from _read_columns(_mapping(version).get("additionalPrinterColumns"), root)
+        yield from _read_columns(version.get("additionalPrinterColumns"), root)
 
 
 def _read_columns(columns: Any, root: Definition | None) -> Iterator[PageText]:
-    for column in map(_mapping, columns if isinstance(columns, list) else ()):
+    if not isinstance(columns, list):
+        return
+    for column in map(_mapping, columns):
         if text := _description(column):
             path = Path(owner=root.name, part=f"column.{column.get('name')}") if root else None
             yield PageText(label=f"column {column.get('name')}", path=path, text=text)
@@ -89,18 +94,18 @@ def _read_properties(
     for name, value in _mapping(schema.get("properties")).items():
         field = _mapping(value)
         dotted = f"{parent}.{name}".strip(".")
-        found = index.find_field(root, dotted) if root else None
-        path = found[0] if found else None
-        own = (*trail, "properties", str(name))
+        resolved = index.find_field(root, dotted) if root else None
+        path = resolved.path if resolved else None
+        field_trail = (*trail, "properties", str(name))
         if text := _description(field):
-            yield PageText(label=dotted, path=path, text=text, trail=own)
+            yield PageText(label=dotted, path=path, text=text, trail=field_trail)
         key = "items" if _mapping(field.get("items")) else "additionalProperties"
-        inner = _mapping(field.get(key))
-        if text := _description(inner):
-            part = index.locate_items(*found) if found else None
-            yield PageText(label=f"{dotted}, each item", path=part, text=text, trail=(*own, key))
-        yield from _read_properties(field, root, dotted, index, own)
-        yield from _read_properties(inner, root, dotted, index, (*own, key))
+        items = _mapping(field.get(key))
+        if text := _description(items):
+            items_path = index.locate_items(resolved.path, resolved.type) if resolved else None
+            yield PageText(label=f"{dotted}, each item", path=items_path, text=text, trail=(*field_trail, key))
+        yield from _read_properties(field, root, dotted, index, field_trail)
+        yield from _read_properties(items, root, dotted, index, (*field_trail, key))
 
 
 def _description(schema: dict[str, Any]) -> str:

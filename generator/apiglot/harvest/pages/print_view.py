@@ -17,6 +17,7 @@ from __future__ import annotations
 
 import re
 from collections.abc import Iterable, Iterator
+from itertools import pairwise, takewhile
 from typing import NamedTuple
 
 from apiglot.harvest.api_index import IMPORT, REQUEST, ApiIndex, PageText
@@ -27,6 +28,8 @@ from apiglot.model.api import Definition, Operation
 _OTHER_HEADING = re.compile(r"`?(?:get|put|post|patch|delete|head|options)`? [A-Z][\w ]*|[\d.]+ - [A-Z]\w+")
 # A row of the responses, which follow the parameters: `| 200 | OK |`, `200OKLantern`.
 _STATUS = re.compile(r"(?:\| *)?[1-5]\d\d(?!\d)")
+# A name of several words, such as `LampSpec`.
+_TYPE_HEADING = re.compile(r"[A-Z]+[a-z0-9]+[A-Z][A-Za-z0-9]*")
 _TABLE_RULE = re.compile(r"\|[-| :]+")
 _TYPE = r"(?:string|integer|number|boolean|object|array|[A-Z][A-Za-z0-9]*)(?: (?:array|map))*"
 # The first line of a row: `shade`, `| spec * LampSpec |`, `watts integer\tDie Leistung.` A star means required.
@@ -66,7 +69,9 @@ def _split_sections(lines: Iterable[str], index: ApiIndex) -> list[_Section]:
         name = line.strip().strip("`")
         subject: Definition | Operation | None = None
         if match := IMPORT.fullmatch(name):
-            go_import, kind, in_section = match[1], "", False
+            go_import = match[1]
+            kind = ""
+            in_section = False
             continue
         if request := REQUEST.fullmatch(name):
             subject = index.find_operation(request[1], request[2])
@@ -78,9 +83,8 @@ def _split_sections(lines: Iterable[str], index: ApiIndex) -> list[_Section]:
             kind = kind or name
         if subject is not None:
             sections.append(_Section(subject, []))
-        if subject is not None or request or _OTHER_HEADING.fullmatch(name):
-            in_section = subject is not None
-        elif in_section and _is_unknown_type(name, sections[-1]):
+            in_section = True
+        elif in_section and _ends_section(name, sections[-1]):
             in_section = False
         elif in_section:
             sections[-1].lines.append(line)
@@ -93,21 +97,27 @@ def _awaits_type(section: _Section) -> bool:
     return isinstance(section.subject, Definition) and row is not None and not row["cells"]
 
 
-def _is_unknown_type(line: str, section: _Section) -> bool:
-    """Return whether a line is the heading of a type that the API lacks, whose rows must not join this section."""
-    return bool(re.fullmatch(r"[A-Z]+[a-z0-9]+[A-Z][A-Za-z0-9]*", line)) and section.lines[-1:] == [""]
+def _ends_section(line: str, section: _Section) -> bool:
+    """Return whether a line is a heading without a subject in the API, whose rows must not join this section."""
+    if REQUEST.fullmatch(line) or _OTHER_HEADING.fullmatch(line):
+        return True
+    follows_blank_line = section.lines[-1:] == [""]
+    return follows_blank_line and bool(_TYPE_HEADING.fullmatch(line))
 
 
 def _find_field_rows(definition: Definition, lines: list[str]) -> dict[int, str]:
     """Map the first line of each row to its name. Rows of removed fields count, so they end the row above."""
     names = {field.name for field in definition.fields}
     rows = {}
-    for number, (line, following) in enumerate(zip(lines, [*lines[1:], ""], strict=False)):
+    for number, (line, following) in enumerate(pairwise([*lines, ""])):
         # A type on a line of its own, such as `string`, looks like a field name.
-        is_type = number - 1 in rows and not re.search(r"[\t|]", lines[number - 1]) and re.match(rf"{_TYPE}\b", line)
-        if not is_type and (row := _FIELD_ROW.fullmatch(line)):
+        follows_bare_name = number - 1 in rows and not re.search(r"[\t|]", lines[number - 1])
+        if follows_bare_name and re.match(rf"{_TYPE}\b", line):
+            continue
+        if row := _FIELD_ROW.fullmatch(line):
             has_type = row["cells"] or re.fullmatch(rf"{_TYPE}(?:\t.*)?", following)
-            if row["name"] in names or (has_type and row["name"][0].islower()):
+            looks_like_field = has_type and row["name"][0].islower()
+            if row["name"] in names or looks_like_field:
                 rows[number] = row["name"]
     return rows
 
@@ -121,20 +131,23 @@ def _read_fields(definition: Definition, lines: list[str], index: ApiIndex) -> I
         header = filled_lines[-1].split()
         intro = _drop_titles(intro, sum(line.split() == header for line in intro))
     # A tab means a table that was not recognized. Its rows are reported as missing.
-    intro = intro[: next((number for number, line in enumerate(intro) if "\t" in line.strip()), None)]
+    intro = list(takewhile(lambda line: "\t" not in line.strip(), intro))
     yield PageText(label=definition.short_name, path=Path(owner=definition.name), text=_join_lines(intro))
-    for (start, name), end in zip(rows.items(), [*rows, len(lines)][1:], strict=True):
+    for start, end in pairwise([*rows, len(lines)]):
+        name = rows[start]
         rest = lines[start + 1 : end]
         # The last row can be followed by the translated title of the next section.
-        row = "\n".join([lines[start], *(rest if end < len(lines) else _drop_titles(rest, 1))]).strip("|\n")
+        if end == len(lines):
+            rest = _drop_titles(rest, 1)
+        row = "\n".join([lines[start], *rest]).strip("|\n")
         separator = _FIRST_CELL_END.search(row) or _TYPE_THEN_TEXT.search(row)
         field = index.find_field(definition, name)
         text = _join_lines([row[separator.end() :]]) if separator else ""
-        yield PageText(label=f"{definition.short_name}.{name}", path=field[0] if field else None, text=text)
+        yield PageText(label=f"{definition.short_name}.{name}", path=field.path if field else None, text=text)
 
 
 def _read_parameters(operation: Operation, lines: list[str], index: ApiIndex) -> Iterator[PageText]:
-    lines = lines[: next((number for number, line in enumerate(lines) if _STATUS.match(line)), None)]
+    lines = list(takewhile(lambda line: not _STATUS.match(line), lines))
     names = [*index.parameter_names(operation), "body"]
     known = "|".join(map(re.escape, sorted(names, key=len, reverse=True)))
     # The name and the text of `| pretty | string | Text |`. Without separators, as in `prettystringText`, only a known
@@ -143,12 +156,13 @@ def _read_parameters(operation: Operation, lines: list[str], index: ApiIndex) ->
     rows = {number: match for number, line in enumerate(lines) if (match := pattern.match(line))}
     header = lines[min(rows) - 1] if rows else ""
     texts = dict.fromkeys(names, "")
-    for (start, match), end in zip(rows.items(), [*rows, len(lines)][1:], strict=True):
+    for start, end in pairwise([*rows, len(lines)]):
         rest = lines[start + 1 : end]
         # The last row of a table is followed by the title and the header row of the next one.
-        texts[match[1]] = _join_lines(
-            [match[2], *(_drop_titles(rest, 2) if header in rest or end == len(lines) else rest)]
-        )
+        if header in rest or end == len(lines):
+            rest = _drop_titles(rest, 2)
+        name, first_line = rows[start].groups()
+        texts[name] = _join_lines([first_line, *rest])
     for name, text in texts.items():
         yield PageText(label=f"{operation.request} {name}", path=index.find_parameter(name, operation), text=text)
 
@@ -159,7 +173,9 @@ def _drop_titles(lines: list[str], count: int) -> list[str]:
     for _ in range(count):
         while kept and not kept[-1].strip():
             kept.pop()
-        last = kept[-1] if kept else "."
+        if not kept:
+            break
+        last = kept[-1]
         if last.startswith("|") or (len(last) < _MAX_TITLE_LENGTH and not last.endswith(_SENTENCE_ENDINGS)):
             kept.pop()
     return kept
