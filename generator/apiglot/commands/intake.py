@@ -22,7 +22,7 @@ class Intake(Record, frozen=True, kw_only=True):
     imported: Import | None
     """None if there was no source to import."""
     update: Update | None
-    """None in an English-only project without catalogs."""
+    """None in a project with one language and no catalogs."""
     generated: Mapping[str, Plan]
     """The changed pages, by output directory."""
     backlogs: tuple[Backlog, ...]
@@ -38,11 +38,15 @@ class Intake(Record, frozen=True, kw_only=True):
 def needs_update_first(project: ProjectState) -> bool:
     """Return whether the catalogs have to catch up with the present model before an import replaces it.
 
-    Older msgids can only be migrated with the descriptions that they came from, and only POT files tell which English
+    Older msgids can only be migrated with the descriptions that they came from, and only POT files tell which msgid
     a changed message had.
 
     Raises:
         CatalogError: A catalog cannot be read, so the update after an import would fail.
     """
     pots = project.languages.catalogs.readable().pots
-    return bool(project.languages.targets and project.imported.sources) and not any(map(has_joined_quotes, pots))
+    if not project.languages.targets or not project.imported.sources:
+        return False
+    # Format 3 changed the msgids of quoted text.
+    has_pot_since_format_3 = any(map(has_joined_quotes, pots))
+    return not has_pot_since_format_3

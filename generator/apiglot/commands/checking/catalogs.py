@@ -27,7 +27,7 @@ from apiglot.i18n.checks.reuse import Hits, Recall, select_shared_inputs
 from apiglot.i18n.extraction.messages import unused_splits
 from apiglot.i18n.extraction.texts import ARCHIVE
 from apiglot.i18n.merging.supplied import is_unedited_copy
-from apiglot.i18n.po.entries import Catalog
+from apiglot.i18n.po.entries import Catalog, MessageKey
 from apiglot.i18n.po.updating import is_wrapped
 from apiglot.i18n.review.drafts import find_errors
 from apiglot.output import format_list
@@ -45,7 +45,7 @@ def check_catalogs(project: ProjectState) -> Iterator[Finding]:
     yield from check_locale_folders(project)
     if not errors and project.languages.uses_catalogs:
         drift = report_drift(plan_update(project).plan, project, "", "catalog")
-        # No page depends on the list while the PO files have their comments.
+        # No page depends on the list of model-written entries while the PO files have their comments.
         yield from (finding for finding in drift if not finding.file.endswith(MODEL_WRITTEN_FILE))
         yield from check_merges(project.root, project.languages.catalogs)
         yield from _check_wrapping(project.languages.catalogs)
@@ -120,8 +120,10 @@ def _lower_for_copies(
 def _check_shared(project: ProjectState, context: CheckContext) -> Iterator[Finding]:
     """Report the errors of the shared translations in use. They are warnings, since another project has to fix them."""
     languages, locale = project.languages, context.locale
-    own = {entry.key for catalog in languages.catalogs.of(locale) for entry in catalog.entries if entry.is_published}
-    in_use = {key: text for key, text in languages.shared(locale).texts.items() if key not in own}
+    overridden: set[MessageKey] = set()
+    for catalog in languages.catalogs.of(locale):
+        overridden.update(entry.key for entry in catalog.entries if entry.is_published)
+    in_use = {key: text for key, text in languages.shared(locale).texts.items() if key not in overridden}
     if not in_use:
         return
     messages = {message.key: message for message in languages.messages}
@@ -139,12 +141,11 @@ def _check_user_pages(
     """Check the translated pages that the project's authors wrote."""
     if context.locale == project.config.source_locale:
         return
-    docs, word = project.config.paths.docs, project.languages.translations(context.locale).ui
+    docs, translate_label = project.config.paths.docs, project.languages.translations(context.locale).ui
     for path, content in pages.items():
         if not is_generated_page(content) and not is_partial(path.removeprefix(f"{docs}/")):
-            english = (
-                project.root / docs / project.config.source_locale / path.removeprefix(f"{docs}/{context.locale}/")
-            )
-            source = english.read_text(encoding="utf-8", errors="replace") if english.is_file() else ""
+            name = path.removeprefix(f"{docs}/{context.locale}/")
+            original = project.root / docs / project.config.source_locale / name
+            source = original.read_text(encoding="utf-8", errors="replace") if original.is_file() else ""
             page = WrittenPage(where=path, text=content.decode(errors="replace"), english=source)
-            yield from check_written_page(page, context, word, recall)
+            yield from check_written_page(page, context, translate_label, recall)

@@ -37,8 +37,10 @@ def check_merges(root: Path, stored: Catalogs) -> Iterator[Finding]:
     contents = dict(stored.contents)
     # `git commit -a` gives its hooks another index than the one that we would read.
     if "GIT_INDEX_FILE" not in os.environ:
-        contents |= read_versions(root, "", catalogs)
-    mixed = {(each.file, each.repaired.key): each for each in find_mixed_entries(root, contents)}
+        contents |= read_versions(root, "", catalogs)  # The staged versions.
+    mixed = {
+        (mixed_entry.file, mixed_entry.repaired.key): mixed_entry for mixed_entry in find_mixed_entries(root, contents)
+    }
     for file, repaired, originals in mixed.values():
         advice = CHECKS[_CHECK].message.format(mistake=_MISPLACED if originals else _UNAPPROVED)
         entry = catalogs[file].by_key.get(repaired.key, repaired)

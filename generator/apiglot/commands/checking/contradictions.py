@@ -43,10 +43,10 @@ def check_overlay_conflicts(file: WrittenFile, overlay: Overlay) -> Iterator[Fin
 
 
 def _is_description_in_set(file: WrittenFile, path: EntryPath) -> bool:
-    """A set of operations has names of its own for them, so the text of the file has no such path."""
+    """Return whether a path is an operation's description. A set of operations states it under another path."""
     if not isinstance(file.content, Resource):
         return False
-    described = filter(trim_operation_description, file.content.operations)
+    described = (operation for operation in file.content.operations if trim_operation_description(operation))
     return any(path == ("operations", operation.request, "description") for operation in described)
 
 
@@ -67,11 +67,12 @@ def _compare_values(part: SchemaPart) -> Iterator[tuple[EntryPath, str]]:
     schemas: list[Facts] = [part]
     while not schemas[-1].enum and schemas[-1].items:
         schemas.append(schemas[-1].items)
-    enum = [format_value(value) for value in schemas[-1].enum]
+    innermost = schemas[-1]
+    enum = [format_value(value) for value in innermost.enum]
     if not enum:
         return
     # "" and null often stand for an omitted field, so a description need not list them.
-    stated = [format_value(entry) for entry in schemas[-1].enum if entry.value not in ("", None)]
+    stated = [format_value(entry) for entry in innermost.enum if entry.value not in ("", None)]
     place = ("items",) * (len(schemas) - 1) + ("enum",)
 
     for schema in schemas:
@@ -82,9 +83,13 @@ def _compare_values(part: SchemaPart) -> Iterator[tuple[EntryPath, str]]:
                 yield place, f"{name} lists {', '.join(refused)}, but `enum` does not; correct one of them"
 
         # One item can cover several values, as in "`A` or `B`: ...", so any mention counts.
-        unlisted = [value for value in stated if not re.search(rf"(?<!\w){re.escape(value)}(?!\w)", schema.description)]
+        unlisted = [value for value in stated if not _has_word(schema.description, value)]
         if described and unlisted:
             yield place, f"`enum` has {', '.join(unlisted)}, but the description's list does not; correct one of them"
+
+
+def _has_word(text: str, word: str) -> bool:
+    return re.search(rf"(?<!\w){re.escape(word)}(?!\w)", text) is not None
 
 
 def _list_described_values(description: str) -> list[str]:
@@ -113,6 +118,8 @@ def _find_values_in_sentence(paragraph: str) -> list[str]:
 def _read_opening_value(item: str) -> str:
     """Return the value in "`File` changes it", "File: changes it" or "File". "Any other name" has none."""
     if item.startswith(tuple(_QUOTES)):
-        return item[1:].partition(item[0])[0].strip(_QUOTES)
+        opening_quote = item[0]
+        quoted, _, _ = item[1:].partition(opening_quote)
+        return quoted.strip(_QUOTES)
     opening = item.partition(": ")[0]
     return "" if " " in opening else opening.strip("*.,;")

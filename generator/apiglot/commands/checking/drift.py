@@ -55,10 +55,10 @@ def check_line_endings(project: ProjectState) -> Iterator[Finding]:
     files = read_tree(project.root, *folders, suffixes=(".yaml", ".po", ".pot", ".md"))
     windows_files = {path: content for path, content in files.items() if b"\r\n" in content}
     foreign = find_foreign_catalogs(project, windows_files) if windows_files else set()
-    if found := [path for path in windows_files if path not in foreign]:
+    if affected := [path for path in windows_files if path not in foreign]:
         advice = "give them `text=auto eol=lf` in .gitattributes, then run `git add --renormalize .`"
-        what = f"line endings are CRLF in {format_count(len(found), 'file')}; {advice}"
-        yield create_finding("lines-windows", found[0], what)
+        message = f"line endings are CRLF in {format_count(len(affected), 'file')}; {advice}"
+        yield create_finding("lines-windows", affected[0], message)
 
 
 def _relative_path(folder: str, path: str) -> str:
@@ -69,7 +69,10 @@ def _first_difference(before: bytes, after: bytes) -> tuple[int, tuple[str, ...]
     """The first line that differs, and a short unified diff."""
     old, new = (data.decode(errors="replace").splitlines() for data in (before, after))
     lines = list(difflib.unified_diff(old, new, "committed", "generated", lineterm="", n=0))
-    match = re.match(r"@@ -(\d+)", lines[2]) if len(lines) > 2 else None  # noqa: PLR2004 - two lines of file names
-    rest = len(lines) - _DIFF_LINES
-    cut = (f"... {format_count(rest, 'more line')}",) if rest > 0 else ()
-    return int(match[1]) if match else 1, (*lines[:_DIFF_LINES], *cut)
+    # The first hunk, such as `@@ -12,3 +12,4 @@`, follows two lines of file names.
+    hunk = re.match(r"@@ -(\d+)", lines[2]) if lines else None
+    first_line = int(hunk[1]) if hunk else 1
+    shown = lines[:_DIFF_LINES]
+    if omitted := lines[_DIFF_LINES:]:
+        shown.append(f"... {format_count(len(omitted), 'more line')}")
+    return first_line, tuple(shown)

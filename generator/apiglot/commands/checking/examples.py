@@ -49,7 +49,8 @@ class _ExampleValidator:
         self._filter = create_manifest_filter(project)
         self._written = self.published
         if project.internal.fields:  # The server knows them, although no page does.
-            self._written = Validator({each.name: each for each in resolve_idioms(project.api).definitions()})
+            all_types = resolve_idioms(project.api).definitions()
+            self._written = Validator({definition.name: definition for definition in all_types})
 
     def find_problems(self, text: str, resource: Resource) -> tuple[Problem, ...]:
         """Return the errors and unchecked rules of a manifest. The path of each is in the manifest as written."""
@@ -63,7 +64,7 @@ class _ExampleValidator:
     def _iter_hiding_problems(self, text: str, resource: Resource) -> Iterator[Problem]:
         """Yield the errors that a valid manifest has without its hidden fields, each at the field that it needs."""
         hidden = self._filter.list_hidden_paths(resource, text)
-        if not hidden or hidden == [()]:  # A hidden kind has no page.
+        if not hidden or hidden == [()]:  # The empty path is the kind itself, which then has no page.
             return
         shown = parse_manifest(self._filter.filter_text(resource, text))
         for error in self.published.validate(resource, shown).strict_errors:
@@ -74,7 +75,8 @@ class _ExampleValidator:
                 f"no page shows this example, because it is invalid without this hidden field ({error.message}); "
                 "show the field, or give an example that does not need it"
             )
-            yield Problem(path=(named or below or hidden)[0], keyword=_HIDDEN, message=message)
+            candidates = named or below or hidden
+            yield Problem(path=candidates[0], keyword=_HIDDEN, message=message)
 
 
 def check_examples(project: ProjectState) -> list[Finding]:
@@ -84,22 +86,22 @@ def check_examples(project: ProjectState) -> list[Finding]:
     pages = dict(Stems(project.api).pages(api))
     findings: list[Finding] = []
     # `watch_demand` records whether a validation needed the CEL library while it was missing.
-    with watch_demand() as own:
+    with watch_demand() as written_demand:
         for overlay in project.overlays:
             if (overlay.file.example or overlay.file.examples) and overlay.page in pages:
                 findings += _check_overlay(overlay, pages[overlay.page], validator)
         findings += _check_sample_files(project, validator)
-    with watch_demand() as imported:
+    with watch_demand() as imported_demand:
         for stem, page in pages.items():
             if isinstance(page, Resource) and not page.example:
                 findings += _check_imported(page, f"{project.config.paths.model}/{stem}.yaml", validator)
         findings += check_rest_examples(project)
 
-    if own.is_unmet or imported.is_unmet:
+    if written_demand.is_unmet or imported_demand.is_unmet:
         # It has the severity that a wrong example would have.
         advice = f"examples were not checked against CEL rules and patterns: {explain_library_fault()}"
         findings.append(
-            create_finding("cel-missing", FILE_NAME, advice, severity="error" if own.is_unmet else "warning")
+            create_finding("cel-missing", FILE_NAME, advice, severity="error" if written_demand.is_unmet else "warning")
         )
     return findings
 
@@ -111,7 +113,8 @@ def check_written_examples(project: ProjectState, files: list[WrittenFile]) -> I
         return
     validator = _ExampleValidator(project)
     rest_types = {page.definitions[0].name for page in find_rest_pages(project.imported)}
-    rest_keys = {key for operation in project.imported.discovery if operation.is_rest for key in operation.parameters}
+    rest_operations = [operation for operation in project.imported.discovery if operation.is_rest]
+    rest_keys = {key for operation in rest_operations for key in operation.parameters}
     findings: list[Finding] = []
     for file in files:
         if isinstance(file.content, Page) and file.content.definitions[0].name in rest_types:
@@ -132,7 +135,7 @@ def _check_written_manifest(file: WrittenFile, validator: _ExampleValidator) -> 
     for problem in validator.find_problems(resource.example, resource):
         # A block scalar starts on the line below its key.
         line = file.find_line(("example",)) + _line_of(problem, resource.example)
-        yield _finding(problem, "example", file.where, line)
+        yield _report_problem(problem, "example", file.where, line)
 
 
 def _check_written_values(
@@ -147,7 +150,7 @@ def _check_written_values(
             continue
         result = validator.validate_value(type_, part, example.value)
         for problem in (*result.strict_errors, *result.unchecked):
-            yield _finding(problem, "example", file.where, file.find_line((*path, key)))
+            yield _report_problem(problem, "example", file.where, file.find_line((*path, key)))
 
 
 def _check_overlay(overlay: Overlay, page: Page, validator: _ExampleValidator) -> Iterator[Finding]:
@@ -156,7 +159,7 @@ def _check_overlay(overlay: Overlay, page: Page, validator: _ExampleValidator) -
         for problem in validator.find_problems(overlay.file.example, page):
             # A block scalar starts on the line below its key.
             line = lines["/example"] + _line_of(problem, overlay.file.example)
-            yield _finding(problem, "example", overlay.where, line)
+            yield _report_problem(problem, "example", overlay.where, line)
     targets = index_types(page.definitions)
     definitions = {definition.name: definition for definition in page.definitions}
     for address, example in overlay.file.examples.items():
@@ -165,21 +168,19 @@ def _check_overlay(overlay: Overlay, page: Page, validator: _ExampleValidator) -
             target = next((field for field in owner.fields if field.name == field_name), owner)
             result = validator.published.validate_value(target.type, target, example.value)
             for problem in (*result.strict_errors, *result.unchecked):
-                yield _finding(problem, address, overlay.where, lines[f"/examples/{escape_pointer(address)}"])
+                yield _report_problem(problem, address, overlay.where, lines[f"/examples/{escape_pointer(address)}"])
 
 
 def _check_sample_files(project: ProjectState, validator: _ExampleValidator) -> Iterator[Finding]:
     files = read_samples(project.root, project.config.examples, project.config.source_root)
     for name, error in files.errors.items():
-        line = error.where.removeprefix(f"{name}:")
-        message = error.message if line.isdigit() or line == name else str(error)
-        yield create_finding("example-invalid", name, message, line=int(line) if line.isdigit() else 1)
-    known = {(each.gvk.api_version, each.kind): each for each in project.whole.resources}
+        yield _report_unreadable_file(name, error)
+    known = {(resource.gvk.api_version, resource.kind): resource for resource in project.whole.resources}
     for entry, samples in files.by_entry.items():
         # Kubebuilder's folder has only a Kustomization until the first sample is written.
         kinds = {(sample.api_version, sample.kind) for sample in samples if sample.kind != "Kustomization"}
         is_empty_folder = not kinds and (project.root / entry).is_dir()
-        if not (files.errors or is_empty_folder) and known.keys().isdisjoint(kinds):
+        if known.keys().isdisjoint(kinds) and not files.errors and not is_empty_folder:
             name = relative_path(entry) if project.reads_sources_directly else entry
             yield create_finding(
                 "example-unused", "apiglot.yml", f"examples: {name} has no manifest of this API", line=1
@@ -189,24 +190,36 @@ def _check_sample_files(project: ProjectState, validator: _ExampleValidator) -> 
         if key in known:
             for problem in validator.find_problems(sample.text, known[key]):
                 offset = _line_of(problem, sample.text) - 1 if sample.verbatim else 0
-                yield _finding(problem, sample.kind, sample.file, sample.line + offset)
+                yield _report_problem(problem, sample.kind, sample.file, sample.line + offset)
         elif similar := _find_similar_kind(sample, project.api):
             message = f"the model has no {' '.join(key)}; did you mean {similar.gvk}?"
             yield create_finding("example-unused", sample.file, message, line=sample.line)
 
 
+def _report_unreadable_file(name: str, error: SourceError) -> Finding:
+    """Turn an error into a finding. Its place is repeated in the message unless it is `name` or `name:LINE`."""
+    position = error.where.removeprefix(f"{name}:")
+    if position.isdigit():
+        return create_finding("example-invalid", name, error.message, line=int(position))
+    return create_finding("example-invalid", name, error.message if position == name else str(error), line=1)
+
+
 def _find_similar_kind(sample: SampleManifest, api: Api) -> Resource | None:
     """Sample directories also hold kinds of other APIs, so only a typo or another version is worth a warning."""
     group = sample.api_version.rpartition("/")[0]
-    kinds = {each.kind.lower(): each for each in reversed(api.resources) if each.group == group}
-    return next((kinds[name] for name in get_close_matches(sample.kind.lower(), kinds, cutoff=0.9)), None)
+    kinds: dict[str, Resource] = {}
+    for resource in api.resources:
+        if resource.group == group:
+            kinds.setdefault(resource.kind.lower(), resource)
+    matches = get_close_matches(sample.kind.lower(), kinds, cutoff=0.9)
+    return kinds[matches[0]] if matches else None
 
 
 def _check_imported(resource: Resource, file: str, validator: _ExampleValidator) -> Iterator[Finding]:
     """An invalid example in a source is only a warning, since the source may belong to someone else."""
     for _, text in source_examples(resource):
         for problem in validator.find_problems(text, resource):
-            yield _finding(problem, f"{resource.kind}: imported example", file, 1, check="example-unused")
+            yield _report_problem(problem, f"{resource.kind}: imported example", file, 1, check="example-unused")
 
 
 def _line_of(problem: Problem, text: str) -> int:
@@ -219,11 +232,12 @@ def _line_of(problem: Problem, text: str) -> int:
     return line
 
 
-def _finding(problem: Problem, subject: str, file: str, line: int, check: str = "example-invalid") -> Finding:
+def _report_problem(problem: Problem, subject: str, file: str, line: int, check: str = "example-invalid") -> Finding:
     message, half = problem.message, _MAX_MESSAGE_LENGTH // 2
     if problem.keyword == _HIDDEN:
         check = "example-unused"
     elif len(message) > _MAX_MESSAGE_LENGTH:
         message = f"{message[:half]} … {message[-half:]}"
-    advice = ": ".join(filter(None, (subject, ".".join(map(str, problem.path)), message)))
+    field_path = ".".join(map(str, problem.path))
+    advice = ": ".join(part for part in (subject, field_path, message) if part)
     return create_finding("example-unchecked" if problem.unchecked else check, file, advice, line=line)

@@ -19,7 +19,7 @@ def check_settings_and_examples(project: ProjectState, settings_file: str) -> li
     findings = [create_finding(check, FILE_NAME, advice) for check, advice in find_unused_settings(project)]
     findings += check_examples(project)
     if project.reads_sources_directly:
-        findings = [replace(each, file=_name_file(each.file, project, settings_file)) for each in findings]
+        findings = [replace(finding, file=_name_file(finding.file, project, settings_file)) for finding in findings]
     remaining = set(apply_ignores(findings, project.config.checks.ignore, {}, ()))
     return [finding for finding in findings if finding in remaining]
 

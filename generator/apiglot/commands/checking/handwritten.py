@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import re
-from collections.abc import Iterator, Mapping
+from collections.abc import Iterable, Iterator, Mapping
 
 from msgspec import UNSET
 from msgspec.structs import replace
@@ -60,14 +60,16 @@ def check_handwritten_files(project: ProjectState) -> Iterator[Finding]:
 
 def _check_resource(page: Resource, definitions: Mapping[str, Definition]) -> Iterator[tuple[EntryPath, str]]:
     for key, (pattern, advice) in _NAMES.items():
-        if not pattern.fullmatch(value := getattr(page, key)):
+        value = getattr(page, key)
+        if not pattern.fullmatch(value):
             yield (key,), f"an API server refuses the {key} {value!r}; write {advice}"
     for name in page.short_names:
         if not re.fullmatch(_LABEL, name):
             yield ("short_names",), f"an API server refuses the short name {name!r}; write it in lowercase"
 
     kind = page.definitions[0]
-    has_implied_fields = not {field.name for field in OBJECT_FIELDS}.isdisjoint(field.name for field in kind.fields)
+    field_names = {field.name for field in kind.fields}
+    has_implied_fields = any(field.name in field_names for field in OBJECT_FIELDS)
     if not (page.operations or has_implied_fields):
         message = "without `operations`, apiVersion, kind and metadata are not implied"
         yield ("kind",), f"{message}; add `operations: standard`, or `operations: none`"
@@ -87,7 +89,7 @@ def _may_have_path(kind: Definition, path: str, definitions: Mapping[str, Defini
         owner = definitions.get(type_.name) if isinstance(type_, Ref) else None
         if owner is None or not owner.fields or owner.preserve_unknown_fields:
             return not isinstance(type_, Scalar)
-        field = next((each for each in owner.fields if each.name == name), None)
+        field = next((field for field in owner.fields if field.name == name), None)
         if field is None:
             return False
         type_ = field.type
@@ -129,17 +131,29 @@ def _check_placeholders(project: ProjectState, files: list[WrittenFile]) -> Iter
         return
     paths = index_files(project.model_texts)
     built_in = compute_built_in_values(next(iter(resources.values())), "")
-    for path in (paths[stem] for stem in (*resources, OPERATION_SETS) if stem in paths):
-        text = project.model_texts[path]
-        if "{{" not in text:
+    for stem in (*resources, OPERATION_SETS):
+        if stem not in paths:
             continue
-        entries = index_entries(text)
-        names = {*built_in, *(entry[-1] for entry in entries if entry[-2:-1] == ("values",))}
-        sections = {line: entry[0] for entry, line in entries.items() if len(entry) == 1}
-        section = ""
-        for number, line in enumerate(text.split("\n")):
-            section = sections.get(number, section)
-            for name in _JINJA_VARIABLE.findall(line) if section in ("operations", "sets") else ():
-                if name in names:
-                    message = f"{{{{ {name} }}}} is not a placeholder; write <<{name}>>"
-                    yield create_finding(_CHECK, f"{project.config.paths.model}/{path}", message, line=number + 1)
+        for line, name in _find_jinja_variables(project.model_texts[paths[stem]], built_in):
+            message = f"{{{{ {name} }}}} is not a placeholder; write <<{name}>>"
+            yield create_finding(_CHECK, f"{project.config.paths.model}/{paths[stem]}", message, line=line)
+
+
+def _find_jinja_variables(text: str, built_in_names: Iterable[str]) -> Iterator[tuple[int, str]]:
+    """Yield the line and the name of each `{{ name }}` in a file's operations that is named like a placeholder."""
+    if "{{" not in text:
+        return
+    placeholders = set(built_in_names)
+    section_starts = {}
+    for path, index in index_entries(text).items():
+        match path:
+            case (top_level_key,):
+                section_starts[index] = top_level_key
+            case (*_, "values", name):
+                placeholders.add(name)
+
+    section = ""
+    for index, line in enumerate(text.split("\n")):
+        section = section_starts.get(index, section)
+        if section in ("operations", "sets"):
+            yield from ((index + 1, name) for name in _JINJA_VARIABLE.findall(line) if name in placeholders)

@@ -132,21 +132,27 @@ class _LocalePages:
         """Return why a link is broken, or "" if it is valid or external, or if `validation` tolerates it."""
         address, _, anchor = link.partition("#")
         target = unquote(address.partition("?")[0])
-        if target.startswith("/") or ":" in target.partition("/")[0]:
+        has_scheme = ":" in target.partition("/")[0]
+        if target.startswith("/") or has_scheme:
             return ""
         page = posixpath.normpath(posixpath.join(posixpath.dirname(path), target)) if target else path
         if page not in self._files and page != f"{self._locale}/{COVERAGE_PAGE}":
-            # MkDocs has a milder rule for a target without an extension. The second item is the default level.
-            rule = ("not_found", "warn") if posixpath.splitext(target)[1] else ("unrecognized_links", "info")
-            return "points to a missing page" if self._warns(*rule) else ""
-        if anchor and page in self._anchors and not self._has_anchor(page, anchor) and self._warns("anchors", "warn"):
+            # MkDocs has a milder rule for a target without an extension.
+            _, extension = posixpath.splitext(target)
+            if extension:
+                is_reported = self._warns("not_found", default="warn")
+            else:
+                is_reported = self._warns("unrecognized_links", default="info")
+            return "points to a missing page" if is_reported else ""
+        lacks_anchor = anchor and page in self._anchors and not self._has_anchor(page, anchor)
+        if lacks_anchor and self._warns("anchors", default="warn"):
             return "points to a missing anchor"
         return ""
 
     def _has_anchor(self, page: str, anchor: str) -> bool:
         """A page also forwards to the anchors of its subpages."""
-        subpages = (each for each in self._anchors if each.startswith(f"{page.removesuffix('.md')}/"))
-        return anchor in self._anchors[page] or any(anchor in self._anchors[each] for each in subpages)
+        subpages = (path for path in self._anchors if path.startswith(f"{page.removesuffix('.md')}/"))
+        return anchor in self._anchors[page] or any(anchor in self._anchors[path] for path in subpages)
 
     def _warns(self, rule: str, default: str) -> bool:
         """Return whether mkdocs.yml makes a rule a warning. MkDocs takes it in `validation` or `validation.links`."""

@@ -34,7 +34,8 @@ def check_locale_folders(project: ProjectState) -> Iterator[Finding]:
         locale = folder if rest else "<locale>"
         stem, _, suffix = path.rpartition("/")[2].rpartition(".")
         expected = layout.glossary_path(locale) if suffix == "csv" else layout.po_path(locale, stem)
-        if (where := f"{layout.folder}/{path}") != expected:
+        where = f"{layout.folder}/{path}"
+        if where != expected:
             yield create_finding("locale-unread", where, f"this file is not read; move its content to {expected}")
 
 
@@ -64,10 +65,11 @@ def find_foreign_catalogs(project: ProjectState, files: Mapping[str, bytes]) -> 
             unread.append(CatalogFile(path, locale, content))
 
     def find_keys(domain: str) -> list[MessageKey]:
-        return [key for pot in catalogs.pots if pot.domain == domain for key in pot.by_key]
+        pots = [pot for pot in catalogs.pots if pot.domain == domain]
+        return [key for pot in pots for key in pot.by_key]
 
-    own = select_own_files(unread, find_keys)
-    return {*catalogs.foreign, *(file.where for file in unread if file not in own)}
+    apiglot_files = select_own_files(unread, find_keys)
+    return {*catalogs.foreign, *(file.where for file in unread if file not in apiglot_files)}
 
 
 def _advise(folder: str, locales: tuple[str, ...]) -> str:

@@ -21,7 +21,8 @@ def check_mkdocs_config(project: ProjectState) -> Iterator[Finding]:
         return
     codes = set(project.config.locale_codes)
     configured = {path.name.split(".")[1] for path in project.root.glob("mkdocs.*.yml")}
-    for code in sorted(codes - configured) if needs_locale_configs(project) else ():
+    missing = codes - configured if needs_locale_configs(project) else set()
+    for code in sorted(missing):
         yield create_finding(
             "settings-apart", f"mkdocs.{code}.yml", "is missing, but apiglot.yml lists the locale; run `apiglot sync`"
         )
@@ -45,7 +46,7 @@ def needs_locale_configs(project: ProjectState) -> bool:
     overrides = (read_settings(project.root / f"mkdocs.{code}.yml") for code in project.config.locale_codes)
     return (
         project.config.site
-        and any("docs_dir" in each for each in overrides)
+        and any("docs_dir" in settings for settings in overrides)
         and "palette" not in read_settings(project.root / "mkdocs.yml").get("theme", ())
     )
 
@@ -88,7 +89,8 @@ def _read_switcher_locales(path: Path) -> set[str] | None:
     """Return the locales in `extra.alternate`, or None if the plugin fills it or the build will reject the file."""
     try:
         entries = read_settings(path)["extra"]["alternate"]
-        return {found[1] for entry in entries if (found := re.fullmatch(r"/([\w-]+)/", entry["link"]))}
+        matches = [re.fullmatch(r"/([\w-]+)/", entry["link"]) for entry in entries]  # `/pt-BR/`
+        return {match[1] for match in matches if match}
     except (LookupError, TypeError):
         return None
 

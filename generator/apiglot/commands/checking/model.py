@@ -18,8 +18,9 @@ from apiglot.kubernetes.stages.release import add_recognized_release
 from apiglot.kubernetes.stages.tables import format_release, load_tables
 from apiglot.model.jsonschema import FOLDER as SCHEMAS
 from apiglot.model.order import used_types
-from apiglot.model.overlays.baseline import FILE
-from apiglot.model.overlays.overlay import FOLDER, Content, index_targets, split_model
+from apiglot.model.overlays.baseline import FILE as BASELINE_FILE
+from apiglot.model.overlays.overlay import FOLDER as OVERLAYS
+from apiglot.model.overlays.overlay import Content, index_targets, split_model
 from apiglot.model.storage.files import index_files, split_into_files
 from apiglot.model.storage.yaml_reader import escape_pointer, index_lines
 from apiglot.model.suggestions import suggest_name, suggest_spelling
@@ -42,7 +43,8 @@ def check_sources(project: ProjectState) -> Iterator[Finding]:
     for name, reason in iter_unchecked_whole_sources(project):
         where = f"{project.config.paths.model}/api.yaml"
         yield create_finding("source-unchecked", where, f"the source {name} was not checked: {reason}")
-    if not list_tracked_sources(project).keys() - list_missing_sources(project).keys():
+    readable_sources = list_tracked_sources(project).keys() - list_missing_sources(project).keys()
+    if not readable_sources:
         return
     # Plan an import without writing it. If manual edits stop it, note them and plan again without them.
     edited: dict[str, str] = {}
@@ -63,31 +65,42 @@ def check_sources(project: ProjectState) -> Iterator[Finding]:
     if split_into_files(planned.api)["api"] == split_into_files(add_recognized_release(project.imported))["api"]:
         paths = [path for path in paths if path != index_files(project.model_texts).get("api")]
     # The schemas for editors change with Apiglot's releases, not with the sources.
-    changed = [f"{folder}/{path}" for path in paths if not path.startswith((FILE, BACKUP_FOLDER, FOLDER, SCHEMAS))]
+    not_from_sources = (BASELINE_FILE, BACKUP_FOLDER, OVERLAYS, SCHEMAS)
+    changed = [f"{folder}/{path}" for path in paths if not path.startswith(not_from_sources)]
     unedited = [where for where in changed if where not in edited]
     # The baseline holds what the sources said last, so it shows a change that hides behind a manual edit.
-    is_hidden = not unedited and FILE in paths
-    yield from (create_finding("source-changed", where) for where in (changed if is_hidden else unedited))
+    is_hidden = not unedited and BASELINE_FILE in paths
+    reported = changed if is_hidden else unedited
+    yield from (create_finding("source-changed", where) for where in reported)
 
 
 def _check_types(project: ProjectState) -> Iterator[Finding]:
     defined = {definition.name for definition in project.api.definitions()}
-    paths = index_files(project.model_texts)
     for stem, content in split_model(project.api).items():
+        is_imported = bool(getattr(content, "source", ""))
         for name in sorted(set(_referenced_types(content)) - defined):
-            # A source may well be of a newer Kubernetes release than the tables.
-            correction = "" if getattr(content, "source", "") else _correct_kubernetes_type(name)
-            if name in project.config.links or (not correction and _is_kubernetes_type(name, defined)):
+            if name in project.config.links:
                 continue
-            files = {each.where: each.text for each in project.overlays if each.page == stem and name in each.text}
-            if stem in paths:
-                files[f"{project.config.paths.model}/{paths[stem]}"] = project.model_texts[paths[stem]]
-            where, text = next(iter(files.items()), (project.config.paths.model, ""))
-            use = re.search(rf"type: .*{re.escape(name)}(?![\w.-])", text)
+            # A source may well be of a newer Kubernetes release than the tables.
+            correction = "" if is_imported else _correct_kubernetes_type(name)
+            if not correction and _is_kubernetes_type(name, defined):
+                continue
+            where, text = _find_referring_file(project, stem, name)
+            use = re.search(rf"type: .*{re.escape(name)}(?![\w.-])", text)  # `type: Lamp`, but not `type: LampSpec`
+            line = text.count("\n", 0, use.start()) + 1 if use else 0
             advice = correction or _suggest_type(name, defined)
             advice = advice or "; define or import it, or add it to `links` in apiglot.yml"
-            line = text.count("\n", 0, use.start()) + 1 if use else 0
             yield create_finding("type-undefined", where, f"the type {name} is not defined{advice}", line=line)
+
+
+def _find_referring_file(project: ProjectState, stem: str, type_name: str) -> tuple[str, str]:
+    """Return the path and the text of a page's overlay if that mentions a type, and otherwise of its model file."""
+    for overlay in project.overlays:
+        if overlay.page == stem and type_name in overlay.text:
+            return overlay.where, overlay.text
+    if path := index_files(project.model_texts).get(stem):
+        return f"{project.config.paths.model}/{path}", project.model_texts[path]
+    return project.config.paths.model, ""
 
 
 def _referenced_types(content: Content) -> Iterator[str]:
@@ -103,7 +116,7 @@ def _is_kubernetes_type(name: str, defined: set[str]) -> bool:
     """Return whether Kubernetes documents a type, unless it looks like a misspelled one of the model."""
     if not name.startswith(("io.k8s.api.", "io.k8s.apimachinery.")):
         return False
-    return name in load_tables().types or not get_close_matches(name, defined, 1, 0.98)
+    return name in load_tables().types or not get_close_matches(name, defined, n=1, cutoff=0.98)
 
 
 def _correct_kubernetes_type(name: str) -> str:
@@ -114,10 +127,11 @@ def _correct_kubernetes_type(name: str) -> str:
     if name in known or strip_version(name) in map(strip_version, known):
         return ""
     package, _, short_name = name.rpartition(".")
-    siblings = [each.rpartition(".")[2] for each in known if each.rpartition(".")[0] == package]
-    namesakes = [each for each in known if each.endswith(f".{short_name}")]
-    matches = [f"{package}.{each}" for each in get_close_matches(short_name, siblings, 1, 0.85)]
-    matches += get_close_matches(name, namesakes, 1, 0.95)
+    # The mistake is either in the last segment, or in the package.
+    siblings = [other.rpartition(".")[2] for other in known if other.rpartition(".")[0] == package]
+    namesakes = [other for other in known if other.endswith(f".{short_name}")]
+    matches = [f"{package}.{other}" for other in get_close_matches(short_name, siblings, n=1, cutoff=0.85)]
+    matches += get_close_matches(name, namesakes, n=1, cutoff=0.95)
     hint = suggest_spelling(name, matches)
     # The tables have all types of the API groups, but lack some of apimachinery, such as Duration.
     if hint or not (siblings and name.startswith("io.k8s.api.")):
@@ -128,15 +142,19 @@ def _correct_kubernetes_type(name: str) -> str:
 
 def _suggest_type(name: str, defined: set[str]) -> str:
     """Suggest a type with a similar last segment, because full names all look alike."""
-    short_names = get_close_matches(name.rpartition(".")[2], {each.rpartition(".")[2] for each in defined}, 1, 0.7)
-    candidates = [each for each in defined if each.rpartition(".")[2] in short_names]
-    return suggest_name(name, candidates) or (f"; did you mean {min(candidates)}?" if candidates else "")
+    short_names = {full_name: full_name.rpartition(".")[2] for full_name in defined}
+    closest = get_close_matches(name.rpartition(".")[2], set(short_names.values()), n=1, cutoff=0.7)
+    candidates = [full_name for full_name in defined if short_names[full_name] in closest]
+    fallback = f"; did you mean {min(candidates)}?" if candidates else ""
+    return suggest_name(name, candidates) or fallback
 
 
 def _check_overlays(project: ProjectState) -> Iterator[Finding]:
     """Report each text of an overlay whose source description differs from the one recorded in `based_on`."""
     contents = split_model(project.imported)
-    for overlay in (each for each in project.overlays if each.file.based_on):
+    for overlay in project.overlays:
+        if not overlay.file.based_on:
+            continue
         targets, lines = index_targets(contents[overlay.page]), index_lines(overlay.text)
         for key, previous in overlay.file.based_on.items():
             for target in targets.get(key, {}).values():

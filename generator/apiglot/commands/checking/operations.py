@@ -24,7 +24,8 @@ def check_operations(project: ProjectState) -> Iterator[Finding]:
     for stem, content in split_into_files(api).items():
         faults: list[tuple[Operation, str, str]] = []
         for operation in getattr(content, "operations", ()):
-            if has_imports and (content.source if isinstance(content, Resource) else operation.source):
+            source = content.source if isinstance(content, Resource) else operation.source
+            if has_imports and source:
                 continue
             faults += ((operation, *fault) for fault in find_operation_faults(operation, parameters))
             if operation.is_rest and operation.security:
@@ -39,12 +40,15 @@ def check_operations(project: ProjectState) -> Iterator[Finding]:
 
 def _list_schemes(api: Api, source_name: str) -> list[str]:
     sources = (*api.sources, api.own_source) if api.own_source else api.sources
-    source = next((each for each in sources if each.name == source_name), None)
+    source = next((source for source in sources if source.name == source_name), None)
     return [scheme.name for scheme in source.security_schemes] if source else []
 
 
 def _find_line(lines: Mapping[tuple[str, ...], int], operation: Operation, key: str) -> int:
     """Return the line of an operation's key, or of the shared key that it inherits, or else of the operation."""
-    own = ("operations", operation.request)
-    places = ((*own, key), (*own, "parameter_groups") if key == "parameters" else (*own, key), ("all", key), own)
-    return next(lines[place] for place in (*places, ("operations",)) if place in lines) + 1
+    entry = ("operations", operation.request)
+    places: list[tuple[str, ...]] = [(*entry, key)]
+    if key == "parameters":
+        places.append((*entry, "parameter_groups"))
+    places += [("all", key), entry, ("operations",)]
+    return next(lines[place] for place in places if place in lines) + 1

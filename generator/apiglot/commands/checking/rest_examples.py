@@ -14,7 +14,7 @@ from apiglot.document.rest.bodies.samples import BodySamples
 from apiglot.document.rest.bodies.value_examples import ValueExamples
 from apiglot.i18n.checks.finding import Finding, create_finding
 from apiglot.i18n.checks.suppression import apply_ignores
-from apiglot.model.api import Api, Body, Definition, Example, Field, Operation, Response
+from apiglot.model.api import Api, Body, Example, Operation, Response
 from apiglot.model.paths import Stems
 from apiglot.model.rest import find_rest_pages, has_rest_content
 from apiglot.model.storage.yaml_writer import format_scalar
@@ -80,25 +80,36 @@ def _find_mismatches(api: Api, stems: Stems) -> Iterator[_Mismatch]:
     definitions = {definition.name: definition for definition in api.definitions()}
     samples, values = BodySamples(definitions), ValueExamples(definitions)
     parameters = {parameter.key: parameter for parameter in api.parameters}
-    for operation in (each for each in api.discovery if each.is_rest):
+    for operation in api.discovery:
+        if not operation.is_rest:
+            continue
         if operation.body:
             yield from _check_payload(operation, operation.body, samples, values)
         for response in operation.responses:
             yield from _check_payload(operation, response, samples, values)
         # With `pop`, a shared parameter is reported only for its first operation.
-        for parameter in filter(None, (parameters.pop(key, None) for key in operation.parameters)):
+        for key in operation.parameters:
+            parameter = parameters.pop(key, None)
+            if parameter is None:
+                continue
             subject, entries = f"{operation.request}, parameter {parameter.name}", (("key", parameter.key),)
             for example, violation in values.find_wrong(parameter, is_text=True):
                 yield _Mismatch(subject, example, violation, operation.source, "parameters", entries)
 
+    yield from _check_types(api, stems, values)
+
+
+def _check_types(api: Api, stems: Stems, values: ValueExamples) -> Iterator[_Mismatch]:
     for page in find_rest_pages(api):
         for owner in page.definitions:
-            members: tuple[Definition | Field, ...] = (owner, *owner.fields)
-            for of in members:
-                subject = owner.display_name if of is owner else f"{owner.display_name}.{of.name}"
-                path = (("name", owner.name),) if of is owner else (("name", owner.name), ("name", of.name))
-                for example, violation in values.find_wrong(of):
-                    yield _Mismatch(subject, example, violation, page.source, stems.of(page), path)
+            type_entry = ("name", owner.name)
+            for example, violation in values.find_wrong(owner):
+                yield _Mismatch(owner.display_name, example, violation, page.source, stems.of(page), (type_entry,))
+            for field in owner.fields:
+                subject = f"{owner.display_name}.{field.name}"
+                field_entries = (type_entry, ("name", field.name))
+                for example, violation in values.find_wrong(field):
+                    yield _Mismatch(subject, example, violation, page.source, stems.of(page), field_entries)
 
 
 def _check_payload(
@@ -117,8 +128,11 @@ def _check_payload(
     # The examples of a named type are reported with that type.
     own_examples = list(payload.examples)
     for media in operation.list_content(payload):
-        own_examples += list_schema_examples(media.facts) if media.facts else ()
-    for sample in samples.list_examples(operation, payload) if own_examples else ():
+        if media.facts:
+            own_examples += list_schema_examples(media.facts)
+    if not own_examples:
+        return
+    for sample in samples.list_examples(operation, payload):
         if sample.violation and sample.example and sample.example in own_examples:
             yield _Mismatch(subject, sample.example, sample.violation, operation.source, "discovery", entries)
 
@@ -138,8 +152,11 @@ def _describe(mismatch: _Mismatch) -> str:
 
 def _find_line(lines: list[str], entries: tuple[tuple[str, str], ...]) -> int:
     """Return the line of the innermost entry that is found, without parsing the file again."""
-    found = 0
+    position = 0
     for key, value in entries:
         openings = {f"- {key}: {text}" for text in (value, format_scalar(value))}
-        found = next((index for index in range(found, len(lines)) if lines[index].lstrip() in openings), found)
-    return found + 1
+        for index in range(position, len(lines)):
+            if lines[index].lstrip() in openings:
+                position = index
+                break
+    return position + 1

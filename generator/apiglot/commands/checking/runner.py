@@ -51,14 +51,14 @@ def run_checks(
     # This only saves time. The checks that need a faulty input report it.
     with suppress(ApiglotError):
         generated.load_model()
-    found = (*_check_inputs(project, parts, generated), *_check_pages(project, parts, generated))
-    found += tuple(_explain_stale_pages(found))
+    findings = (*_check_inputs(project, parts, generated), *_check_pages(project, parts, generated))
+    findings += tuple(_explain_stale_pages(findings))
     ignores = project.config.checks.ignore
-    paths = {message.msgid: tuple(map(str, message.paths)) for message in project.languages.messages} if ignores else {}
-    # An ignore is unused only where everything was looked at.
-    return apply_ignores(
-        found, ignores, paths, CHECKS if set(parts) == set(PARTS) else {finding.check for finding in found}
-    )
+    messages = project.languages.messages if ignores else ()
+    paths = {message.msgid: tuple(map(str, message.paths)) for message in messages}
+    # An ignore can be reported as unused only if its check is known to have run.
+    completed_checks = CHECKS.keys() if set(parts) == set(PARTS) else {finding.check for finding in findings}
+    return apply_ignores(findings, ignores, paths, completed_checks)
 
 
 def _explain_stale_pages(findings: tuple[Finding, ...]) -> Iterator[Finding]:
@@ -90,7 +90,7 @@ def _check_pages(project: ProjectState, parts: tuple[CheckPart, ...], generated:
     if "pages" not in parts:
         return
     yield from check_templates(project)
-    # No page can be rendered with a broken catalog; where catalogs are looked at, that is a finding of theirs.
+    # No page can be rendered with a broken catalog; if the catalogs are checked too, they report it.
     if not project.languages.catalogs.errors or "catalogs" not in parts:
         locales = project.config.locale_codes
         if project.config.site:

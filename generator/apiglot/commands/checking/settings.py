@@ -18,28 +18,30 @@ def find_unused_settings(project: ProjectState) -> Iterator[tuple[str, str]]:
     """Yield (check id, message) for each setting that matches nothing in the model."""
     config = project.config
     yield from (("hide-unused", line) for line in find_unused_hide_rules(project))
-    groups, kinds = ({getattr(page, name) for page in project.api.resources} for name in ("group", "kind"))
-    known = {name for page in project.api.resources for name in kind_names(page.group, page.kind)}
+    groups = {page.group for page in project.api.resources}
+    kinds = {page.kind for page in project.api.resources}
+    names_of_kinds = {name for page in project.api.resources for name in kind_names(page.group, page.kind)}
     for name in config.featured_kinds:
-        if name not in known:
-            yield "setting-unused", f"featured_kinds: the model has no kind {name}{_suggest(name, known)}"
+        if name not in names_of_kinds:
+            yield "setting-unused", f"featured_kinds: the model has no kind {name}{_suggest(name, names_of_kinds)}"
     for group in config.groups:
         if group.name not in groups:
             yield "setting-unused", f"groups: the model has no group {group.name!r}{_suggest(group.name, groups)}"
-    # Names and addresses stand in the files as they are.
+    # Type names and URLs occur verbatim in the model's files.
     for target in sorted(config.links.keys() - _list_embedded_types(project)):
         if not any(target.encode() in content for content in project.model_files.values()):
             yield "setting-unused", f"links: {target} does not occur in the model; correct or remove the entry"
-    for what, kind in config.names.items():
+    for field, kind in config.names.items():
         if kind and kind not in kinds:
-            yield "setting-unused", f"object_references: {what}: the model has no kind {kind}{_suggest(kind, kinds)}"
+            yield "setting-unused", f"object_references: {field}: the model has no kind {kind}{_suggest(kind, kinds)}"
 
 
 def _list_embedded_types(project: ProjectState) -> set[str]:
     """Return the Kubernetes types that the kinds contain under names of their own."""
     if not any(map(is_built_in, project.config.links)):
         return set()
-    inline = {each.name: each for page in project.api.resources for each in page.definitions if each.heading}
+    definitions = (definition for page in project.api.resources for definition in page.definitions)
+    inline = {definition.name: definition for definition in definitions if definition.heading}
     return {*find_embedded_types(inline).values(), *project.visible.replaced.values()}
 
 
@@ -51,5 +53,6 @@ def find_unused_hide_rules(project: ProjectState) -> Iterator[str]:
     """Yield a message for each `hide` pattern that matches nothing."""
     known = (*iter_hideable_names(project.api), *iter_request_names(project.api)) if project.config.hide else ()
     for pattern in project.config.hide:
-        if not any(map(compile_globs((pattern,)), known)):
+        matches = compile_globs((pattern,))
+        if not any(matches(name) for name in known):
             yield f"hide: {pattern} matches nothing in the model{_suggest(pattern, known)}"

@@ -89,9 +89,9 @@ def _compare_with_sources(project: ProjectState) -> SourceStatus:
     if not key or status is None or status.key != key:
         from apiglot.commands.checking.model import check_sources  # noqa: PLC0415 - most builds do not need it
 
-        found = {finding.check for finding in check_sources(project)}
-        warning = _CHANGED if "source-changed" in found else ""
-        status = SourceStatus(key=key, warning=warning, is_edited="model-edited" in found)
+        failed_checks = {finding.check for finding in check_sources(project)}
+        warning = _CHANGED if "source-changed" in failed_checks else ""
+        status = SourceStatus(key=key, warning=warning, is_edited="model-edited" in failed_checks)
         write_entry(project.root, _ENTRY, status)
     return status
 

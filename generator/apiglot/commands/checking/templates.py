@@ -30,17 +30,21 @@ def check_templates(project: ProjectState) -> Iterator[Finding]:
     """Report project templates that override nothing and that no other template uses."""
     folder = project.config.paths.templates
     theme = _theme_folders(project)
-    own = read_tree(project.root / folder)
-    own = {
+    templates = read_tree(project.root / folder)
+    templates = {
         name: data
-        for name, data in own.items()
+        for name, data in templates.items()
         if not f"{folder}/{name}".startswith(theme) and not _is_housekeeping_file(name)
     }
     replaceable = list_builtin_templates()
-    unused = sorted(name for name in own.keys() - set(replaceable) if not is_built_in_template(name, own[name]))
-    used = _templates_in_use(own) if unused else frozenset()
-    for name in unused:
-        if used is not None and name not in used:
+    additional = sorted(
+        name for name in templates.keys() - set(replaceable) if not is_built_in_template(name, templates[name])
+    )
+    used = _templates_in_use(templates) if additional else frozenset()
+    if used is None:  # Any of them may be in use.
+        return
+    for name in additional:
+        if name not in used:
             advice = suggest_name(name, replaceable) or "; rename or delete it"
             yield create_finding(
                 "template-unused",
@@ -51,10 +55,10 @@ def check_templates(project: ProjectState) -> Iterator[Finding]:
 
 def _templates_in_use(templates: Mapping[str, bytes]) -> frozenset[str] | None:
     """Return the templates that others refer to, or None if a reference is computed at render time."""
-    found: set[str | None] = set()
+    references: set[str | None] = set()
     for name, data in templates.items():
-        found |= _find_references(data.decode(errors="replace")) - {name}
-    return None if None in found else frozenset(filter(None, found))
+        references |= _find_references(data.decode(errors="replace")) - {name}
+    return None if None in references else frozenset(filter(None, references))
 
 
 def _find_references(text: str) -> set[str | None]:
@@ -68,9 +72,11 @@ def _find_references(text: str) -> set[str | None]:
 def _theme_folders(project: ProjectState) -> tuple[str, ...]:
     """Return the theme override folders, relative to the project."""
     settings = chain(project.root.glob("mkdocs.yml"), project.root.glob("mkdocs.*.yml"))
-    texts = (path.read_text(encoding="utf-8", errors="replace") for path in settings)
-    named = {match[1].strip().removeprefix("./").rstrip("/") for text in texts for match in _CUSTOM_DIR.finditer(text)}
-    return tuple(f"{name}/" for name in sorted({f"{project.config.paths.templates}/theme", *named}))
+    folders = {f"{project.config.paths.templates}/theme"}
+    for path in settings:
+        for folder in _CUSTOM_DIR.findall(path.read_text(encoding="utf-8", errors="replace")):
+            folders.add(folder.strip().removeprefix("./").rstrip("/"))
+    return tuple(f"{folder}/" for folder in sorted(folders))
 
 
 def _is_housekeeping_file(name: str) -> bool:

@@ -10,11 +10,13 @@ from apiglot.workspace.state import ProjectState
 
 
 def check_withheld_translations(project: ProjectState) -> Iterator[Finding]:
-    """Report each one at its entry, or else at the source, if it is built in or shared."""
+    """Report each such translation at its entry, or else at the source, if it is built in or shared."""
     config, languages = project.config, project.languages
     outputs = [output for output in config.outputs if output.format == "source"]
     locales = {locale for output in outputs for locale in config.select_locales(output.locales)}
-    for locale in config.select_locales(locales) if locales else ():
+    if not locales:  # `select_locales` would return all of them.
+        return
+    for locale in config.select_locales(locales):
         translations = languages.translations(locale)
         for text, place in SourceTranslation(languages.source_prose, translations, ()).withheld.items():
             context, msgid = text.key

@@ -47,17 +47,20 @@ def collect_backlogs(project: ProjectState) -> tuple[Backlog, ...]:
         messages = [message for message in shown if message.concerns(locale)]
         counts: Counter[str] = Counter()
         files: Counter[str] = Counter()
-        outdated: Counter[str] = Counter()
+        outdated_files = set()
         for message in messages:
             if job := _classify(message, translations):
                 counts[job] += 1
                 counts["words"] += count_words(message.msgid)
                 path = languages.layout.po_path(locale, message.domain)
                 files[path] += 1
-                outdated[path] += job == "outdated"
-        ranked = sorted(files.most_common(), key=lambda item: not outdated[item[0]])
+                if job == "outdated":
+                    outdated_files.add(path)
+        largest_first = [path for path, _ in files.most_common()]
+        outdated_first = sorted(largest_first, key=lambda path: path not in outdated_files)
+        ranked = {path: files[path] for path in outdated_first}
         percent = measure_messages(shown, translations).percent
-        backlogs.append(Backlog(locale=locale, percent=percent, files=dict(ranked), **counts))
+        backlogs.append(Backlog(locale=locale, percent=percent, files=ranked, **counts))
     return tuple(backlogs)
 
 

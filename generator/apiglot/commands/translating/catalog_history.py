@@ -57,63 +57,72 @@ def parse_version(content: bytes, path: str) -> Catalog:
 
 def read_folder(root: Path, commit: str, path: str) -> list[Catalog]:
     """Return the PO files that a commit has in the folder of `path`."""
-    names = _ask(root, "ls-tree", "-z", "--name-only", commit, "--", f"{PurePosixPath(path).parent}/").split("\0")
+    names = _read_git(root, "ls-tree", "-z", "--name-only", commit, "--", f"{PurePosixPath(path).parent}/").split("\0")
     versions = read_versions(root, commit, (name for name in names if name.endswith(".po")))
     return [parse_version(content, name) for name, content in versions.items()]
 
 
 def find_last_change(root: Path, paths: Iterable[str]) -> str:
     """Return the commit that last changed one of some files on this branch. A merge counts as one change."""
-    return _ask(root, "rev-list", "--first-parent", "--max-count=1", "HEAD", "--", *paths)
+    return _read_git(root, "rev-list", "--first-parent", "--max-count=1", "HEAD", "--", *paths)
 
 
 def list_merged_files(root: Path, paths: Collection[str]) -> Iterator[tuple[Merge, str]]:
     """Yield each recent merge with each file that may have lines of both its sides."""
-    history = _ask(root, "rev-list", "--parents", "--first-parent", _RECENT, "HEAD") if paths else ""
+    if not paths:
+        return
+    history = _read_git(root, "rev-list", "--parents", "--first-parent", _RECENT, "HEAD")
     if not history:
         return
     if incoming := find_incoming_commit(root) or _find_squashed_commit(root):
-        yield from ((Merge("", "HEAD", *incoming), path) for path in paths)
+        uncommitted = Merge("", "HEAD", *incoming)
+        yield from ((uncommitted, path) for path in paths)
 
     # The branch of a pull request can have merges of its own.
-    branch = _ask(root, "rev-list", "--parents", "--merges", _RECENT, "HEAD^..HEAD")
-    merges = {commits[0]: commits for commits in (*_list_rebases(root), *_MERGE.findall(f"{history}\n{branch}"))}
+    branch = _read_git(root, "rev-list", "--parents", "--merges", _RECENT, "HEAD^..HEAD")
+    merges = {}
+    for result, ours, theirs in (*_list_rebases(root), *_MERGE.findall(f"{history}\n{branch}")):
+        merges[result] = Merge(result, ours, theirs)
     if not merges:
         return
-    request = "".join(" ".join(commits) + "\n" for commits in merges.values())
+    request = "".join(f"{merge.result} {merge.ours} {merge.theirs}\n" for merge in merges.values())
     # With `-c`, git lists only the files that differ from both parents.
     listing = run_git(root, "diff-tree", "--stdin", "-c", "-r", "-z", "--name-only", stdin=request.encode()).stdout
     # Each commit is followed by its files, which are relative to the repository and not to the project.
-    prefix = _ask(root, "rev-parse", "--show-prefix")
+    prefix = _read_git(root, "rev-parse", "--show-prefix")
     paths_by_name = {posixpath.normpath(prefix + path): path for path in paths}
     for name in os.fsdecode(listing).split("\0"):
         if name in merges:
-            merge = Merge(*merges[name])
+            merge = merges[name]
         elif name in paths_by_name:
             yield merge, paths_by_name[name]
 
 
 def _list_rebases(root: Path) -> Iterator[tuple[str, str, str]]:
     """Yield the result, the upstream commit and the former tip of the recent rebases of all local branches."""
-    reflog = _ask(root, "log", "--walk-reflogs", "--branches", _RECENT, "--no-show-signature", "--format=%gD %H %gs")
+    reflog = _read_git(
+        root, "log", "--walk-reflogs", "--branches", _RECENT, "--no-show-signature", "--format=%gD %H %gs"
+    )
     tips: dict[str, str] = {}
+    # From the oldest line to the newest. A line is `de@{0} COMMIT SUBJECT`.
     for selector, commit, subject in reversed(re.findall(r"(\S+) (\w+) (.*)", reflog)):
         branch = selector.partition("@{")[0]
-        if (rebase := _REBASE.search(subject)) and branch in tips:
+        rebase = _REBASE.search(subject)
+        if rebase and branch in tips:
             yield commit, rebase[1], tips[branch]
         tips[branch] = commit
 
 
 def _find_squashed_commit(root: Path) -> tuple[str] | None:
     """Return the commit that `git merge --squash` has staged. Only the prepared commit message names it."""
-    message = read_if_present(root / _ask(root, "rev-parse", "--git-path", "SQUASH_MSG"))
+    message = read_if_present(root / _read_git(root, "rev-parse", "--git-path", "SQUASH_MSG"))
     commit = re.search(rb"^commit (\w+)", message or b"", re.MULTILINE)
     return (commit[1].decode(),) if commit else None
 
 
 def replay_merge(root: Path, merge: Merge, path: str) -> list[bytes]:
     """Return the results that git can give for a file, with conflict markers; none if a clone lacks the base."""
-    base = merge.base or _ask(root, "merge-base", merge.ours, merge.theirs)
+    base = merge.base or _read_git(root, "merge-base", merge.ours, merge.theirs)
     if not base:
         return []
     versions = [read_committed_file(root / path, commit) for commit in (base, merge.ours, merge.theirs)]
@@ -127,10 +136,11 @@ def replay_merge(root: Path, merge: Merge, path: str) -> list[bytes]:
 def read_versions_since(root: Path, commit: str, path: str) -> Iterator[Catalog]:
     """Yield a PO file as a commit has it, and as each later commit changed it."""
     # After a squash, only the rebased branch still has the commits that repaired and reviewed an entry.
-    tips = "HEAD" if _ask(root, "merge-base", commit, "HEAD") == commit else "--branches"
-    later = _ask(root, "rev-list", "--ancestry-path", f"^{commit}", tips, "--", path).split()
+    is_on_this_branch = _read_git(root, "merge-base", commit, "HEAD") == commit
+    tips = "HEAD" if is_on_this_branch else "--branches"
+    later = _read_git(root, "rev-list", "--ancestry-path", f"^{commit}", tips, "--", path).split()
     return (parse_version(read_committed_file(root / path, name), path) for name in (commit, *later))
 
 
-def _ask(root: Path, *arguments: str) -> str:
+def _read_git(root: Path, *arguments: str) -> str:
     return os.fsdecode(read_git_output(root, *arguments)).strip()

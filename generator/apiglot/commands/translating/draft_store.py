@@ -52,7 +52,8 @@ class DraftStore:
             archive_data, archive = self._read(ARCHIVE)
             self._write(archive_data, add_to_archive(archive, outdated))
         if drafts := {draft.key: draft for _, draft in untouched}:
-            self._write(data, catalog.mapped(lambda entry: entry if entry.obsolete else drafts.get(entry.key, entry)))
+            filled = catalog.mapped(lambda entry: entry if entry.obsolete else drafts.get(entry.key, entry))
+            self._write(data, filled)
         self.saved += drafts.values()
         self.discarded += len(answers) - len(untouched)
 
@@ -68,10 +69,11 @@ class DraftStore:
 
     def _write(self, data: bytes | None, catalog: Catalog) -> None:
         existing = {} if data is None else {catalog.where: data}
-        own = dict(self._project.languages.catalogs.contents)
-        plan = plan_files({catalog.where: update_po(data, catalog)}, existing, taken_in=own)
+        parsed_files = dict(self._project.languages.catalogs.contents)
+        plan = plan_files({catalog.where: update_po(data, catalog)}, existing, taken_in=parsed_files)
         apply_plan(plan, self._project.root)
 
 
 def _translator_input(entry: PoEntry) -> tuple[object, ...]:
+    """Return the parts of an entry that a translator can edit."""
     return entry.forms, entry.notes, frozenset(entry.flags) - MANAGED_FLAGS

@@ -12,7 +12,7 @@ from apiglot.i18n.extraction.texts import ARCHIVE
 from apiglot.i18n.extraction.urls import URL
 from apiglot.i18n.machine.batches import Task
 from apiglot.i18n.merging.provenance import is_unedited_machine_draft, needs_draft
-from apiglot.i18n.po.entries import MessageKey
+from apiglot.i18n.po.entries import MessageKey, PoEntry
 from apiglot.i18n.review.coverage import kind_messages
 from apiglot.model.suggestions import find_similar_name
 from apiglot.workspace.state import ProjectState
@@ -49,7 +49,7 @@ def select_tasks(
     catalogs = [catalog for catalog in merged if catalog.locale in tasks and catalog.domain != ARCHIVE]
     for domain in domains:
         _require_known("domain", domain, {catalog.domain for catalog in catalogs})
-    keys = set(_keys_of_kinds(project, kinds)) if kinds else None
+    keys_of_kinds = set(_keys_of_kinds(project, kinds)) if kinds else None
     to_redo = Selectors(project, merged, list(tasks)).select_all(redo, "--redo")
 
     for catalog in catalogs:
@@ -60,12 +60,19 @@ def select_tasks(
             if entry.msgctxt == URL:
                 # A language model could only guess an address.
                 continue
-            is_selected = (catalog.locale, entry.key) in to_redo
-            is_missing = (needs_draft(entry) or (is_selected and entry.is_deleted_draft)) and entry.key not in inherited
-            is_redone = is_selected and is_unedited_machine_draft(entry) and not entry.is_published
-            if (is_missing or is_redone) and (keys is None or entry.key in keys):
+            if keys_of_kinds is not None and entry.key not in keys_of_kinds:
+                continue
+            if _should_send(entry, redo=(catalog.locale, entry.key) in to_redo, is_inherited=entry.key in inherited):
                 tasks[catalog.locale].append(Task(catalog, entry))
     return tasks
+
+
+def _should_send(entry: PoEntry, *, redo: bool, is_inherited: bool) -> bool:
+    if redo and is_unedited_machine_draft(entry) and not entry.is_published:
+        return True
+    if is_inherited:
+        return False
+    return needs_draft(entry) or (redo and entry.is_deleted_draft)
 
 
 def count_deleted_drafts(project: ProjectState, locale: str) -> int:

@@ -32,7 +32,7 @@ from apiglot.i18n.machine.prompt import Prompter
 from apiglot.i18n.po.entries import PoEntry
 from apiglot.text.inline import split_sentences
 from apiglot.workspace.decoding import decode_utf8
-from apiglot.workspace.state import ProjectState
+from apiglot.workspace.state import ProjectState, find_repository_top
 
 _SAVE_INTERVAL = 1.0
 """Seconds. A killed run loses at most the answers of this period."""
@@ -82,14 +82,14 @@ def translate_locales(
         EndpointError: The endpoint rejects the key or the model, or keeps giving unusable replies.
     """
     reports = {}
-    for locale, own_tasks in tasks.items():
+    for locale, locale_tasks in tasks.items():
         report = reports[locale] = TranslationReport(locale=locale)
         try:
-            if own_tasks:
-                _LocaleRun(project, own_tasks, endpoint, report, observer).translate()
+            if locale_tasks:
+                _LocaleRun(project, locale_tasks, endpoint, report, observer).translate()
         finally:
             if observer.on_stopped:
-                observer.on_stopped(report, len(own_tasks))
+                observer.on_stopped(report, len(locale_tasks))
     return reports
 
 
@@ -99,16 +99,16 @@ def _read_style(project: ProjectState, locale: str) -> str:
     Raises:
         ConfigError: The project's file is a link that could send a secret, such as `.git/config`, to the endpoint.
     """
-    own = f"{project.config.paths.locales}/{locale}/{_STYLE_FILE}"
-    if (project.root / own).is_file():
-        root, target = project.root.resolve(), (project.root / own).resolve()
-        repository = next((folder for folder in (root, *root.parents) if (folder / ".git").exists()), root)
+    path = f"{project.config.paths.locales}/{locale}/{_STYLE_FILE}"
+    if (project.root / path).is_file():
+        target = (project.root / path).resolve()
+        repository = find_repository_top(project.root)
         if target.suffix != ".md" or not target.is_relative_to(repository):
             message = "links to something other than a Markdown file of this repository; replace it with a regular file"
-            raise ConfigError(message, where=own)
+            raise ConfigError(message, where=path)
 
-    files = (bundled_path("locales", language_of(locale), _STYLE_FILE), project.root / own)
-    notes = (decode_utf8(file.read_bytes(), own).strip() for file in files if file.is_file())
+    files = (bundled_path("locales", language_of(locale), _STYLE_FILE), project.root / path)
+    notes = (decode_utf8(file.read_bytes(), path).strip() for file in files if file.is_file())
     return "\n\n".join(dict.fromkeys(notes))
 
 
@@ -117,9 +117,11 @@ def _describe_api(project: ProjectState) -> str:
     api = project.visible.api
     parts = [project.config.title]
     for source in api.sources:
-        parts += [source.title, *split_sentences(" ".join(source.description.split()))[:1]]
+        sentences = split_sentences(" ".join(source.description.split()))
+        parts += [source.title, *sentences[:1]]
     parts += [resource.group for resource in api.resources]
-    return "; ".join(dict.fromkeys(filter(None, parts)))[:_MAX_API_DESCRIPTION]
+    distinct = dict.fromkeys(part for part in parts if part)
+    return "; ".join(distinct)[:_MAX_API_DESCRIPTION]
 
 
 def _collect_memory(project: ProjectState, locale: str, tasks: Sequence[Task]) -> TranslationMemory:
@@ -136,9 +138,9 @@ def _collect_memory(project: ProjectState, locale: str, tasks: Sequence[Task]) -
             memory.add(entry.msgid, entry.msgstr)
     # Labels such as "Page not found" say nothing about the API's terms.
     descriptions = {message.key for message in languages.messages if message.domain != UI}
-    for key, text in languages.inherited(locale).items():
-        if key in descriptions:
-            memory.add(key[1], text)
+    for (context, msgid), text in languages.inherited(locale).items():
+        if (context, msgid) in descriptions:
+            memory.add(msgid, text)
     for entry in entries:
         if entry.state == "draft":
             memory.add(entry.msgid, entry.msgstr)
@@ -235,6 +237,7 @@ class _LocaleRun:
 
     def _stop_if_futile(self) -> None:
         errors = [error for error in self._recent_failures if isinstance(error, RequestError | UnusableReplyError)]
+        # A small run never reaches the limit below, even if every request fails.
         if len(errors) == self._total and all(isinstance(error, RequestError) for error in errors):
             raise EndpointError(str(errors[-1]), where=self._endpoint.base_url)
         if len(errors) >= _MAX_FAILURES:

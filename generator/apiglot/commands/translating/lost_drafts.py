@@ -23,10 +23,11 @@ from apiglot.i18n.checks.finding import Finding, create_finding
 from apiglot.i18n.checks.registry import CHECKS
 from apiglot.i18n.extraction.texts import ARCHIVE
 from apiglot.i18n.merging.supplied import has_own_text
-from apiglot.i18n.po.entries import AWAITS_REVIEW, Catalog, PoEntry
+from apiglot.i18n.po.entries import AWAITS_REVIEW, Catalog, MessageKey, PoEntry
 from apiglot.i18n.po.files import read_po
 
-_FLAGS, _TEXTS = "flags-lost", "drafts-lost"
+_FLAGS_LOST = "flags-lost"
+_DRAFTS_LOST = "drafts-lost"
 _MANY = 3
 """A translator may well approve or delete one or two entries without an edit."""
 
@@ -41,7 +42,7 @@ class _Loss(NamedTuple):
 def check_lost_drafts(root: Path, stored: Catalogs, locale: str) -> Iterator[Finding]:
     """Yield a warning about a locale's lost flags, and one about its lost texts."""
     losses = list(_find_losses(root, stored, locale))
-    for check in (_FLAGS, _TEXTS):
+    for check in (_FLAGS_LOST, _DRAFTS_LOST):
         if files := [loss.file for loss in losses if loss.check == check]:
             yield create_finding(check, files[0], CHECKS[check].message.format(count=len(files)), locale=locale)
 
@@ -49,7 +50,7 @@ def check_lost_drafts(root: Path, stored: Catalogs, locale: str) -> Iterator[Fin
 def find_lost_drafts(root: Path, stored: Catalogs, locale: str) -> Catalog:
     """Return the lost drafts that nothing has replaced, as an archive. A merge restores them from it."""
     filled = {entry.key for catalog in stored.of(locale) for entry in catalog.entries if entry.has_text}
-    lost = (loss.entry for loss in _find_losses(root, stored, locale) if loss.check == _TEXTS)
+    lost = (loss.entry for loss in _find_losses(root, stored, locale) if loss.check == _DRAFTS_LOST)
     return Catalog(domain=ARCHIVE, locale=locale, entries=tuple(entry for entry in lost if entry.key not in filled))
 
 
@@ -62,10 +63,11 @@ def _find_losses(root: Path, stored: Catalogs, locale: str) -> Iterator[_Loss]:
         return
     yield from _select_many(list(_compare(committed, current)))
     commit = find_last_change(root, committed)
-    losses = _select_many(list(_compare(read_versions(root, f"{commit}^", current), committed)))
-    # The approvals may be real, and then nothing could end their warning. `sync` ends the other one.
+    before_commit = read_versions(root, f"{commit}^", current)
+    losses = _select_many(list(_compare(before_commit, committed)))
+    # Lost flags may be real approvals, so their warning ends with the next commit. `sync` ends the other warning.
     is_latest = bool(losses) and commit == read_head(root)
-    yield from (loss for loss in losses if is_latest or loss.check == _TEXTS)
+    yield from (loss for loss in losses if is_latest or loss.check == _DRAFTS_LOST)
 
 
 def _select_many(losses: list[_Loss]) -> list[_Loss]:
@@ -86,19 +88,29 @@ def _compare(before: Mapping[str, bytes], after: Mapping[str, bytes]) -> Iterato
             # An outdated text says something else than its source, whichever tool approved it. The archive has a copy.
             is_outdated = old.state == "outdated"
             if new.translated and new.forms == old.forms and (is_export or is_outdated):
-                yield _Loss(_FLAGS, path, old)
-            elif is_export and has_own_text(old) and not is_outdated and (new.has_english or not new.has_text):
-                yield _Loss(_TEXTS, path, old)
+                yield _Loss(_FLAGS_LOST, path, old)
+            elif is_export and not is_outdated and has_own_text(old) and _is_untranslated(new):
+                yield _Loss(_DRAFTS_LOST, path, old)
+
+
+def _is_untranslated(entry: PoEntry) -> bool:
+    return entry.has_english or not entry.has_text
 
 
 def _compare_with_archive(catalogs: Sequence[Catalog], contents: Mapping[str, bytes]) -> Iterator[_Loss]:
     """Without a commit, only the archive tells which texts were outdated."""
-    archived = (entry for catalog in catalogs if catalog.domain == ARCHIVE for entry in catalog.entries)
-    originals = {entry.forms: entry.key for entry in archived if AWAITS_REVIEW in entry.flags}
+    archived_keys: dict[tuple[str, ...], MessageKey] = {}
     for catalog in catalogs:
-        moved = [entry for key, entry in catalog.by_key.items() if originals.get(entry.forms, key) != key]
+        if catalog.domain == ARCHIVE:
+            archived_keys |= {entry.forms: entry.key for entry in catalog.entries if AWAITS_REVIEW in entry.flags}
+
+    def was_written_for_another_message(entry: PoEntry) -> bool:
+        return entry.forms in archived_keys and archived_keys[entry.forms] != entry.key
+
+    for catalog in catalogs:
+        moved = [entry for entry in catalog.by_key.values() if was_written_for_another_message(entry)]
         if moved and catalog.domain != ARCHIVE and _is_export_without_flags(contents[catalog.where], catalog.where):
-            yield from (_Loss(_FLAGS, catalog.where, entry) for entry in moved)
+            yield from (_Loss(_FLAGS_LOST, catalog.where, entry) for entry in moved)
 
 
 def _is_export_without_flags(content: bytes, path: str) -> bool:

@@ -55,8 +55,10 @@ def find_mixed_entries(root: Path, contents: Mapping[str, bytes]) -> Iterator[Mi
         file = _MergedFile(root, merge, path, contents)
         for entry in file.list_new_entries():
             mixed = file.examine(entry)
-            later = history.read_versions_since(root, merge.result, path) if mixed and merge.result else ()
-            if mixed and all(_has_translation(version, entry) for version in later):
+            if mixed is None:
+                continue
+            later = history.read_versions_since(root, merge.result, path) if merge.result else ()
+            if all(_has_translation(version, entry) for version in later):
                 yield mixed
 
 
@@ -69,7 +71,9 @@ class _MergedFile:
     def list_new_entries(self) -> Iterator[PoEntry]:
         """Yield the file's current translations that came from the merge, but from neither side."""
         current = self._contents[self._path]
-        result, *sides = (read_committed_file(self._root / self._path, commit) for commit in self._merge[:3])
+        file = self._root / self._path
+        result = read_committed_file(file, self._merge.result)
+        sides = [read_committed_file(file, commit) for commit in (self._merge.ours, self._merge.theirs)]
         # Most merges take each entry whole from one side, and then nothing needs parsing.
         paragraphs = _split_entries(result or current).difference(*map(_split_entries, sides))
         merged = history.parse_version(b"\n\n".join(paragraphs), self._path)
@@ -84,29 +88,47 @@ class _MergedFile:
     def examine(self, entry: PoEntry) -> MixedEntry | None:
         """Return the repair of a new entry, unless the entry is right or a person chose it."""
         # Taking one side of each conflict can misplace a text too, because a conflict can end within an entry.
-        halves = [[_has_entry(half, entry) for half in replay] for replay in self._replays]
-        if halves and not any(map(any, halves)):
-            return None
+        halves = [half for replay in self._replays for half in replay]
+        if halves and not any(_has_entry(half, entry) for half in halves):
+            return None  # Git cannot have written it.
         if any(_has_translation(catalog, entry) for catalog in self._sides):
-            return None
+            return None  # It has only moved from another file.
 
-        in_use = [old for catalog in self._sides if catalog.domain != ARCHIVE for old in catalog.by_key.values()]
-        versions = [old for old in in_use if old.key == entry.key]
-        draft = next((old for old in versions if old.forms == entry.forms), None)
-        originals = [restore_original(old) for old in in_use if old.forms == entry.forms and draft is None]
+        in_use: list[PoEntry] = []
+        for catalog in self._sides:
+            if catalog.domain != ARCHIVE:
+                in_use += catalog.by_key.values()
+        same_message = [old for old in in_use if old.key == entry.key]
+        same_text = [old for old in in_use if old.forms == entry.forms]
+        if same_text and all(old.key != entry.key for old in same_text):
+            return self._repair_misplaced_text(entry, same_text)
+        return self._repair_approval(entry, same_message)
+
+    def _repair_misplaced_text(self, entry: PoEntry, same_text: list[PoEntry]) -> MixedEntry | None:
+        """Mark an entry as outdated, because the sides have its text only below other msgids."""
+        originals = tuple(map(restore_original, same_text))
         if any(_says_the_same(old.msgid, entry.msgid) or self._was_archived(old) for old in originals):
             return None
-        # The text was written for another msgid.
-        if originals:
-            outdated = entry.without_notes(WRITTEN_FOR).as_fuzzy().with_notes(MAYBE_OUTDATED)
-            return MixedEntry(self._path, outdated, tuple(originals))
+        outdated = entry.without_notes(WRITTEN_FOR).as_fuzzy().with_notes(MAYBE_OUTDATED)
+        return MixedEntry(self._path, outdated, originals)
 
-        # Otherwise, one side may have approved a draft while the other rewrote it.
-        approved = [text for old in versions if old.translated for text in old.forms]
-        had_no_conflict = any(map(all, halves)) if halves else draft is not None
-        if entry.translated and approved and had_no_conflict:
-            return MixedEntry(self._path, (draft or entry.as_fuzzy()).with_alternatives(*approved))
-        return None
+    def _repair_approval(self, entry: PoEntry, versions: list[PoEntry]) -> MixedEntry | None:
+        """Make an entry a draft again if one side approved its text while the other rewrote it."""
+        approved_texts: list[str] = []
+        for old in versions:
+            if old.translated:
+                approved_texts += old.forms
+        if not entry.translated or not approved_texts:
+            return None
+        draft = next((old for old in versions if old.forms == entry.forms), None)
+        # A person who resolved a conflict has read the text. Without a replay, the matching draft is the only evidence.
+        had_no_conflict = self._merges_cleanly(entry) if self._replays else draft is not None
+        if not had_no_conflict:
+            return None
+        return MixedEntry(self._path, (draft or entry.as_fuzzy()).with_alternatives(*approved_texts))
+
+    def _merges_cleanly(self, entry: PoEntry) -> bool:
+        return any(_has_entry(ours, entry) and _has_entry(theirs, entry) for ours, theirs in self._replays)
 
     @cached_property
     def _replays(self) -> list[list[Catalog]]:

@@ -52,14 +52,15 @@ class PageFinder:
         if value in self.names:
             return NamedPages(frozenset(self.names[value]))
         address = unquote(re.split(r"[?#]", value)[0]).replace("\\", "/")
+        if "/" not in address:
+            return None
         path = "/" + _ENDING.sub("", address, count=1)
-        for page in self._project.outline.pages if "/" in address else ():
+        for page in self._project.outline.pages:
             ending = "/" + _ENDING.sub("", page.src_uri, count=1)
             if path.endswith(ending):
                 folder = path.removesuffix(ending).rpartition("/")[2]
-                return NamedPages(
-                    frozenset({page.src_uri}), folder if folder in self._project.languages.targets else ""
-                )
+                locale = folder if folder in self._project.languages.targets else ""
+                return NamedPages(frozenset({page.src_uri}), locale)
         return None
 
     def list_keys(self, pages: NamedPages) -> set[MessageKey]:
@@ -67,6 +68,7 @@ class PageFinder:
         keys = set()
         for (context, text), src_uris in self._usage.items():
             if not src_uris.isdisjoint(pages.src_uris):
+                # Its message can be the text itself, a pattern with placeholders, or a whole description.
                 pattern, _ = match_pattern(text) or (text, {})
                 keys |= {(context, text), (context, pattern), create_whole_key(text, context)}
         return keys

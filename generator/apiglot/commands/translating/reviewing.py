@@ -61,6 +61,7 @@ def copy_for_review(project: ProjectState, catalogs: Iterable[Catalog], selectio
         selected = {key for key in catalog.by_key if (catalog.locale, key) in selection}
         shared = languages.shared(catalog.locale).texts
         built_in, labels = languages.built_in(catalog.locale), load_built_in_labels(catalog.locale)
+        # A complete built-in catalog of labels is not among the `built_in` translations.
         if catalog.domain == UI and (shipped := languages.shipped_labels(catalog.locale)).entries:
             labels = shipped
             built_in = built_in | {key: label.msgstr for key, label in shipped.by_key.items() if label.translated}
@@ -91,17 +92,17 @@ def list_review_places(
     project: ProjectState, catalogs: Iterable[Catalog], selection: Selection, passages: Iterable[SearchableText]
 ) -> Iterator[ReviewItem]:
     """Yield every selected draft, whichever run wrote it, and each other place that has a sentence under review."""
-    sought = set()
+    with_sentence = set()
     for passage in passages:
         if passage.page:
-            text = ("", passage.texts[0])
-            yield ReviewItem(locale=passage.locale, status="page", file=passage.page, key=text, line=passage.line)
+            key = ("", passage.texts[0])
+            yield ReviewItem(locale=passage.locale, status="page", file=passage.page, key=key, line=passage.line)
         else:
-            sought.add((passage.locale, passage.key))
+            with_sentence.add((passage.locale, passage.key))
 
     for catalog, entry in _iter_entries(catalogs):
         message = (catalog.locale, entry.key)
-        if message in sought or (message in selection and entry.fuzzy):
+        if message in with_sentence or (message in selection and entry.fuzzy):
             status = _classify(project, catalog.locale, entry)
             yield ReviewItem(locale=catalog.locale, status=status, file=catalog.where, key=entry.key)
 
@@ -121,6 +122,7 @@ def list_affected_places(merged: Merged) -> Iterator[ReviewItem]:
         statuses: dict[str, PlaceStatus] = {}
         statuses.update(dict.fromkeys(report.relinked, "relinked"))
         statuses.update(dict.fromkeys(report.own_address, "own-address"))
+        # Published drafts are fuzzy too, so a search for that flag would not single out the outdated entries.
         has_drafts = any(entry.is_published_draft for _, entry in entries)
         outdated = {change.new for change in report.fuzzy} if has_drafts else set()
         for catalog, entry in entries:
@@ -145,13 +147,15 @@ def find_held_drafts(project: ProjectState, catalogs: Iterable[Catalog], request
         catalogs: The catalogs after the steps of this run.
         requested: The drafts that another option of this run asked for.
     """
-    stored = {(catalog.locale, entry.msgstr) for catalog, entry in _iter_entries(project.languages.catalogs.catalogs)}
+    stored_texts = {
+        (catalog.locale, entry.msgstr) for catalog, entry in _iter_entries(project.languages.catalogs.catalogs)
+    }
     held = {}
     for catalog, entry in _iter_entries(catalogs):
         message = (catalog.locale, entry.key)
         if not entry.fuzzy or entry.state == "outdated":
             continue
-        if (catalog.locale, entry.msgstr) not in stored and message not in requested:
+        if (catalog.locale, entry.msgstr) not in stored_texts and message not in requested:
             held[message] = "this run wrote the text, so nobody has read it; review it, and accept it then"
     return held
 
@@ -161,11 +165,12 @@ def find_held_model_written(catalogs: Iterable[Catalog], by_sentence: Selection)
 
     Without a locale, a sentence is also the command of an author who corrected a typo and has read no translation.
     """
-    return {
-        (catalog.locale, entry.key): "model-written and already published; add --locale to mark it as reviewed"
-        for catalog, entry in _iter_entries(catalogs)
-        if (catalog.locale, entry.key) in by_sentence and entry.is_published_draft
-    }
+    held = {}
+    for catalog, entry in _iter_entries(catalogs):
+        message = (catalog.locale, entry.key)
+        if message in by_sentence and entry.is_published_draft:
+            held[message] = "model-written and already published; add --locale to mark it as reviewed"
+    return held
 
 
 def find_corrected(catalogs: Iterable[Catalog], selection: Selection) -> tuple[Selection, Selection]:
@@ -181,7 +186,10 @@ def find_corrected(catalogs: Iterable[Catalog], selection: Selection) -> tuple[S
             provenance = read_provenance(entry)
             if provenance and (provenance.author == "reviewer" or entry.has_note(MODEL_WRITTEN)):
                 published.add(message)
-    return (outdated, published) if len({key for _, key in outdated}) == 1 else (set(), set())
+    distinct_keys = {key for _, key in outdated}
+    if len(distinct_keys) != 1:
+        return set(), set()
+    return outdated, published
 
 
 def find_term_uses(project: ProjectState, catalogs: Iterable[Catalog], selection: Selection) -> Iterator[TermUse]:

@@ -54,9 +54,9 @@ class Selectors:
         self._locales = locales
         self._pages = PageFinder(project)
         self.found_passages: dict[SearchableText, None] = {}
-        """The places of the values so far that were copied text, in order."""
+        """An ordered set of the passages that `select` has found for copied text."""
         self.copied_texts: set[str] = set()
-        """Those values."""
+        """The values that `select` has taken for copied text."""
 
     def select_all(self, values: Iterable[str], option: str) -> Selection:
         """Return the entries that any of the values selects, with the errors of `select`."""
@@ -88,11 +88,13 @@ class Selectors:
         if matched_locales and matched_locales.isdisjoint(self._locales):
             others = ", ".join(sorted(matched_locales))
             raise ConfigError(f"{value!r} matches only catalogs of {others}, which --locale leaves out", where=option)
-        if not matched_locales and value not in self._keys_by_kind and (pages := self._pages.find(value)):
+        if matched_locales or value in self._keys_by_kind:
+            return selection
+        if pages := self._pages.find(value):
             return self._select_pages(pages, value, option)
         # A harvested page is forgotten once its proposals are accepted, and naming it again is no mistake.
-        if matched_locales or value == "*" or value in self._keys_by_kind or os.path.isfile(value):  # noqa: PTH113
-            return selection
+        if value == "*" or os.path.isfile(value):  # noqa: PTH113
+            return set()
         return self._select_text(value, option)
 
     def _select_pages(self, pages: NamedPages, value: str, option: str) -> Selection:
@@ -100,7 +102,8 @@ class Selectors:
             raise ConfigError(f"{value!r} is a page in {pages.locale}, which --locale leaves out", where=option)
         keys = self._pages.list_keys(pages)
         selection: Selection = set()
-        for locale in (pages.locale,) if pages.locale else self._locales:
+        locales = (pages.locale,) if pages.locale else self._locales
+        for locale in locales:
             selection.update((locale, entry.key) for _, entry in self._iter_entries(locale) if entry.key in keys)
         return selection
 
@@ -130,14 +133,14 @@ class Selectors:
         if is_one_word and (similar := find_similar_name(value, self._list_names())):
             raise ConfigError(f"{quoted} matches no {names}. Did you mean {similar!r}?", where=option)
 
-        is_pattern = is_one_word and value.isascii() and re.search(r"[*/]", value)
-        found = [] if is_pattern else find_passages(value, self._passages, option)
-        if not found:
+        is_path_or_glob = is_one_word and value.isascii() and re.search(r"[*/]", value)
+        passages = [] if is_path_or_glob else find_passages(value, self._passages, option)
+        if not passages:
             advice = f"Copy a few words from the page, or use '{TERM_PREFIX}WORD' for a term or '*' for everything."
             raise ConfigError(f"{quoted} matches no text, {names}. {advice}", where=option)
-        self.found_passages.update(dict.fromkeys(found))
+        self.found_passages.update(dict.fromkeys(passages))
         self.copied_texts.add(value)
-        return {(passage.locale, passage.key) for passage in found if not passage.page}
+        return {(passage.locale, passage.key) for passage in passages if not passage.page}
 
     def _list_names(self) -> list[str]:
         names = {*self._keys_by_kind, *self._pages.names}
@@ -157,8 +160,10 @@ class Selectors:
             labels = dict(languages.shipped_labels(locale).by_key)
             for _, entry in self._iter_entries(locale):
                 label = labels.pop(entry.key, None)
-                shown = label.forms if label else (inherited.get(entry.key, ""),)
-                texts = (entry.msgid, entry.msgid_plural, *entry.forms, *(() if entry.is_published else shown))
+                fallbacks = label.forms if label else (inherited.get(entry.key, ""),)
+                texts = [entry.msgid, entry.msgid_plural, *entry.forms]
+                if not entry.is_published:
+                    texts += fallbacks
                 passages.append(SearchableText(locale, tuple(filter(None, texts)), entry.key))
             for key, label in labels.items():
                 if key not in self._unused_labels:
@@ -190,7 +195,11 @@ class Selectors:
 
 
 def _matches(names: Iterable[str], patterns: Sequence[str]) -> bool:
-    return any(fnmatchcase(name, pattern) for name in names if name for pattern in patterns)
+    for name in names:
+        for pattern in patterns:
+            if name and fnmatchcase(name, pattern):
+                return True
+    return False
 
 
 def _list_translations(entry: PoEntry, inherited: str) -> tuple[str, ...]:

@@ -49,24 +49,25 @@ def find_passages(copied: str, passages: list[SearchableText], option: str) -> l
     Raises:
         ConfigError: Too many passages match.
     """
-    found = _find_best(copied, passages)
-    if (count := _count_per_locale(found)) > _MAX_MATCHES:
+    matches = _find_best(copied, passages)
+    if (count := _count_per_locale(matches)) > _MAX_MATCHES:
         quoted = truncate_middle(" ".join(copied.split()), 80)
         raise ConfigError(f"{quoted!r} is in {count} places; copy more of the text, or use term:WORD", where=option)
-    if found:
-        return found
+    if matches:
+        return matches
 
     for line in copied.splitlines():
         for sentence in split_sentences(line):
-            found += _find_sentence(sentence, passages)
-    return list(dict.fromkeys(found))
+            matches += _find_sentence(sentence, passages)
+    return list(dict.fromkeys(matches))
 
 
 def _find_sentence(sentence: str, passages: list[SearchableText]) -> list[SearchableText]:
     """Return the passages of one sentence of a copy, which can start with an enum value or a field's name and type."""
     endings = [sentence[match.end() :] for match in _END_OF_PREFIX.finditer(sentence)]
     for text in (sentence, *endings):
-        if len(text) >= _MIN_SENTENCE_LENGTH or (text != sentence and not text.isascii()):
+        is_translated_description = text != sentence and not text.isascii()
+        if len(text) >= _MIN_SENTENCE_LENGTH or is_translated_description:
             matches = _find_best(text, passages)
             if matches and _count_per_locale(matches) <= _MAX_MATCHES:
                 return matches
@@ -94,10 +95,12 @@ def _drop_loose_fits(passages: list[SearchableText], search: TextSearch) -> list
     """Of the passages that match through placeholders, keep those that leave the fewest letters to them."""
     counts = [max(map(search.count_letters_around_gaps, passage.texts)) for passage in passages]
     best = max(counts, default=0)
+    # A count of 0 means that the passage matches without placeholders.
     return [passage for passage, count in zip(passages, counts, strict=True) if count in {0, best}]
 
 
 def _count_per_locale(passages: Iterable[SearchableText]) -> int:
+    """Return the number of passages in the locale that has most."""
     return max(Counter(passage.locale for passage in passages).values(), default=0)
 
 

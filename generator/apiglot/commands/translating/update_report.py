@@ -53,7 +53,8 @@ def describe_places(places: tuple[ReviewItem, ...], *, counts_outdated: bool = T
     `sync` turns off `counts_outdated`, because its last lines have that number.
     """
     groups: dict[tuple[str, PlaceStatus], list[ReviewItem]] = {}
-    for place in sorted(places, key=lambda place: place.status != "outdated"):
+    outdated_first = sorted(places, key=lambda place: place.status != "outdated")
+    for place in outdated_first:
         groups.setdefault((place.locale, place.status), []).append(place)
 
     for (locale, status), members in groups.items():
@@ -71,7 +72,8 @@ def describe_places(places: tuple[ReviewItem, ...], *, counts_outdated: bool = T
 
 
 def _describe_place(place: ReviewItem | TermUse) -> str:
-    text = " ".join(place.key[1].split())
+    _, msgid = place.key
+    text = " ".join(msgid.split())
     start = text if len(text) <= _MSGID_SHOWN else f"{text[: _MSGID_SHOWN - 1].rstrip()}…"
     return sanitize_line(f"  {place.file}:{place.line}: {start}")
 
@@ -102,8 +104,8 @@ def _describe_skipped(skipped: tuple[SkippedDraft, ...]) -> Iterator[str]:
         yield f"{locale}: skipped {len(entries)} in {names}{more}: {reason}"
         for entry in entries:
             if entry.detail:
-                english = shorten(entry.msgid, _MSGID_SHOWN, placeholder="…")
-                yield sanitize_line(f"  {entry.file.rpartition('/')[2]}: “{english}”: {entry.detail}")
+                msgid = shorten(entry.msgid, _MSGID_SHOWN, placeholder="…")
+                yield sanitize_line(f"  {entry.file.rpartition('/')[2]}: “{msgid}”: {entry.detail}")
 
 
 def _summarize_locale(report: LocaleReport) -> str:
