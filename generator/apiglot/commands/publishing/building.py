@@ -69,14 +69,18 @@ def describe_layout(project: ProjectState, site_dir: Path | None) -> Site:
 
 def list_image_hosts(project: ProjectState) -> tuple[str, ...]:
     """Return the sorted origins of the images that descriptions show."""
-    texts = project.outline.illustrated if project.config.texts.images else ()
-    urls = (url for text in texts for url in list_images(rewrite_urls(text, project.config.address_links)))
-    return tuple(sorted({f"https://{urlsplit(url).netloc.lower()}" for url in urls}))
+    if not project.config.texts.images:
+        return ()
+    origins = set()
+    for text in project.outline.illustrated:
+        for url in list_images(rewrite_urls(text, project.config.address_links)):
+            origins.add(f"https://{urlsplit(url).netloc.lower()}")
+    return tuple(sorted(origins))
 
 
 def list_redirects(project: ProjectState) -> tuple[tuple[str, str], ...]:
     """Return pairs of source and target URL, relative to a locale."""
-    return tuple((each.uri, folder_uri(each.target)) for each in project.outline.redirects)
+    return tuple((redirect.uri, folder_uri(redirect.target)) for redirect in project.outline.redirects)
 
 
 def list_untranslated(project: ProjectState, locale: str) -> tuple[str, ...]:

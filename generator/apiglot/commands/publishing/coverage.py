@@ -84,10 +84,13 @@ def create_link_finder(project: ProjectState, translations: Translations, *, sug
 
     @cache
     def find_link(text: str, context: str) -> MessageLink:
-        found, url = translations.lookup(text, context), ""
-        if pattern and (location := translations.location(text, context)) and location.where in editable:
-            url = translation_url(pattern, location, translations.locale, found.key[1])
-        show_suggestion = suggestions and found.state == "fallback"
+        shown = translations.lookup(text, context)
+        location = translations.location(text, context) if pattern else None
+        url = ""
+        if location and location.where in editable:
+            _, msgid = shown.key
+            url = translation_url(pattern, location, translations.locale, msgid)
+        show_suggestion = suggestions and shown.state == "fallback"
         return MessageLink(url=url, suggestion=translations.proposal(text, context) if show_suggestion else "")
 
     return find_link

@@ -44,7 +44,8 @@ def load_reference(root: Path, config: ConfigFile, locale: str) -> Reference:
         files.add(files.list_folder(root / folder))
     files.add_shared_catalogs(root, config.translations.shared)
     key = digest_values(files.digests, *_describe_other_inputs(root, config, locale))
-    if (entry := read_entry(root, name, _CachedReference)) and entry.key == key:
+    entry = read_entry(root, name, _CachedReference)
+    if entry and entry.key == key:
         return entry.reference
     from apiglot.workspace.state import ProjectState
 
@@ -76,8 +77,9 @@ def _describe_other_inputs(root: Path, config: ConfigFile, locale: str) -> Itera
 def choose_terminal_locale(locales: tuple[str, ...], environment: Mapping[str, str]) -> str:
     """Choose a locale by gettext's environment variables, or the first one if none matches."""
     names = ("LANGUAGE", "LC_ALL", "LC_MESSAGES", "LANG")
-    setting = next((value for name in names if (value := environment.get(name))), "")
+    setting = next((environment[name] for name in names if environment.get(name)), "")
     for wanted in setting.split(":"):
+        # `de_AT.UTF-8@euro` becomes `de-at`.
         code = wanted.partition(".")[0].partition("@")[0].replace("_", "-").lower()
         for locale in locales:
             if locale.replace("_", "-").lower() in {code, code.partition("-")[0]}:

@@ -68,22 +68,24 @@ def plan_docs(project: ProjectState, locales: tuple[str, ...], desired: Mapping[
         desired = omit_unused_partials(project, desired)
     plans: list[Plan] = []
     for locale in locales:
-        pages, partials = f"{locale}/{ROOT}", f"{locale}/{PARTIALS}"
-        find_pages = partial(read_tree, docs, pages, suffixes=(".md",))
+        reference_folder, partials_folder = f"{locale}/{ROOT}", f"{locale}/{PARTIALS}"
+        find_pages = partial(read_tree, docs, reference_folder, suffixes=(".md",))
         find_partials = partial(_find_partials, docs, locale, desired.keys())
         forwarding = _render_forwarding_pages(project, locale)
         # Three folders have their own list of generated files: the reference, the locale's folder for the forwarding
         # pages outside the reference, and the partials.
-        inside = _select({**desired, **forwarding}, pages)
+        inside = _select_below({**desired, **forwarding}, reference_folder)
         outside = {path: text for path, text in forwarding.items() if path not in inside}
-        unlisted_inside = partial(find_unlisted_pages, project, docs, pages)
-        unlisted_outside = partial(find_unlisted_forwarding_pages, docs, locale, (pages, partials))
+        unlisted_inside = partial(find_unlisted_pages, project, docs, reference_folder)
+        unlisted_outside = partial(find_unlisted_forwarding_pages, docs, locale, (reference_folder, partials_folder))
         plan_marked = partial(plan_output, docs, has_marker=is_generated_page)
         with locate_errors_in(project.config.paths.docs):
             plans += (
-                plan_marked(pages, "pages", inside, recognize=find_pages, find_unlisted=unlisted_inside),
+                plan_marked(reference_folder, "pages", inside, recognize=find_pages, find_unlisted=unlisted_inside),
                 plan_marked(locale, "pages", outside, recognize=tuple, find_unlisted=unlisted_outside),
-                plan_output(docs, partials, "pages", _select(desired, partials), recognize=find_partials),
+                plan_output(
+                    docs, partials_folder, "pages", _select_below(desired, partials_folder), recognize=find_partials
+                ),
             )
     return merge_plans(*plans)
 
@@ -97,7 +99,7 @@ def _render_forwarding_pages(project: ProjectState, locale: str) -> dict[str, st
     return {f"{locale}/{page.src_uri}": render_forwarding_page(page, jinja) for page in pages}
 
 
-def _select(files: Mapping[str, str], folder: str) -> dict[str, str]:
+def _select_below(files: Mapping[str, str], folder: str) -> dict[str, str]:
     return {path: text for path, text in files.items() if path.startswith(f"{folder}/")}
 
 

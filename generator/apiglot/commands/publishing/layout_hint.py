@@ -34,7 +34,7 @@ def recommend_layout(project: ProjectState) -> Iterator[str]:
         advice = "use --layout compact, or --layout full to keep them as they are"
     else:
         advice = f"set `layout: compact` in {FILE_NAME}, or `layout: full` to keep them as they are"
-    saved = int(10 * (1 - share)) * 10
+    saved = int(10 * (1 - share)) * 10  # Rounded down to tens.
     yield f"the compact layout would make the pages about {saved}% smaller; {advice}"
 
 

@@ -73,7 +73,7 @@ def _list_snippet_folders(root: Path) -> list[Path]:
         settings: Any = yaml.load((root / "mkdocs.yml").read_bytes(), yaml.BaseLoader)  # noqa: S506
         extensions = settings["markdown_extensions"]
         if isinstance(extensions, list):
-            extensions = next((each for each in extensions if _SNIPPETS in each), {})
+            extensions = next((extension for extension in extensions if _SNIPPETS in extension), {})
         paths = extensions[_SNIPPETS]["base_path"]
     except (OSError, yaml.YAMLError, RecursionError, KeyError, TypeError):
         return []

@@ -22,7 +22,7 @@ from apiglot.workspace.languages import ProjectLanguages
 from apiglot.workspace.samples import read_samples
 from apiglot.workspace.state import ProjectState
 
-_PATIENCE = 600
+_LOCK_TIMEOUT = 600
 """The seconds to wait for another command. The first file that `sync` writes wakes the preview long before its last."""
 
 
@@ -34,6 +34,7 @@ class _LocalePages:
         self._locale = locale
         self._translations: Translations | None = None
         self._rendered_keys: dict[str, str] = {}
+        """The digest of each page's inputs when it was last rendered."""
         self._current: set[str] = set()
         """The pages that have been compared with the current translations."""
         self.files: dict[str, str] = {}
@@ -43,7 +44,9 @@ class _LocalePages:
     def update(self, src_uris: list[str]) -> None:
         """Bring the partials and the given pages up to date with the project's catalogs."""
         self._load_translations()
-        for src_uri in (each for each in src_uris if each not in self._current):
+        for src_uri in src_uris:
+            if src_uri in self._current:
+                continue
             key = self._keys.compute(src_uri)
             if key and key == self._rendered_keys.get(src_uri):
                 self.indexes[src_uri] = self._indexer.refresh_page(src_uri, self.indexes[src_uri])
@@ -89,7 +92,7 @@ class Regeneration:
             pages.update([page.src_uri for page in self._project.outline.pages])
             desired |= pages.files
         self._statistics_are_stale = True
-        with write_project(self._project.root, _PATIENCE):
+        with write_project(self._project.root, _LOCK_TIMEOUT):
             return retry_if_changed(lambda: self._write(plan_docs(self._project, self._locales, desired)))
 
     def update_open_pages(self, urls: Mapping[str, str]) -> tuple[Path, ...]:
@@ -100,7 +103,7 @@ class Regeneration:
         self._reload()
         desired: dict[str, str] = {}
         existing: dict[str, bytes] = {}
-        with write_project(self._project.root, _PATIENCE):
+        with write_project(self._project.root, _LOCK_TIMEOUT):
             for locale, pages in self._pages.items():
                 if src_uris := [uri for uri in pages.indexes if folder_uri(uri) == urls.get(locale)]:
                     before = dict(pages.files)
@@ -118,7 +121,7 @@ class Regeneration:
         """Update the translation statistics, and return whether they changed."""
         if not self._statistics_are_stale:
             return False
-        with write_project(self._project.root, _PATIENCE):
+        with write_project(self._project.root, _LOCK_TIMEOUT):
             plan = plan_progress(self._project)
             apply_plan(plan, self._project.root)
         self._statistics_are_stale = False
@@ -135,18 +138,19 @@ class Regeneration:
 
     def _write(self, plan: Plan) -> tuple[Path, ...]:
         apply_plan(plan, self._project.root, self._project.config.paths.docs)
-        return tuple(
-            self._docs / path for path in (*(file.path for file in (*plan.added, *plan.changed)), *plan.removed)
-        )
+        written = [file.path for file in (*plan.added, *plan.changed)]
+        return tuple(self._docs / path for path in (*written, *plan.removed))
 
     def _reload(self) -> None:
         """Read the project again, keeping everything that was derived from unchanged files."""
         self._refresh()
-        with lock_project(self._project.root, _PATIENCE):
+        with lock_project(self._project.root, _LOCK_TIMEOUT):
             current = ProjectState(self._project.root)
             inputs = _read_outline_inputs(current)
         if inputs != self._outline_inputs:
-            self._project, self._outline_inputs, self._templates = current, inputs, ()
+            self._project = current
+            self._outline_inputs = inputs
+            self._templates = ()  # This also discards the pages below.
         templates = tuple(map(read_tree, self._project.template_folders))
         if templates != self._templates:
             self._templates = templates

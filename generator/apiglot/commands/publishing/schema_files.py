@@ -55,6 +55,7 @@ def plan_schemas(project: ProjectState, locales: tuple[str, ...], folder: Path) 
 
 
 def _find_unlisted_schemas(folder: Path, locale: str, known: set[str]) -> dict[str, bool]:
+    """Return the generated schemas that are not `known`. True means that a file is Apiglot's, not a user's copy."""
     return dict.fromkeys(find_schemas(folder, locale) - known, True)
 
 
@@ -94,13 +95,13 @@ def _find_built_in_types(document: Document, names: Iterable[str], replaced: Map
     if not has_own_wordings(document.locale.translations.locale):
         return set()
     sections = {section.definition: section for page in document.pages for section in getattr(page, "sections", ())}
-    found = set()
+    with_built_in = set()
     for name in names:
         section = sections.get(replaced.get(name, name))
         # A type without a section is Kubernetes' own, such as the ObjectMeta of a CRD or a linked type.
         if section is None or document.shows_built_in(section):
-            found.add(name)
-    return found
+            with_built_in.add(name)
+    return with_built_in
 
 
 def render_strict_schemas(project: ProjectState) -> Schemas:

@@ -27,9 +27,9 @@ def read_site_url(project: Path, locale: str) -> Callable[[str], str] | None:
     site_url = str(settings.get("site_url") or "")
     if not site_url:
         return None
-    folders = settings.get("use_directory_urls", True)
-    start = f"{site_url.rstrip('/')}/"
-    return lambda address: start + (address if folders else address.replace("/#", ".html#"))
+    has_directory_urls = settings.get("use_directory_urls", True)
+    base_url = f"{site_url.rstrip('/')}/"
+    return lambda address: base_url + (address if has_directory_urls else address.replace("/#", ".html#"))
 
 
 def describe_site_url(project: Path, locale: str) -> str:

@@ -56,7 +56,8 @@ def find_unlisted_exports(
         return {}
     stems = _list_stems(project)
     if output.format == "hugo":
-        stems |= {*filter(None, map(_rename_for_hugo, stems)), *_iter_website_stems(project.imported, pages.values())}
+        stems |= {_rename_for_hugo(stem) for stem in stems} - {""}
+        stems.update(_iter_website_stems(project.imported, pages.values()))
     folders = {stem.partition("/")[0] for stem in stems} | {group.folder for group in project.imported.groups}
     if output.format == "markdown" and output.by == "group":
         stems |= folders
@@ -85,7 +86,7 @@ def _is_own_page(path: str, content: bytes, stems: set[str]) -> bool:
     stem = _CONTINUATION.sub("", path.removesuffix(".md"))
     folder, name = posixpath.split(path)
     if name in _INDEX_NAMES:
-        return folder in stems or any(each.startswith(f"{folder}/") for each in stems)
+        return folder in stems or any(known.startswith(f"{folder}/") for known in stems)
     return stem in stems or (folder in stems and posixpath.basename(stem) == _name_subpage(content))
 
 
@@ -124,8 +125,8 @@ def _iter_type_names(api: Api, hugo_pages: Iterable[bytes]) -> Iterator[str]:
     yield from (definition.name for definition in api.definitions())
     yield from (page.type for page in api.former)
     for content in hugo_pages:
-        if found := _GO_TYPE.search(content.decode(errors="replace")):
-            yield f"io.k8s.{found['package'].replace('/', '.')}.{found['name']}"
+        if go_type := _GO_TYPE.search(content.decode(errors="replace")):
+            yield f"io.k8s.{go_type['package'].replace('/', '.')}.{go_type['name']}"
 
 
 def _list_stems(project: ProjectState) -> set[str]:

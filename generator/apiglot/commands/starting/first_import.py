@@ -8,7 +8,7 @@ from __future__ import annotations
 import glob
 import os
 from collections.abc import Collection, Sequence
-from itertools import count, takewhile
+from itertools import takewhile
 from pathlib import Path
 
 from apiglot.commands.importing.planning import Import, ImportRequest, plan_import
@@ -16,7 +16,7 @@ from apiglot.commands.starting.scaffold import NewProject, project_files
 from apiglot.config import FILE_NAME, parse_config
 from apiglot.errors import SourceError
 from apiglot.workspace.source_files import STDIN, find_source_folders
-from apiglot.workspace.state import ProjectState, path_in_repository
+from apiglot.workspace.state import ProjectState, find_repository_top
 
 
 def plan_first_import(folder: Path, new: NewProject, patterns: Sequence[str]) -> Import:
@@ -31,7 +31,7 @@ def plan_first_import(folder: Path, new: NewProject, patterns: Sequence[str]) ->
         SourceError: A source cannot be imported, or contains the project.
     """
     for pattern in patterns:
-        if any(folder.resolve().is_relative_to(each.resolve()) for each in find_source_folders(pattern)):
+        if any(folder.resolve().is_relative_to(source.resolve()) for source in find_source_folders(pattern)):
             raise SourceError("contains the new project; name the files or the subfolder of the API", where=pattern)
     config = parse_config(dict(project_files(new))[FILE_NAME], where=FILE_NAME)
     return plan_import(ProjectState(folder, config), ImportRequest(sources=tuple(patterns)))
@@ -60,7 +60,7 @@ def _can_record(folder: Path, pattern: str) -> bool:
     """Return whether another checkout of the project would find a source at the same relative path."""
     if pattern == STDIN or Path(pattern).is_fifo() or pattern.startswith("/dev/"):
         return False
-    top = folder.resolve().joinpath(*[".."] * path_in_repository(folder).count("/")).resolve()
+    top = find_repository_top(folder)
     return not (top / ".git").exists() or _make_absolute(pattern).is_relative_to(top)
 
 
@@ -75,9 +75,13 @@ def _choose_name(path: Path, taken: Collection[str]) -> str:
     if path.is_file():
         parts = path.with_suffix("").parts[1:]
     else:
+        # Of a glob, only the folders before its first wildcard count.
         parts = tuple(takewhile(lambda part: glob.escape(part) == part, path.parts[1:]))
     for length in range(1, len(parts) + 1):
         name = "/".join(parts[-length:])
         if name not in taken:
             return name
-    return next(name for number in count(2) if (name := f"api-{number}") not in taken)
+    number = 2
+    while f"api-{number}" in taken:
+        number += 1
+    return f"api-{number}"

@@ -62,9 +62,9 @@ def seed_glossary(msgids: Sequence[str]) -> str:
     counts = _count_messages([*known, *nouns], msgids)
 
     known_names = {term.en.lower() for term in known}
-    own = [noun for noun in nouns if noun.en not in known_names and counts[noun] >= _MIN_MESSAGES]
-    own.sort(key=lambda noun: (-counts[noun], noun.en))
-    used = [term for term in known if counts[term]] + own[:_MAX_OWN_TERMS]
+    api_terms = [noun for noun in nouns if noun.en not in known_names and counts[noun] >= _MIN_MESSAGES]
+    api_terms.sort(key=lambda noun: (-counts[noun], noun.en))
+    used = [term for term in known if counts[term]] + api_terms[:_MAX_OWN_TERMS]
     used.sort(key=lambda term: (-counts[term], term.en, term.pos))
     return EMPTY_GLOSSARY + "".join(f"{term.en},{term.pos},,,\n" for term in used)
 

@@ -77,7 +77,8 @@ def _find_clone(origin: dict[str, Any], repository: Path) -> Path | None:
         return None
     folder, top = _locate(origin), repository.resolve()
     is_submodule = folder.is_relative_to(top) and (folder / ".git").is_file()
-    return folder if (folder / ".git").exists() and folder != top and not is_submodule else None
+    is_in_checkout = folder == top or is_submodule
+    return folder if (folder / ".git").exists() and not is_in_checkout else None
 
 
 def _pin_clone(clone: Path) -> InstallSource:
@@ -88,9 +89,11 @@ def _pin_clone(clone: Path) -> InstallSource:
         return InstallSource()
 
     caveats = []
-    holder = next((name for name in urls if _has_commit(clone, name, commit)), None)
-    url = urls[holder or next(iter(urls))]
-    if not holder:
+    preferred = next((name for name in urls if _has_commit(clone, name, commit)), None)
+    if preferred:
+        url = urls[preferred]
+    else:
+        url = next(iter(urls.values()))
         caveats.append(f"{clone} knows of no branch of {url} with that commit. Push the commit if it is not there.")
     if list_changed_files(clone, "HEAD"):
         caveats.append(f"That commit lacks the uncommitted changes in {clone}.")

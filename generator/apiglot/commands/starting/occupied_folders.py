@@ -45,7 +45,8 @@ def is_source(path: Path, sources: Sequence[str]) -> bool:
     """Return whether the DIR argument names a document, or a folder of them, in place of the project's folder."""
     if not path.is_dir():
         return path.suffix.lower() in SUFFIXES or "*" in path.name or str(path) == STDIN
-    if path.resolve() == Path.cwd() or any(Path(each).resolve().is_relative_to(path.resolve()) for each in sources):
+    folder = path.resolve()
+    if folder == Path.cwd() or any(Path(source).resolve().is_relative_to(folder) for source in sources):
         return False
     files = [file for file in path.rglob("*") if _is_visible(file.relative_to(path)) and file.is_file()]
     documents = [file for file in files if file.suffix.lower() in SUFFIXES]
@@ -64,8 +65,11 @@ def suggest_folder(parent: Path) -> Path:
 def format_command(folder: Path, sources: Sequence[str], new: NewProject) -> str:
     """Return the command that creates a project."""
     words = ["apiglot", "init", str(folder), *sources, "--locales", ",".join(new.locales)]
-    words += ["--title", new.title] if new.title else []
-    return shlex.join(words if new.site else [*words, "--no-site"])
+    if new.title:
+        words += ["--title", new.title]
+    if not new.site:
+        words.append("--no-site")
+    return shlex.join(words)
 
 
 def refuse_foreign_files(folder: Path, sources: Sequence[str], new: NewProject, api: Api | None = None) -> None:

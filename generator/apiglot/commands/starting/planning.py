@@ -56,14 +56,14 @@ def create_project(folder: Path, new: NewProject, finish: Callable[[], object] =
     refuse_existing_project(folder)
     written = []
     with _create_folder(folder), write_project(folder):
-        below = "" if _is_ignored_by_git(folder) else path_in_repository(folder)
-        up = "../" * below.count("/")
-        package = new.package or find_install_source(folder / up).package
-        for path, text in project_files(msgspec.structs.replace(new, below=below, package=package)):
-            place = f"{up}{path}" if path in OF_THE_REPOSITORY else path
-            if not (folder / place).exists():
-                apply_plan(plan_new_files({path: text}), folder / up if place != path else folder)
-                written.append(place)
+        project_path = "" if _is_ignored_by_git(folder) else path_in_repository(folder)
+        to_top = "../" * project_path.count("/")
+        package = new.package or find_install_source(folder / to_top).package
+        for path, text in project_files(msgspec.structs.replace(new, below=project_path, package=package)):
+            prefix = to_top if path in OF_THE_REPOSITORY else ""
+            if not (folder / prefix / path).exists():
+                apply_plan(plan_new_files({path: text}), folder / prefix)
+                written.append(prefix + path)
         finish()
     return tuple(sorted(written))
 
@@ -73,7 +73,7 @@ def _create_folder(folder: Path) -> Iterator[None]:
     """Create a folder with its parents. If the block raises, remove a new cache and the new, empty folders."""
     # Writing a plan creates its top folder, which the journal does not undo.
     folders = (folder / "model", folder / "locales", folder / "docs", folder, *folder.parents)
-    new_folders = [each for each in folders if not os.path.lexists(each)]
+    new_folders = [path for path in folders if not os.path.lexists(path)]
     cache = locate_state(folder)
     had_cache = os.path.lexists(cache)
     try:
@@ -86,9 +86,9 @@ def _create_folder(folder: Path) -> Iterator[None]:
     except BaseException:
         if not had_cache:
             shutil.rmtree(cache, ignore_errors=True)
-        for each in new_folders:
+        for path in new_folders:
             with suppress(OSError):
-                each.rmdir()
+                path.rmdir()
         raise
 
 
@@ -104,8 +104,8 @@ def list_setup_steps(folder: Path, written: tuple[str, ...], new: NewProject) ->
     if _is_ignored_by_git(folder):
         yield "Git ignores this project, so no workflow or hook was added to the repository around it."
         return
-    below = path_in_repository(folder)
-    up, option = "../" * below.count("/"), f" --project {shlex.quote(below)}" if below else ""
+    project_path = path_in_repository(folder)
+    up, option = "../" * project_path.count("/"), f" --project {shlex.quote(project_path)}" if project_path else ""
     for path, what in zip(OF_THE_REPOSITORY, ("a step", "a local hook"), strict=True):
         if f"{up}{path}" not in written:
             yield f"{up}{path} already exists and was not changed. Add {what} that runs `apiglot check{option}`"
@@ -141,7 +141,7 @@ def _is_ignored_by_git(folder: Path) -> bool:
 def plan_locale_files(project: ProjectState) -> Plan:
     """Plan the missing glossary and home page of each locale, and its MkDocs settings if the project needs them."""
     codes, has_site = project.config.locale_codes, project.config.site
-    titles = tuple((each.code, each.title) for each in project.config.languages)
+    titles = tuple((language.code, language.title) for language in project.config.languages)
     new = NewProject(locales=codes, title=project.config.title, titles=titles)
     scaffold = dict(project_files(new))
     wanted = {}

@@ -65,16 +65,17 @@ OF_THE_REPOSITORY = (".github/workflows/apiglot.yml", ".pre-commit-config.yaml")
 def project_files(new: NewProject) -> tuple[tuple[str, str], ...]:
     """Return the path and text of every file of a new project, sorted by path."""
     files = {"locales/README.md": _render("locales.md.jinja", new)}
-    for name in ("apiglot.yml", "mkdocs.yml") if new.site else ("apiglot.yml",):
-        files[name] = _render(f"{name}.jinja", new)
+    files["apiglot.yml"] = _render("apiglot.yml.jinja", new)
     for name in ("gitattributes", "gitignore", "pre-commit-config.yaml"):
         files[f".{name}"] = _render(f"{name}.jinja", new)
     files[".github/workflows/apiglot.yml"] = _render("workflow.yml.jinja", new)
     for locale in new.locales[1:]:
         if locale != PSEUDO_LOCALE:
             files[f"locales/{locale}/glossary.csv"] = EMPTY_GLOSSARY
-    for locale in new.locales if new.site else ():
-        files[f"docs/{locale}/index.md"] = _render("index.md.jinja", new, locale)
+    if new.site:
+        files["mkdocs.yml"] = _render("mkdocs.yml.jinja", new)
+        for locale in new.locales:
+            files[f"docs/{locale}/index.md"] = _render("index.md.jinja", new, locale)
     return tuple(sorted(files.items()))
 
 
@@ -95,13 +96,13 @@ def yaml_scalar(text: str) -> str:
 
 def _render(template: str, new: NewProject, locale: str = "") -> str:
     # The settings keep the default title in English, so that each locale's site translates it.
-    words = _load_translator(locale or ENGLISH)
+    translate = _load_translator(locale or ENGLISH)
     return (
         _create_environment()
         .get_template(template)
         .render(
-            _=words,
-            title=_choose_title(new, locale or new.locales[0], words),
+            _=translate,
+            title=_choose_title(new, locale or new.locales[0], translate),
             custom_dir=new.custom_dir,
             below=new.below,
             neighbors=new.neighbors,
@@ -113,16 +114,16 @@ def _render(template: str, new: NewProject, locale: str = "") -> str:
             sources=new.sources,
             package=new.package,
             locale=_describe_locale(locale or new.locales[0]),
-            locales=[_describe_locale(each) for each in new.locales],
+            locales=[_describe_locale(code) for code in new.locales],
         )
     )
 
 
-def _choose_title(new: NewProject, locale: str, words: Translator) -> str:
+def _choose_title(new: NewProject, locale: str, translate: Translator) -> str:
     title = dict(new.titles).get(locale) or new.title
     if title and locale == PSEUDO_LOCALE:
         return pseudo(title)
-    return words(DEFAULT_TITLE) if title in {"", DEFAULT_TITLE} else title
+    return translate(DEFAULT_TITLE) if title in {"", DEFAULT_TITLE} else title
 
 
 def _describe_locale(code: str) -> dict[str, str]:

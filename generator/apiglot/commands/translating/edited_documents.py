@@ -52,8 +52,11 @@ class EditedDocuments:
         self.generated = dict(_find_generated_files(pages))
         self.edited: dict[Path, bytes] = {}
         self._edited_values: dict[Path, set[str]] = {}
+        """The strings of each file that have an edited or unproven passage."""
         self._generated_words: set[str] = set()
+        """The passages that Apiglot wrote, in the form of `_keep_words`."""
         self._unproven_words: set[str] = set()
+        """In the same form, the passages that either Apiglot or a person may have written."""
 
         edited_words: set[str] = set()
         for file, listing in self.generated.items():
@@ -72,7 +75,9 @@ class EditedDocuments:
 
     def _render(self, listing: Listing) -> bytes:
         """Return the content that `generate` would give a file, or nothing if it has no source."""
-        paths = [path for path in self._rendered if len(self._rendered) == 1 or path.endswith(f"/{listing.path}")]
+        paths = list(self._rendered)
+        if len(paths) > 1:  # The output can give a single file any name.
+            paths = [path for path in paths if path.endswith(f"/{listing.path}")]
         return self._rendered[min(paths, key=len)] if paths else b""
 
     @cached_property
@@ -101,11 +106,13 @@ class EditedDocuments:
         """
         documents: dict[tuple[Path, object], ProseDocument] = {}
         for file in self.edited:
-            _, folder, name = self.generated[file]
-            # A referenced file is read through the document that refers to it.
-            found = self._load_files(folder, [name]) or self._load_files(folder, read_record(folder, "source") or ())
-            for document in found:
-                if any(each.path == file for each in document.list_files()):
+            listing = self.generated[file]
+            candidates = self._load_files(listing.folder, [listing.path])
+            if not candidates:
+                # A referenced file is read through the document that refers to it.
+                candidates = self._load_files(listing.folder, read_record(listing.folder, "source") or ())
+            for document in candidates:
+                if any(member.path == file for member in document.list_files()):
                     documents.setdefault((document.root.file.path, document.root.pointer), document)
         return list(documents.values())
 
@@ -123,37 +130,40 @@ class EditedDocuments:
         """Return the text of a place without Apiglot's notices if it was edited, and otherwise ""."""
         if place.text.replace("\r", "") not in self._edited_values.get(place.file.path, ()):
             return ""
-        return "\n\n".join(each for each in place.text.split("\n\n") if _keep_words(each) not in self._notices)
+        return "\n\n".join(
+            paragraph for paragraph in place.text.split("\n\n") if _keep_words(paragraph) not in self._notices
+        )
 
     def is_generated(self, block: str) -> bool:
         """Return whether Apiglot wrote a block, perhaps from an earlier translation."""
         return bool(block) and self._generated_words.issuperset(map(_keep_words, split_passages(block)))
 
     def list_published(self, english: English) -> list[str]:
-        """Return the current translation of each block of a text, or else its English."""
+        """Return the current translation of each block of a text, or else its source text."""
         translations = self._project.languages.translations(self._locale)
         return [translations.lookup(text, context).text for context, text in english.blocks]
 
     def knows_english(self, english: English) -> bool:
         """Return whether the catalogs have a text. If not, the edit may translate the text that it has replaced."""
-        return all(text in self._english for _, text in english.blocks)
+        return all(text in self._msgids for _, text in english.blocks)
 
     def is_new(self, candidate: Candidate) -> bool:
         """Return whether a translation is not the published one, a former one or an untranslated text."""
         context, msgid = candidate.key
         published = self._project.languages.translations(self._locale).lookup(msgid, context).text
-        # Such a text may be older than the published translation.
-        is_unproven = not self._unproven_words.isdisjoint(map(_keep_words, split_passages(candidate.msgstr)))
-        if is_unproven and (published != msgid or (candidate.key, candidate.msgstr) in self._former_built_in):
+        is_unproven = any(_keep_words(passage) in self._unproven_words for passage in split_passages(candidate.msgstr))
+        # An unproven text may be older than the published translation, or be a former built-in one.
+        is_translated = published != msgid
+        if is_unproven and (is_translated or (candidate.key, candidate.msgstr) in self._former_built_in):
             return False
-        return candidate.msgstr != published and candidate.msgstr not in self._english
+        return candidate.msgstr != published and candidate.msgstr not in self._msgids
 
     @cached_property
     def _former_built_in(self) -> set[tuple[MessageKey, str]]:
-        return {(each.key, each.msgstr) for each in list_former_built_in(self._project.languages, self._locale)}
+        return {(entry.key, entry.msgstr) for entry in list_former_built_in(self._project.languages, self._locale)}
 
     @cached_property
-    def _english(self) -> set[str]:
+    def _msgids(self) -> set[str]:
         languages = self._project.languages
         listed = {entry.msgid for pot in languages.catalogs.pots for entry in pot.entries}
         return listed | {message.msgid for message in languages.optional_messages}
@@ -166,7 +176,8 @@ class EditedDocuments:
 def _find_generated_files(pages: Sequence[Path]) -> Iterator[tuple[Path, Listing]]:
     records = Records()
     for page in pages:
-        for file in sorted(page.resolve().rglob("*")) if page.is_dir() else [page.resolve()]:
+        files = sorted(page.resolve().rglob("*")) if page.is_dir() else [page.resolve()]
+        for file in files:
             for listing in records.find_listings(file):
                 if listing.writer == "source" and file.is_file():
                     yield file, listing

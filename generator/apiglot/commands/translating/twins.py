@@ -1,4 +1,4 @@
-"""Find the translated OpenAPI documents among the pages of a harvest, and the English that each belongs to.
+"""Find the translated OpenAPI documents among the pages of a harvest, and the source that each belongs to.
 
 `harvest --locale zh zh.json --source-pages en.json` involves three documents. The "twin" is the translated zh.json. Its
 "original" is en.json, from which it was translated. The "current" one is the project's source, which may have changed
@@ -30,7 +30,7 @@ class Twins:
     """The OpenAPI documents of one harvest.
 
     Attributes:
-        paths: Every file of them, translated or English.
+        paths: Every file of them, translated or original.
         generated: Those that Apiglot wrote. They are not read, since they may have unreviewed text without a mark.
         edited_names: The names of the generated ones that were edited. Only their edits are read.
     """
@@ -45,55 +45,60 @@ class Twins:
         self._project = project
         config = project.config
         source_root = (project.root / config.source_root).resolve() if config.source_root else None
-        found = load_documents(pages, config.limits, config.texts.prose_keys, source_root)
+        translated = load_documents(pages, config.limits, config.texts.prose_keys, source_root)
         self._edits = EditedDocuments(project, locale, pages)
         self._edited = self._edits.load()
-        # An English document is no original of translated pages.
-        source_pages = source_pages if found else ()
+        # A document can be the original only of another document, not of Markdown pages.
+        source_pages = source_pages if translated else ()
         self._originals = load_documents(source_pages, config.limits, config.texts.prose_keys, source_root)
-        self.paths = {file.path for document in (*found, *self._originals) for file in document.list_files()}
+        self.paths = {file.path for document in (*translated, *self._originals) for file in document.list_files()}
 
         self.paths |= self._edits.edited.keys()
 
-        self._twins = [twin for twin in found if twin.root.file.path not in self._edits.generated]
+        self._twins = [twin for twin in translated if twin.root.file.path not in self._edits.generated]
         self.edited_names = {twin.root.file.document.name for twin in self._edited}
-        read = {twin.root.file.path for twin in (*self._twins, *self._edited)}
+        harvested_paths = {twin.root.file.path for twin in (*self._twins, *self._edited)}
         self.generated = [
-            HarvestedPage(twin.root.file.document.name, [], "") for twin in found if twin.root.file.path not in read
+            HarvestedPage(twin.root.file.document.name, [], "")
+            for twin in translated
+            if twin.root.file.path not in harvested_paths
         ]
 
-        self._read: dict[ProseDocument, SourceProse] = {}
+        self._sources_by_document: dict[ProseDocument, SourceProse] = {}
         """The sources whose places can need a message context."""
         if config.exports_sources:
             with suppress(ConfigError, SourceError):  # The export reports these.
                 sources = project.languages.source_prose
-                self._read = dict.fromkeys(sources.documents, sources)
+                self._sources_by_document = dict.fromkeys(sources.documents, sources)
 
     def index_kinds(self) -> dict[tuple[str, ...], English]:
         """Return the descriptions in the exported CRDs, by the kind's type and the keys inside its schema."""
-        found = {}
-        for document, sources in self._read.items():
-            for prose in sources.list_prose(document) if document.root.kind == "crd" else ():
+        descriptions = {}
+        for document, sources in self._sources_by_document.items():
+            if document.root.kind != "crd":
+                continue
+            for prose in sources.list_prose(document):
                 if trail := sources.locate_in_kind(prose):
-                    found[trail] = _describe(prose, document, sources)
-        return found
+                    descriptions[trail] = _describe(prose, document, sources)
+        return descriptions
 
     def iter_occurrences(self) -> Iterator[tuple[MessageKey, Occurrence]]:
         """Yield each block of the exported sources, and of those whose translations were read, with its message."""
-        for document, sources in self._read.items():
+        for document, sources in self._sources_by_document.items():
             for prose in sources.list_prose(document):
-                english, msgids = _describe(prose, document, sources), list_msgids(prose.english)
-                links = [list_spots(path, msgids) for path in sources.list_links(prose)]
-                for index, spot in enumerate(english.list_spots()):
-                    context, _ = english.blocks[index]
+                source_text, msgids = _describe(prose, document, sources), list_msgids(prose.english)
+                linked_texts = [list_spots(path, msgids) for path in sources.list_links(prose)]
+                for index, spot in enumerate(source_text.list_spots()):
+                    context, _ = source_text.blocks[index]
                     label = _name_place(prose, document)
-                    yield (context, msgids[index]), Occurrence(spot, label, tuple(each[index] for each in links))
+                    block_links = tuple(spots[index] for spots in linked_texts)
+                    yield (context, msgids[index]), Occurrence(spot, label, block_links)
 
     def add_to(self, harvester: DocumentHarvester) -> list[HarvestedPage]:
         """Give each translated document to a harvester, and return a page for each, in the same order.
 
         Raises:
-            ConfigError: The English documents describe another API, or there is no English to go by.
+            ConfigError: The originals describe another API, or there is neither an original nor a source.
         """
         pages = []
         for twin in (*self._twins, *self._edited):
@@ -101,12 +106,12 @@ class Twins:
             original = None if twin.root.kind == "crd" else require_original(twin, self._originals)
             if current := self._find_current(twin, original):
                 document, sources = current
-                self._read[document] = sources
-                english = {
-                    (each.place.file, each.place.pointer): _describe(each, document, sources)
-                    for each in sources.list_prose(document)
+                self._sources_by_document[document] = sources
+                source_texts = {
+                    (prose.place.file, prose.place.pointer): _describe(prose, document, sources)
+                    for prose in sources.list_prose(document)
                 }
-                harvester.add_document(twin, original, document, english, edits)
+                harvester.add_document(twin, original, document, source_texts, edits)
                 pages.append(HarvestedPage(file.name, [], "", digest=digest_page(file.data), is_reference=True))
             else:
                 harvester.add_page(file.name, [], "it has no operation or schema of this API")
@@ -126,7 +131,8 @@ class Twins:
             # Whatever the model still has of the original is found by its text.
             return original, SourceProse(self._project, [original.root.file.document])
         if twin.root.kind == "crd":
-            current = next((each for each in sources.documents if name_document(each) == name_document(twin)), None)
+            namesakes = (document for document in sources.documents if name_document(document) == name_document(twin))
+            current = next(namesakes, None)
         else:
             current = choose_counterpart(twin, sources.documents)
         return (current, sources) if current else None

@@ -8,6 +8,7 @@ from __future__ import annotations
 
 import re
 import zlib
+from codecs import BOM_UTF8
 from collections.abc import Iterable, Iterator
 from contextlib import suppress
 from typing import Any, NamedTuple
@@ -61,7 +62,9 @@ def list_passages(name: str, content: bytes, limits: Limits) -> list[EditableTex
     passages: list[EditableText] = []
     for side in dict.fromkeys(split_sides(content)):
         for keys, value in list_values(name, side, limits, yaml_1_2=True):
-            passages += (EditableText(keys, *each, str(value)) for each in enumerate(split_passages(str(value))))
+            whole = str(value)
+            for number, text in enumerate(split_passages(whole)):
+                passages.append(EditableText(keys, number, text, whole))
     return passages
 
 
@@ -79,7 +82,9 @@ def list_values(name: str, content: bytes, limits: Limits, *, yaml_1_2: bool | N
                 InputFile(name=name, source="", data=content), limits, LimitUsage(), yaml_1_2=yaml_1_2
             )
             comments = () if name.lower().endswith(".json") else iter_comments(text)
-            return [*(((), each.strip()) for each in comments), *_iter_scalars([value for value, _ in parsed], ())]
+            keyless_comments = [((), comment.strip()) for comment in comments]
+            documents = [value for value, _ in parsed]
+            return [*keyless_comments, *_iter_scalars(documents, ())]
     return [((), text)]
 
 
@@ -112,7 +117,7 @@ def read_format(content: bytes, where: str) -> int:
     Raises:
         OutputError: The format is newer.
     """
-    number = max(map(int, _FORMAT.findall(content.removeprefix(b"\xef\xbb\xbf"))), default=0)
+    number = max(map(int, _FORMAT.findall(content.removeprefix(BOM_UTF8))), default=0)
     if number > FORMAT:
         raise OutputError("was written by a newer release; upgrade Apiglot", where=where)
     return number
@@ -125,5 +130,5 @@ def parse_checksums(content: bytes) -> set[int]:
 
 def has_recorded_lines(content: bytes, checksums: set[int]) -> bool:
     """Return whether all lines of a document are among some checksums of format 1."""
-    lines = [line for side in split_sides(content.removeprefix(b"\xef\xbb\xbf")) for line in side.rstrip().split(b"\n")]
+    lines = [line for side in split_sides(content.removeprefix(BOM_UTF8)) for line in side.rstrip().split(b"\n")]
     return all(zlib.crc32(line.rstrip()) in checksums for line in lines)

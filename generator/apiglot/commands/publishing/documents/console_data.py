@@ -70,7 +70,9 @@ def _is_local(url: str) -> bool:
 
 def _fill_defaults(url: str, server: JsonObject) -> str:
     variables = server.get("variables")
-    for name, variable in variables.items() if isinstance(variables, dict) else ():
+    if not isinstance(variables, dict):
+        return add_scheme(url)
+    for name, variable in variables.items():
         if isinstance(variable, dict):
             url = url.replace(f"{{{name}}}", str(variable.get("default", "")))
     return add_scheme(url)
@@ -91,7 +93,10 @@ def _expand_variables(server: Server) -> Iterator[str]:
     for variable in server.variables:
         # As in `https://{customer}.example.com`.
         is_subdomain = re.search(rf"//\{{{re.escape(variable.name)}\}}\.[^/]+\.", server.url)
-        choices.append(dict.fromkeys((variable.default, *(variable.enum or (["*"] if is_subdomain else [])))))
+        options = [variable.default, *variable.enum]
+        if is_subdomain and not variable.enum:
+            options.append("*")
+        choices.append(dict.fromkeys(options))
     for values in islice(product(*choices), _MAX_COMBINATIONS):
         url = server.url
         for variable, value in zip(server.variables, values, strict=True):

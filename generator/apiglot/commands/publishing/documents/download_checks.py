@@ -16,7 +16,7 @@ from apiglot.workspace.source_prose import SourceProse
 from apiglot.workspace.state import ProjectState
 from apiglot.workspace.text_origins import index_texts
 
-_NOT_FACTS = frozenset({"badges", "description", "label", "links", "summary", "title"})
+_FREE_ATTRIBUTES = frozenset({"badges", "description", "label", "links", "summary", "title"})
 """What an overlay may change: texts, which the copy gets too, and additions that only pages have."""
 
 
@@ -24,29 +24,28 @@ def require_no_patches(project: ProjectState, source: str) -> None:
     """Refuse a source if an overlay changes more than its texts, such as a type or an example."""
     if not project.overlays:
         return
-    imported = _describe_facts(project.imported, source)
-    if _describe_facts(project.api, source) == imported:
+    imported = _describe_structure(project.imported, source)
+    if _describe_structure(project.api, source) == imported:
         return
-    changing = (
-        each.where
-        for each in project.overlays
-        if _describe_facts(apply_overlays(project.imported, (each,)), source) != imported
-    )
     message = "changes more than texts, so the pages differ from the source; make the change in the source"
-    raise SourceError(message, where=next(changing, f"{project.config.paths.model}/overlay"))
+    for overlay in project.overlays:
+        if _describe_structure(apply_overlays(project.imported, (overlay,)), source) != imported:
+            raise SourceError(message, where=overlay.where)
+    raise SourceError(message, where=f"{project.config.paths.model}/overlay")
 
 
-def _describe_facts(api: Api, source: str) -> Any:
-    own = _select_source(api, source)
-    types = tuple(page.definitions for page in own.common)
-    return _omit_texts((own.discovery, own.parameters, types, own.sources))
+def _describe_structure(api: Api, source: str) -> Any:
+    """Return a value that is equal for two models if a source differs only in `_FREE_ATTRIBUTES`."""
+    selected = _select_source(api, source)
+    types = tuple(page.definitions for page in selected.common)
+    return _omit_texts((selected.discovery, selected.parameters, types, selected.sources))
 
 
 def _omit_texts(value: Any) -> Any:
     if isinstance(value, tuple):
-        return [_omit_texts(each) for each in value]
+        return [_omit_texts(item) for item in value]
     if isinstance(value, msgspec.Struct):
-        names = (name for name in value.__struct_fields__ if name not in _NOT_FACTS)
+        names = (name for name in value.__struct_fields__ if name not in _FREE_ATTRIBUTES)
         return type(value), [_omit_texts(getattr(value, name)) for name in names]
     return value.text if isinstance(value, Json) else value
 
@@ -64,13 +63,13 @@ def require_placed_corrections(project: ProjectState, sources: SourceProse, show
 
 
 def _select_source(api: Api, source: str) -> Api:
-    operations = tuple(each for each in api.discovery if each.source == source)
+    operations = tuple(operation for operation in api.discovery if operation.source == source)
     keys = {key for operation in operations for key in operation.parameters}
     return Api(
-        sources=tuple(each for each in api.sources if each.name == source),
+        sources=tuple(candidate for candidate in api.sources if candidate.name == source),
         common=tuple(page for page in api.common if page.source == source),
         discovery=operations,
-        parameters=tuple(each for each in api.parameters if each.key in keys),
+        parameters=tuple(parameter for parameter in api.parameters if parameter.key in keys),
     )
 
 
@@ -89,9 +88,10 @@ def require_only_shown_parts(project: ProjectState, copy: InputFile, shown: Api)
 
 def _iter_parts(api: Api) -> Iterator[tuple[str | Collection[str], str]]:
     """Yield each part with its name. A type is known by its fields, since one from another file may be renamed."""
-    parameters = {each.key: each for each in api.parameters}
+    parameters = {parameter.key: parameter for parameter in api.parameters}
     for operation in api.discovery:
-        names = [each.name for key in operation.parameters if (each := parameters[key]).location != "path"]
+        used = [parameters[key] for key in operation.parameters]
+        names = [parameter.name for parameter in used if parameter.location != "path"]
         for part in (operation.request, *(f"{operation.request} {name}" for name in names)):
             yield part, part
     for definition in api.definitions():

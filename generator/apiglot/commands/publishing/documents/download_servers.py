@@ -26,6 +26,7 @@ def replace_servers(bundle: JsonObject, urls: tuple[str, ...], shown: Iterable[O
         urls: The value of the setting.
         shown: The operations on the pages. The servers that they have kept stay in the copy too.
     """
+    # The server lists that the setting has not replaced on the pages.
     kept = {frozenset(operation.servers) for operation in shown if operation.servers not in (urls, ())}
     owners = [bundle]
     for _, item in iter_paths(bundle):
@@ -39,11 +40,13 @@ def replace_servers(bundle: JsonObject, urls: tuple[str, ...], shown: Iterable[O
             bundle.update(host=first.netloc, basePath=first.path or "/", schemes=[first.scheme])
         return
 
+    # A URL that the document has keeps its description and variables, from the first owner that declares it.
     declared: dict[str, JsonObject] = {}
     for owner in reversed(owners):
         declared |= {url.rstrip("/"): server for url, server in index_servers(owner).items()}
     for owner in owners:
-        if (owner is bundle or owner.get("servers")) and frozenset(index_servers(owner)) not in kept:
+        declares_servers = owner is bundle or owner.get("servers")
+        if declares_servers and frozenset(index_servers(owner)) not in kept:
             owner["servers"] = [declared.get(url, {}) | {"url": url} for url in urls]
 
 
@@ -63,7 +66,8 @@ def iter_paths(bundle: JsonObject) -> Iterator[tuple[str, JsonObject]]:
     for path, item in (bundle.get("paths") or {}).items():
         if isinstance(item, dict):
             yield path, item
-            if target := shared.get(str(item.get("$ref", "")).rpartition("/")[2]):
+            name = str(item.get("$ref", "")).rpartition("/")[2]  # `#/components/pathItems/NAME`
+            if target := shared.get(name):
                 yield path, target
 
 

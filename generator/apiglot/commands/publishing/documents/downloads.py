@@ -11,7 +11,6 @@ import re
 from collections.abc import Callable, Collection, Iterable, Iterator
 from contextlib import suppress
 from functools import cached_property, partial
-from itertools import chain, count
 from typing import Any
 
 import msgspec
@@ -64,14 +63,13 @@ class DownloadWriter:
                 # A name does not change when another source loses its download.
                 is_only = len(self._sources) == len(copies) == 1
                 stem = _spell_name(title)
-                names = chain([stem], (f"{stem}-{number}" for number in count(2)))
-                paths = ["openapi.json"] if is_only else (f"openapi-{name}.json" for name in names)
-                path = next(each for each in paths if all(each != file.path for file in files))
+                path = "openapi.json" if is_only else _choose_path(stem, {file.path for file in files})
                 page = overviews.get(source.name, INDEX)
                 download = Download(path=path, name=f"{stem}.{locale}.json", title=title, page=page, content=content)
                 if self._project.config.console:
                     download, notice = self._prepare_console(download, source.name)
-                    warnings += [notice] if notice else []
+                    if notice:
+                        warnings.append(notice)
                 files.append(download)
         return Downloads(files=tuple(files), refusals=tuple(refusals), warnings=tuple(warnings))
 
@@ -79,7 +77,7 @@ class DownloadWriter:
         """Return a download with the data of its console, and any notice about its servers."""
         bundle = json.loads(download.content)
         configured = self._project.config.get_servers(source)
-        shown = next(each for each in self._project.visible.api.sources if each.name == source)
+        shown = next(candidate for candidate in self._project.visible.api.sources if candidate.name == source)
         notice = "" if configured else find_server_notice(bundle, source)
         return add_console_data(download, bundle, shown, configured), notice
 
@@ -97,7 +95,7 @@ class _SourceCopier:
         self.name = name
         self.warnings: list[str] = []
         self._project = project
-        self._others = [each for each in names if each != name]
+        self._others = [other for other in names if other != name]
         self._read_files = read_files
         self._verified: set[ProseDocument] = set()
 
@@ -113,7 +111,8 @@ class _SourceCopier:
     @cached_property
     def _operations(self) -> list[Operation]:
         """The operations that readers can call, as pages show them."""
-        return [each for each in self._project.visible.api.discovery if each.source == self.name and not each.webhook]
+        operations = self._project.visible.api.discovery
+        return [operation for operation in operations if operation.source == self.name and not operation.webhook]
 
     def _iter_other_files(self) -> Iterator[InputFile]:
         for name in self._others:
@@ -135,7 +134,7 @@ class _SourceCopier:
             translation = SourceTranslation(prose, translations, load_attributions(locale, project.root))
             edits = translation.edits
             self.warnings = [
-                f"the download of {self.name} in {locale}: {each}" for _, each in translation.iter_warnings()
+                f"the download of {self.name} in {locale}: {warning}" for _, warning in translation.iter_warnings()
             ]
 
         copies = []
@@ -160,6 +159,15 @@ class _SourceCopier:
                 yield document
 
 
+def _choose_path(stem: str, taken: Collection[str]) -> str:
+    path = f"openapi-{stem}.json"
+    number = 1
+    while path in taken:
+        number += 1
+        path = f"openapi-{stem}-{number}.json"
+    return path
+
+
 def _encode(bundle: dict[str, Any], source: str) -> bytes:
     try:
         compact = json.dumps(bundle, ensure_ascii=False, allow_nan=False).encode()
@@ -176,4 +184,6 @@ def _read_title(document: ProseDocument) -> str:
 
 
 def _spell_name(title: str) -> str:
-    return "-".join(re.findall(r"[a-z0-9]+", title.lower()))[:_MAX_NAME_LENGTH].rstrip("-") or "api"
+    """Turn `Pet Store (v2)` into `pet-store-v2`."""
+    slug = "-".join(re.findall(r"[a-z0-9]+", title.lower()))
+    return slug[:_MAX_NAME_LENGTH].rstrip("-") or "api"

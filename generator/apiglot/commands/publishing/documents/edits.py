@@ -53,13 +53,17 @@ class DocumentFolder:
         self._kept: dict[str, bytes] = {}
         """The recorded files that stay as they are."""
         self._edited: dict[str, str] = {}
+        """The advice for each file that stays because it was edited."""
         self._reviewed: dict[str, bytes] = {}
         """The content of the files that may be replaced or removed."""
         self._unedited: set[str] = set()
-        """The files that need no copy."""
+        """The files that are proven to have only generated text, and so need no backup."""
         self._harvested: list[str] = []
+        """The files whose present content `harvest` has read."""
         self._foreign: list[str] = []
+        """The files in the way that are neither recorded nor harvested."""
         self._copies: list[File] = []
+        """The backups that are written beside their files, for a command without a project."""
         self._warnings: list[str] = []
 
     def keep(self, name: str) -> None:
@@ -76,7 +80,7 @@ class DocumentFolder:
         if digest_page(old) == digest_page(content.partition(b"\n")[2]):
             return  # It lacks only the comment that says that it is generated.
 
-        evidence = Evidence([], [], [], [])
+        evidence = Evidence(generated=[], edited=[], unproven=[], contested=[])
         if name in self.recorded:
             if self._drop_layout(name, old, source) == self._drop_layout(name, content, source):
                 self._desired[name] = old
@@ -108,9 +112,9 @@ class DocumentFolder:
         elif name not in self.recorded:
             self._foreign.append(name)
         elif is_edited:
-            self._block(name, self._advise(name, locale))
+            self._keep_edited(name, self._advise(name, locale))
         elif not self._has_catalogs(locale):
-            self._keep_version(name, old)
+            self._back_up(name, old)
         elif any(collect_document_leftovers([replacement], list(languages.catalogs.of(locale)))):
             self.replacements.append((locale, replacement))
             self._warn_of_kept_text(name, languages.layout.po_path(locale, ARCHIVE))
@@ -123,9 +127,9 @@ class DocumentFolder:
         self._reviewed[name] = old
         evidence = weigh_passages(self._project, Listing("source", self._root, name), locale, old, b"")
         if evidence.edited:
-            self._block(name, f"was edited, and is no longer among the documents in {locale}; move or delete it")
+            self._keep_edited(name, f"was edited, and is no longer among the documents in {locale}; move or delete it")
         elif evidence.unproven:
-            self._keep_version(name, old)
+            self._back_up(name, old)
         else:
             self._unedited.add(name)
 
@@ -155,6 +159,7 @@ class DocumentFolder:
         plan = replace(
             plan,
             first=(*self._copies, *plan.first),
+            # A file that changes after its review must not be overwritten.
             read=tuple((name, self._reviewed.get(name, content)) for name, content in plan.read),
             documents=tuple(File(path=name, content=content) for name, content in self._desired.items()),
             unchanged=plan.unchanged - len(self._kept),
@@ -175,7 +180,7 @@ class DocumentFolder:
         existing = read_files(self._root, map(checksums.name_checksums, desired))
         touched = {*gone, *list_paths((*plan.added, *plan.changed))}
 
-        records: list[File] = []
+        unreported: list[File] = []
         stale: list[File] = []
         for name, content in desired.items():
             file = File(path=checksums.name_checksums(name), content=content)
@@ -183,10 +188,13 @@ class DocumentFolder:
             if stored.replace(b"\r\n", b"\n") != content:
                 # `check` must report checksums that were not committed with their document.
                 is_stale = checksums.read_format(stored, file.path) == checksums.FORMAT and name not in touched
-                (stale if is_stale else records).append(file)
-        return replace(plan, changed=(*plan.changed, *stale), last=(*records, *plan.last))
+                if is_stale:
+                    stale.append(file)
+                else:
+                    unreported.append(file)
+        return replace(plan, changed=(*plan.changed, *stale), last=(*unreported, *plan.last))
 
-    def _block(self, name: str, remedy: str) -> None:
+    def _keep_edited(self, name: str, remedy: str) -> None:
         self._desired.pop(name, None)
         self._edited[name] = remedy
         self.keep(name)
@@ -195,9 +203,10 @@ class DocumentFolder:
         project = self._project
         if not self._has_catalogs(locale):
             return "was edited after it was generated; move the edit to its source, then delete this file"
-        command = ["apiglot", "harvest", "--locale", locale, relative_path(self._root / name), "--accept"]
+        command = ["apiglot"]
         if (place := relative_path(project.root)) != ".":
-            command[1:1] = ["--project", place]
+            command += ["--project", place]
+        command += ["harvest", "--locale", locale, relative_path(self._root / name), "--accept"]
         remedy = f"keep the edit with `{shlex.join(command)}`, or delete the file"
         if is_shallow_clone(self._root):
             # Only the history keeps `harvest` from accepting the translations of an earlier version.
@@ -216,13 +225,14 @@ class DocumentFolder:
         # As text, since True equals 1.
         return repr(checksums.list_values(name, content, self._project.config.limits, yaml_1_2=source.yaml_1_2))
 
-    def _keep_version(self, name: str, old: bytes) -> None:
+    def _back_up(self, name: str, old: bytes) -> None:
         """Keep a whole file that may have edits, if neither an archive nor git can."""
         if digest_page(old) == digest_page(read_committed_file(self._root / name, "HEAD")):
             return
-        where = f"{REPLACED_DIR}/"
+        where = f"{REPLACED_DIR}/"  # Applying the plan saves its replaced `outputs` there.
         if self._project.reads_sources_directly:
-            where = name_version(posixpath.join(posixpath.dirname(name), f".edited-{posixpath.basename(name)}"), old)
+            folder, file_name = posixpath.split(name)
+            where = name_version(posixpath.join(folder, f".edited-{file_name}"), old)
             self._copies.append(File(path=where, content=old))
         self._warn_of_kept_text(name, where)
 
@@ -236,11 +246,14 @@ def _name_part(passages: Sequence[checksums.EditableText]) -> str:
     shared = keys
     while any(passage.keys[: len(shared)] != shared for passage in passages):
         shared = shared[:-1]
-    path = " > ".join(filter(None, shared or keys))
-    return (path or "a passage") + ("" if shared or len(passages) == 1 else " and more")
+    path = " > ".join(key for key in shared or keys if key) or "a passage"
+    covers_all = bool(shared) or len(passages) == 1
+    return path if covers_all else f"{path} and more"
 
 
 def _iter_generated_texts(evidence: Evidence) -> Iterator[str]:
+    """Yield the keys and texts that need no archiving: whole values, or the generated passages of an edited one."""
     touched = {passage.value for passage in (*evidence.edited, *evidence.unproven)}
     for passage in evidence.generated:
-        yield from (*passage.keys, passage.text if passage.value in touched else passage.value)
+        yield from passage.keys
+        yield passage.text if passage.value in touched else passage.value

@@ -23,11 +23,23 @@ def list_former_built_in(languages: ProjectLanguages, locale: str) -> list[PoEnt
         for prose in sources.list_prose(document):
             texts.update(text for _, text in prose.list_blocks())
 
-    msgids = texts | {pattern for pattern, _ in filter(None, map(match_pattern, texts))}
+    msgids = set(texts)
+    for text in texts:
+        if match := match_pattern(text):
+            pattern, _ = match
+            msgids.add(pattern)
     messages = [Message(msgid=msgid, domain=UI) for msgid in msgids]
-    built_in = {each.key: label for each in messages if (label := find_built_in_label(locale, each.key))}
+    built_in = {}
+    for message in messages:
+        if label := find_built_in_label(locale, message.key):
+            built_in[message.key] = label
     built_in |= match_built_in(locale, messages, is_kubernetes=False)
     former = Translations(locale, built_in=built_in, glossary=languages.glossary(locale))
 
-    found = (former.lookup(text) for text in sorted(texts))
-    return [PoEntry(msgid=each.key[1], msgstr=each.text) for each in found if each.origin]
+    entries = []
+    for text in sorted(texts):
+        translation = former.lookup(text)
+        if translation.origin:
+            _, msgid = translation.key
+            entries.append(PoEntry(msgid=msgid, msgstr=translation.text))
+    return entries

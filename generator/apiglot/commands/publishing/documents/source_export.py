@@ -11,6 +11,7 @@ import posixpath
 from collections.abc import Iterator, Mapping, Sequence
 from functools import cached_property
 from pathlib import Path
+from typing import NamedTuple
 
 from msgspec.structs import replace
 
@@ -29,6 +30,13 @@ from apiglot.workspace.languages import ProjectLanguages
 from apiglot.workspace.state import ProjectState
 
 _NAMED = 5
+
+
+class _Copy(NamedTuple):
+    """One file of the sources in one language."""
+
+    locale: str
+    file: SourceFile
 
 
 class SourceExport:
@@ -61,14 +69,14 @@ class SourceExport:
             ConfigError: An output does not fit the sources.
             OutputError: A file would overwrite one that Apiglot did not write.
         """
-        folders: dict[str, dict[str, tuple[str, SourceFile]]] = {}
+        folders: dict[str, dict[str, _Copy]] = {}  # By folder, then by file name.
         shared_folders = set()
         for output in outputs:
             for locale in self._project.config.select_locales(output.locales):
                 if locale in locales:
                     folder, names = self._name_files(output, locale)
                     folder = Path(folder).as_posix()
-                    folders.setdefault(folder, {}).update({name: (locale, file) for file, name in names.items()})
+                    folders.setdefault(folder, {}).update({name: _Copy(locale, file) for file, name in names.items()})
                     if output.is_file:
                         shared_folders.add(folder)
 
@@ -87,7 +95,7 @@ class SourceExport:
                 with locate_errors_in(folder):
                     plan = self._plan_folder(folder, files, removed, translations, is_shared=folder in shared_folders)
                 yield folder, replace(plan, warnings=(*warnings, *plan.warnings))
-                warnings = []
+                warnings = []  # Only the first folder reports them.
 
     def _find_orphans(self, outputs: Sequence[Output]) -> list[WrittenDocument]:
         """Return the documents of the languages that the project has dropped from some of its outputs."""
@@ -95,10 +103,12 @@ class SourceExport:
         if self._project.reads_sources_directly:
             return []  # Its languages are those of one command.
         written = list(iter_written_documents(self._project))
-        current = {
-            (each.folder, each.name) for each in written if each.locale in config.select_locales(each.output.locales)
-        }
-        return [each for each in written if each.output in outputs and (each.folder, each.name) not in current]
+        current = set()
+        for document in written:
+            if document.locale in config.select_locales(document.output.locales):
+                current.add((document.folder, document.name))
+        selected = [document for document in written if document.output in outputs]
+        return [document for document in selected if (document.folder, document.name) not in current]
 
     def _name_files(self, output: Output, locale: str) -> tuple[str, dict[SourceFile, str]]:
         """Return the folder of an output in one locale, and the path of each file in it."""
@@ -143,7 +153,7 @@ class SourceExport:
     def _plan_folder(
         self,
         folder: str,
-        files: Mapping[str, tuple[str, SourceFile]],
+        files: Mapping[str, _Copy],
         orphans: Mapping[str, str],
         translations: Mapping[str, SourceTranslation],
         *,
@@ -163,24 +173,30 @@ class SourceExport:
         # A generated file that has since become a source must not be removed.
         given_up = {name for name in documents.recorded if root / name in source_paths}
         for name in sorted(documents.recorded - files.keys() - given_up):
-            if is_shared and name not in orphans:
+            if name in orphans:
+                documents.remove(name, orphans[name])
+            elif is_shared:
                 documents.keep(name)
             else:
-                documents.remove(name, orphans.get(name) or next(iter(files.values()))[0])
+                folder_locale = next(iter(files.values())).locale
+                documents.remove(name, folder_locale)
         plan = documents.plan(given_up=given_up, replace_harvested=self._replace_harvested)
         for locale, replacement in documents.replacements:
             self.replacements.setdefault(locale, []).append(replacement)
 
-        warnings = list(plan.warnings)
-        for locale in dict.fromkeys(locale for locale, _ in files.values()):
-            found = translations[locale].iter_warnings()
-            warnings += [f"{self._relative_paths[file]} in {locale}: {warning}" for file, warning in found]
-        for name, (_, file) in files.items():
-            if self._renderer.withheld.get(file):
+        return replace(plan, warnings=(*plan.warnings, *self._warn_of_copies(files, desired, translations)))
+
+    def _warn_of_copies(
+        self, files: Mapping[str, _Copy], contents: Mapping[str, bytes], translations: Mapping[str, SourceTranslation]
+    ) -> Iterator[str]:
+        for locale in dict.fromkeys(copy.locale for copy in files.values()):
+            for file, warning in translations[locale].iter_warnings():
+                yield f"{self._relative_paths[file]} in {locale}: {warning}"
+        for name, copy in files.items():
+            if self._renderer.withheld.get(copy.file):  # Its comments are dropped on purpose.
                 continue
-            if lost := self._rewriters[file].count_lost_comments(desired[name]):
-                warnings.append(f"{name} lacks {format_count(lost, 'comment')} of its source, whose YAML is unusual")
-        return replace(plan, warnings=tuple(warnings))
+            if lost := self._rewriters[copy.file].count_lost_comments(contents[name]):
+                yield f"{name} lacks {format_count(lost, 'comment')} of its source, whose YAML is unusual"
 
     def _warn_of_omissions(self) -> Iterator[str]:
         if paths := self._sources.list_unplaced_corrections():

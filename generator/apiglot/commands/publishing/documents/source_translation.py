@@ -68,7 +68,11 @@ class SourceTranslation:
         for prose, text in zip(texts, _relink_headings(texts, translated), strict=True):
             place = prose.place
             if place.owner is document.root and place.key.endswith(DISPLAY_NAME):
-                undeclared_tags.append({"name": place.text} | ({DISPLAY_NAME: text} if text != place.text else {}))
+                # Operations use this tag, but the document's `tags` lack it.
+                tag = {"name": place.text}
+                if text != place.text:
+                    tag[DISPLAY_NAME] = text
+                undeclared_tags.append(tag)
             elif text != place.text:
                 self.edits[place.file][place.pointer] = text
         self._translate_examples(document, used)
@@ -82,10 +86,10 @@ class SourceTranslation:
         """Replace the example strings that have a translation. Renderers show them as data, so nothing is escaped."""
         examples = self._sources.list_examples(document) if self._translations.has_examples else {}
         for (context, text), place in examples.items():
-            found = self._translations.lookup(text, context)
-            if found.origin:
-                self.edits[place.file][place.pointer] = found.text
-                used.append(found)
+            translation = self._translations.lookup(text, context)
+            if translation.origin:
+                self.edits[place.file][place.pointer] = translation.text
+                used.append(translation)
 
     def _translate(self, prose: EnglishProse, syntax: Syntax, used: list[Localized]) -> str:
         """Return a text in this language, and add the translations that it has to `used`."""
@@ -97,9 +101,11 @@ class SourceTranslation:
         # A translation of the whole description wins over those of its paragraphs.
         context, msgid = create_whole_key(prose.english, prose.contexts[0] if prose.contexts else "")
         whole = self._translations.lookup(msgid, context)
-        blocks = (
-            [whole] if whole.origin else [self._translations.lookup(text, own) for own, text in prose.list_blocks()]
-        )
+        if whole.origin:
+            blocks = [whole]
+        else:
+            blocks = [self._translations.lookup(text, msgctxt) for msgctxt, text in prose.list_blocks()]
+        # None leaves a block as it is.
         texts = tuple(block.text if block.text != block.source else None for block in blocks)
         if not any(texts):
             return prose.english
@@ -139,7 +145,7 @@ class SourceTranslation:
     def _write_notice(self, lines: Sequence[str], syntax: Syntax) -> str:
         """Join lines of plain text. They have translations too, so only the addresses of the credits may be links."""
         if syntax == "commonmark":
-            addresses = " ".join(f"{each.url} {each.license_url}" for each in self._attributions)
+            addresses = " ".join(f"{credit.url} {credit.license_url}" for credit in self._attributions)
             source = SourceMarkup([addresses], languages=(), allows_links=False)
             lines = [escape_markup(line, source, starts_line=True, trusts_code=False) for line in lines]
         return "\n\n".join(lines)
@@ -169,10 +175,13 @@ class SourceTranslation:
             depth = len(root.pointer)
             edits = self.edits.get(root.file, {})
             # A file can have several CRDs. Rebase this one's edits on a list that has only this CRD.
-            own = {(0, *pointer[depth:]): text for pointer, text in edits.items() if pointer[:depth] == root.pointer}
-            if not own:
+            crd_edits: dict[Pointer, Any] = {}
+            for pointer, text in edits.items():
+                if pointer[:depth] == root.pointer:
+                    crd_edits[0, *pointer[depth:]] = text
+            if not crd_edits:
                 continue
-            before, after = _measure_json(root.value), _measure_json(apply_edits([root.value], own)[0])
+            before, after = _measure_json(root.value), _measure_json(apply_edits([root.value], crd_edits)[0])
             exceeded = [(limit, advice) for limit, advice in _CRD_LIMITS if before <= limit < after]
             if exceeded:
                 limit, advice = exceeded[0]
@@ -184,9 +193,14 @@ def _relink_headings(texts: Sequence[EnglishProse], translated: Sequence[str]) -
     """Return the translated texts of a document, with the addresses that its headings now have in their links."""
     headings = HeadingCounterparts()
     for prose, translation in zip(texts, translated, strict=True):
-        if (tag := find_heading_scope(prose.place)) is not None and translation != prose.english:
-            old, new = (list_headings(copy_syntax(prose.english, text)) for text in (prose.english, translation))
-            headings.add(zip(old, new, strict=True) if len(old) == len(new) else (), (tag, tag))
+        tag = find_heading_scope(prose.place)
+        if tag is None or translation == prose.english:
+            continue
+        old = list_headings(prose.english)
+        new = list_headings(copy_syntax(prose.english, translation))
+        # Headings are paired by position, which needs the same number in both texts.
+        heading_pairs = zip(old, new, strict=True) if len(old) == len(new) else ()
+        headings.add(heading_pairs, (tag, tag))
     pairs = zip(texts, translated, strict=True)
     return [headings.translate(text) if isinstance(prose.english, CommonMark) else text for prose, text in pairs]
 
@@ -205,7 +219,7 @@ def _iter_top_nodes(document: ProseDocument) -> Iterator[SourceNode]:
         if node.kind in ("info", "schema"):
             yield document.resolve(node)
         else:
-            waiting += [each for each in document.list_children(node) if each.trail[0] in ("info", "spec")]
+            waiting += [child for child in document.list_children(node) if child.trail[0] in ("info", "spec")]
 
 
 def _measure_json(value: Any) -> int:

@@ -26,10 +26,10 @@ def keep_front_matter(folder: Path, pages: Mapping[str, str]) -> dict[str, str]:
     """Return new pages, each with the front matter of its existing file if that has `keep_front_matter: true`."""
     result = dict(pages)
     for path, content in read_files(folder, pages).items():
-        own = _FRONT_MATTER.match(content.decode(errors="replace").replace("\r\n", "\n"))
-        if own and f"\n{KEEP_FRONT_MATTER}" in own[0]:
+        front_matter = _FRONT_MATTER.match(content.decode(errors="replace").replace("\r\n", "\n"))
+        if front_matter and f"\n{KEEP_FRONT_MATTER}" in front_matter[0]:
             body = _FRONT_MATTER.sub("", pages[path])
-            result[path] = f"{own[0].rstrip()}\n{body}"
+            result[path] = f"{front_matter[0].rstrip()}\n{body}"
     return result
 
 
@@ -53,18 +53,18 @@ def plan_removals(folder: Path, harvested: Collection[str], exported: Collection
         exported: The paths of the export's pages.
     """
     files = read_tree(folder)
-    pages = {
+    unused_pages = {
         path: content
         for path, content in _drop_generated(files).items()
         if path.endswith(".md") and path not in exported and digest_page(content) in harvested
     }
-    removed = {path: content for path, content in pages.items() if is_reference_page(content)}
+    removed = {path: content for path, content in unused_pages.items() if is_reference_page(content)}
     remaining = {*files, *exported} - removed.keys()
     for section in {posixpath.dirname(path) for path in removed} - {""}:
         index = f"{section}/{_INDEX}"
         is_emptied = all(path == index for path in remaining if path.startswith(f"{section}/"))
-        if is_emptied and index in pages and not _has_body(pages[index]):
-            removed[index] = pages[index]
+        if is_emptied and index in unused_pages and not _has_body(unused_pages[index]):
+            removed[index] = unused_pages[index]
     return plan_files({}, removed, remove=removed, taken_in=removed)
 
 

@@ -34,9 +34,10 @@ def lay_out_export(project: ProjectState, output: Output) -> ExportLayout:
     outline, api = omit_parameters_page(project.outline), project.visible.api
     if output.format != "hugo" or not any(map(is_built_in_kind, api.resources)):
         is_one_file = output.format == "markdown" and output.by == "all"
-        outline = outline if is_one_file else copy_shared_specs(outline, api)
-        if outline.is_compact and not is_one_file:
-            outline = complete_kind_pages(outline, api)
+        if not is_one_file:
+            outline = copy_shared_specs(outline, api)
+            if outline.is_compact:
+                outline = complete_kind_pages(outline, api)
         locations = FORMATS[output.format].locate(outline, output.by, build_navigation(outline))
         return ExportLayout(outline=outline, locations=locations)
     # The English pages are made from the whole API, so hiding a kind must not move any type.

@@ -91,6 +91,7 @@ class _Export:
         return create_environment(self._project.template_folders, self._project.languages.translations(self.locale))
 
     def _has_other_pages(self, index: Path) -> bool:
+        """Return whether the section of a Hugo index has the export, or pages that were not adopted."""
         adopted = {self.docs / src_uri for src_uri in self._project.adoption.pages}
         return self.folder.is_relative_to(index.parent) or not adopted.issuperset(index.parent.rglob("*.md"))
 
@@ -109,8 +110,10 @@ def add_old_anchors(project: ProjectState, output: Output, locale: str, files: d
         return
     export = _Export(project, output, locale, project.root / output.folder.replace("{locale}", locale))
     for page in export.pages:
-        if (carrier := export.find_carrier(page)) and not export.find_obstacle(page):
-            files[(export.docs / carrier).relative_to(export.folder).as_posix()] += f"\n{export.render(page)}"
+        carrier = export.find_carrier(page)
+        if carrier and not export.find_obstacle(page):
+            path = (export.docs / carrier).relative_to(export.folder).as_posix()
+            files[path] += f"\n{export.render(page)}"
 
 
 def plan_old_links(
@@ -148,7 +151,9 @@ def _group_exports(
 ) -> dict[Path, list[_Export]]:
     """Return the exports of each docs folder that has forwarding pages, or may need some."""
     exports = defaultdict(list)
-    for output in (each for each in outputs if each.format != "source"):
+    for output in outputs:
+        if output.format == "source":
+            continue
         for locale in project.config.select_locales(output.locales):
             if "{locale}" not in output.folder and locale not in locales:
                 continue
@@ -164,9 +169,13 @@ def _pair_pages(exports: list[_Export]) -> Iterator[tuple[ForwardingPage, _Expor
     for export in exports:
         for page in export.pages:
             url = export.docs / _derive_url(page.src_uri)
-            nearness = [(bool(each.find_carrier(page)), _measure_nearness(url, each.folder)) for each in exports]
-            if exports[nearness.index(max(nearness))] is export and not _is_exported(url, export):
+            if _choose_export(page, url, exports) is export and not _is_exported(url, export):
                 yield page, export
+
+
+def _choose_export(page: ForwardingPage, url: Path, exports: list[_Export]) -> _Export:
+    carrying = [export for export in exports if export.find_carrier(page)]
+    return max(carrying or exports, key=lambda export: _measure_nearness(url, export.folder))
 
 
 def _is_exported(url: Path, export: _Export) -> bool:
@@ -186,8 +195,9 @@ def _read_nearer_forwarding(page: ForwardingPage, export: _Export) -> str:
     # Any export below this folder shares more of the page's path than this export does.
     branch = Path(*file.parts[: _measure_nearness(file, export.folder) + 1])
     for record in branch.rglob(record_name("export")):
-        way = Path(os.path.relpath(record.parent, file.parent)).as_posix()
-        if way == "." or f"({way}/" in content or f'"{way}/' in content:
+        link = Path(os.path.relpath(record.parent, file.parent)).as_posix()
+        # The page links to that export in Markdown, as in `(kinds/...)`, or in a quoted string.
+        if link == "." or f"({link}/" in content or f'"{link}/' in content:
             return content
     return ""
 

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import posixpath
 from collections.abc import Callable, Collection, Iterator, Mapping
 from functools import cache, partial
 from pathlib import Path
@@ -27,6 +28,7 @@ from apiglot.writers.exports.sphinx import adapt_to_sphinx
 from apiglot.writers.templates import create_environment
 
 _OPERATIONS = "operations"
+_INDEX_NAMES = ("index.md", "_index.md")
 _HUGO_SETTINGS = ("hugo.*", "config.toml", "config/_default")
 
 
@@ -49,20 +51,22 @@ def plan_exports(
         if "{locale}" not in output.folder and len(exported) > 1:
             raise ConfigError("has no {locale}; each language needs its own folder", where=output.folder)
 
-    source_plans, documents = [], {}
+    source_plans, replaced_documents = [], {}
     if source_outputs := [output for output in outputs if output.format == "source"]:
         from apiglot.commands.publishing.documents.source_export import SourceExport  # noqa: PLC0415 - it loads the importers
 
         export = SourceExport(project, replace_harvested=replace_harvested)
-        source_plans, documents = list(export.plan(source_outputs, locales)), export.replacements
+        source_plans, replaced_documents = list(export.plan(source_outputs, locales)), export.replacements
         outputs = tuple(output for output in outputs if output.format != "source")
 
     plans = list(_plan_each_export(project, locales, outputs, replace_harvested=replace_harvested))
-    if replace_harvested or documents:
+    if replace_harvested or replaced_documents:
         from apiglot.commands.publishing.exports.archiving import plan_archiving  # noqa: PLC0415 - loads the harvester
 
-        exports = {locale: [plan for each, _, plan in plans if each == locale] for locale in locales}
-        archives = [plan_archiving(project, locale, exports[locale], documents.get(locale, ())) for locale in locales]
+        archives = []
+        for locale in locales:
+            exports = [plan for plan_locale, _, plan in plans if plan_locale == locale]
+            archives.append(plan_archiving(project, locale, exports, replaced_documents.get(locale, ())))
         if archiving := merge_plans(*archives):
             yield project.config.paths.locales, archiving
     yield from source_plans
@@ -84,8 +88,8 @@ def _plan_each_export(
             if output.format == "markdown" and is_in_sphinx_site(project.root / folder, project):
                 files = {path: adapt_to_sphinx(page) for path, page in files.items()}
             add_old_anchors(project, output, locale, files)
-            for own_index in find_hand_edited(project.root / folder, lay_out(output).list_indexes()):
-                del files[own_index]
+            for handwritten_index in find_hand_edited(project.root / folder, lay_out(output).list_indexes()):
+                del files[handwritten_index]
             harvested = read_harvested(project.root, project.config.paths.locales, locale)
             unlisted = partial(find_unlisted_exports, project, output)
             root = project.root / folder
@@ -117,9 +121,18 @@ def _plan_export(
     """Plan one folder. A hand-edited page is replaced only on request, and only if `harvested` has its digest."""
     recognize = partial(_find_exported_pages, root)
     unlisted = partial(find_unlisted, root, recognize)
-    plan = partial(plan_output, root, "", "export", files, recognize=recognize, find_unlisted=unlisted)
+    plan_folder = partial(
+        plan_output,
+        root,
+        "",
+        "export",
+        files,
+        recognize=recognize,
+        find_unlisted=unlisted,
+        has_marker=is_generated_page,
+    )
     if not harvested:
-        return plan(has_marker=is_generated_page)
+        return plan_folder()
     in_the_way = find_hand_edited(root, files)
     replaceable = {path: content for path, content in in_the_way.items() if digest_page(content) in harvested}
     refuse_to_overwrite(
@@ -128,26 +141,36 @@ def _plan_export(
     )
     if not replace_harvested:
         refuse_to_overwrite(replaceable, "is hand-edited; to replace it, run `apiglot generate --replace-harvested`")
-        return plan(has_marker=is_generated_page)
-    changes = plan(has_marker=is_generated_page, taken_in=replaceable)
+        return plan_folder()
+    changes = plan_folder(taken_in=replaceable)
     return merge_plans(changes, plan_removals(root, harvested, files))
 
 
 def find_misplaced_exports(root: Path, outputs: tuple[Output, ...]) -> Iterator[str]:
     """Yield a warning for each export that is in a Hugo site, but in a layout that Hugo cannot publish."""
-    for output in (each for each in outputs if each.format == "markdown" and each.by != "all"):
-        folder = (root / output.folder).resolve()
-        sites = (each.parent for each in (folder, *folder.parents) if each.name == "content")
-        if any(any(site.glob(pattern)) for site in sites for pattern in _HUGO_SETTINGS):
+    for output in outputs:
+        if output.format == "markdown" and output.by != "all" and _is_in_hugo_site((root / output.folder).resolve()):
             yield f"{output.folder}: Hugo drops pages or links of this format; use the format hugo, or a single file"
+
+
+def _is_in_hugo_site(folder: Path) -> bool:
+    sites = [path.parent for path in (folder, *folder.parents) if path.name == "content"]
+    for site in sites:
+        for pattern in _HUGO_SETTINGS:
+            if any(site.glob(pattern)):
+                return True
+    return False
 
 
 def _find_exported_pages(root: Path) -> list[str]:
     """Recognize an export by its layout: pages at the top and, if it has an index, in the folders of its groups."""
     pages = {path for path, content in read_tree(root, suffixes=(".md",)).items() if is_generated_page(content)}
-    indexed = {path.rpartition("/")[0] for path in pages if path.rpartition("/")[2] in {"index.md", "_index.md"}}
-    # A folder that has its own folders of groups and operations, is the top of another export.
-    nested = (*indexed, *(path.rpartition("/")[0] for path in pages if f"/{_OPERATIONS}/" in path))
-    others = {folder.partition("/")[0] for folder in nested if "/" in folder}
-    folders = {*indexed, _OPERATIONS} - others if "" in indexed else set()
+    indexed_folders = {posixpath.dirname(path) for path in pages if posixpath.basename(path) in _INDEX_NAMES}
+    if "" not in indexed_folders:  # The top has no index.
+        return [path for path in pages if "/" not in path]
+
+    # With `v2/apps/index.md` or `v2/operations/pets.md`, the folder `v2` is the top of another export.
+    other_exports = {folder.partition("/")[0] for folder in indexed_folders if "/" in folder}
+    other_exports |= {path.partition("/")[0] for path in pages if f"/{_OPERATIONS}/" in path}
+    folders = {*indexed_folders, _OPERATIONS} - other_exports
     return [path for path in pages if "/" not in path or path.partition("/")[0] in folders]
