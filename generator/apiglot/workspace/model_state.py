@@ -142,7 +142,8 @@ class ModelState:
         Raises:
             ModelError: The file of the latter is invalid.
         """
-        text, name = self.model_texts.get(HARVESTED_CONTEXTS, ""), f"{self.config.paths.model}/{HARVESTED_CONTEXTS}"
+        text = self.model_texts.get(HARVESTED_CONTEXTS, "")
+        name = f"{self.config.paths.model}/{HARVESTED_CONTEXTS}"
         return Contexts(self.config.splits, parse_harvested_contexts(text, name))
 
     @cached_property

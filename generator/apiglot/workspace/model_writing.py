@@ -89,7 +89,8 @@ def _render_files(project: ProjectState, before: Mapping[str, Record], api: Api)
         path = paths.get(stem, f"{stem}.yaml")
         old_stem = old_stems.get(stem, stem)
         old_text = project.model_texts[paths[old_stem]] if old_stem in paths else ""
-        old, new = before.get(old_stem), after[stem]
+        old = before.get(old_stem)
+        new = after[stem]
         if isinstance(old, ParametersFile) and isinstance(new, ParametersFile):
             old, new = _omit_implied_parameters(old_text, old, new, listed_keys)
             if not new.parameters and not old_text:

@@ -39,7 +39,8 @@ def read_samples(root: Path, entries: Iterable[str], source_root: str = "") -> S
     Raises:
         ConfigError: An entry is no directory, and matches no file.
     """
-    result, root = SampleFiles(), root.resolve()
+    result = SampleFiles()
+    root = root.resolve()
     for entry in entries:
         if not is_sample_entry(root, entry):
             message = f"examples: no YAML or JSON file at {entry!r}; give a path relative to the project"

@@ -35,7 +35,8 @@ def read_documents(pattern: str, config: ConfigFile, root: Path, source: str = "
     Raises:
         SourceError: Nothing matches, or a file is unreadable.
     """
-    given, root = Path(pattern), root.resolve()
+    given = Path(pattern)
+    root = root.resolve()
     source_root = (root / config.source_root).resolve() if config.source_root else None
     files = _find_files(pattern)
     gate = open_gate(given, source_root, pattern)
@@ -45,7 +46,10 @@ def read_documents(pattern: str, config: ConfigFile, root: Path, source: str = "
         member = path.relative_to(searched_folder).as_posix() if searched_folder else path.name
         # A link that is not followed is named for itself, not for its target.
         unfollowed = (folder or path.parent.resolve()) / member
-        name, real_path, data, error = _display_path(path, unfollowed, root), unfollowed, b"", None
+        name = _display_path(path, unfollowed, root)
+        real_path = unfollowed
+        data = b""
+        error = None
         try:
             data = gate.read(path, config.limits.size, name)
             real_path = path.resolve()
@@ -54,7 +58,8 @@ def read_documents(pattern: str, config: ConfigFile, root: Path, source: str = "
             error = refusal
         explicit_source = configured.find_name(unfollowed) or configured.find_name(real_path) or source
         if explicit_source:
-            source_name, location = explicit_source, ""
+            source_name = explicit_source
+            location = ""
         else:
             # A source that is named after its folder or file is recognized later by that location.
             source_name = _name_folder_source(folder, root) if folder else path.name

@@ -61,7 +61,8 @@ def check_catalogs(project: ProjectState) -> Iterator[Finding]:
 
 def _check_wrapping(stored: Catalogs) -> Iterator[Finding]:
     """Warn once about wrapped PO files with untranslated entries. translating/mixed_entries.py explains the risk."""
-    contents, paths = dict(stored.contents), []
+    contents = dict(stored.contents)
+    paths = []
     for catalog in stored.catalogs:
         has_gaps = catalog.domain != ARCHIVE and not all(entry.has_text for entry in catalog.by_key.values())
         if has_gaps and is_wrapped(contents[catalog.where]):

@@ -225,7 +225,8 @@ def _check_imported(resource: Resource, file: str, validator: _ExampleValidator)
 def _line_of(problem: Problem, text: str) -> int:
     """Return the line of a problem's field, or of its nearest parent that the manifest contains."""
     lines = index_lines(text) if problem.path else {}
-    pointer, line = "", 1
+    pointer = ""
+    line = 1
     for step in problem.path:
         pointer += f"/{escape_pointer(step)}"
         line = lines.get(pointer, line)
@@ -233,7 +234,8 @@ def _line_of(problem: Problem, text: str) -> int:
 
 
 def _report_problem(problem: Problem, subject: str, file: str, line: int, check: str = "example-invalid") -> Finding:
-    message, half = problem.message, _MAX_MESSAGE_LENGTH // 2
+    message = problem.message
+    half = _MAX_MESSAGE_LENGTH // 2
     if problem.keyword == _HIDDEN:
         check = "example-unused"
     elif len(message) > _MAX_MESSAGE_LENGTH:

@@ -51,7 +51,8 @@ def check_links(project: ProjectState, generated: GeneratedFiles) -> Iterator[Fi
         for path, links in pages.links.items():
             for link in links:
                 if fault := pages.find_fault(path, link):
-                    where, line = f"{project.config.paths.docs}/{path}", _find_line(files[path], link)
+                    where = f"{project.config.paths.docs}/{path}"
+                    line = _find_line(files[path], link)
                     yield create_finding("link-broken", where, f"{link} {fault}; correct the link", line=line)
     converted.save()
 

@@ -56,7 +56,8 @@ def check_sources(project: ProjectState) -> Iterator[Finding]:
     yield from planned.differences
     plan = planned.plan
 
-    folder, is_configured = project.config.paths.model, bool(project.config.sources)
+    folder = project.config.paths.model
+    is_configured = bool(project.config.sources)
     for where, edits in edited.items():
         finding = create_finding("model-edited", where, f"has manual edits ({edits}); {ADVICE}")
         yield finding if is_configured else replace(finding, severity="warning")
@@ -155,7 +156,8 @@ def _check_overlays(project: ProjectState) -> Iterator[Finding]:
     for overlay in project.overlays:
         if not overlay.file.based_on:
             continue
-        targets, lines = index_targets(contents[overlay.page]), index_lines(overlay.text)
+        targets = index_targets(contents[overlay.page])
+        lines = index_lines(overlay.text)
         for key, previous in overlay.file.based_on.items():
             for target in targets.get(key, {}).values():
                 if key in overlay.file.texts and target.description.split() != previous.split():

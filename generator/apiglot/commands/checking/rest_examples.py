@@ -78,7 +78,8 @@ def _read_model_file(project: ProjectState, stem: str) -> tuple[str, list[str]]:
 
 def _find_mismatches(api: Api, stems: Stems) -> Iterator[_Mismatch]:
     definitions = {definition.name: definition for definition in api.definitions()}
-    samples, values = BodySamples(definitions), ValueExamples(definitions)
+    samples = BodySamples(definitions)
+    values = ValueExamples(definitions)
     parameters = {parameter.key: parameter for parameter in api.parameters}
     for operation in api.discovery:
         if not operation.is_rest:
@@ -92,7 +93,8 @@ def _find_mismatches(api: Api, stems: Stems) -> Iterator[_Mismatch]:
             parameter = parameters.pop(key, None)
             if parameter is None:
                 continue
-            subject, entries = f"{operation.request}, parameter {parameter.name}", (("key", parameter.key),)
+            subject = f"{operation.request}, parameter {parameter.name}"
+            entries = (("key", parameter.key),)
             for example, violation in values.find_wrong(parameter, is_text=True):
                 yield _Mismatch(subject, example, violation, operation.source, "parameters", entries)
 
@@ -118,7 +120,8 @@ def _check_payload(
     subject = f"{operation.request}, request body"
     entries: tuple[tuple[str, str], ...] = (("id", operation.id),)
     if isinstance(payload, Response):
-        subject, entries = f"{operation.request}, response {payload.code}", (*entries, ("code", payload.code))
+        subject = f"{operation.request}, response {payload.code}"
+        entries = (*entries, ("code", payload.code))
         for header in payload.headers:
             for example, violation in values.find_wrong(header, is_text=True):
                 yield _Mismatch(

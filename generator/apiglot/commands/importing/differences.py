@@ -194,7 +194,8 @@ def _find_removed_kinds(
     kinds = {page.gvk for page in imported.resources}
     groups = {gvk.group for gvk in kinds}
     for page in handwritten.resources:
-        name, label = page.definitions[0].name, str(page.gvk)
+        name = page.definitions[0].name
+        label = str(page.gvk)
         is_selected = not only or any(selector.selects(page) for selector in only)
         # Kubernetes has each of its groups in one document, but a custom group can have several sources.
         is_covered = is_selected and page.group in groups and name.startswith(BUILT_IN_PREFIXES)

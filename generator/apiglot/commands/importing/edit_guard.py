@@ -199,7 +199,8 @@ class EditGuard:
 
     def _previous_text(self, location: EntryPath) -> str | None:
         """Return an entry's description before the import if its source has changed it, and otherwise None."""
-        entry, incoming = self._finder.entries.get(location), self._new_entries[location]
+        entry = self._finder.entries.get(location)
+        incoming = self._new_entries[location]
         if entry is None or entry.attributes.get("description") == incoming.attributes.get("description"):
             return None
         # The texts also differ if a person edited the model while the source stayed the same.

@@ -29,7 +29,8 @@ def confirm_edits(
     except (OSError, subprocess.CalledProcessError, ModelError):
         return
     for edit in edits:
-        old, new = committed.get(edit.location), result.get(edit.location)
+        old = committed.get(edit.location)
+        new = result.get(edit.location)
         if edit.action == "added":
             # The first two items locate the type of a field: that type existed then, but the field did not.
             if not old and edit.location[:2] in committed:

@@ -30,7 +30,8 @@ def import_in_memory(empty: ProjectState, documents: tuple[InputFile, ...]) -> t
     """Import documents into the project `empty`, which has no model yet. Return the model and the status lines."""
     config = empty.config
     options = ImportOptions(limits=config.limits, strict=config.strict, drop_internal=config.texts.drop_internal)
-    result, names = import_documents(documents, options=options), frozenset(document.source for document in documents)
+    result = import_documents(documents, options=options)
+    names = frozenset(document.source for document in documents)
     api = merge_import(empty.imported, result.api, names, lambda _: False, result.alternative_keys).api
     return api, tuple(describe_import(empty, result, api, names))
 

@@ -57,7 +57,8 @@ def read_origins(project: ProjectState) -> dict[str, LastImport]:
     Raises:
         ModelError: The file is damaged, or has a newer format.
     """
-    data, where = project.model_files.get(FILE), f"{project.config.paths.model}/{FILE}"
+    data = project.model_files.get(FILE)
+    where = f"{project.config.paths.model}/{FILE}"
     if data is None:
         return {}
     try:
@@ -199,7 +200,8 @@ def refuse_doubtful_removals(documents: Sequence[InputFile], result: ImportResul
     """
     sources = {source.name: source for source in current.sources}
     for document in documents:
-        error, source = result.skipped_files.get(document.name), sources.get(document.source)
+        error = result.skipped_files.get(document.name)
+        source = sources.get(document.source)
         if not error or not source or not _is_new_error(error, document, source):
             continue
         removals = list_removals(current, merged, source.name)

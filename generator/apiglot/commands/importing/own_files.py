@@ -34,7 +34,8 @@ def mark_own_files(project: ProjectState, baseline: ImportBaseline, imported: Ap
     """Return the new content of the hand-written files that still name a source, if an import overlaps with them."""
     current = project.imported
     imported_types = {definition.name for definition in imported.definitions()}
-    paths, stems = index_files(project.model_texts), Stems(current)
+    paths = index_files(project.model_texts)
+    stems = Stems(current)
     files: dict[str, bytes] = {}
     emptied_sources = set()
     for source in current.sources:

@@ -153,7 +153,8 @@ def _strip_numbers(name: str, number: re.Pattern[str]) -> str:
 
 
 def _keep_unambiguous(pairs: Sequence[tuple[str, str]]) -> dict[str, str]:
-    new_names, old_names = [new for new, _ in pairs], [old for _, old in pairs]
+    new_names = [new for new, _ in pairs]
+    old_names = [old for _, old in pairs]
     return {new: old for new, old in pairs if new_names.count(new) == old_names.count(old) == 1}
 
 

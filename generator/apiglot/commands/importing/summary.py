@@ -168,7 +168,9 @@ def list_removals(current: Api, api: Api, source: str = "") -> Removals:
     new_requests = {operation.request for operation in api.operations()}
     new_types = {definition.name for definition in api.definitions()}
 
-    resources, common, operations_without_kind = current.resources, current.common, current.discovery
+    resources = current.resources
+    common = current.common
+    operations_without_kind = current.discovery
     if source:
         resources = tuple(page for page in resources if page.source == source)
         common = tuple(page for page in common if page.source == source)

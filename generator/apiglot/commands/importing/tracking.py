@@ -87,7 +87,9 @@ def read_tracked_sources(project: ProjectState, *, skip_missing: bool) -> Iterat
         ConfigError: There is nothing to read.
         SourceError: A file is missing or unreadable.
     """
-    config, root, tracked = project.config, project.root.resolve(), list_tracked_sources(project)
+    config = project.config
+    root = project.root.resolve()
+    tracked = list_tracked_sources(project)
     skipped = [name for name in list_missing_sources(project) if skip_missing or name not in config.sources]
     if len(skipped) == len(tracked):
         if skipped:

@@ -90,7 +90,8 @@ def report_disagreements(places: Sequence[tuple[str, int]]) -> CatalogError | No
 
 def join_duplicates(stored: Catalogs) -> dict[str, bytes]:
     """Return the new content of the catalogs whose duplicate entries do not contradict each other."""
-    contents, files = dict(stored.contents), {}
+    contents = dict(stored.contents)
+    files = {}
     for error in stored.errors:
         if not isinstance(error, DuplicateMessageError):
             continue
@@ -130,7 +131,9 @@ class _LocaleMerge:
     """
 
     def __init__(self, project: ProjectState, layout: Layout, locale: str, merged_pots: Mapping[str, bytes]) -> None:
-        self._root, self._layout, self._locale = project.root, layout, locale
+        self._root = project.root
+        self._layout = layout
+        self._locale = locale
         self._merged_pots = merged_pots
         self._archive_path = layout.po_path(locale, ARCHIVE)
         self.contents = read_tree(self._root, str(PurePosixPath(self._archive_path).parent), suffixes=(".po",))
@@ -141,7 +144,8 @@ class _LocaleMerge:
 
     def merge(self, conflicts: Sequence[Conflict]) -> dict[str, bytes]:
         """Return the new content of files, by path."""
-        files, pending = {}, []
+        files = {}
+        pending = []
         for conflict in conflicts:
             if _OPEN_DISAGREEMENT.search(conflict.content):
                 files[conflict.path] = conflict.content

@@ -33,7 +33,8 @@ def follow_displaced_entries(path: str, sides: Sides, catalogs: MutableMapping[s
     """
     rivals: dict[str, Rivals] = {}
     for key, base in sides.base.by_key.items():
-        is_ours, is_theirs = key in sides.ours.by_key, key in sides.theirs.by_key
+        is_ours = key in sides.ours.by_key
+        is_theirs = key in sides.theirs.by_key
         if is_ours == is_theirs:
             continue
         stayed = sides.ours.by_key[key] if is_ours else sides.theirs.by_key[key]

@@ -31,7 +31,8 @@ def reset_generated_files(project: ProjectState, conflicts: Sequence[Conflict]) 
     A page gets our version, for `generate` to replace. A list gets the lines of both sides. Translated documents and
     their checksums keep their markers, because `generate` looks for edits on both sides of those.
     """
-    root, listings = project.root.resolve(), Records()
+    root = project.root.resolve()
+    listings = Records()
     output_folders = tuple(_list_output_folders(project))
     locales = relative_path(root / project.config.paths.locales, root)
     files: dict[str, bytes] = {}
@@ -68,7 +69,8 @@ def _find_writer_of_record(file_name: str) -> Writer | None:
 
 def _list_output_folders(project: ProjectState) -> Iterator[str]:
     """Yield the folders into which `sync` generates files. Another project of the repository has its own."""
-    config, root = project.config, project.root.resolve()
+    config = project.config
+    root = project.root.resolve()
     folders = [f"{config.paths.model}/{FOLDER}", config.paths.docs]
     for output in config.outputs:
         folder = posixpath.dirname(output.folder) if output.is_file else output.folder
@@ -89,7 +91,8 @@ def _is_generated(root: Path, conflict: Conflict, listings: Records) -> bool:
 def _find_former_listing(root: Path, path: str) -> tuple[str, Writer, str] | None:
     """Return the folder and the writer of the record that had a file in some commit, and its path in that record."""
     for parent in PurePosixPath(path).parents:
-        folder, listed_path = "" if parent.name == "" else str(parent), str(PurePosixPath(path).relative_to(parent))
+        folder = "" if parent.name == "" else str(parent)
+        listed_path = str(PurePosixPath(path).relative_to(parent))
         for writer in _WRITERS:
             record = posixpath.join(folder, record_name(writer))
             if not (root / record).is_file():

@@ -23,7 +23,8 @@ def merge_seeded_glossaries(project: ProjectState, conflicts: Sequence[Conflict]
             continue
         # The side that people wrote in, if any, comes first.
         sides = sorted((side.splitlines() for side in conflict.sides), key=_is_seeded)
-        kept, seeded = sides[0], sides[-1]
+        kept = sides[0]
+        seeded = sides[-1]
         has_same_header = kept[:1] == seeded[:1]
         if _is_seeded(seeded) and has_same_header:
             terms = {row.partition(b",")[0] for row in kept}

@@ -91,7 +91,8 @@ def list_untranslated(project: ProjectState, locale: str) -> tuple[str, ...]:
 
 def list_inputs(project: ProjectState) -> tuple[str, ...]:
     """Return the files and folders that the pages are generated from, for a preview to watch."""
-    paths, samples = project.config.paths, sample_watch_paths(project.root, project.config.examples)
+    paths = project.config.paths
+    samples = sample_watch_paths(project.root, project.config.examples)
     shared = list_shared_folders(project.root, project.config.translations.shared)
     return FILE_NAME, paths.locales, paths.model, paths.templates, *samples, *map(str, shared)
 

@@ -41,7 +41,8 @@ def create_corrections(project: ProjectState, translations: Translations) -> Cor
 
     @cache
     def find_correction(text: str, context: str) -> Correction | None:
-        shown, url = translations.lookup(text, context), find_link(text, context).url
+        shown = translations.lookup(text, context)
+        url = find_link(text, context).url
         message_context, msgid = shown.key
         entry = translations.entry(msgid, message_context)
         is_in_entry = entry is not None and bool(entry.msgstr)

@@ -38,7 +38,8 @@ def load_reference(root: Path, config: ConfigFile, locale: str) -> Reference:
     Raises:
         ApiglotError: the project cannot be read.
     """
-    files, name = InputFiles(), f"explain-{locale}"
+    files = InputFiles()
+    name = f"explain-{locale}"
     files.add((root / FILE_NAME, root / CONFIG_FILE, config_path(root, locale)))
     for folder in (config.paths.model, config.paths.locales, config.paths.templates):
         files.add(files.list_folder(root / folder))

@@ -68,7 +68,8 @@ def plan_docs(project: ProjectState, locales: tuple[str, ...], desired: Mapping[
         desired = omit_unused_partials(project, desired)
     plans: list[Plan] = []
     for locale in locales:
-        reference_folder, partials_folder = f"{locale}/{ROOT}", f"{locale}/{PARTIALS}"
+        reference_folder = f"{locale}/{ROOT}"
+        partials_folder = f"{locale}/{PARTIALS}"
         find_pages = partial(read_tree, docs, reference_folder, suffixes=(".md",))
         find_partials = partial(_find_partials, docs, locale, desired.keys())
         forwarding = _render_forwarding_pages(project, locale)

@@ -13,7 +13,11 @@ from apiglot.workspace.abridging import abridge_model
 from apiglot.workspace.state import ProjectState
 
 # The bytes that each part of a page takes besides its descriptions.
-_PAGE, _TYPE, _FIELD, _OPERATION, _PARAMETER = 1_500, 250, 150, 250, 250
+_PAGE = 1_500
+_TYPE = 250
+_FIELD = 150
+_OPERATION = 250
+_PARAMETER = 250
 
 
 def has_chosen_layout(project: ProjectState) -> bool:

@@ -63,7 +63,8 @@ class _LocalePages:
             return
         writer = create_writer(self._project, document)
         self.files |= {f"{self._locale}/{path}": text for path, text in writer.render_partials()}
-        self._writer, self._translations = writer, translations
+        self._writer = writer
+        self._translations = translations
         self._indexer = create_indexer(self._project, document, suggestions=True)
         self._keys = PageKeys(self._project, document)
         self._current.clear()
@@ -110,7 +111,8 @@ class Regeneration:
                     pages.update(src_uris)
                     for path, text in before.items():
                         if pages.files[path] != text and self._is_on_disk(path, text):
-                            desired[path], existing[path] = pages.files[path], text.encode()
+                            desired[path] = pages.files[path]
+                            existing[path] = text.encode()
             return self._write(replace(plan_files(desired, existing), outputs=tuple(desired)))
 
     def get_indexes(self, locale: str) -> Indexes:

@@ -72,14 +72,17 @@ def schema_files(project: ProjectState, locale: str) -> Iterator[tuple[str, byte
 def render_described_schemas(project: ProjectState, locale: str, previous: Schemas | None = None) -> Schemas:
     """Return a locale's schemas with descriptions. Unchanged ones are taken from `previous`, made from this model."""
     api, briefs = collect_briefs(project, locale)
-    writer, paths = JsonSchemaWriter(api, briefs, hidden=project.visible.hidden), _list_paths(api, ".json")
+    writer = JsonSchemaWriter(api, briefs, hidden=project.visible.hidden)
+    paths = _list_paths(api, ".json")
     digests = {name: digest(msgspec.msgpack.encode(brief)) for name, brief in briefs.items()}
-    document, attributions = build_document(project, locale), load_attributions(locale, project.root)
+    document = build_document(project, locale)
+    attributions = load_attributions(locale, project.root)
     uses_built_in = project.config.translations.built_in
     with_built_in = _find_built_in_types(document, briefs, project.visible.replaced) if uses_built_in else set()
     files, keys = {}, {}
     for resource in api.resources:
-        path, types = paths[resource.gvk], writer.list_types(resource)
+        path = paths[resource.gvk]
+        types = writer.list_types(resource)
         is_model_written = not with_built_in.isdisjoint(types)
         origin = describe_origin(document.locale.translations.ui, attributions, has_built_in=is_model_written)
         keys[path] = digest_values([digests.get(name) for name in types], origin)
@@ -107,7 +110,8 @@ def _find_built_in_types(document: Document, names: Iterable[str], replaced: Map
 def render_strict_schemas(project: ProjectState) -> Schemas:
     """Return the schemas that reject unknown fields. They have no descriptions, so all locales share them."""
     api = add_built_in_types(project)
-    writer, paths = JsonSchemaWriter(api, strict=True, hidden=project.visible.hidden), _list_paths(api, "-strict.json")
+    writer = JsonSchemaWriter(api, strict=True, hidden=project.visible.hidden)
+    paths = _list_paths(api, "-strict.json")
     files = {paths[resource.gvk]: msgspec.json.encode(writer.of(resource)) for resource in api.resources}
     return Schemas(files=files | {"all-strict.json": msgspec.json.encode(dispatch_schema(paths))}, keys={})
 

@@ -59,7 +59,8 @@ def format_install_source(origin: dict[str, Any], repository: Path) -> str:
         remote = _convert_remote(origin["url"])
         return f"{vcs['vcs']}+{remote}@{vcs['commit_id']}{subdirectory}" if remote else ""
     if url.scheme == "file":
-        path, top = _locate(origin), repository.resolve()
+        path = _locate(origin)
+        top = repository.resolve()
         return f"./{path.relative_to(top).as_posix()}" if path.is_relative_to(top) else ""
     # User information or a query may hold a secret that must not be committed, and the download needs it.
     if url.scheme != "https" or "@" in url.netloc or url.query:
@@ -75,7 +76,8 @@ def _find_clone(origin: dict[str, Any], repository: Path) -> Path | None:
     """Return the clone that Apiglot was installed from, unless a checkout of `repository` includes it."""
     if "dir_info" not in origin:
         return None
-    folder, top = _locate(origin), repository.resolve()
+    folder = _locate(origin)
+    top = repository.resolve()
     is_submodule = folder.is_relative_to(top) and (folder / ".git").is_file()
     is_in_checkout = folder == top or is_submodule
     return folder if (folder / ".git").exists() and not is_in_checkout else None

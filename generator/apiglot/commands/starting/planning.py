@@ -105,7 +105,8 @@ def list_setup_steps(folder: Path, written: tuple[str, ...], new: NewProject) ->
         yield "Git ignores this project, so no workflow or hook was added to the repository around it."
         return
     project_path = path_in_repository(folder)
-    up, option = "../" * project_path.count("/"), f" --project {shlex.quote(project_path)}" if project_path else ""
+    up = "../" * project_path.count("/")
+    option = f" --project {shlex.quote(project_path)}" if project_path else ""
     for path, what in zip(OF_THE_REPOSITORY, ("a step", "a local hook"), strict=True):
         if f"{up}{path}" not in written:
             yield f"{up}{path} already exists and was not changed. Add {what} that runs `apiglot check{option}`"

@@ -120,7 +120,8 @@ def plan_catalogs(
     desired |= {path: existing[path] for path in find_settled_files(languages, result)}
 
     for locale in languages.targets:
-        built_in, shared = languages.built_in(locale), languages.shared(locale).texts
+        built_in = languages.built_in(locale)
+        shared = languages.shared(locale).texts
         catalogs = [catalog for catalog in result.catalogs if catalog.locale == locale]
         memory = languages.collect_sentences(locale, catalogs)
         catalogs += _list_empty_archive(languages, locale, catalogs, start=start_archives)

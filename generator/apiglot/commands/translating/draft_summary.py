@@ -23,7 +23,9 @@ def format_draft_summary(project: ProjectState, reports: Sequence[TranslationRep
 
     The drafts are read from the catalogs, because a pull request also has those of earlier runs.
     """
-    doubtful, replacing, failed = {}, {}, {}
+    doubtful = {}
+    replacing = {}
+    failed = {}
     table = ["| Language | Drafts to review | Doubtful | Drafted in this run | Failed |", "|---|--:|--:|--:|--:|"]
     for report in reports:
         locale = report.locale

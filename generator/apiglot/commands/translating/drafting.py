@@ -159,10 +159,15 @@ class _LocaleRun:
         observer: Observer,
     ) -> None:
         languages, locale = project.languages, report.locale
-        self._project, self._endpoint, self._report, self._observer = project, endpoint, report, observer
-        self._total, self._done = len(tasks), 0
+        self._project = project
+        self._endpoint = endpoint
+        self._report = report
+        self._observer = observer
+        self._total = len(tasks)
+        self._done = 0
 
-        context, catalogs = languages.check_context(locale), languages.catalogs.of(locale)
+        context = languages.check_context(locale)
+        catalogs = languages.catalogs.of(locale)
         self._memory = _collect_memory(project, locale, tasks)
         self._checker = AnswerChecker(context, learn_length_limits(catalogs), self._memory)
         self._prompter = Prompter(

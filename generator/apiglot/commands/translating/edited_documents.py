@@ -117,7 +117,8 @@ class EditedDocuments:
         return list(documents.values())
 
     def _load_files(self, folder: Path, names: Iterable[str]) -> list[ProseDocument]:
-        config, files = self._project.config, []
+        config = self._project.config
+        files = []
         for name in sorted(names):
             path = folder / name
             if path.suffix.lower() in DATA_SUFFIXES and path.is_file():

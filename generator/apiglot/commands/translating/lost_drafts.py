@@ -80,7 +80,8 @@ def _compare(before: Mapping[str, bytes], after: Mapping[str, bytes]) -> Iterato
         # This saves parsing most files.
         if before[path].count(b"fuzzy") <= after[path].count(b"fuzzy"):
             continue
-        entries, is_export = parse_version(after[path], path).by_key, _is_export_without_flags(after[path], path)
+        entries = parse_version(after[path], path).by_key
+        is_export = _is_export_without_flags(after[path], path)
         for key, old in parse_version(before[path], path).by_key.items():
             if not (old.fuzzy and old.has_text):
                 continue

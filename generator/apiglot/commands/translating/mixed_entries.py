@@ -66,7 +66,10 @@ class _MergedFile:
     """One PO file in one merge."""
 
     def __init__(self, root: Path, merge: history.Merge, path: str, contents: Mapping[str, bytes]) -> None:
-        self._root, self._merge, self._path, self._contents = root, merge, path, contents
+        self._root = root
+        self._merge = merge
+        self._path = path
+        self._contents = contents
 
     def list_new_entries(self) -> Iterator[PoEntry]:
         """Yield the file's current translations that came from the merge, but from neither side."""

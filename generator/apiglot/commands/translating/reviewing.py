@@ -60,7 +60,8 @@ def copy_for_review(project: ProjectState, catalogs: Iterable[Catalog], selectio
     for catalog in catalogs:
         selected = {key for key in catalog.by_key if (catalog.locale, key) in selection}
         shared = languages.shared(catalog.locale).texts
-        built_in, labels = languages.built_in(catalog.locale), load_built_in_labels(catalog.locale)
+        built_in = languages.built_in(catalog.locale)
+        labels = load_built_in_labels(catalog.locale)
         # A complete built-in catalog of labels is not among the `built_in` translations.
         if catalog.domain == UI and (shipped := languages.shipped_labels(catalog.locale)).entries:
             labels = shipped

@@ -109,7 +109,8 @@ class Selectors:
 
     def _list_patterns(self, value: str) -> list[str]:
         """Return the patterns for a value, which may be a path relative to the working directory."""
-        root, file = self._project.root.resolve(), Path(value).resolve()
+        root = self._project.root.resolve()
+        file = Path(value).resolve()
         patterns = [value, file.relative_to(root).as_posix()] if file.is_relative_to(root) else [value]
         if os.path.isdir(file):  # noqa: PTH112 - `Path` raises an error for a sentence that is too long for a name
             patterns += [f"{pattern.rstrip('/')}/*" for pattern in patterns]

@@ -86,7 +86,8 @@ class Twins:
         """Yield each block of the exported sources, and of those whose translations were read, with its message."""
         for document, sources in self._sources_by_document.items():
             for prose in sources.list_prose(document):
-                source_text, msgids = _describe(prose, document, sources), list_msgids(prose.english)
+                source_text = _describe(prose, document, sources)
+                msgids = list_msgids(prose.english)
                 linked_texts = [list_spots(path, msgids) for path in sources.list_links(prose)]
                 for index, spot in enumerate(source_text.list_spots()):
                     context, _ = source_text.blocks[index]
@@ -102,7 +103,8 @@ class Twins:
         """
         pages = []
         for twin in (*self._twins, *self._edited):
-            file, edits = twin.root.file.document, self._edits if twin in self._edited else None
+            file = twin.root.file.document
+            edits = self._edits if twin in self._edited else None
             original = None if twin.root.kind == "crd" else require_original(twin, self._originals)
             if current := self._find_current(twin, original):
                 document, sources = current

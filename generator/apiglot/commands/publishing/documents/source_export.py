@@ -169,7 +169,8 @@ class SourceExport:
             desired[name] = self._renderer.render(file, locale, translations[locale])
             documents.write(name, desired[name], locale, file)
 
-        root, source_paths = (self._project.root / folder).resolve(), {file.path for file in self._rewriters}
+        root = (self._project.root / folder).resolve()
+        source_paths = {file.path for file in self._rewriters}
         # A generated file that has since become a source must not be removed.
         given_up = {name for name in documents.recorded if root / name in source_paths}
         for name in sorted(documents.recorded - files.keys() - given_up):

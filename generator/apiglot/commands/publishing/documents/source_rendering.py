@@ -42,7 +42,8 @@ class SourceRenderer:
 
     def render(self, file: SourceFile, locale: str, translation: SourceTranslation) -> bytes:
         """Return the content of one file in a locale."""
-        rewriter, edits = self.rewriters[file], translation.edits.get(file, {})
+        rewriter = self.rewriters[file]
+        edits = translation.edits.get(file, {})
         if changes := self.withheld.get(file):
             # Its comments go too, since they may be about the internal parts.
             content = rewriter.dump(apply_changes(apply_edits(file.values, edits), changes))

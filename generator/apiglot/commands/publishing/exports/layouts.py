@@ -31,7 +31,8 @@ class ExportLayout(Record, frozen=True, kw_only=True):
 
 def lay_out_export(project: ProjectState, output: Output) -> ExportLayout:
     """Return the pages of an export and their files."""
-    outline, api = omit_parameters_page(project.outline), project.visible.api
+    outline = omit_parameters_page(project.outline)
+    api = project.visible.api
     if output.format != "hugo" or not any(map(is_built_in_kind, api.resources)):
         is_one_file = output.format == "markdown" and output.by == "all"
         if not is_one_file:

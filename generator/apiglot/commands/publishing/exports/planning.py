@@ -51,12 +51,14 @@ def plan_exports(
         if "{locale}" not in output.folder and len(exported) > 1:
             raise ConfigError("has no {locale}; each language needs its own folder", where=output.folder)
 
-    source_plans, replaced_documents = [], {}
+    source_plans = []
+    replaced_documents = {}
     if source_outputs := [output for output in outputs if output.format == "source"]:
         from apiglot.commands.publishing.documents.source_export import SourceExport  # noqa: PLC0415 - it loads the importers
 
         export = SourceExport(project, replace_harvested=replace_harvested)
-        source_plans, replaced_documents = list(export.plan(source_outputs, locales)), export.replacements
+        source_plans = list(export.plan(source_outputs, locales))
+        replaced_documents = export.replacements
         outputs = tuple(output for output in outputs if output.format != "source")
 
     plans = list(_plan_each_export(project, locales, outputs, replace_harvested=replace_harvested))
