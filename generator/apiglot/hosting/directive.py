@@ -19,6 +19,7 @@ from apiglot.model.storage.yaml_reader import parse_yaml
 from apiglot.record import Record
 
 DIRECTIVE = re.compile(r"^ {0,3}::: *apiglot(?: +(?P<target>.*))?$(?P<options>(?:\n +(?!:::)\S.*)*)", re.MULTILINE)
+"""Matches the example above. The options end before a line that is blank, not indented, or another directive."""
 PAGE_PREFIX = "page:"
 """Starts a target that is a whole page of the reference, not a kind, type or field."""
 DEEPEST_HEADING = 6
@@ -63,5 +64,6 @@ def embeds_page(content: bytes) -> bool:
 
 def is_stub(content: bytes) -> bool:
     """Return whether a file is a stub to which nobody has added text."""
-    body = content.partition(b"\n---")[2].strip()
+    _, _, after_front_matter = content.partition(b"\n---")
+    body = after_front_matter.strip()
     return is_generated_page(content) and embeds_page(body) and b"\n" not in body

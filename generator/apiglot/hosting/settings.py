@@ -58,7 +58,8 @@ def parse_settings(options: Mapping[str, object]) -> GuestSettings:
     if isinstance(options.get("sources"), str):
         options = {**options, "sources": [options["sources"]]}
     settings = convert_options(options, GuestSettings)
-    if bool(settings.sources) == bool(settings.project) or "" in settings.sources:
+    has_one_input = bool(settings.sources) != bool(settings.project)
+    if not has_one_input or "" in settings.sources:
         raise ConfigError("Set either `sources` (CRDs or OpenAPI documents) or `project` (an Apiglot project).")
     if settings.project and settings.settings:
         raise ConfigError("`settings` applies only to `sources`. Move its entries to the project's apiglot.yml.")
@@ -97,4 +98,5 @@ def match_locales(language: str, codes: Sequence[str]) -> list[str]:
 def complete_settings(settings: GuestSettings) -> dict[str, Any]:
     """Return the apiglot.yml settings of a host that names `sources`. `locales` defaults to all built-in languages."""
     built_in = sorted(path.parent.name for path in bundled_path("locales").glob("*/LC_MESSAGES"))
-    return {"locales": list(dict.fromkeys([ENGLISH, *built_in, *list_label_files()])), **settings.settings}
+    locales = list(dict.fromkeys([ENGLISH, *built_in, *list_label_files()]))
+    return {"locales": locales, **settings.settings}

@@ -3,7 +3,7 @@
     staging.py   builds in another folder and swaps it in; site_files.py tells the site's files from others
     root.py      the files above the locales, with llms.py, redirects.py and sitemaps.py
     console.py   the API console; site/locale/console_links.py links operations to it
-    preview.py   the web server of the live preview
+    preview.py   the web server of the live preview; watcher.py reports the files that were saved
 
 kept_locales.py carries over the locales that a build skips, and precompressed.py finds outdated compressed copies.
 Running MkDocs is left to site/locale/.

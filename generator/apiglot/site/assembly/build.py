@@ -137,44 +137,67 @@ def build_site(
         folder = stack.enter_context(staging(project, site_dir))
         staged = folder / "site"
         staged.mkdir()
-        progress = progress or (lambda *_: None)
-        built = {each.locale: each for each in _build_here(site, chosen, staged, progress)}
-        others = chosen[len(built) :]
-        building = _submit_locales(site, others, staged, stack) if others else None
-        if site.schemas:
-            # This process is otherwise idle while the workers build.
-            for locale in chosen:
-                for path, content in site.schemas(locale):
-                    write_file(folder / SCHEMAS / locale / path, content)
-        if building:
-            built |= {each.locale: each for each in _await_locales(*building, progress)}
-        warnings = merge_warnings(finding for locale in chosen for finding in built[locale].findings)
-        pages = sum(len(each.pages) for each in built.values())
+        built = _build_locales(site, chosen, staged, stack, progress or (lambda *_: None))
+        warnings = merge_warnings(finding for locale in built for finding in locale.findings)
+        pages = sum(len(locale.pages) for locale in built)
         if strict and warnings:
             return BuildReport(published=False, pages=pages, warnings=warnings)
-        for locale in chosen if site.schemas else ():
-            target = staged / locale / SCHEMAS
-            shutil.copytree(folder / SCHEMAS / locale, target, copy_function=os.replace, dirs_exist_ok=True)
-        download_notices = _write_downloads(site, chosen, staged)
-        for locale in chosen if site.console_script else ():
-            require_free_url(staged / locale, locale)
-            write_console_page(staged / locale, built[locale], site)
-        skipped = [locale for locale in site.locales if locale not in built]
-        kept = keep_locales(site_dir, staged, skipped, default_name=built[chosen[0]].site_name)
-        by_locale = built | {each.locale: each for each in kept}
-        present = tuple(by_locale[locale] for locale in site.locales if locale in by_locale)
-        write_console_scripts(staged, site, skipped)
-        notices = download_notices + write_root(staged, present, site)
+        notices = _complete_site(site, built, staged, site_dir)
         notices += publish(staged, site_dir)
-    details = tuple(dict.fromkeys(line for locale in chosen for line in built[locale].details))
+    details = tuple(dict.fromkeys(line for locale in built for line in locale.details))
     return BuildReport(
         published=True,
         pages=pages,
         warnings=warnings,
         notices=notices,
         details=details,
-        rebuild_reasons=tuple(_explain_rebuilds(built[locale] for locale in chosen)),
+        rebuild_reasons=tuple(_explain_rebuilds(built)),
     )
+
+
+def _build_locales(
+    site: Site, locales: tuple[str, ...], staged: Path, stack: contextlib.ExitStack, progress: ProgressCallback
+) -> list[BuiltLocale]:
+    """Build the locales into `staged`, and their schemas beside it. Return the results in the order of `locales`."""
+    results = list(_build_here(site, locales, staged, progress))
+    remaining = locales[len(results) :]
+    if remaining:
+        processes, futures = _submit_locales(site, remaining, staged, stack)
+        # This process is otherwise idle while the workers build.
+        _write_schemas(site, locales, staged.parent / SCHEMAS)
+        results += _await_locales(processes, futures, progress)
+    else:
+        _write_schemas(site, locales, staged.parent / SCHEMAS)
+    by_locale = {built.locale: built for built in results}
+    return [by_locale[locale] for locale in locales]
+
+
+def _write_schemas(site: Site, locales: tuple[str, ...], folder: Path) -> None:
+    if site.schemas:
+        for locale in locales:
+            for path, content in site.schemas(locale):
+                write_file(folder / locale / path, content)
+
+
+def _complete_site(site: Site, results: list[BuiltLocale], staged: Path, site_dir: Path) -> tuple[str, ...]:
+    """Add everything that MkDocs does not build to the staged site, and return notices for the user."""
+    by_locale = {built.locale: built for built in results}
+    if site.schemas:
+        for locale in by_locale:
+            schemas = staged.parent / SCHEMAS / locale
+            shutil.copytree(schemas, staged / locale / SCHEMAS, copy_function=os.replace, dirs_exist_ok=True)
+    download_notices = _write_downloads(site, tuple(by_locale), staged)
+    if site.console_script:
+        for locale, built in by_locale.items():
+            require_free_url(staged / locale, locale)
+            write_console_page(staged / locale, built, site)
+
+    skipped = [locale for locale in site.locales if locale not in by_locale]
+    for kept in keep_locales(site_dir, staged, skipped, default_name=results[0].site_name):
+        by_locale[kept.locale] = kept
+    present = tuple(by_locale[locale] for locale in site.locales if locale in by_locale)
+    write_console_scripts(staged, site, skipped)
+    return download_notices + write_root(staged, present, site)
 
 
 def _write_downloads(site: Site, locales: tuple[str, ...], staged: Path) -> tuple[str, ...]:

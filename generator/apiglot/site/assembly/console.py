@@ -28,15 +28,15 @@ def require_free_url(folder: Path, locale: str) -> None:
 
 def write_console_page(folder: Path, built: BuiltLocale, site: Site, *, is_live: bool = False) -> None:
     """Write the page into the folder of a locale. `is_live` lets it run the script that the preview adds."""
-    downloads = [each for each in site.downloads[built.locale].files if each.requests]
-    origins = {origin for each in downloads for origin in each.origins}
+    downloads = [download for download in site.downloads[built.locale].files if download.requests]
+    origins = {origin for download in downloads for origin in download.origins}
     template = create_root_environment().get_template("console.html")
     page = template.render(
         locale=describe_locale(built, site),
         title=phrases.CONSOLE.msgid,
         failure=phrases.CONSOLE_FAILED.msgid,
         policy=format_console_policy(origins, site.image_hosts, is_live=is_live),
-        documents=[{"path": each.path, "servers": each.servers} for each in downloads],
+        documents=[{"path": download.path, "servers": download.servers} for download in downloads],
         labels=translate_labels(built.locale, load_ui_translations(built.locale, site.project).gettext),
         tab=CONSOLE_TAB,
         scripts=(_SCALAR, _STARTER),

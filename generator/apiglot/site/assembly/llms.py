@@ -14,12 +14,12 @@ from apiglot.writers import markdown
 
 def write_llms_index(staged: Path, locales: Sequence[BuiltLocale]) -> None:
     """Write the file, unless no locale has one of its own."""
-    listed = [each for each in locales if (staged / each.locale / LLMS).is_file()]
+    listed = [built for built in locales if (staged / built.locale / LLMS).is_file()]
     if not listed:
         return
     lines = [markdown.heading(listed[0].site_name, 1), "", LLMS_MARKER]
-    for each in listed:
-        folder = each.site_url or f"{each.locale}/"
-        link = markdown.link(each.site_name, folder + LLMS)
-        lines += ("", markdown.heading(language_name(each.locale), 2), "", f"- {link}")
+    for built in listed:
+        folder = built.site_url or f"{built.locale}/"
+        link = markdown.link(built.site_name, folder + LLMS)
+        lines += ("", markdown.heading(language_name(built.locale), 2), "", f"- {link}")
     write_file(staged / LLMS, "\n".join([*lines, ""]))

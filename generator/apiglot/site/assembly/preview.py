@@ -24,6 +24,9 @@ from apiglot.site.csp import format_policy, hash_scripts
 
 EVENTS = "/.apiglot/events"
 """The URL of the event stream. Its query is the number of events that the page has already seen."""
+ROOT_PAGES = ""
+"""The key in `Preview.folders` of the folder with the language chooser. The first build adds it last."""
+_MAX_DIGITS = 9
 _LOOPBACK = frozenset({"127.0.0.1", "localhost", "::1"})
 _KEEP_ALIVE = 15.0
 """Seconds between keep-alive messages, by which a closed page is noticed."""
@@ -73,7 +76,7 @@ class Preview(ThreadingHTTPServer):
             OutputError: The host or port is unavailable.
         """
         self.folders: dict[str, Path] = {}
-        """The folder of each locale, and under "" the folder with the root pages."""
+        """The folder of each locale, and that of the `ROOT_PAGES`."""
         self.opened: dict[str, str] = {}
         """The page that was requested last in each locale, relative to the locale."""
         self.events: list[str] = []
@@ -96,7 +99,7 @@ class Preview(ThreadingHTTPServer):
     @property
     def built(self) -> bool:
         """Whether the first build is done."""
-        return "" in self.folders
+        return ROOT_PAGES in self.folders
 
     def notify(self, *, pages: tuple[str, ...] | None = None, error: str = "") -> None:
         """Reload the pages with the given paths (default: all), or show an error."""
@@ -111,17 +114,22 @@ class Preview(ThreadingHTTPServer):
 
     def find_file(self, path: str) -> Path | None:
         """Return the file for a URL's path, or None if there is none inside the served folders."""
-        first, *parts = [unquote(part) for part in path.split("/")]
-        folder = self.folders.get(parts[0]) if parts else None
-        base = folder or self.folders.get("")
-        if first or not parts or base is None:
+        if not path.startswith("/"):
+            return None
+        segments = [unquote(segment) for segment in path[1:].split("/")]
+        if segments[0] in self.folders:
+            locale = segments.pop(0)
+            folder = self.folders[locale]
+        elif self.built:
+            folder = self.folders[ROOT_PAGES]
+        else:
             return None
         try:
-            root = base.resolve()
-            found = root.joinpath(*parts[1:] if folder else parts).resolve()
-            if found.is_dir():
-                found /= "index.html"
-            return found if found.is_file() and found.is_relative_to(root) else None
+            root = folder.resolve()
+            file = root.joinpath(*segments).resolve()
+            if file.is_dir():
+                file /= "index.html"
+            return file if file.is_file() and file.is_relative_to(root) else None
         except (OSError, ValueError):
             # A name that no file can have: too long, or with a NUL.
             return None
@@ -129,8 +137,9 @@ class Preview(ThreadingHTTPServer):
     def trusts(self, host: str) -> bool:
         """Return whether a Host header is acceptable. This protects a loopback preview from DNS rebinding."""
         # Drop the port and brackets of `localhost:8000`, `[::1]:8000` or `[::1]`.
-        name = host.rpartition(":")[0].strip("[]") if not host.endswith("]") and ":" in host else host.strip("[]")
-        return self.host not in _LOOPBACK or name in _LOOPBACK
+        has_port = ":" in host and not host.endswith("]")
+        name = host.rpartition(":")[0] if has_port else host
+        return self.host not in _LOOPBACK or name.strip("[]") in _LOOPBACK
 
     def handle_error(self, request: object, client_address: object) -> None:
         """Ignore browsers that disconnect."""
@@ -158,7 +167,8 @@ class _Handler(BaseHTTPRequestHandler):
             if not preview.trusts(self.headers.get("Host", "")):
                 self.send_error(HTTPStatus.MISDIRECTED_REQUEST)
             elif target.path == EVENTS:
-                self._stream_events(int(target.query[:9]) if target.query.isdecimal() else len(preview.events))
+                seen = int(target.query[:_MAX_DIGITS]) if target.query.isdecimal() else len(preview.events)
+                self._stream_events(seen)
             elif not preview.built:
                 policies = {"Content-Security-Policy": format_policy(hash_scripts(_UNBUILT)), "Retry-After": "1"}
                 self._send(HTTPStatus.SERVICE_UNAVAILABLE, _UNBUILT.encode(), "text/html; charset=utf-8", policies)
@@ -173,7 +183,8 @@ class _Handler(BaseHTTPRequestHandler):
     def _send_page(self, path: str) -> None:
         # Counted before the file is read, so that no later rebuild is missed.
         events = len(self.server.events)
-        source, status = self.server.find_file(path), HTTPStatus.OK
+        status = HTTPStatus.OK
+        source = self.server.find_file(path)
         if source and source.name == "index.html" and not path.endswith(("/", "/index.html")):
             self._send(HTTPStatus.MOVED_PERMANENTLY, b"", "text/html", {"Location": f"{path}/"})
             return
@@ -182,13 +193,16 @@ class _Handler(BaseHTTPRequestHandler):
             self.server.opened[locale] = url
         if source is None:
             # Prefer the 404 page of the requested locale.
-            missing = "/".join([*path.split("/")[:2], "404.html"])
-            source, status = self.server.find_file(missing) or self.server.find_file("/404.html"), HTTPStatus.NOT_FOUND
+            locale_path = "/".join(path.split("/")[:2])  # `/uk` of `/uk/a/`
+            source = self.server.find_file(f"{locale_path}/404.html") or self.server.find_file("/404.html")
+            status = HTTPStatus.NOT_FOUND
         try:
             body = source.read_bytes() if source else b""
         except OSError:
             # A new build has just replaced the folder, or the file may not be read.
-            status, source, body = HTTPStatus.NOT_FOUND, None, b""
+            status = HTTPStatus.NOT_FOUND
+            source = None
+            body = b""
         kind = mimetypes.guess_type(source.name)[0] if source else None
         if kind == "text/html":
             body += (_SCRIPT % f"{EVENTS}?{events}").encode()
@@ -207,17 +221,20 @@ class _Handler(BaseHTTPRequestHandler):
     def _stream_events(self, seen: int) -> None:
         """Send the events after the first `seen` until the browser disconnects."""
         self.send_response(HTTPStatus.OK)
-        for name, value in {"Content-Type": "text/event-stream", "Cache-Control": "no-store"}.items():
-            self.send_header(name, value)
+        self.send_header("Content-Type", "text/event-stream")
+        self.send_header("Cache-Control", "no-store")
         self.send_header("Connection", "close")
         self.end_headers()
+        if self.command == "HEAD":
+            return
         new_event, events = self.server.new_event, self.server.events
-        while self.command != "HEAD":
+        while True:
             with new_event:
                 if len(events) <= seen:
                     new_event.wait(_KEEP_ALIVE)
                 fresh = events[seen:]
             seen += len(fresh)
             # In server-sent events, a line that starts with a colon is a comment. It serves as the keep-alive message.
-            self.wfile.write(("".join(f"data: {event}\n\n" for event in fresh) or ":\n\n").encode())
+            message = "".join(f"data: {event}\n\n" for event in fresh) or ":\n\n"
+            self.wfile.write(message.encode())
             self.wfile.flush()

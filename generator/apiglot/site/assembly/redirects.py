@@ -25,12 +25,14 @@ def render_redirect(source: str, target: str, locale: BuiltLocale, *, from_root:
     With `from_root`, the source is relative to the root of the site instead.
     """
     path, _, anchor = target.partition("#")
-    href = quote(relative_url(f"{locale.locale}/{path}" if from_root else path, source)) + (
-        f"#{anchor}" if anchor else ""
-    )
+    destination = f"{locale.locale}/{path}" if from_root else path
+    href = quote(relative_url(destination, source))
+    if anchor:
+        href += f"#{anchor}"
     link = escape(href)
     canonical = absolute_url(locale, path) if locale.site_url else href
-    title = next((page.title for page in locale.pages if page.url == path), "") or target
+    titles = (page.title for page in locale.pages if page.url == path)
+    title = next(titles, "") or target
     language = language_tag(locale.locale)
     return (
         f'<!doctype html>\n<html lang="{escape(language)}">\n<meta charset="utf-8">\n'

@@ -26,33 +26,43 @@ def write_root(staged: Path, locales: tuple[BuiltLocale, ...], site: Site) -> tu
     """Write everything that is not part of one locale's build, and return notices for the user."""
     environment = create_root_environment()
     hidden = find_hidden_locales(site.project)
-    listed = tuple(describe_locale(each, site) for each in locales if each.locale not in hidden)
+    offered = [built for built in locales if built.locale not in hidden]
+    choices = tuple(describe_locale(built, site) for built in offered)
     base = urlsplit(root_url(locales)).path or "/"
-    hashes = [*hash_scripts(REDIRECT_SCRIPT), *(each for built in locales for each in built.scripts)]
+    hashes = list(hash_scripts(REDIRECT_SCRIPT))
+    for built in locales:
+        hashes += built.scripts
     for name in ("index.html", "404.html"):
-        text = environment.get_template(name).render(locales=listed, base=base, root_url=root_url(locales))
+        text = environment.get_template(name).render(locales=choices, base=base, root_url=root_url(locales))
         hashes += hash_scripts(text)
         write_file(staged / name, text)
     write_file(staged / ".nojekyll", "")
-    write_llms_index(staged, [each for each in locales if each.locale not in hidden])
+    write_llms_index(staged, offered)
     for name in HOST_FILES:
         if (path := site.project / site.docs / name).is_file():
             write_file(staged / name, path.read_bytes())
     write_file(staged / POLICY_FILE, f"{format_policy(hashes, site.image_hosts)}\n")
-    for each in locales:
-        # A kept locale has the redirects that fit its pages.
-        if each.is_kept:
-            continue
-        renamed = ((url, page.url) for page in each.pages for url in page.former_urls)
-        for source, target in (*site.redirects, *renamed):
-            write_redirect(staged / each.locale, source, target, each)
-    for url in site.root_redirects if locales else ():
-        _write_root_redirect(staged, url, locales[0], site)
+    for built in locales:
+        # A locale that the build skipped already has the redirects that fit its pages.
+        if not built.is_kept:
+            _write_locale_redirects(staged / built.locale, built, site)
+    if locales:
+        for url in site.root_redirects:
+            _write_root_redirect(staged, url, locales[0], site)
     return write_sitemaps(staged, locales, site, hidden)
 
 
+def _write_locale_redirects(folder: Path, built: BuiltLocale, site: Site) -> None:
+    for source, target in site.redirects:
+        write_redirect(folder, source, target, built)
+    for page in built.pages:
+        for former_url in page.former_urls:
+            write_redirect(folder, former_url, page.url, built)
+
+
 def _write_root_redirect(staged: Path, url: str, target: BuiltLocale, site: Site) -> None:
-    """Write a redirect into a locale. One into a kept locale stays as it is, since it shows the title of its page."""
+    """Redirect a URL at the site's root to the same URL in a locale."""
+    # A redirect shows its page's title, which is unknown if the build skipped the locale. So the published one stays.
     published = read_file(site.site_dir / url / "index.html") if target.is_kept else None
     if published and REDIRECT_SCRIPT.encode() in published:
         write_file(staged / url / "index.html", published)

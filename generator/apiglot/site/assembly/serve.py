@@ -3,9 +3,12 @@
 Each locale has a process that keeps its MkDocs build in memory (site/locale/live.py). After a save, the page that is
 open in the browser is generated and built first, and the others follow.
 
-For example, saving a PO file makes `_watch` yield its path. `_Session._update` regenerates the Markdown, queues the
-files that changed, and sends them to the locale's process. Saving mkdocs.yml or a theme file rebuilds the whole site. A
-process can also answer `stale`, as after a page was added, and its locale is then built in full.
+For example, saving a PO file makes `watch_paths` yield its path. `_Session._update` regenerates the Markdown, queues
+the files that changed, and sends them to the locale's process. A rebuild has one of three sizes:
+
+    _build_pages    the queued pages; a process answers `stale` if that is not enough, as after a page was added
+    _build_locales  every page of such a locale
+    _build_site     every locale and the root pages, after mkdocs.yml or a theme file was saved
 """
 
 from __future__ import annotations
@@ -14,18 +17,16 @@ import contextlib
 import gc
 import shutil
 import threading
-from collections.abc import Callable, Iterable, Iterator, Mapping
+from collections.abc import Callable, Iterable, Mapping
 from concurrent.futures import BrokenExecutor, Future, wait
 from operator import methodcaller
 from pathlib import Path
 from typing import Protocol, runtime_checkable
 
-import watchfiles
 from msgspec.structs import replace
 
 from apiglot.bundled import bundled_path
 from apiglot.errors import ApiglotError
-from apiglot.files.journal import TEMPORARY_SUFFIX
 from apiglot.files.plan import relative_path
 from apiglot.files.stamps import Stamp, stamp_file
 from apiglot.files.state_folder import STATE_DIR, locate_state
@@ -34,18 +35,15 @@ from apiglot.output import format_count, format_list
 from apiglot.processes import Processes, result
 from apiglot.record import Record
 from apiglot.site.assembly.console import require_free_url, write_console_page, write_console_scripts
-from apiglot.site.assembly.preview import Preview
+from apiglot.site.assembly.preview import ROOT_PAGES, Preview
 from apiglot.site.assembly.root import write_root
+from apiglot.site.assembly.watcher import watch_paths
 from apiglot.site.coverage import COVERAGE_TEMPLATE
 from apiglot.site.files import write_file
 from apiglot.site.records import BuiltLocale, Download, Downloads, Rebuilt, Site
 from apiglot.writers.pages.snippets import find_partial_paths
 
 LOOPBACK = "127.0.0.1"
-_QUIET_MS = 20
-"""How long no further change must arrive: editors save in several steps."""
-_DEBOUNCE_MS = 200
-_IDLE_MS = 200
 _SHUTDOWN_SECONDS = 5
 _NAMED_FIXES = 5
 
@@ -116,7 +114,7 @@ def serve_site(  # noqa: PLR0913 - a released signature, with optional keywords
         stack.callback(shutil.rmtree, session.folder, ignore_errors=True)
         session.workers = {locale: stack.enter_context(Processes(1, "apiglot.site.locale.live")) for locale in locales}
         stack.callback(session.close)
-        batches = _watch(session.watched, stop or threading.Event())
+        batches = watch_paths(session.watched, stop or threading.Event())
         # Start watching now, so that a save during the first build is not missed.
         next(batches, None)
         say(f"building {format_count(len(locales), 'locale')}: {', '.join(locales)} ...")
@@ -145,10 +143,14 @@ class _Session:
         self.folder = locate_state(self._project, f"{STATE_DIR}/preview-{preview.port}")
         self.watched = _list_watched_paths(site)
         self.workers: dict[str, Processes] = {}
+        """The process of each locale."""
         self._running: list[Future[Rebuilt]] = []
+        """The latest calls to the processes. They are unfinished only if the user has interrupted `_wait`."""
         self._build_count = 0
         self._stamps: dict[Path, Stamp | None] = {}
+        """The version of each file of docs/ that was queued last."""
         self._sent_indexes: dict[str, Indexes] = {}
+        """By locale, the indexes that its process already has."""
         self._pending: dict[str, set[str]] = {}
         """By locale, the changed files of docs/ whose pages have not been built yet."""
         self._failing: frozenset[Path] = frozenset()
@@ -189,7 +191,7 @@ class _Session:
         if self._coverage_is_stale and not self._failing:
             self._coverage_is_stale = False
             try:
-                self._build_pages(dict.fromkeys(self.workers), coverage=True)
+                self._build_pages(self.workers, coverage=True)
             except ApiglotError as error:
                 self._log(str(error))
         # Scanning long-lived objects for garbage would take longer than rendering a page.
@@ -198,30 +200,34 @@ class _Session:
 
     def _update(self, changes: frozenset[Path]) -> None:
         """Regenerate and rebuild as little as the changed paths require, the open pages first."""
-        events = len(self._preview.events)
-        # The watcher may have missed files in any folder while it followed one that was replaced.
-        missed_files = any(not path.is_file() for path in changes & self.watched)
-        needs_everything = missed_files or any(map(self._is_setting, changes))
+        events_before = len(self._preview.events)
+        # A watched folder is itself among the changes if it was replaced or removed. The watch then started again,
+        # and may have missed any file meanwhile.
+        may_have_missed_files = any(not path.is_file() for path in changes & self.watched)
+        needs_full_build = may_have_missed_files or any(self._is_setting(path) for path in changes)
+        source_changed = any(self._is_source(path) for path in changes)
+
         self._queue(path for path in changes if path.is_relative_to(self._docs))
-        if any(map(self._is_source, changes)) or (missed_files and self._docs.is_dir()):
-            if isinstance(self._regenerate, Incremental) and not needs_everything:
-                self._queue(self._regenerate.update_open_pages(dict(self._preview.opened)))
-                self._build_open_pages()
+        if source_changed and not needs_full_build and isinstance(self._regenerate, Incremental):
+            self._queue(self._regenerate.update_open_pages(dict(self._preview.opened)))
+            self._build_open_pages()
+        markdown_is_outdated = source_changed or (may_have_missed_files and self._docs.is_dir())
+        if markdown_is_outdated or any(self._includes_missing_partial(path) for path in changes):
             self._queue(self._regenerate())
-        elif any(map(self._includes_missing_partial, changes)):
-            self._queue(self._regenerate())
-        if needs_everything:
+
+        if needs_full_build:
             self._build_site()
             return
         self._build_open_pages()
-        stale = self._build_pages(dict.fromkeys(filter(self._is_outdated, self.workers)))
-        if stale:
-            self._build_locales(stale)
+        stale_locales = self._build_pages([locale for locale in self.workers if self._is_outdated(locale)])
+        if stale_locales:
+            self._build_locales(stale_locales)
             self._preview.notify()
-        elif self._find_fixes(changes) and events == len(self._preview.events):
+        browser_was_notified = len(self._preview.events) > events_before
+        if not browser_was_notified and self._find_fixes(changes):
             # No page changed, but the error has to disappear.
             self._preview.notify(pages=())
-        if self._site.console_script and any(map(self._is_source, changes)):
+        if source_changed and self._site.console_script:
             self._update_console()
 
     def _includes_missing_partial(self, path: Path) -> bool:
@@ -232,8 +238,8 @@ class _Session:
             partials = find_partial_paths(path.read_text(encoding="utf-8", errors="replace"))
         except OSError:
             return False
-        locale_folder = self._docs / path.relative_to(self._docs).parts[0]
-        return not all((locale_folder / partial).exists() for partial in partials)
+        locale = path.relative_to(self._docs).parts[0]
+        return not all((self._docs / locale / partial).exists() for partial in partials)
 
     def _reload_console(self) -> None:
         if self._site.reload_console:
@@ -262,27 +268,38 @@ class _Session:
         write_console_page(folder, built, self._site, is_live=True)
 
     def _find_fixes(self, changes: frozenset[Path]) -> list[Path]:
-        """Return the changed paths that caused the error that is shown, or are inside or around one that did."""
+        """Return the changed paths that caused the error that is shown.
+
+        Folders count too: moving `model/overlay/` away fixes an error in one of its files, and saving a file fixes an
+        error that came with its folder.
+        """
         if not self._failing:
             return []
-        around = {folder for path in self._failing for folder in path.parents}
-        inside = {path for path in changes if not self._failing.isdisjoint(path.parents)}
-        return sorted(changes & (self._failing | around | inside))
+        failing_parents = {folder for path in self._failing for folder in path.parents}
+        fixes = []
+        for path in sorted(changes):
+            is_in_failing_folder = any(folder in self._failing for folder in path.parents)
+            if path in self._failing or path in failing_parents or is_in_failing_folder:
+                fixes.append(path)
+        return fixes
 
     def _queue(self, paths: Iterable[Path]) -> None:
         """Queue changed files of docs/. The watcher reports generated files again, so known versions are skipped."""
-        for path in (path.resolve() if not path.is_relative_to(self._docs) else path for path in paths):
+        for given in paths:
+            path = given if given.is_relative_to(self._docs) else given.resolve()
             stamp = stamp_file(path)
             is_known = path in self._stamps and self._stamps[path] == stamp
             if not is_known and path.is_relative_to(self._docs):
                 self._stamps[path] = stamp
                 name = path.relative_to(self._docs).as_posix()
-                self._pending.setdefault(name.partition("/")[0], set()).add(name)
+                locale, _, _ = name.partition("/")
+                self._pending.setdefault(locale, set()).add(name)
 
     def _is_outdated(self, locale: str) -> bool:
         return locale in self._pending or bool(self._find_changed_indexes(locale))
 
     def _find_changed_indexes(self, locale: str) -> Indexes | None:
+        """Return the indexes that a locale's process lacks, or None if `regenerate` keeps no indexes."""
         if not isinstance(self._regenerate, Incremental):
             return None
         sent = self._sent_indexes.get(locale, {})
@@ -297,26 +314,44 @@ class _Session:
         return encode_indexes(changed)
 
     def _build_open_pages(self) -> None:
-        opened = self._preview.opened
-        self._build_pages(
-            {locale: opened[locale] for locale in self.workers if locale in opened and self._is_outdated(locale)}
-        )
+        open_urls = {}
+        for locale in self.workers:
+            if locale in self._preview.opened and self._is_outdated(locale):
+                open_urls[locale] = self._preview.opened[locale]
+        self._build_pages(open_urls.keys(), only_urls=open_urls)
 
-    def _build_pages(self, opened: Mapping[str, str | None], *, coverage: bool = False) -> list[str]:
-        """Build the queued pages of some locales, or only the one at a URL. Return those that need a full build."""
+    def _build_pages(
+        self, locales: Iterable[str], *, only_urls: Mapping[str, str] | None = None, coverage: bool = False
+    ) -> list[str]:
+        """Build the queued pages of some locales, and return the locales that need a full build instead.
+
+        Args:
+            locales: The locales whose pages to build.
+            only_urls: By locale, the one page to build now. The other pages stay queued.
+            coverage: Also build the coverage page.
+        """
         futures = {}
-        for locale, url in opened.items():
-            paths, indexes = sorted(self._pending.pop(locale, ())), self._take_changed_indexes(locale)
-            futures[locale] = self._submit(locale, "build_changed", paths, indexes, coverage=coverage, opened=url)
+        for locale in locales:
+            paths = sorted(self._pending.pop(locale, ()))
+            indexes = self._take_changed_indexes(locale)
+            only_url = only_urls[locale] if only_urls else None
+            futures[locale] = self._submit(locale, "build_changed", paths, indexes, coverage=coverage, opened=only_url)
         self._wait(futures)
         for locale, future in futures.items():
-            if opened[locale] is not None and not future.exception():
+            if only_urls and not future.exception():
                 # Queued even if empty: the next call validates the links.
                 self._pending[locale] = set(future.result().waiting)
-        rebuilt = {locale: result(future) for locale, future in futures.items()}
-        if pages := tuple(f"/{locale}/{url}" for locale, each in rebuilt.items() for url in each.urls):
-            self._preview.notify(pages=pages)
-        return [locale for locale, each in rebuilt.items() if each.stale]
+
+        built_urls: list[str] = []
+        stale_locales = []
+        for locale, future in futures.items():
+            rebuilt = result(future)
+            built_urls += [f"/{locale}/{url}" for url in rebuilt.urls]
+            if rebuilt.stale:
+                stale_locales.append(locale)
+        if built_urls:
+            self._preview.notify(pages=tuple(built_urls))
+        return stale_locales
 
     def _build_site(self) -> None:
         self._coverage_is_stale = False
@@ -324,11 +359,11 @@ class _Session:
         rebuilt = self._build_locales(self.workers)
         root = self.folder / "root"
         locales = tuple(
-            BuiltLocale(locale=code, language=code, site_name=each.site_name) for code, each in rebuilt.items()
+            BuiltLocale(locale=code, language=code, site_name=built.site_name) for code, built in rebuilt.items()
         )
         write_root(root, locales, Site(project=self._project, locales=tuple(rebuilt), site_dir=root))
         write_console_scripts(root, self._site)
-        self._preview.folders[""] = root
+        self._preview.folders[ROOT_PAGES] = root
         self._preview.notify()
 
     def _build_locales(self, locales: Iterable[str]) -> dict[str, Rebuilt]:
@@ -342,16 +377,22 @@ class _Session:
             indexes = self._take_changed_indexes(locale)
             futures[locale] = self._submit(locale, "build_all", folder, indexes, self._list_downloads(locale))
         self._wait(futures)
-        for locale in (locale for locale, future in futures.items() if not future.exception()):
-            self._site_names[locale] = futures[locale].result().site_name
-            if self._site.console_script:
-                require_free_url(folders[locale], locale)
-                self._write_console(locale, folders[locale])
-            previous = self._preview.folders.get(locale)
-            self._preview.folders[locale] = folders[locale]
-            if previous:
-                shutil.rmtree(previous, ignore_errors=True)
+        # Serve the locales that succeeded, before `result` raises the error of another.
+        for locale, future in futures.items():
+            if not future.exception():
+                self._site_names[locale] = future.result().site_name
+                self._serve_locale(locale, folders[locale])
         return {locale: result(future) for locale, future in futures.items()}
+
+    def _serve_locale(self, locale: str, folder: Path) -> None:
+        """Add the console to a new build of a locale, and serve that folder in place of the previous one."""
+        if self._site.console_script:
+            require_free_url(folder, locale)
+            self._write_console(locale, folder)
+        previous = self._preview.folders.get(locale)
+        self._preview.folders[locale] = folder
+        if previous:
+            shutil.rmtree(previous, ignore_errors=True)
 
     def _submit(self, locale: str, method: str, *args: object, **options: object) -> Future[Rebuilt]:
         """Call a method of the LiveLocale in a locale's process."""
@@ -364,8 +405,11 @@ class _Session:
         """Wait for all builds, and log the warnings of those that succeeded."""
         self._running = list(futures.values())
         wait(self._running)
-        done = [future.result() for future in self._running if not future.exception()]
-        for warning in sorted({warning for rebuilt in done for warning in rebuilt.warnings}):
+        warnings: set[str] = set()
+        for future in self._running:
+            if not future.exception():
+                warnings.update(future.result().warnings)
+        for warning in sorted(warnings):
             self._log(f"warning: {warning}")
 
     def _update_statistics(self) -> None:
@@ -377,14 +421,16 @@ class _Session:
 
     def _is_source(self, path: Path) -> bool:
         """Return whether a file is an input of the generated Markdown."""
-        folders = (*(self._project / name for name in self._site.sources), bundled_path("templates"))
-        return any(map(path.is_relative_to, folders)) and not path.is_relative_to(self._project / "templates" / "theme")
+        if path.is_relative_to(self._project / "templates" / "theme"):
+            return False
+        sources = [self._project / name for name in self._site.sources]
+        return any(path.is_relative_to(source) for source in (*sources, bundled_path("templates")))
 
     def _is_setting(self, path: Path) -> bool:
         """Return whether a change of a file needs a full build of every locale."""
         themes = (self._project / "templates" / "theme", bundled_path("templates", "theme"))
         names = ("mkdocs.", "apiglot.yml", "attribution.", COVERAGE_TEMPLATE)
-        return path.name.startswith(names) or any(map(path.is_relative_to, themes))
+        return path.name.startswith(names) or any(path.is_relative_to(theme) for theme in themes)
 
 
 def _call_live_locale(project: Path, locale: str, url: str, call: Callable[[object], Rebuilt]) -> Rebuilt:
@@ -398,56 +444,3 @@ def _list_watched_paths(site: Site) -> set[Path]:
     project = site.project.resolve()
     names = [*site.sources, site.docs, *(path.name for path in project.glob("mkdocs*.yml"))]
     return {project / name for name in names} | {bundled_path("templates").resolve()}
-
-
-def _watch(paths: set[Path], stop: threading.Event) -> Iterator[frozenset[Path]]:
-    """Yield batches of changed files, and an empty batch whenever nothing has changed for a while.
-
-    A folder of `paths` that was created, replaced or removed is in the batch itself. It needs a new watch, and the
-    files that changed while that started are unknown.
-    """
-    # A watch on a single file ends when an editor replaces the file, so these are polled instead.
-    stamps = _stamp_single_files(paths)
-    folders = _identify_folders(paths)
-    changed: set[Path] = set()
-    # If watchfiles caught the interrupt itself, it would log a warning.
-    with contextlib.suppress(KeyboardInterrupt):
-        while not stop.is_set():
-            previous, folders = folders, _identify_folders(paths)
-            changed |= {path for path, _ in previous.items() ^ folders.items()}
-            for changes in _watch_folders(folders, stop):
-                before, stamps = stamps, _stamp_single_files(paths)
-                changed |= {path for path in paths if stamps.get(path) != before.get(path)} | changes
-                # A new folder can get the inode of the one that it replaces.
-                if folders != _identify_folders(paths) or not changes.isdisjoint(folders):
-                    break
-                yield frozenset(changed)
-                changed = set()
-
-
-def _stamp_single_files(paths: Iterable[Path]) -> dict[Path, Stamp | None]:
-    return {path: stamp_file(path) for path in paths if path.is_file()}
-
-
-def _identify_folders(paths: Iterable[Path]) -> dict[Path, int]:
-    """Return the inode of each path that is a folder. A watch follows the inode, also if a parent is renamed."""
-    inodes = {}
-    for path in filter(Path.is_dir, paths):
-        with contextlib.suppress(FileNotFoundError):
-            inodes[path] = path.stat().st_ino
-    return inodes
-
-
-def _watch_folders(folders: Iterable[Path], stop: threading.Event) -> Iterator[set[Path]]:
-    """Yield batches of changes. There are none if a folder disappears while the watch starts."""
-    with contextlib.suppress(FileNotFoundError):
-        for changes in watchfiles.watch(
-            *folders,
-            step=_QUIET_MS,
-            debounce=_DEBOUNCE_MS,
-            stop_event=stop,
-            rust_timeout=_IDLE_MS,
-            yield_on_timeout=True,
-            raise_interrupt=True,
-        ):
-            yield {Path(path) for _, path in changes if TEMPORARY_SUFFIX not in path}

@@ -1,8 +1,12 @@
 """Tell the files of a built site from the other files in its folder.
 
 A build may remove its own `en/index.html`, but not a `CNAME` that the user put beside it. Each build writes a "record":
-a manifest of its files. Where that is missing or incomplete, files are recognized by their names and by signatures in
-their content.
+a manifest of its files. The site of an early release has none, and after a git merge it can lack a locale. So there
+are three kinds of evidence that a file is from a build:
+
+1. The record lists it.
+2. It is in a locale that the record lacks, and has the name or the signature of a built file.
+3. Such a file refers to it, as a page does to the theme's fonts. This is enough to overwrite it, but not to remove it.
 """
 
 from __future__ import annotations
@@ -13,7 +17,6 @@ import stat
 from collections.abc import Iterable, Iterator
 from fnmatch import fnmatch
 from functools import cached_property
-from itertools import chain
 from pathlib import Path, PurePosixPath
 from urllib.parse import unquote
 
@@ -41,9 +44,11 @@ _ROOT_FILES = {
     LLMS: LLMS_MARKER.encode(),
     POLICY_FILE: b"default-src 'none'",
 }
+"""The files above the locales, each with its signature: a text that it contains if a build wrote it."""
 _FILE_NAME = re.compile(rb"[^\s\"'`/\\<>()=?#]+")
 """Any word that could be a file's name, such as the last one in `url(../images/logo.png)`."""
 _PAGE_DATA = ("fields.json", "tree.json")
+"""The data of the field tree, which lies beside its page."""
 _LOCALE_FILES = (
     "assets/javascripts/*.min.js*",
     "assets/stylesheets/*.min.css*",
@@ -52,6 +57,7 @@ _LOCALE_FILES = (
     "search/*.json",
     "sitemap.xml",
 )
+"""The files in a locale's folder that are recognized by their paths alone."""
 
 
 class SiteFiles:
@@ -64,22 +70,34 @@ class SiteFiles:
 
     def __init__(self, folder: Path, locales: Iterable[str]) -> None:
         self._folder = folder
-        entries = dict(list_entries(folder))
-        self.present = frozenset(entries)
+        is_folder = dict(list_entries(folder))
+        self.present = frozenset(is_folder)
         chooser = _CHOOSER.search(self._read("index.html"))
-        listed = re.findall(r"[\w-]+", chooser[1].decode(errors="replace")) if chooser else []
-        # The chooser omits a locale with too few translations, and MkDocs can build one locale without a chooser.
-        self._locales = {*listed, *(code for code in locales if _PAGE.search(self._read(f"{code}/404.html")))}
+        built_locales = self._find_built_locales(chooser, locales)
+
         record = read_record(folder, "site")
-        self._root_files = _ROOT_FILES if chooser and record is None else {}
+        written = set(record or ())
         # Every built locale has a 404 page.
-        self._recorded_locales = {path.partition("/")[0] for path in record or () if path.endswith("/404.html")}
-        # After a merge, a record can lack a whole locale.
-        recorded = (record or frozenset()).union(self._recognize(self._locales - self._recorded_locales))
-        # A locale that a build kept from a site without a record is listed without its assets.
-        unlisted = self.present - recorded
-        self._recorded_locales -= {code for code in self._locales if f"{code}/assets/reference.css" in unlisted}
-        self.own = frozenset(path for path in recorded & self.present if not entries[path])
+        recorded_locales = {_top_folder(path) for path in written if path.endswith("/404.html")}
+        unrecorded_locales = built_locales - recorded_locales
+        if record is None and chooser:
+            written.update(path for path, signature in _ROOT_FILES.items() if signature in self._read(path))
+        written.update(self._recognize_files(unrecorded_locales))
+        self.own = frozenset(path for path in written & self.present if not is_folder[path])
+
+        # A build that skips a locale of a site without a record keeps its pages, and records them without their assets.
+        unknown = self.present - written
+        partly_recorded_locales = {code for code in built_locales if f"{code}/assets/reference.css" in unknown}
+        self._locales_with_unrecorded_assets = unrecorded_locales | partly_recorded_locales
+
+    def _find_built_locales(self, chooser: re.Match[bytes] | None, expected: Iterable[str]) -> set[str]:
+        """Return the locales that the root page offers, and those of the `expected` ones that have a built 404 page."""
+        # The chooser omits a locale with too few translations, and MkDocs can build one locale without a chooser.
+        locales = {code for code in expected if _PAGE.search(self._read(f"{code}/404.html"))}
+        if chooser:
+            codes = chooser[1].decode(errors="replace")  # "en", "pt-BR"
+            locales.update(re.findall(r"[\w-]+", codes))
+        return locales
 
     def may_replace(self, path: str) -> bool:
         """Return whether a build may overwrite a file.
@@ -87,46 +105,59 @@ class SiteFiles:
         Without a record, the theme's assets and copies of the user's images have no signature. They are proved by the
         pages, style sheets and scripts that refer to them.
         """
-        return path in self.own or path in self._referenced
+        return path in self.own or path in self._referenced_assets
 
     @cached_property
-    def _referenced(self) -> set[str]:
-        """The unlisted assets that the site's files name, directly or through other such assets."""
-        locales = self._locales - self._recorded_locales
-        by_name: dict[str, list[str]] = {}
+    def _referenced_assets(self) -> set[str]:
+        """The unrecorded assets that built files name, also indirectly: a page names a style sheet, and that a font."""
+        candidates_by_name: dict[str, list[str]] = {}
         for path in self.present - self.own:
-            if path.partition("/")[0] in locales and not path.endswith(".html"):
-                by_name.setdefault(path.rpartition("/")[2], []).append(path)
+            if _top_folder(path) in self._locales_with_unrecorded_assets and not path.endswith(".html"):
+                candidates_by_name.setdefault(PurePosixPath(path).name, []).append(path)
+        if not candidates_by_name:
+            return set()
 
-        found: list[str] = []
-        # The loop also visits the paths that it appends: a page names a style sheet, which names a font.
-        for path in chain(self.own if by_name else (), found):
-            if path.endswith((".html", ".css", ".js")):
-                for name in set(_FILE_NAME.findall(self._read(path))):
-                    found += by_name.pop(unquote(name), ())
-        return set(found)
+        referenced: set[str] = set()
+        unread = list(self.own)
+        while unread:
+            path = unread.pop()
+            if not path.endswith((".html", ".css", ".js")):
+                continue
+            for name in set(_FILE_NAME.findall(self._read(path))):
+                if assets := candidates_by_name.pop(unquote(name), None):
+                    referenced.update(assets)
+                    unread += assets
+        return referenced
 
-    def _recognize(self, locales: set[str]) -> Iterator[str]:
-        """Yield the paths that a build would have written, judging by names and signatures. Some may not exist."""
-        yield from (path for path, signature in self._root_files.items() if signature in self._read(path))
+    def _recognize_files(self, locales: set[str]) -> Iterator[str]:
+        """Yield the paths that a build of some locales would have written, by name or signature. Some may not exist."""
         for path in self.present:
-            locale, _, inner = path.partition("/")
+            locale, _, path_in_locale = path.partition("/")
             if locale not in locales:
                 continue
-            if any(fnmatch(inner, pattern) for pattern in _LOCALE_FILES):
+            if any(fnmatch(path_in_locale, pattern) for pattern in _LOCALE_FILES):
                 yield path
             elif path.endswith(".html") and _PAGE.search(self._read(path)):
                 page = PurePosixPath(path)
-                yield from map(str, (page, page.with_suffix(".md"), *map(page.with_name, _PAGE_DATA)))
+                yield path
+                yield str(page.with_suffix(".md"))
+                for name in _PAGE_DATA:
+                    yield str(page.with_name(name))
 
     def _read(self, path: str) -> bytes:
-        return read_files(self._folder, [path]).get(path, b"") if path in self.present else b""
+        if path not in self.present:
+            return b""
+        return read_files(self._folder, [path]).get(path, b"")
+
+
+def _top_folder(path: str) -> str:
+    return path.partition("/")[0]
 
 
 def list_entries(folder: Path, prefix: str = "") -> Iterator[tuple[str, bool]]:
     """Yield the files, symbolic links and empty folders below a folder, each with whether it is or leads to a folder.
 
-    `.git` counts as one entry.
+    `.git`, and a folder that cannot be read, count as one entry. `prefix` is the subfolder to list, such as `en/`.
     """
     try:
         entries = list(os.scandir(f"{folder}/{prefix}"))
@@ -158,16 +189,21 @@ def check_site_folder(project: Path, site_dir: Path) -> None:
     if not stat.S_ISDIR(mode):
         raise OutputError("is a file; choose a folder", where=str(site_dir))
     has_site = read_record(site_dir, "site") is not None or (site_dir / POLICY_FILE).is_file()
-    for entry in () if has_site else sorted(site_dir.iterdir()):
+    if has_site:
+        return
+    for entry in sorted(site_dir.iterdir()):
         if not _belongs_in_web_root(entry):
             message = f"contains {entry.name}, which is not from a previous build; choose another folder or empty it"
             raise OutputError(message, where=str(site_dir))
 
 
 def _belongs_in_web_root(entry: Path) -> bool:
-    if entry.is_symlink() or is_leftover(entry.name) or any(fnmatch(entry.name, each) for each in _NEIGHBOURS):
+    """Return whether an entry is a usual file, a folder of web pages, or a folder without files that matter."""
+    if entry.is_symlink() or is_leftover(entry.name):
+        return True
+    if any(fnmatch(entry.name, pattern) for pattern in _NEIGHBOURS):
         return True
     if not entry.is_dir():
         return False
-    is_site = any(entry.glob("*.html"))
-    return is_site or all(path.is_dir() or is_leftover(path.name) for path in entry.rglob("*"))
+    has_pages = any(entry.glob("*.html"))
+    return has_pages or all(path.is_dir() or is_leftover(path.name) for path in entry.rglob("*"))

@@ -101,10 +101,10 @@ def publish(staged: Path, site_dir: Path) -> tuple[str, ...]:
         (staged / path).unlink()
         new.remove(path)
     old = SiteFiles(site_dir, (entry.name for entry in staged.iterdir()))
-    # A file has the record's name, but is not one.
-    if read_record(site_dir, "site") is None and read_files(site_dir, [_RECORD]).get(_RECORD, b"").strip():
+    if _has_foreign_record(site_dir):
         refuse_to_overwrite([str(site_dir / _RECORD)])
-    if old.present <= old.own | {_RECORD}:
+    users_files = old.present - old.own - {_RECORD}
+    if not users_files:
         (staged / _RECORD).write_bytes(format_record(new))
         try:
             _swap(staged, site_dir)
@@ -114,7 +114,7 @@ def publish(staged: Path, site_dir: Path) -> tuple[str, ...]:
         else:
             return ()
     # The user's own versions of these two files stay, and are no conflict.
-    new -= {".nojekyll", LLMS} & (old.present - old.own)
+    new -= {".nojekyll", LLMS} & users_files
     refuse_to_overwrite([str(site_dir / path) for path in _find_conflicts(staged, site_dir, new, old)])
     notices = report_outdated_copies(staged, site_dir, old)
     site_dir.mkdir(exist_ok=True)
@@ -125,6 +125,14 @@ def publish(staged: Path, site_dir: Path) -> tuple[str, ...]:
             raise
         _copy_then_move_files(staged, site_dir, new, old.own - new)
     return notices
+
+
+def _has_foreign_record(site_dir: Path) -> bool:
+    """Return whether a file has the record's name, but other content."""
+    if read_record(site_dir, "site") is not None:
+        return False
+    content = read_files(site_dir, [_RECORD]).get(_RECORD, b"")
+    return bool(content.strip())
 
 
 def _find_conflicts(staged: Path, site_dir: Path, new: set[str], old: SiteFiles) -> Iterator[str]:
@@ -138,7 +146,8 @@ def _find_conflicts(staged: Path, site_dir: Path, new: set[str], old: SiteFiles)
         entry = site_dir / path
         if path in new:
             is_file = entry.is_file() and not entry.is_symlink()
-            if not (is_file and (old.may_replace(path) or filecmp.cmp(staged / path, entry, shallow=False))):
+            is_replaceable = is_file and (old.may_replace(path) or filecmp.cmp(staged / path, entry, shallow=False))
+            if not is_replaceable:
                 yield path
         elif path in folders:
             if entry.is_symlink() or not entry.is_dir():
