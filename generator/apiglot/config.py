@@ -32,9 +32,19 @@ PSEUDO_LOCALE = "xx"
 """The code of the pseudo-locale; no language has it."""
 
 _LOCALE = re.compile(r"[a-z]{2,3}(?:[-_][A-Za-z0-9]{2,8})*\Z")
+"""`uk`, `pt-BR` or `zh_Hant_TW`."""
+_BASE_URL = (
+    r"https?://"
+    r"([\w.-]+|\[[0-9a-fA-F:]+\])"  # api.example.com, or [::1]
+    r"(:\d{1,5})?"  # :8443
+    r"(/[^\s?#{}]*)?"  # /v1
+)
 _SHIPPED_LANGUAGES = frozenset({"en", "uk", "ko", PSEUDO_LOCALE})
 _DEEPEST_SCHEMA = 60
 _NAMED_PROJECTS = 3
+
+_Problem = tuple[str, str]
+"""The JSON pointer of an invalid setting, and the message."""
 
 _KUBERNETES_IO = "https://kubernetes.io/docs/reference/kubernetes-api/definitions"
 _PUBLISHED: dict[tuple[str, str], str] = {
@@ -318,7 +328,7 @@ class ConfigFile(Record, frozen=True, kw_only=True):
     @property
     def languages(self) -> tuple[Locale, ...]:
         """The locales as records, including those given as a bare code."""
-        return tuple(Locale(code=each) if isinstance(each, str) else each for each in self.locales)
+        return tuple(Locale(code=locale) if isinstance(locale, str) else locale for locale in self.locales)
 
     @property
     def locale_codes(self) -> tuple[str, ...]:
@@ -366,7 +376,7 @@ class ConfigFile(Record, frozen=True, kw_only=True):
     @property
     def splits(self) -> dict[str, str]:
         """The msgctxt of each separately translated description, by path."""
-        return {each.path: each.context for each in self.message_contexts or self.split}
+        return {split.path: split.context for split in self.message_contexts or self.split}
 
     @property
     def address_links(self) -> dict[str, str]:
@@ -385,10 +395,12 @@ def find_project(start: Path) -> Path:
         if (candidate / FILE_NAME).is_file():
             return candidate
     # The project may be in a subfolder of this repository. glob skips hidden folders.
-    levels = ("*/", "*/*/", "*/*/*/", "*/*/*/*/")
-    below = [file for level in levels for file in sorted(glob.glob(level + FILE_NAME, root_dir=folder))]  # noqa: PTH207
-    if below:
-        options = " or ".join(f"--project {shlex.quote(str(Path(file).parent))}" for file in below[:_NAMED_PROJECTS])
+    subfolders: list[str] = []
+    for level in ("*/", "*/*/", "*/*/*/", "*/*/*/*/"):
+        files = sorted(glob.glob(level + FILE_NAME, root_dir=folder))  # noqa: PTH207
+        subfolders += [str(Path(file).parent) for file in files]
+    if subfolders:
+        options = " or ".join(f"--project {shlex.quote(subfolder)}" for subfolder in subfolders[:_NAMED_PROJECTS])
         message = f"no {FILE_NAME} here, but a subfolder has one; use {options}"
         raise ProjectInSubfolderError(message, where=str(start))
     raise ConfigError(
@@ -422,8 +434,8 @@ def parse_config(text: str, *, where: str = FILE_NAME) -> ConfigFile:
     Raises:
         ConfigError: A setting is invalid. The error has its line and JSON pointer.
     """
-    stated = text if parse_yaml(text, where=where, error=ConfigError) is not None else "{}"
-    config = parse_record(stated, ConfigFile, where=where, error=ConfigError)
+    is_empty = parse_yaml(text, where=where, error=ConfigError) is None
+    config = parse_record("{}" if is_empty else text, ConfigFile, where=where, error=ConfigError)
     for pointer, message in _validate_config(config):
         raise locate_error(message, text, pointer, where=where, error=ConfigError)
     return merge_renamed_settings(config)
@@ -443,8 +455,8 @@ def compile_globs(patterns: tuple[str, ...]) -> Callable[[str], bool]:
     return lambda name: matches(name) is not None
 
 
-def _validate_config(config: ConfigFile) -> Iterator[tuple[str, str]]:
-    """Yield (JSON pointer, message) for each problem that the types do not catch."""
+def _validate_config(config: ConfigFile) -> Iterator[_Problem]:
+    """Yield each problem that the types do not catch."""
     yield from _validate_locales(config.locale_codes)
     yield from _validate_paths(config.paths)
     for name, path in sorted(config.sources.items()):
@@ -470,32 +482,35 @@ def _validate_config(config: ConfigFile) -> Iterator[tuple[str, str]]:
     yield from find_conflicting_names(config)
 
 
-def _validate_machine_translation(settings: MachineTranslation) -> Iterator[tuple[str, str]]:
+def _validate_machine_translation(settings: MachineTranslation) -> Iterator[_Problem]:
     pointer = "/translations/machine"
     if re.search("[@?]", settings.base_url):
         advice = "put the key in APIGLOT_API_KEY. For Azure, use https://RESOURCE.openai.azure.com/openai/v1/"
         yield f"{pointer}/base_url", f"cannot have credentials or a query; {advice}"
     for name, lowest, highest in (("concurrency", 1, 64), ("temperature", 0, 2)):
-        if (value := getattr(settings, name)) is not None and not lowest <= value <= highest:
+        value = getattr(settings, name)
+        if value is not None and not lowest <= value <= highest:
             yield f"{pointer}/{name}", f"must be between {lowest} and {highest}"
     for name in ("timeout", "max_tokens"):
-        if (value := getattr(settings, name)) is not None and not value > 0:
+        value = getattr(settings, name)
+        if value is not None and not value > 0:  # Unlike `<= 0`, this rejects NaN.
             yield f"{pointer}/{name}", "must be more than 0"
     if settings.retries < 0:
         yield f"{pointer}/retries", "must be 0 or more"
 
 
-def _validate_outputs(config: ConfigFile) -> Iterator[tuple[str, str]]:
+def _validate_outputs(config: ConfigFile) -> Iterator[_Problem]:
     for index, output in enumerate(config.outputs):
         for number, code in enumerate(output.locales):
             if code not in config.locale_codes:
                 advice = f"add it to `locales`, or choose from {', '.join(config.locale_codes)}"
                 yield f"/outputs/{index}/locales/{number}", f"the project has no locale {code!r}; {advice}"
-        if "{locale}" not in output.folder and len(set(output.locales or config.locale_codes)) > 1:
+        exported_locales = set(output.locales or config.locale_codes)
+        if len(exported_locales) > 1 and "{locale}" not in output.folder:
             yield f"/outputs/{index}/folder", "has no {locale}; each language needs its own folder"
 
 
-def _validate_splits(key: str, splits: tuple[Split, ...]) -> Iterator[tuple[str, str]]:
+def _validate_splits(key: str, splits: tuple[Split, ...]) -> Iterator[_Problem]:
     for index, split in enumerate(splits):
         if "/" not in split.path:
             yield f"/{key}/{index}/path", "is not a field or parameter path, such as org.example.Kind/field"
@@ -505,11 +520,13 @@ def _validate_splits(key: str, splits: tuple[Split, ...]) -> Iterator[tuple[str,
             yield f"/{key}/{index}/path", f"{split.path!r} appears twice; remove one"
 
 
-def _validate_urls(config: ConfigFile) -> Iterator[tuple[str, str]]:
-    addresses = [(f"/links/{escape_pointer(target)}", url) for target, url in sorted(config.links.items())]
-    addresses += [(f"/{key}", getattr(config, key)) for key in ("repo_url", "edit_uri", "translate_uri")]
-    for pointer, url in addresses:
-        if not re.match(r"https?://", url) and (url or pointer.startswith("/links/")):
+def _validate_urls(config: ConfigFile) -> Iterator[_Problem]:
+    urls = {f"/links/{escape_pointer(target)}": url for target, url in sorted(config.links.items())}
+    for key in ("repo_url", "edit_uri", "translate_uri"):
+        if url := getattr(config, key):
+            urls[f"/{key}"] = url
+    for pointer, url in urls.items():
+        if not url.startswith(("http://", "https://")):
             yield pointer, f"{url!r} is not an HTTP or HTTPS URL"
     if config.edit_uri and "{path}" not in config.edit_uri:
         yield "/edit_uri", "has no {path}; add this placeholder for the path of the file"
@@ -517,18 +534,18 @@ def _validate_urls(config: ConfigFile) -> Iterator[tuple[str, str]]:
         yield "/translate_uri", "must contain one of the placeholders {path}, {domain} and {text}"
 
 
-def _validate_servers(servers: tuple[str, ...] | dict[str, tuple[str, ...]], pointer: str) -> Iterator[tuple[str, str]]:
+def _validate_servers(servers: tuple[str, ...] | dict[str, tuple[str, ...]], pointer: str) -> Iterator[_Problem]:
     if isinstance(servers, dict):
         for source, urls in servers.items():
             yield from _validate_servers(urls, f"{pointer}/{escape_pointer(source)}")
         return
     for index, url in enumerate(servers):
-        if not re.fullmatch(r"https?://([\w.-]+|\[[0-9a-fA-F:]+\])(:\d{1,5})?(/[^\s?#{}]*)?", url):
+        if not re.fullmatch(_BASE_URL, url):
             message = "must be a base URL such as https://api.example.com/v1, without credentials, variables or a query"
             yield f"{pointer}/{index}", message
 
 
-def _validate_locales(codes: tuple[str, ...]) -> Iterator[tuple[str, str]]:
+def _validate_locales(codes: tuple[str, ...]) -> Iterator[_Problem]:
     if not codes:
         yield "/locales", "is empty; list the language of the source texts first, such as en"
     elif codes[0] == PSEUDO_LOCALE:
@@ -536,8 +553,8 @@ def _validate_locales(codes: tuple[str, ...]) -> Iterator[tuple[str, str]]:
     for index, code in enumerate(codes):
         if not is_locale_code(code):
             yield f"/locales/{index}", f"{code!r} is not a language code, such as uk or pt-BR"
-        elif fault := _validate_language(code):
-            yield f"/locales/{index}", fault
+        elif message := _validate_language(code):
+            yield f"/locales/{index}", message
         if code.lower() in {earlier.lower() for earlier in codes[:index]}:
             yield f"/locales/{index}", f"the locale {code!r} appears twice; remove one"
 
@@ -561,6 +578,7 @@ def _validate_language(locale: str) -> str:
         return f"the code for the language {language!r} is {language_of(alias)}; use that"
     if not two_letters:
         return ""
+    # The code may be that of a country. CLDR has its main language: `und_UA` gives `uk_Cyrl_UA`.
     spoken = language_of(get_global("likely_subtags").get(f"und_{language.upper()}", ""))
     advice = f"did you mean {spoken}?" if spoken else "use a code such as uk or pt-BR"
     return f"unknown language code {language!r}; {advice}"
@@ -576,7 +594,7 @@ def language_of(locale: str) -> str:
     return locale.partition("-")[0].partition("_")[0]
 
 
-def _validate_paths(paths: Paths) -> Iterator[tuple[str, str]]:
+def _validate_paths(paths: Paths) -> Iterator[_Problem]:
     folders = {name: PurePosixPath(getattr(paths, name)) for name in Paths.__struct_fields__}
     for name, folder in folders.items():
         pointer = f"/paths/{name}"
@@ -587,6 +605,6 @@ def _validate_paths(paths: Paths) -> Iterator[tuple[str, str]]:
         if folder == PurePosixPath():
             yield pointer, "cannot be the project's root; choose a subfolder"
     for name, folder in folders.items():
-        for other, place in folders.items():
-            if other != name and folder.is_relative_to(place):
+        for other, other_folder in folders.items():
+            if other != name and folder.is_relative_to(other_folder):
                 yield f"/paths/{name}", f"overlaps with the {other!r} folder; use separate folders"

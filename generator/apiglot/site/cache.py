@@ -71,7 +71,8 @@ class InputFiles:
         self._stamps.setdefault(str(folder), stamp_file(folder))
         files: list[str] = []
         for parent, folders, names in os.walk(folder, followlinks=True):
-            for path in (f"{parent}{os.sep}{name}" for name in folders):
+            for name in folders:
+                path = f"{parent}{os.sep}{name}"
                 self._stamps.setdefault(path, stamp_file(path))
             files += (f"{parent}{os.sep}{name}" for name in names)
         return sorted(files)
@@ -80,7 +81,8 @@ class InputFiles:
         """Record the content of files."""
         for path in sorted(set(map(str, paths)) - self.digests.keys()):
             self._stamps.setdefault(path, stamp_file(path))
-            self.digests[path] = "" if (data := read_file(path)) is None else digest(data)
+            data = read_file(path)
+            self.digests[path] = "" if data is None else digest(data)
 
     def add_shared_catalogs(self, project: Path, sources: Sequence[str], stems: Container[str] | None = None) -> None:
         """Record the files of the `translations.shared` setting, or those with certain names."""

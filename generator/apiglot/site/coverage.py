@@ -62,10 +62,12 @@ def find_hidden_locales(project: Path) -> frozenset[str]:
     if not (project / FILE_NAME).is_file():
         return frozenset()
     config = load_config(project)
-    locales, percent = config.languages, {}
-    for each in read_progress(project, locales[0].code).stats:
-        percent[each.locale] = each.total.covered_percent if config.translations.publish_drafts else each.total.percent
-    return frozenset(each.code for each in locales[1:] if percent.get(each.code, 100) < each.offered_from)
+    source, *targets = config.languages
+    percent = {}
+    for stats in read_progress(project, source.code).stats:
+        total = stats.total
+        percent[stats.locale] = total.covered_percent if config.translations.publish_drafts else total.percent
+    return frozenset(locale.code for locale in targets if percent.get(locale.code, 100) < locale.offered_from)
 
 
 def render_coverage_page(progress: Progress, jinja: Environment) -> str:
@@ -83,8 +85,8 @@ def render_coverage_page(progress: Progress, jinja: Environment) -> str:
         md=_CoverageMarkdown(progress.locale),
         locales=progress.stats,
         is_english_source=progress.is_english_source,
-        catalogs=_list_rows([each.domains for each in progress.stats], {}),
-        kinds=_list_rows([each.kinds for each in progress.stats], progress.kinds),
+        catalogs=_list_rows([stats.domains for stats in progress.stats], {}),
+        kinds=_list_rows([stats.kinds for stats in progress.stats], progress.kinds),
     )
 
 
@@ -135,5 +137,6 @@ def _list_rows(parts_by_locale: list[tuple[CoveragePart, ...]], pages: dict[str,
 
 def find_template_folders(project: Path) -> tuple[Path, ...]:
     """Return the search path of the page's template. A site can use the theme without an apiglot.yml."""
-    own = (project / load_config(project).paths.templates,) if (project / FILE_NAME).is_file() else ()
-    return (*own, bundled_path("templates"))
+    if not (project / FILE_NAME).is_file():
+        return (bundled_path("templates"),)
+    return (project / load_config(project).paths.templates, bundled_path("templates"))

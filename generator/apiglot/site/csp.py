@@ -25,17 +25,6 @@ _FILLED = re.compile(rb"\{\{.*?\}\}")
 # The only variable in the theme's scripts: the relative URL of the locale.
 _BASE = re.compile(rb'(?<=new URL\(")[\w./~-]*(?=",location\))')
 """The path in `new URL("../..",location)`."""
-_FIXED = (
-    "default-src 'none'",
-    "style-src 'self' 'unsafe-inline'",
-    "font-src 'self'",
-    "connect-src 'self'",
-    "worker-src 'self'",
-    "base-uri 'none'",
-    "form-action 'self'",
-    "frame-ancestors 'none'",
-)
-"""Print views set their running title in an inline style, and the theme's icons are data URLs."""
 
 
 def hash_scripts(*pages: str) -> tuple[str, ...]:
@@ -46,8 +35,11 @@ def hash_scripts(*pages: str) -> tuple[str, ...]:
 def hash_theme_scripts(site_dir: Path, theme: Iterable[str]) -> tuple[str, ...]:
     """Return the hashes of the inline scripts in a built site that come from the theme's template folders."""
     known = {_BASE.sub(b"", script) for folder in theme for script in _template_scripts(Path(folder))}
-    found = {script for page in _read_html_files(site_dir) for script in _find_inline_scripts(page)}
-    return _hashes(script for script in found if _BASE.sub(b"", script) in known)
+    return _hashes(script for script in _find_site_scripts(site_dir) if _BASE.sub(b"", script) in known)
+
+
+def _find_site_scripts(site_dir: Path) -> set[bytes]:
+    return {script for page in _read_html_files(site_dir) for script in _find_inline_scripts(page)}
 
 
 def _find_inline_scripts(html: bytes) -> Iterator[bytes]:
@@ -72,21 +64,34 @@ def _read_html_files(folder: Path) -> Iterator[bytes]:
 
 
 def _hashes(scripts: Iterable[bytes]) -> tuple[str, ...]:
-    return tuple(sorted({f"sha256-{b64encode(sha256(script).digest()).decode()}" for script in scripts}))
+    digests = {sha256(script).digest() for script in scripts}
+    return tuple(sorted(f"sha256-{b64encode(digest).decode()}" for digest in digests))
 
 
 def hash_allowed_scripts(site_dir: Path, policy: str) -> tuple[str, ...]:
     """Return the hashes of those inline scripts in a published site that its policy allows."""
-    found = {script for page in _read_html_files(site_dir) for script in _find_inline_scripts(page)}
-    return tuple(script_hash for script_hash in _hashes(found) if f"'{script_hash}'" in policy)
+    hashes = _hashes(_find_site_scripts(site_dir))
+    return tuple(script_hash for script_hash in hashes if f"'{script_hash}'" in policy)
 
 
 def format_policy(hashes: Iterable[str], image_hosts: Iterable[str] = ()) -> str:
     """Return the value of the header, allowing the inline scripts with the given hashes, and images from some hosts."""
-    default, styles, *rest = _FIXED
-    scripts = " ".join(["script-src 'self'", *(f"'{each}'" for each in sorted(set(hashes)))])
-    images = " ".join(["img-src 'self' data:", *image_hosts])
-    return "; ".join((default, scripts, styles, images, *rest))
+    quoted_hashes = [f"'{script_hash}'" for script_hash in sorted(set(hashes))]
+    directives = (
+        "default-src 'none'",
+        " ".join(["script-src 'self'", *quoted_hashes]),
+        # Print views set their running title in an inline style.
+        "style-src 'self' 'unsafe-inline'",
+        # The theme's icons are data URLs.
+        " ".join(["img-src 'self' data:", *image_hosts]),
+        "font-src 'self'",
+        "connect-src 'self'",
+        "worker-src 'self'",
+        "base-uri 'none'",
+        "form-action 'self'",
+        "frame-ancestors 'none'",
+    )
+    return "; ".join(directives)
 
 
 def format_console_policy(origins: Iterable[str], image_hosts: Iterable[str], *, is_live: bool) -> str:

@@ -19,7 +19,8 @@ _OLDEST_THEMES = {
 def require_safe_theme() -> None:
     """Raise a ConfigError if the theme is missing, or too old for Apiglot's own sites."""
     theme = find_installed_theme()
-    package, (oldest, reason) = f"mkdocs-{theme}", _OLDEST_THEMES[theme]
+    package = f"mkdocs-{theme}"
+    oldest, reason = _OLDEST_THEMES[theme]
     try:
         is_too_old = _is_older(package, oldest)
     except PackageNotFoundError:
@@ -38,5 +39,8 @@ def adapt_snippet_ranges(markdown: str) -> str:
 
 @cache
 def _is_older(package: str, release: str) -> bool:
-    installed, wanted = ([int(number) for number in re.findall(r"\d+", text)] for text in (version(package), release))
-    return installed < wanted
+    return _parse_version(version(package)) < _parse_version(release)
+
+
+def _parse_version(text: str) -> list[int]:
+    return [int(number) for number in re.findall(r"\d+", text)]

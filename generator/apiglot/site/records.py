@@ -87,11 +87,11 @@ class Downloads(Record, frozen=True, kw_only=True):
 
     def yield_to(self, docs: Path) -> Downloads:
         """Replace each download with a refusal if the locale's `docs` folder has a user's file at its path."""
-        taken = [each for each in self.files if (docs / each.path).exists()]
+        taken = [file for file in self.files if (docs / file.path).exists()]
         reason = "the docs folder of a locale has a file of that name, which is published instead; rename it"
         return Downloads(
-            files=tuple(each for each in self.files if each not in taken),
-            refusals=(*self.refusals, *((f"the generated {each.path}", reason) for each in taken)),
+            files=tuple(file for file in self.files if file not in taken),
+            refusals=(*self.refusals, *((f"the generated {file.path}", reason) for file in taken)),
             warnings=self.warnings,
         )
 

@@ -35,7 +35,8 @@ def find_theme_folder() -> Path:
         ConfigError: Neither theme is installed, or its files were removed.
     """
     spec = find_spec("material")
-    for location in (spec and spec.submodule_search_locations) or ():
+    locations = spec.submodule_search_locations if spec else None
+    for location in locations or ():
         if Path(location, "templates", "base.html").is_file():
             return Path(location, "templates").resolve()
     raise explain_missing_theme()

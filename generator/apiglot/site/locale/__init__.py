@@ -1,8 +1,8 @@
 """The MkDocs build of one locale: its configuration, hooks, navigation, search and print views. runner.py starts it.
 
-inputs.py lists what MkDocs reads. reuse.py hard-links an unchanged locale from the published site, or else its
-unchanged pages and print views, provided that the navigation is the same. So never write into an existing file of the
-new site; site/files.py replaces it.
+inputs.py lists what MkDocs reads. reuse.py hard-links an unchanged locale from the published site. Otherwise
+page_reuse.py links its unchanged pages and print views, provided that the navigation is the same. So never write into
+an existing file of the new site; site/files.py replaces it.
 
 When you add an input, add it to inputs.py, and edit it in tests/site/test_incremental.py. If a page starts to show
 something about another page, add that to `PageReuse._describe_frame`.

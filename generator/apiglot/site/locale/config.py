@@ -6,6 +6,7 @@ that ends in `/uk/`; mkdocs.uk.yml; the command line.
 
 from __future__ import annotations
 
+import codecs
 from pathlib import Path
 from typing import Any
 
@@ -37,23 +38,30 @@ def read_locale_settings(project: Path, locale: str, options: MkDocsOptions, con
     Raises:
         ConfigError: mkdocs.yml is missing, or a file is not a YAML mapping.
     """
-    path = config_path(project, locale)
-    own = read_settings(path, config, inherit=False) if path.is_file() else {}
-    # Without INHERIT, a file is a complete configuration if it sets docs_dir or there is no mkdocs.yml to extend.
-    is_complete = "docs_dir" in own or (own and not (project / CONFIG_FILE).is_file())
-    parent = own.pop("INHERIT", None if is_complete else CONFIG_FILE)
-    # Inherit from mkdocs.yml here, so that the locale's values can go between the two files. MkDocs resolves any other
-    # parent.
-    if parent and Path(str(parent)) == Path(CONFIG_FILE):
-        shared = read_settings(project / options.config_file, config)
-    else:
-        shared, own = {}, read_settings(path, config)
-    settings = _merge(_localize(shared, project, locale), own)
+    shared, overrides = _read_layers(project, locale, options, config)
+    settings = _merge(_localize(shared, project, locale), overrides)
     if options.site_url:
         settings["site_url"] = _append_locale(options.site_url, locale)
     if options.use_directory_urls is not None:
         settings["use_directory_urls"] = options.use_directory_urls
     return _adapt_to_materialx(settings) if find_installed_theme() == MATERIALX else settings
+
+
+def _read_layers(project: Path, locale: str, options: MkDocsOptions, config: MkDocsConfig) -> tuple[Settings, Settings]:
+    """Return the settings that a locale inherits from mkdocs.yml, and those of mkdocs.<locale>.yml."""
+    path = config_path(project, locale)
+    overrides = read_settings(path, config, inherit=False) if path.is_file() else {}
+    if "INHERIT" in overrides:
+        inherits_shared = Path(str(overrides.pop("INHERIT"))) == Path(CONFIG_FILE)
+    elif overrides:
+        # A file that sets docs_dir is a complete configuration.
+        inherits_shared = "docs_dir" not in overrides and (project / CONFIG_FILE).is_file()
+    else:
+        inherits_shared = True
+    # The two files stay apart, so that the locale's values can go between them. MkDocs resolves any other parent.
+    if inherits_shared:
+        return read_settings(project / options.config_file, config), overrides
+    return {}, read_settings(path, config)
 
 
 def read_settings(path: Path, config: MkDocsConfig, *, inherit: bool = True) -> Settings:
@@ -85,27 +93,38 @@ def _localize(shared: Settings, project: Path, locale: str) -> Settings:
     """Return the shared settings with the name, pages, language and URL of a locale."""
     config = load_config(project)
     name = shared.get("site_name") or config.title
-    title = next((each.title for each in config.languages if each.code == locale), "")
-    theme = shared.get("theme", "mkdocs")
+    title = next((language.title for language in config.languages if language.code == locale), "")
+    if locale == PSEUDO_LOCALE:
+        name = pseudo(str(name))
+    theme = _expand_theme(shared.get("theme", "mkdocs"))
     settings = shared | {
-        "site_name": title or (pseudo(str(name)) if locale == PSEUDO_LOCALE else name),
+        "site_name": title or name,
         "docs_dir": f"{config.paths.docs}/{locale}",
-        "theme": (theme if isinstance(theme, dict) else {"name": theme}) | {"language": theme_language(locale)},
+        "theme": theme | {"language": theme_language(locale)},
     }
     if url := shared.get("site_url"):
         settings["site_url"] = _append_locale(str(url), locale)
     return settings
 
 
+def _expand_theme(theme: object) -> Settings:
+    """Turn the short form `theme: material` into a mapping."""
+    return theme if isinstance(theme, dict) else {"name": theme}
+
+
 def _adapt_to_materialx(settings: Settings) -> Settings:
     """Let settings that were written for Material work where MaterialX has taken its place."""
-    theme, plugins = settings.get("theme"), settings.get("plugins")
-    theme = theme if isinstance(theme, dict) else {"name": theme}
+    theme = _expand_theme(settings.get("theme"))
+    plugins = settings.get("plugins")
     if theme.get("name") not in THEMES or plugins is None:
         return settings
     if isinstance(plugins, list):
-        plugins = [_adapt_search_plugin({each: {}} if isinstance(each, str) else each) for each in plugins]
-    return settings | {"theme": theme | {"name": MATERIALX}, "plugins": _adapt_search_plugin(plugins)}
+        # An item is `- search`, or `- search: {lang: en}`.
+        mappings = [{item: {}} if isinstance(item, str) else item for item in plugins]
+        plugins = [_adapt_search_plugin(mapping) for mapping in mappings]
+    else:
+        plugins = _adapt_search_plugin(plugins)
+    return settings | {"theme": theme | {"name": MATERIALX}, "plugins": plugins}
 
 
 def _adapt_search_plugin(plugins: object) -> object:
@@ -124,16 +143,21 @@ def _adapt_search_plugin(plugins: object) -> object:
 
 def _append_locale(url: str, locale: str) -> str:
     # Apiglot 0.1 asked for a URL that already ends in the locale.
-    return f"{url.rstrip('/').removesuffix(f'/{locale}')}/{locale}/"
+    root = url.rstrip("/").removesuffix(f"/{locale}")
+    return f"{root}/{locale}/"
 
 
 def _merge(base: Settings, overrides: Settings) -> Settings:
     """Merge mappings recursively, as `INHERIT` does."""
-    return base | {
-        key: _merge(base[key], value) if isinstance(value, dict) and isinstance(base.get(key), dict) else value
-        for key, value in overrides.items()
-    }
+    merged = dict(base)
+    for key, value in overrides.items():
+        if isinstance(value, dict) and isinstance(base.get(key), dict):
+            merged[key] = _merge(base[key], value)
+        else:
+            merged[key] = value
+    return merged
 
 
 def _decode(data: bytes) -> str:
-    return data.decode("utf-16" if data.startswith((b"\xff\xfe", b"\xfe\xff")) else "utf-8-sig")
+    is_utf16 = data.startswith((codecs.BOM_UTF16_LE, codecs.BOM_UTF16_BE))
+    return data.decode("utf-16" if is_utf16 else "utf-8-sig")

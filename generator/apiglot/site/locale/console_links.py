@@ -18,9 +18,13 @@ from apiglot.indexes.urls import relative_url
 from apiglot.site.locale.downloads import list_downloads
 from apiglot.site.records import CONSOLE_PAGE, CONSOLE_TAB
 
-# A heading, any notices, and the line with the method and path up to its end tag, unless an override omits that line.
+# The start of an operation: `<h2 id="get-pets">List pets</h2><p class="http">GET /pets`.
 _HEADING = re.compile(
-    r'<h[1-6][^>]* id="(?P<anchor>[^"]*)".*?</h[1-6]>(?P<line>(?:(?!<h[1-6]).)*?<p class="http".*?(?=</p>))?',
+    r'<h[1-6][^>]* id="(?P<anchor>[^"]*)".*?</h[1-6]>'
+    r"(?P<line>"
+    r"(?:(?!<h[1-6]).)*?"  # Any notices, but no other heading.
+    r'<p class="http".*?(?=</p>)'  # The method and path, up to the end tag.
+    r")?",  # A template override can omit that line.
     re.DOTALL,
 )
 

@@ -22,7 +22,7 @@ _KEY = "apiglot_downloads"
 
 def announce_downloads(config: MkDocsConfig, downloads: Iterable[Download]) -> None:
     """Put the downloads into a locale's settings, where the build cache notices a change of them."""
-    config.extra[_KEY] = [msgspec.to_builtins(each.omit_content()) for each in downloads]
+    config.extra[_KEY] = [msgspec.to_builtins(download.omit_content()) for download in downloads]
 
 
 def list_downloads(config: MkDocsConfig) -> list[Download]:
@@ -37,11 +37,16 @@ def add_download_links(html: str, page: Page, env: jinja2.Environment, config: M
     """
     if not config.extra.get(_KEY):
         return html
-    shown = page.meta.get(INTRODUCTION) or (INDEX if page.meta.get("groups") else page.file.src_uri)
-    downloads = [each for each in list_downloads(config) if each.page == shown]
+    if page.meta.get(INTRODUCTION):
+        shown = page.meta[INTRODUCTION]
+    elif page.meta.get("groups"):
+        shown = INDEX
+    else:
+        shown = page.file.src_uri
+    downloads = [download for download in list_downloads(config) if download.page == shown]
     if not downloads:
         return html
-    urls = {each.path: relative_url(each.path, page.url) for each in downloads}
+    urls = {download.path: relative_url(download.path, page.url) for download in downloads}
     links = env.get_template("partials/downloads.html").render(downloads=downloads, urls=urls).strip()
     title, end_tag, rest = html.partition("</h1>")
     return f"{title}{end_tag}\n{links}{rest}" if end_tag else f"{links}\n{html}"

@@ -77,10 +77,7 @@ class Extras:
         self._release = release
         self._env, self._nav, self._files = env, nav, files
         self._urls = {file.url for file in files.documentation_pages()}
-        # A group has a print view if it has both an index page and a page below that.
-        self._groups = {find_group(url) for url in self._urls if find_group(url) not in {"", url}} & self._urls
-        # Operations have no index page, unless the user wrote one. A tag with subpages then has a view of its own.
-        self._groups |= {find_tag(url) for url in self._urls if find_tag(url) not in {"", url}} & self._urls
+        self._groups = _find_print_groups(self._urls)
 
     def find_links(self, page: Page) -> PageLinks:
         """Return the links for a page's footer."""
@@ -109,14 +106,19 @@ class Extras:
 
     def list_copies(self, page: Page, index: PageIndex | None) -> list[str]:
         """Return the paths of a page's Markdown copies, relative to the locale."""
-        return [f"{url}{COPY}" for url in (page.url, *self._list_former_urls(page, index))] if self._enabled else []
+        if not self._enabled:
+            return []
+        return [f"{url}{COPY}" for url in (page.url, *self._list_former_urls(page, index))]
 
     def find_print_group(self, page: Page) -> str:
         """Return the URL of the group whose print views include a page, or "" if there is none."""
         return self._find_group(page.url) if self._enabled else ""
 
     def _find_group(self, url: str) -> str:
-        return next((group for group in (find_group(url), find_tag(url)) if group in self._groups), "")
+        for group in (find_group(url), find_tag(url)):
+            if group in self._groups:
+                return group
+        return ""
 
     def add_article(self, page: Page, index: PageIndex | None) -> None:
         """Keep a page's content for the print view."""
@@ -137,13 +139,18 @@ class Extras:
             return
         lines = [*_list_pages(config, self._nav, origin), *_list_downloads(config), *self._list_schemas(config), ""]
         write_file(self._site / LLMS, "\n".join(lines))
-        positions = {page.url: number for number, page in enumerate(self._nav.pages)}
-        articles = sorted(self._articles.values(), key=lambda each: (positions.get(each.url, len(positions)), each.url))
         pages = self._files.documentation_pages()
-        for view in build_print_views(articles):
+        for view in build_print_views(self._sort_articles()):
             name = f"{view.url}index.html"
             write_file(self._site / name, self._render_print_view(view, pages, config))
             self.print_views.setdefault(self._find_group(view.url), []).append(name)
+
+    def _sort_articles(self) -> list[Article]:
+        """Return the articles in the order of the navigation, followed by any others in the order of their URLs."""
+        positions = {page.url: number for number, page in enumerate(self._nav.pages)}
+        last = len(positions)
+        urls = sorted(self._articles, key=lambda url: (positions.get(url, last), url))
+        return [self._articles[url] for url in urls]
 
     def _copy_page(self, page: Page, index: PageIndex | None, attribution: str) -> str:
         """Return a page as plain Markdown. A generated page ends with the origin of its translations."""
@@ -180,32 +187,49 @@ class Extras:
     def _link_other_languages(self, view: PrintView, config: MkDocsConfig) -> Iterator[dict[str, str]]:
         """Link to the group's view in each locale. Whether a kind has a view of its own depends on the locale."""
         group = find_group(view.url)
-        for each in config.extra.get("alternate", ()):
-            locale = str(each["link"]).strip("/")
+        for language in config.extra.get("alternate", ()):
+            locale = str(language["link"]).strip("/")
             if (self._docs / locale / group / "index.md").is_file():
                 href = relative_url(f"{locale}/{group}print/", f"{self._locale}/{view.url}")
-                yield {"href": href, "tag": each["lang"], "name": each["name"]}
+                yield {"href": href, "tag": language["lang"], "name": language["name"]}
+
+
+def _find_print_groups(urls: set[str]) -> set[str]:
+    """Return the URLs of the groups that can have a print view: those with an index page and a page below it."""
+    groups = set()
+    for url in urls:
+        # Operations have no index page, unless the user wrote one. A tag with subpages then has a view of its own.
+        for group in (find_group(url), find_tag(url)):
+            if group and group != url and group in urls:
+                groups.add(group)
+    return groups
 
 
 def _list_downloads(config: MkDocsConfig) -> Iterator[str]:
     if downloads := list_downloads(config):
         yield from ("", markdown.heading("OpenAPI", 2), "")
-    for each in downloads:
-        yield f"- {markdown.link(each.path, urljoin(config.site_url or '', each.path))}"
+    for download in downloads:
+        yield f"- {markdown.link(download.path, urljoin(config.site_url or '', download.path))}"
 
 
 def _list_pages(config: MkDocsConfig, nav: Navigation, origin: Sequence[str]) -> Iterator[str]:
     """Yield the lines of llms.txt (llmstxt.org): the site's name, then each page's Markdown copy by section."""
     yield markdown.heading(unescape(config.site_name), 1)
-    if summary := (nav.homepage.meta.get("description") if nav.homepage else "") or config.site_description:
+    home_description = nav.homepage.meta.get("description") if nav.homepage else ""
+    if summary := home_description or config.site_description:
         yield from ("", f"> {markdown.inline(summary)}")
     for line in origin:
         yield from ("", markdown.inline(line))
-    sections = [(config.site_name, [item for item in nav.items if isinstance(item, Page)])]
-    sections += [(str(item.title), list(iter_pages([item]))) for item in nav.items if isinstance(item, Section)]
-    for title, pages in sections:
-        if lines := [_format_page(page, config) for page in pages if page.content is not None]:
-            yield from ("", markdown.heading(unescape(title), 2), "", *lines)
+    top_level_pages = [item for item in nav.items if isinstance(item, Page)]
+    yield from _format_section(config.site_name, top_level_pages, config)
+    for item in nav.items:
+        if isinstance(item, Section):
+            yield from _format_section(str(item.title), list(iter_pages([item])), config)
+
+
+def _format_section(title: str, pages: list[Page], config: MkDocsConfig) -> list[str]:
+    lines = [_format_page(page, config) for page in pages if page.content is not None]
+    return ["", markdown.heading(unescape(title), 2), "", *lines] if lines else []
 
 
 def _format_page(page: Page, config: MkDocsConfig) -> str:

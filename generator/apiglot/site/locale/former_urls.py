@@ -26,9 +26,10 @@ def resolve_former_urls(src_uri: str, meta: Mapping[str, object]) -> tuple[str, 
     Raises:
         PluginError: An entry is not a Markdown file of the page's locale.
     """
-    names = meta.get("redirect_from") or []
+    value = meta.get("redirect_from") or []
     urls = []
-    for name in names if isinstance(names, list) else [names]:
+    names = value if isinstance(value, list) else [value]
+    for name in names:
         path = posixpath.normpath(posixpath.join(posixpath.dirname(src_uri), str(name)))
         if not path.endswith(".md") or path.startswith(("/", "../")) or "\\" in path:
             raise PluginError(

@@ -10,7 +10,7 @@ from mkdocs.structure.pages import Page
 
 from apiglot.document.structure.sitemap import INDEX
 from apiglot.fragments.theme_strings import Translator
-from apiglot.indexes.records import Indexes
+from apiglot.indexes.records import Home, Indexes
 from apiglot.mkdocs_helpers import get_data
 from apiglot.site.languages import DEFAULT_TITLE
 from apiglot.text.literals import find_page_code, mask_literals
@@ -29,20 +29,24 @@ _PAGE_LINK = re.compile(r"(?<!\\)\]\((?P<target>[^\s():#]+\.md)(?=[#)])")
 def home_variables(indexes: Indexes, files: Files) -> dict[str, object]:
     """Return the theme's variables `reference`, a Home or None, and `page_urls`, by `src_uri`."""
     return {
-        "reference": indexes[INDEX].home if INDEX in indexes else None,
+        "reference": _get_home(indexes),
         "page_urls": {file.src_uri: file.url for file in files.documentation_pages()},
     }
 
 
+def _get_home(indexes: Indexes) -> Home | None:
+    return indexes[INDEX].home if INDEX in indexes else None
+
+
 def find_release(indexes: Indexes) -> str:
     """Return the API and its release, such as `Kubernetes 1.36`, or "" if the release is unknown."""
-    home = indexes[INDEX].home if INDEX in indexes else None
+    home = _get_home(indexes)
     return home.release if home else ""
 
 
 def states_release(page: Page, indexes: Indexes) -> bool:
     """Return whether a page is the overview of a REST API whose own version is the release."""
-    home = indexes[INDEX].home if INDEX in indexes else None
+    home = _get_home(indexes)
     overviews = {api.src_uri for api in home.apis} if home else set()
     is_overview = page.file.src_uri in overviews or INTRODUCTION in page.meta
     version = find_release(indexes).rpartition(" ")[2]
@@ -54,7 +58,7 @@ def add_introduction(markdown: str, page: Page, indexes: Indexes, files: Files, 
 
     The overview follows the user's own text, and replaces only the words that `apiglot init` wrote.
     """
-    home = indexes[INDEX].home if INDEX in indexes else None
+    home = _get_home(indexes)
     is_home = page.is_index and "/" not in page.file.src_uri
     if not (home and home.introduction and is_home and page.meta.get("groups")):
         return markdown
@@ -68,17 +72,22 @@ def add_introduction(markdown: str, page: Page, indexes: Indexes, files: Files, 
         page.meta.setdefault("description", meta["description"])
 
     own_text, marker, ending = _drop_placeholder(markdown, translate).partition(_GENERATED_PART)
+    return f"{_join_under_one_title(own_text, introduction, translate)}\n\n{marker}{ending}"
+
+
+def _join_under_one_title(own_text: str, introduction: str, translate: Translator) -> str:
+    """Return the user's text followed by the API's introduction. Both can have a main title, but a page has one."""
     title = _TITLE.match(own_text)
-    # The page needs one main title. If the user's text is only a title, theirs wins unless it is the default. After
-    # more text, the API's title becomes a subheading.
     if title and not own_text[title.end() :].strip():
+        # The user wrote only a title. It replaces the API's, unless it is the default.
         if title[1].strip() in {DEFAULT_TITLE, translate(DEFAULT_TITLE)}:
             own_text = ""
         else:
             introduction = _TITLE.sub("", introduction)
     elif own_text.strip():
+        # After the user's text, the API's title becomes a subheading.
         introduction = _TITLE.sub(rf"## \1\n\n{_INTRODUCTION_START}\n", introduction)
-    return f"{own_text}\n\n{introduction}\n\n{marker}{ending}"
+    return f"{own_text}\n\n{introduction}"
 
 
 def split_at_introduction(html: str) -> tuple[str, str]:
@@ -99,7 +108,9 @@ def find_included_overview(files: Files) -> Page | None:
     """Return the overview that the home page includes. The home page must have been read."""
     for name in ("index.md", "README.md"):
         home = files.get_file_from_path(name)
-        if home and home.page and (overview := files.get_file_from_path(home.page.meta.get(INTRODUCTION, ""))):
+        if not home or not home.page:
+            continue
+        if overview := files.get_file_from_path(home.page.meta.get(INTRODUCTION, "")):
             return overview.page
     return None
 

@@ -38,7 +38,8 @@ def index_html(html: str, title: str, *, without: tuple[str, ...] = ()) -> Searc
         title: Its name, unless the content has a heading for it.
         without: The tags of the elements to leave out.
     """
-    sections = [_Section("h1")]
+    top = _Section("h1")
+    sections = [top]
     root = lxml.html.document_fromstring(
         f"<body>{html}".encode(errors="replace"), lxml.html.HTMLParser(encoding="utf-8")
     )
@@ -49,13 +50,13 @@ def index_html(html: str, title: str, *, without: tuple[str, ...] = ()) -> Searc
         text, rest = split_search_text(section.paragraphs)
         entry = SearchEntry(kind="heading", name=section.name, anchor=section.anchor, text=text, rest=rest)
         if section.tag == "dt" and entries:
-            entries[-1] = replace(
-                entries[-1], kind="type", children=(*entries[-1].children, replace(entry, kind="field"))
-            )
+            heading = entries[-1]
+            children = (*heading.children, replace(entry, kind="field"))
+            entries[-1] = replace(heading, kind="type", children=children)
         else:
             entries.append(entry)
-    text, rest = split_search_text(sections[0].paragraphs)
-    return SearchPage(name=sections[0].name or title, text=text, rest=rest, entries=tuple(entries))
+    text, rest = split_search_text(top.paragraphs)
+    return SearchPage(name=top.name or title, text=text, rest=rest, entries=tuple(entries))
 
 
 def _collect(element: Any, sections: list[_Section]) -> None:
@@ -63,16 +64,19 @@ def _collect(element: Any, sections: list[_Section]) -> None:
     # In lxml, the tag of a comment is a function.
     if not isinstance(element.tag, str) or element.tag in _SKIPPED or _is_excluded(element):
         return
-    if element.tag == "h1" and len(sections) == 1 and not sections[0].name:
+    is_below_subheading = len(sections) > 1
+    can_start_section = element.tag in _HEADINGS or (element.tag == "dt" and is_below_subheading)
+    if element.tag == "h1" and not is_below_subheading and not sections[0].name:
         sections[0].name = _read_name(element)
-    elif element.get("id") and (element.tag in _HEADINGS or (element.tag == "dt" and len(sections) > 1)):
+    elif can_start_section and element.get("id"):
         sections.append(_Section(element.tag, element.get("id"), _read_name(element)))
-    else:
+    elif element.tag in _BLOCKS:
         # A block element starts and ends a paragraph, so that its words do not run into its neighbours'.
-        boundary = [""] if element.tag in _BLOCKS else []
-        sections[-1].paragraphs += boundary
+        sections[-1].paragraphs.append("")
         _collect_content(element, sections)
-        sections[-1].paragraphs += boundary
+        sections[-1].paragraphs.append("")
+    else:
+        _collect_content(element, sections)
 
 
 def _collect_content(element: Any, sections: list[_Section]) -> None:
@@ -89,8 +93,7 @@ def _is_excluded(element: Any) -> bool:
 def _read_name(element: Any) -> str:
     """Return the text of a heading or term. A term that starts with a code span is named by that alone."""
     code = element.find(".//code") if element.tag == "dt" else None
-    if code is not None and not element.text_content().lstrip().startswith(code.text_content()):
-        code = None
+    starts_with_code = code is not None and element.text_content().lstrip().startswith(code.text_content())
     scratch = _Section(element.tag)
-    _collect_content(element if code is None else code, [scratch])
+    _collect_content(code if starts_with_code else element, [scratch])
     return " ".join(" ".join(scratch.paragraphs).split())

@@ -10,7 +10,6 @@ import os
 import re
 from collections.abc import Iterator, Mapping
 from dataclasses import dataclass
-from itertools import accumulate
 from pathlib import Path
 
 from mkdocs.config.defaults import MkDocsConfig
@@ -130,10 +129,10 @@ def _add_project_files(files: InputFiles, project: Path, locale: str) -> None:
     """Record the files that the plugin reads. The built-in ones are part of the installation."""
     settings = load_config(project)
     catalogs = project / settings.paths.locales / locale
-    own = (catalogs / name for name in ("glossary.csv", "attribution.yaml", "LC_MESSAGES/ui.po"))
+    locale_files = (catalogs / name for name in ("glossary.csv", "attribution.yaml", "LC_MESSAGES/ui.po"))
     # The coverage page is rendered during the build.
     templates = (path for folder in find_template_folders(project) for path in files.list_folder(folder))
-    files.add((project / FILE_NAME, *own, *templates))
+    files.add((project / FILE_NAME, *locale_files, *templates))
     files.add_shared_catalogs(project, settings.translations.shared, ("ui", "attribution"))
 
 
@@ -156,17 +155,26 @@ def _find_snippets(pages: list[str], config: MkDocsConfig) -> set[Path] | None:
     bases = [Path(base) for base in list_snippet_folders(config)]
     names: set[str] = set(options.get("auto_append", ()))
     # A base path can also be a single file.
-    found = {base / name for base in bases for name in ("", *names)}
-    unread: list[str | Path] = [*pages, *found]
+    paths = {*bases, *(base / name for base in bases for name in names)}
+    # Snippets can include others, so they are read too.
+    unread: list[str | Path] = [*pages, *paths]
     while unread:
         content = read_file(unread.pop()) or b""
         if _SNIPPET_BLOCK.search(content):
             return None
-        targets = map(os.fsdecode, set(_SNIPPET.findall(content)))
-        # A colon may be part of the name, so `a.md:1:3` gives `a.md`, `a.md:1` and `a.md:1:3`.
-        new = {name.strip() for target in targets for name in accumulate(target.split(":"), "{}:{}".format)} - names
-        paths = [base / name for base in bases for name in new]
-        names |= new
-        found.update(paths)
-        unread += paths
-    return found
+        for name in _find_snippet_names(content) - names:
+            names.add(name)
+            candidates = [base / name for base in bases]
+            paths.update(candidates)
+            unread += candidates
+    return paths
+
+
+def _find_snippet_names(content: bytes) -> set[str]:
+    """Return the files that a text may include. A name can have colons, so `a.md:1` gives `a.md` and `a.md:1`."""
+    names = set()
+    for target in set(_SNIPPET.findall(content)):
+        parts = os.fsdecode(target).split(":")
+        for end in range(1, len(parts) + 1):
+            names.add(":".join(parts[:end]).strip())
+    return names

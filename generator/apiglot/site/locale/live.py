@@ -11,7 +11,6 @@ import gc
 import os
 from collections.abc import Callable, Iterable
 from html import unescape
-from operator import attrgetter
 from pathlib import Path
 
 from mkdocs.structure.files import Files
@@ -101,14 +100,17 @@ class LiveLocale:
             config.plugins.on_startup(command="serve", dirty=False)
         self._plugins = config.plugins
         build(config)
-        self._config, self._observer, self._unchecked = config, observer, []
+        self._config = config
+        self._observer = observer
+        self._unchecked = []
         # Scanning these long-lived objects for garbage would take longer than building a page.
         gc.collect()
         gc.freeze()
         return Rebuilt(site_name=unescape(str(config.site_name)))
 
     def _build_changed(self, paths: Iterable[str], indexes: Indexes, extra: set[str], opened: str | None) -> Rebuilt:
-        config, files, plugin = self._config, self._observer.files, get_plugin(self._config)
+        files = self._observer.files
+        plugin = get_plugin(self._config)
         affected = self._find_affected(paths, files)
         changed = {uri: index for uri, index in indexes.items() if index != plugin.indexes.get(uri)}
         if affected is None or _changes_navigation(plugin.indexes, changed):
@@ -117,13 +119,22 @@ class LiveLocale:
         if any(index.home != plugin.indexes[uri].home for uri, index in changed.items()):
             self._observer.env.globals.update(home_variables(plugin.indexes | changed, files))
             affected |= {uri for uri, file in files.src_uris.items() if file.page and file.page.meta.get("groups")}
-        if (overview := find_included_overview(files)) and overview.file.src_uri in {*affected, *changed}:
+        affected.update(changed)
+        overview = find_included_overview(files)
+        if overview and overview.file.src_uri in affected:
             return Rebuilt(stale=True)  # The home page includes it.
         plugin.indexes.update(changed)
         plugin.converter.clear_snippets()
-        pages = _find_pages(sorted({*affected, *changed, *extra}), files)
-        waiting = tuple(f"{self._locale}/{page.file.src_uri}" for page in pages if opened not in {None, page.url})
-        pages = [page for page in pages if opened in {None, page.url}]
+        return self._build_pages(_find_pages(sorted(affected | extra), files), opened)
+
+    def _build_pages(self, pages: list[Page], opened: str | None) -> Rebuilt:
+        """Read and write some pages again, or only the one of them whose URL is `opened`."""
+        config = self._config
+        files = self._observer.files
+        waiting: tuple[str, ...] = ()
+        if opened is not None:
+            waiting = tuple(f"{self._locale}/{page.file.src_uri}" for page in pages if page.url != opened)
+            pages = [page for page in pages if page.url == opened]
         for page in pages:
             before = _navigation_state(page)
             read_page(page, config, files)
@@ -131,10 +142,12 @@ class LiveLocale:
                 return Rebuilt(stale=True)
         for page in pages:
             write_page(page, config, files, self._observer.nav, self._observer.env)
-        plugin.accept_forwarded_links(files)
+        get_plugin(config).accept_forwarded_links(files)
         self._unchecked += pages
-        while self._unchecked and opened is None:
-            self._unchecked.pop(0).validate_anchor_links(files=files, log_level=config.validation.links.anchors)
+        if opened is None:
+            for page in self._unchecked:
+                page.validate_anchor_links(files=files, log_level=config.validation.links.anchors)
+            self._unchecked = []
         return Rebuilt(urls=tuple(page.url for page in pages), waiting=waiting)
 
     def _find_affected(self, paths: Iterable[str], files: Files) -> set[str] | None:
@@ -157,8 +170,11 @@ def _decode(indexes: bytes | None) -> Indexes:
 
 
 def _changes_navigation(known: Indexes, changed: Indexes) -> bool:
-    place = attrgetter("position", "nav_title", "nav_group")
-    return any(uri not in known or place(index) != place(known[uri]) for uri, index in changed.items())
+    for src_uri, new in changed.items():
+        old = known.get(src_uri)
+        if old is None or (old.position, old.nav_title, old.nav_group) != (new.position, new.nav_title, new.nav_group):
+            return True
+    return False
 
 
 def _navigation_state(page: Page) -> object:

@@ -15,7 +15,7 @@ from mkdocs.plugins import get_plugin_logger
 from mkdocs.structure import StructureItem
 from mkdocs.structure.nav import Link, Navigation, Section
 from mkdocs.structure.pages import Page
-from mkdocs.structure.toc import TableOfContents
+from mkdocs.structure.toc import AnchorLink, TableOfContents
 
 from apiglot.document import phrases
 from apiglot.document.structure.sitemap import DEFINITIONS
@@ -57,7 +57,9 @@ class _SubpageSection(_IndexedSection):
         super().__init__(section)
         # The theme takes an index page for the link of its section. The page's URL is already settled.
         page.file.name = "index"
-        for subpage in subpages if len(subpages) <= MAX_SUBPAGES else ():
+        if len(subpages) > MAX_SUBPAGES:
+            return
+        for subpage in subpages:
             link = Link(_title_subpage(subpage, indexes[subpage.file.src_uri]), subpage.url)
             link.parent = self
             self.children.append(link)
@@ -69,11 +71,7 @@ def arrange_navigation(nav: Navigation, indexes: Indexes, translate: Translator)
     The groups replace the `reference` folder, which saves readers a click. The coverage page is left out, because every
     page's footer links to it. All pages must have been read, since their titles are needed.
     """
-    subpages: dict[str, list[Page]] = {}
-    shown = {page.file.src_uri: page for page in iter_pages(nav.items)}
-    for src_uri, index in sorted(indexes.items(), key=lambda each: each[1].position):
-        if src_uri in shown and index.nav_parent in shown:
-            subpages.setdefault(index.nav_parent, []).append(shown[src_uri])
+    subpages = _find_subpages(nav, indexes)
     nested = {page.file.src_uri for pages in subpages.values() for page in pages}
 
     items: list[StructureItem] = []
@@ -82,13 +80,26 @@ def arrange_navigation(nav: Navigation, indexes: Indexes, translate: Translator)
             items += _lift_reference(item.children, indexes)
         elif _first_path(item) != COVERAGE_PAGE:
             items.append(item)
-    items = _nest_subpages(_arrange(items, None, indexes, translate), subpages, indexes)
+    items = _arrange(items, None, indexes, translate)
+    items = _nest_subpages(items, subpages, indexes)
     nav.items = [_shorten(item) for item in items]
-    nav.pages = pages = list(iter_pages(nav.items))
+    nav.pages = list(iter_pages(nav.items))
     if nav.homepage:
         nav.homepage.title = translate(phrases.OVERVIEW.msgid if INTRODUCTION in nav.homepage.meta else HOME)
-    for previous, page, following in zip([None, *pages], pages, [*pages[1:], None], strict=False):
-        page.previous_page, page.next_page = previous, following
+    for number, page in enumerate(nav.pages):
+        page.previous_page = nav.pages[number - 1] if number > 0 else None
+        page.next_page = nav.pages[number + 1] if number + 1 < len(nav.pages) else None
+
+
+def _find_subpages(nav: Navigation, indexes: Indexes) -> dict[str, list[Page]]:
+    """Return the pages that belong below another, such as a tag's operations, by that page's `src_uri`."""
+    pages = {page.file.src_uri: page for page in iter_pages(nav.items)}
+    subpages: dict[str, list[Page]] = {}
+    for src_uri in sorted(indexes, key=lambda uri: indexes[uri].position):
+        parent = indexes[src_uri].nav_parent
+        if src_uri in pages and parent in pages:
+            subpages.setdefault(parent, []).append(pages[src_uri])
+    return subpages
 
 
 def _lift_reference(items: list[StructureItem], indexes: Indexes) -> Iterator[StructureItem]:
@@ -100,8 +111,10 @@ def _lift_reference(items: list[StructureItem], indexes: Indexes) -> Iterator[St
             continue
         item.children = _gather_sections(item.children, indexes)
         # A user's own index page makes the folder a section.
-        is_kept = len(item.children) > MAX_LISTED or any(map(_is_index, item.children))
-        yield from [item] if is_kept else item.children
+        if len(item.children) > MAX_LISTED or any(_is_index(child) for child in item.children):
+            yield item
+        else:
+            yield from item.children
     yield from _gather_sections(others, indexes)
 
 
@@ -163,10 +176,13 @@ def _drop_unlisted_pages(items: list[StructureItem], subpages: set[str]) -> list
             item.children = _drop_unlisted_pages(item.children, subpages)
             if not item.children:
                 continue
-        if isinstance(item, Page) and "on_home_page" in item.meta:
-            item.parent = item.previous_page = item.next_page = None
-        elif not (isinstance(item, Page) and ("forwards_anchors" in item.meta or item.file.src_uri in subpages)):
-            kept.append(item)
+        if isinstance(item, Page):
+            if "on_home_page" in item.meta:
+                item.parent = item.previous_page = item.next_page = None
+                continue
+            if "forwards_anchors" in item.meta or item.file.src_uri in subpages:
+                continue
+        kept.append(item)
     return kept
 
 
@@ -183,8 +199,9 @@ def _arrange(
         item.parent = parent
         if isinstance(item, Section):
             item.children = _arrange(item.children, item, indexes, translate)
-            if own_page := next(filter(_is_index, item.children), None):
-                item.title = str(own_page.title)
+            index_pages = [child for child in item.children if _is_index(child)]
+            if index_pages:
+                item.title = str(index_pages[0].title)
             elif not isinstance(item, _SharedSection):
                 item.title = translate(item.title)
         elif (index := indexes.get(_first_path(item))) and index.nav_title:
@@ -196,7 +213,9 @@ def _arrange(
         # The top level also has the index of the reference, which must not displace the home page.
         is_first = _is_index(item) and (parent is not None or "/" not in path)
         position = indexes[path].position if path in indexes else len(indexes)
-        return not is_first, not path.startswith(REFERENCE), position, "" if _is_index(item) else str(item.title)
+        is_reference = path.startswith(REFERENCE)
+        title = "" if _is_index(item) else str(item.title)
+        return not is_first, not is_reference, position, title
 
     return _group_into_sections(sorted(items, key=order), parent)
 
@@ -221,13 +240,15 @@ def _group_into_sections(items: list[StructureItem], parent: Section | None) -> 
     # At the top level, the groups of the reference all have the name of their shared folder.
     unlisted: dict[str, list[StructureItem]] = {}
     for item in items[1:]:
-        unlisted.setdefault(_first_path(item).split("/")[depth], []).append(item)
+        name_in_folder = _first_path(item).split("/")[depth]
+        unlisted.setdefault(name_in_folder, []).append(item)
     known = tuple(unlisted)
     sections = []
     for title, entries in layout.items():
         section = Section(escape(title), [])
         section.parent = parent
-        for name in (entry.removeprefix("./").removesuffix("/") for entry in entries):
+        for entry in entries:
+            name = entry.removeprefix("./").removesuffix("/")
             if name in unlisted:
                 section.children += unlisted.pop(name)
             elif name in known:
@@ -239,7 +260,8 @@ def _group_into_sections(items: list[StructureItem], parent: Section | None) -> 
             child.parent = section
         if section.children:
             sections.append(section)
-    return [index, *sections, *(item for group in unlisted.values() for item in group)]
+    remaining = [item for group in unlisted.values() for item in group]
+    return [index, *sections, *remaining]
 
 
 def _is_index(item: StructureItem) -> bool:
@@ -265,26 +287,30 @@ def label_operations(page: Page, methods: Mapping[str, str], webhooks: Mapping[s
 
     operations.css shows that table below the page's entry in the sidebar, which leaves its column to the samples.
     """
-    pending = list(page.toc)
-    while pending:
-        entry = pending.pop()
-        pending += entry.children
-        if entry.id in methods and not entry.title.startswith("<b "):
+    for entry in _walk_contents(page.toc):
+        is_labelled = entry.title.startswith("<b ")
+        if entry.id in methods and not is_labelled:
             entry.title = _label_operation(entry.title, entry.id, methods, webhooks)
 
 
+def _walk_contents(entries: Iterable[AnchorLink]) -> Iterator[AnchorLink]:
+    for entry in entries:
+        yield entry
+        yield from _walk_contents(entry.children)
+
+
 def _label_operation(title: str, anchor: str, methods: Mapping[str, str], webhooks: Mapping[str, str]) -> str:
-    label = escape(methods[anchor])
-    kind, word = ("event", escape(webhooks[anchor])) if anchor in webhooks else (label, label)
-    return f'<b data-method="{kind}">{word}</b> <span>{title.removeprefix(f"{label} ")}</span>'
+    """Return `<b data-method="GET">GET</b> <span>List pets</span>`. A webhook's label replaces its method."""
+    method = escape(methods[anchor])
+    title = title.removeprefix(f"{method} ")
+    if anchor in webhooks:
+        return f'<b data-method="event">{escape(webhooks[anchor])}</b> <span>{title}</span>'
+    return f'<b data-method="{method}">{method}</b> <span>{title}</span>'
 
 
 def mark_deprecated(page: Page, words: Mapping[str, str]) -> None:
     """Mark the deprecated operations that `label_operations` has labelled. `words` has the mark by their anchor."""
-    pending = list(page.toc)
-    while pending:
-        entry = pending.pop()
-        pending += entry.children
+    for entry in _walk_contents(page.toc):
         if entry.id in words and "<s>" not in entry.title:
             entry.title = _strike_out(entry.title, words[entry.id])
 

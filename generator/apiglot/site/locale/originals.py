@@ -25,11 +25,11 @@ def add_switch(html: str, originals: PageOriginals, page: Page, env: jinja2.Envi
     file_name = locate_originals(page).rpartition("/")[2]
     base_url = get_relative_url(".", page.url).rstrip("/")
     has_original = Path(config.docs_dir).with_name(originals.locale).joinpath(page.file.src_uri).is_file()
-    english_url = f"{base_url}/../{originals.locale}/{page.url}" if has_original else ""
+    original_url = f"{base_url}/../{originals.locale}/{page.url}" if has_original else ""
     source = f"{file_name}?v={digest_order(originals)}"
-    switch = render_switch(env, source=source, english_url=english_url, base_url=base_url, locale=originals.locale)
-    if english_url:
-        html = link_sections(html, english_url, env, originals.locale)
+    switch = render_switch(env, source=source, english_url=original_url, base_url=base_url, locale=originals.locale)
+    if original_url:
+        html = link_sections(html, original_url, env, originals.locale)
     # Instant navigation keeps the header of the first page.
     is_instant = "navigation.instant" in (config.theme.get("features") or ())
     return insert_switch(html, switch, may_use_header=not is_instant)

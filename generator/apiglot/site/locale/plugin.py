@@ -4,7 +4,7 @@
 MkDocs calls them in the order of this file. It first reads and converts every page, up to `on_page_content`. After
 `on_env`, it applies the theme to each, between `on_page_context` and `on_post_page`.
 
-Only generated pages have a `PageIndex`. A "kept" page is one whose files reuse.py takes from the previous build.
+Only generated pages have a `PageIndex`. A "kept" page is one whose files page_reuse.py takes from the previous build.
 """
 
 from __future__ import annotations
@@ -65,8 +65,8 @@ from apiglot.site.locale.home import (
 from apiglot.site.locale.inputs import loads_other_code
 from apiglot.site.locale.navigation import arrange_navigation, label_operations, mark_deprecated, nest_contents
 from apiglot.site.locale.originals import add_switch, locate_originals
+from apiglot.site.locale.page_reuse import PageReuse
 from apiglot.site.locale.private_api import cache_frame, cache_sidebar, mark_current_subpage
-from apiglot.site.locale.reuse import PageReuse
 from apiglot.site.locale.search import SiteSearch
 from apiglot.site.locale.settings import add_page_requirements, configure_theme
 from apiglot.site.old_packages import adapt_snippet_ranges
@@ -125,11 +125,14 @@ class LocalePlugin(BasePlugin[NoSettings]):
         if not (self.project / FILE_NAME).is_file() or load_config(self.project).commit_pages:
             return
         for file in files.documentation_pages():
-            # The coverage page is rendered during the build, unless it is on disk.
-            if file.src_uri in self.indexes or (
-                file.src_uri != COVERAGE_PAGE and is_generated_page(file.content_bytes)
-            ):
+            if self._is_generated(file):
                 file.generated_by = file.generated_by or "apiglot"
+
+    def _is_generated(self, file: File) -> bool:
+        if file.src_uri in self.indexes:
+            return True
+        # If a coverage page on disk were marked, `on_page_read_source` would replace its text.
+        return file.src_uri != COVERAGE_PAGE and is_generated_page(file.content_bytes)
 
     def _complete_files(self, files: Files, /, *, config: MkDocsConfig) -> Files:
         """Add the coverage page unless the project has its own, settle the assets, and enable the fast conversion."""
@@ -167,7 +170,9 @@ class LocalePlugin(BasePlugin[NoSettings]):
             page.meta["description"] = f"{page.meta['description']} ({index.search.draft_label})"
         title = page.meta.get("title")
         if title is not None:
-            page.meta["title"] = escape(str(title) if "generated_by" in page.meta else unescape(str(title)))
+            # A generated title is plain text. A user's may already have entities, such as `&amp;`.
+            plain_title = str(title) if "generated_by" in page.meta else unescape(str(title))
+            page.meta["title"] = escape(plain_title)
         markdown = add_introduction(adapt_snippet_ranges(markdown), page, self.indexes, files, self.translations.ui)
         if self.reuse:
             self.reuse.skip_written_conversion(page, markdown, config)
@@ -175,17 +180,8 @@ class LocalePlugin(BasePlugin[NoSettings]):
 
     def on_page_content(self, html: str, /, *, page: Page, config: MkDocsConfig, files: Files) -> str:
         """Warn if a generated page lacks an anchor that an index links to, and drop markup that has no effect."""
-        index, present = self.indexes.get(page.file.src_uri), page.present_anchor_ids or ()
-        expected = index.anchors if index else ()
-        missing = [f"#{anchor}" for anchor in expected if anchor not in present]
-        if missing:
-            more = len(missing) - _LISTED_ANCHORS
-            _log.warning(
-                "Doc file '%s' lacks anchors that search and the field tree link to: %s. "
-                "Keep them in your template override, or run `apiglot sync` if the page is out of date.",
-                page.file.src_uri,
-                ", ".join(missing[:_LISTED_ANCHORS]) + (f" and {more} more" if more > 0 else ""),
-            )
+        if index := self.indexes.get(page.file.src_uri):
+            _warn_of_missing_anchors(page, index)
         return _drop_inert_markup(html)
 
     def on_env(self, env: jinja2.Environment, /, *, config: MkDocsConfig, files: Files) -> jinja2.Environment:
@@ -199,22 +195,25 @@ class LocalePlugin(BasePlugin[NoSettings]):
         # A hook or plugin can change how templates are compiled, and can itself change between runs.
         env.bytecode_cache = get_bytecode_cache("theme", is_stored=not loads_other_code(config))
         cache_sidebar(env, config)
-        titles = Counter(page.meta.get("title") for page in self.nav.pages if "api_version" in page.meta)
-        env.globals["titles_of_several"] = frozenset(title for title, count in titles.items() if count > 1)
+        env.globals["titles_of_several"] = _find_shared_titles(self.nav)
         env.globals.update(home_variables(self.indexes, files))
         cache_frame(env, config)
         self.credits = env.get_template("partials/attribution.html").render(attributions=self.attributions).strip()
         self.env = env
         self.extras.start(env, self.nav, files, self.converter.include, find_release(self.indexes))
-        # These pages skipped their conversion, but the theme or a print view needs their content after all.
-        for page in self.reuse.select_pages(files, env, self.extras) if self.reuse else ():
+        if self.reuse:
+            self._convert_skipped_pages(self.reuse.select_pages(files, env, self.extras), config, files)
+        self.accept_forwarded_links(files)
+        return env
+
+    def _convert_skipped_pages(self, pages: list[Page], config: MkDocsConfig, files: Files) -> None:
+        """Convert unchanged pages whose content the theme or a print view needs after all."""
+        for page in pages:
             if page.file.src_uri in self.indexes:
                 self.converter.convert(page, files)
             else:
                 Page.render(page, config, files)
             page.content = _drop_inert_markup(page.content or "")
-        self.accept_forwarded_links(files)
-        return env
 
     def accept_forwarded_links(self, files: Files) -> None:
         """Exempt the links that subpages answer from validation. Call it after converting pages."""
@@ -225,7 +224,8 @@ class LocalePlugin(BasePlugin[NoSettings]):
     ) -> TemplateContext:
         """Give the 404 page absolute URLs, since a server shows it at any depth."""
         if template_name == "404.html":
-            context["base_url"] = f"{urlsplit(config.site_url or '').path.rstrip('/') or f'/{self.locale}'}/"
+            site_path = urlsplit(config.site_url or "").path.rstrip("/")
+            context["base_url"] = f"{site_path}/" if site_path else f"/{self.locale}/"
         return context
 
     def on_post_template(self, output_content: str, /, *, template_name: str, config: MkDocsConfig) -> str:
@@ -237,26 +237,24 @@ class LocalePlugin(BasePlugin[NoSettings]):
     ) -> TemplateContext:
         """Index the page, then add its notices and the theme's variables."""
         index = self.indexes.get(page.file.src_uri)
-        # A kept page is not rendered, but is still part of the search index and perhaps of a new print view.
-        if self.reuse and (kept := self.reuse.kept.get(page.file.src_uri)):
-            if index:
-                self.search.add_page(page, index, kept.added_sections)
-            elif kept.search:
-                self.search.pages[page.url] = kept.search
-            if index and self.reuse.is_printed(page):
-                self._add_notices(page, index)
-                self.extras.add_article(page, index)
+        if self.reuse and page.file.src_uri in self.reuse.kept:
+            self._add_kept_page(page, index, self.reuse)
             return context
         self.search.add_page(page, index)
         if index:
             nest_contents(page.toc, index.toc_parents)
             label_operations(page, index.methods, index.webhooks)
             mark_deprecated(page, index.deprecated)
-        if shown := self._find_shown_index(page):
-            self._add_notices(page, shown)
-        release = self._choose_release(page) if index or page.meta.get("groups") else ""
-        # A home page that includes an overview gets its credits, but not its former URLs.
-        self.extras.add_page(page, shown and (index or replace(shown, former_urls=())), self.credits, release)
+        shown_index = self._find_shown_index(page)
+        if shown_index:
+            self._add_notices(page, shown_index)
+            if not index:
+                # A home page that includes an overview gets its credits, but not its former URLs.
+                shown_index = replace(shown_index, former_urls=())
+        # With `groups: true`, a user's page lists the API's groups.
+        shows_api = index or page.meta.get("groups")
+        release = self._choose_release(page) if shows_api else ""
+        self.extras.add_page(page, shown_index, self.credits, release)
         if index and index.requests:
             page.content = add_console_links(page, index.requests, config, self.translations.ui)
         page.content = add_download_links(page.content or "", page, self.env, config)
@@ -264,6 +262,17 @@ class LocalePlugin(BasePlugin[NoSettings]):
         variables["locales_without"] = _find_locales_without(page, config)
         variables["page_links"] = self.extras.find_links(page)
         return context
+
+    def _add_kept_page(self, page: Page, index: PageIndex | None, reuse: PageReuse) -> None:
+        """Add a page that is not rendered again to the search index, and to its print view if that is rendered."""
+        kept = reuse.kept[page.file.src_uri]
+        if index:
+            self.search.add_page(page, index, kept.added_sections)
+            if reuse.is_printed(page):
+                self._add_notices(page, index)
+                self.extras.add_article(page, index)
+        elif kept.search:
+            self.search.pages[page.url] = kept.search
 
     def _find_shown_index(self, page: Page) -> PageIndex | None:
         """Return the index of the generated text on a page: its own, or that of the overview which it includes."""
@@ -288,18 +297,31 @@ class LocalePlugin(BasePlugin[NoSettings]):
         if INTRODUCTION in page.meta and (shown := self._find_shown_index(page)):
             output = mark_untranslated(mark_introduced(output), shown.coverage)
         if index := self.indexes.get(page.file.src_uri):
-            output = mark_untranslated(mark_current_subpage(output, page), index.coverage)
-            output = add_release(output, self._choose_release(page))
-            output = insert_operations_script(output, page) if index.methods or index.has_requests else output
-            output = mark_single_operation(output)
-            output = self._add_originals(output, page, index, config)
-            if config.use_directory_urls:
-                # Written even if empty: the browser cannot know that a type has no fields.
-                for name, content in list_tree_files(index.fields).items():
-                    self._write_data(page, f"{page.url}{name}", content, config)
-                output = insert_field_tree(output, index.tree, page, self.env, config) if index.tree else output
-                output = insert_body_trees(output, page, self.env) if index.methods and index.fields else output
+            output = self._finish_generated_page(output, page, index, config)
         return isolate_values(self.search.install_worker(output), self.locale)
+
+    def _finish_generated_page(self, output: str, page: Page, index: PageIndex, config: MkDocsConfig) -> str:
+        output = mark_current_subpage(output, page)
+        output = mark_untranslated(output, index.coverage)
+        output = add_release(output, self._choose_release(page))
+        if index.methods or index.has_requests:
+            output = insert_operations_script(output, page)
+        output = mark_single_operation(output)
+        output = self._add_originals(output, page, index, config)
+        # The data of the trees needs a folder for each page.
+        if config.use_directory_urls:
+            output = self._add_trees(output, page, index, config)
+        return output
+
+    def _add_trees(self, output: str, page: Page, index: PageIndex, config: MkDocsConfig) -> str:
+        # Written even if empty: the browser cannot know that a type has no fields.
+        for name, content in list_tree_files(index.fields).items():
+            self._write_data(page, f"{page.url}{name}", content, config)
+        if index.tree:
+            output = insert_field_tree(output, index.tree, page, self.env, config)
+        if index.methods and index.fields:
+            output = insert_body_trees(output, page, self.env)
+        return output
 
     def _add_originals(self, output: str, page: Page, index: PageIndex, config: MkDocsConfig) -> str:
         output = number_marks(output, index.originals)
@@ -323,6 +345,28 @@ class LocalePlugin(BasePlugin[NoSettings]):
             self.reuse.finish(Path(config.site_dir), self.data_files, self.search)
 
 
+def _warn_of_missing_anchors(page: Page, index: PageIndex) -> None:
+    present = page.present_anchor_ids or ()
+    missing = [f"#{anchor}" for anchor in index.anchors if anchor not in present]
+    if not missing:
+        return
+    listed = ", ".join(missing[:_LISTED_ANCHORS])
+    if len(missing) > _LISTED_ANCHORS:
+        listed += f" and {len(missing) - _LISTED_ANCHORS} more"
+    _log.warning(
+        "Doc file '%s' lacks anchors that search and the field tree link to: %s. "
+        "Keep them in your template override, or run `apiglot sync` if the page is out of date.",
+        page.file.src_uri,
+        listed,
+    )
+
+
+def _find_shared_titles(nav: Navigation) -> frozenset[str | None]:
+    """Return the titles that the pages of several kinds have, such as those of two versions of a kind."""
+    titles = Counter(page.meta.get("title") for page in nav.pages if "api_version" in page.meta)
+    return frozenset(title for title, count in titles.items() if count > 1)
+
+
 def _drop_inert_markup(html: str) -> str:
     return _HIGHLIGHTED_SPACE.sub(r"\1", html)
 
@@ -332,5 +376,5 @@ def _find_locales_without(page: Page, config: MkDocsConfig) -> frozenset[str]:
     if page.file.generated_by or "generated_by" in page.meta:  # Every locale gets these when it is built.
         return frozenset()
     docs = Path(config.docs_dir).parent
-    locales = [str(each["link"]).strip("/") for each in config.extra.get("alternate", ())]
+    locales = [str(language["link"]).strip("/") for language in config.extra.get("alternate", ())]
     return frozenset(locale for locale in locales if not (docs / locale / page.file.src_uri).is_file())

@@ -13,6 +13,7 @@ import re
 from collections import defaultdict
 from collections.abc import Callable, Iterable, Iterator, Mapping
 from functools import lru_cache
+from typing import NamedTuple
 
 from markupsafe import Markup, escape
 from msgspec.structs import replace
@@ -30,8 +31,9 @@ _ID, _HREF, _SRC = (re.compile(rf' {name}="([^"<>]*)"(?=[^<>]*>)') for name in (
 _BARE_LINK = re.compile(r' href="(http[^"<>]*)"(?=>\1<)')
 """The attribute of a link whose text is its URL: `<a href="https://a.org">https://a.org</a>`."""
 _DETAILS = re.compile(r"<details(?![^<>]* open\b)")
+"""The start of a section that is collapsed."""
 _PERMALINK = re.compile(r'<a class="headerlink"[^<>]*>[^<]*</a>')
-_TITLE = re.compile(r"<h1([^<>]*)>(.*?)</h1>", re.DOTALL)
+_TITLE = re.compile(r"<h1(?P<attributes>[^<>]*)>(?P<text>.*?)</h1>", re.DOTALL)
 _SECTION = re.compile(r'<h2 id="([^"]*)"[^<>]*>(.*?)</h2>', re.DOTALL)
 _SUBHEADING_TAG = re.compile(r"<(?P<slash>/?)h(?P<level>[2-5])")
 _UNDESCRIBED = re.compile(
@@ -72,8 +74,13 @@ class Heading(Record, frozen=True, kw_only=True):
     """The link and HTML title of each section of the article."""
 
 
-_PrintedArticle = tuple[Heading, str]
-"""An article's entry in the table of contents, and its HTML for a print view."""
+class _PrintedArticle(NamedTuple):
+    heading: Heading
+    html: str
+
+
+_Chapters = dict[str, Article]
+"""Articles by their numbers in a view: `1` for a kind, and `1.1` for a page below it."""
 
 
 class PrintView(Record, frozen=True, kw_only=True):
@@ -95,10 +102,11 @@ class PrintView(Record, frozen=True, kw_only=True):
         Pages omit the text that every kind repeats there, but paper has no tree or example beside those fields.
         """
         # Other types can have a field `kind` or `metadata` too, with another meaning.
-        kinds = {found["type"] for found in _UNDESCRIBED.finditer(self.html) if found["name"] == "apiVersion"}
+        kinds = {field["type"] for field in _UNDESCRIBED.finditer(self.html) if field["name"] == "apiVersion"}
 
-        def describe(found: re.Match[str]) -> str:
-            return f"{found[0]}{escape(descriptions[found['name']])}" if found["type"] in kinds else found[0]
+        def describe(field: re.Match[str]) -> str:
+            description = escape(descriptions[field["name"]]) if field["type"] in kinds else ""
+            return f"{field[0]}{description}"
 
         return _UNDESCRIBED.sub(describe, self.html)
 
@@ -126,7 +134,7 @@ def build_print_views(articles: Iterable[Article], limit: int = MAX_BYTES) -> It
             yield from _build_group_views(index, _number_by_kind(pages), limit)
 
 
-def _build_group_views(index: Article, kinds: list[dict[str, Article]], limit: int) -> Iterator[PrintView]:
+def _build_group_views(index: Article, kinds: list[_Chapters], limit: int) -> Iterator[PrintView]:
     everything = {number: article for kind in kinds for number, article in kind.items()}
     group_url = f"{index.url}print/"
     printed = _collect_within_limit(_print_articles(group_url, everything), limit)
@@ -151,21 +159,32 @@ def _collect_within_limit(printed: Iterable[_PrintedArticle], limit: int) -> lis
     """Return all articles, or None as soon as they have more than `limit` bytes."""
     collected = []
     size = 0
-    for heading, html in printed:
-        size += len(html.encode())
+    for article in printed:
+        size += len(article.html.encode())
         if size > limit:
             return None
-        collected.append((heading, html))
+        collected.append(article)
     return collected
 
 
-def _number_by_kind(pages: dict[str, Article]) -> list[dict[str, Article]]:
-    """Return, for each kind, its page and the pages below it by their numbers."""
-    nested = {url: page for url, page in pages.items() if f"{posixpath.dirname(url.rstrip('/'))}/" in pages}
+def _number_by_kind(pages: dict[str, Article]) -> list[_Chapters]:
+    """Return the chapters of each kind: its page, and the pages below it. `pages` is by URL."""
+    kind_pages = []
+    subpages = []
+    for url, page in pages.items():
+        parent_url = posixpath.dirname(url.rstrip("/")) + "/"
+        if parent_url in pages:
+            subpages.append(page)
+        else:
+            kind_pages.append(page)
+
     kinds = []
-    for number, url in enumerate((url for url in pages if url not in nested), 1):
-        parts = [page for page in nested.values() if page.url.startswith(url)]
-        kinds.append({str(number): pages[url]} | {f"{number}.{part}": page for part, page in enumerate(parts, 1)})
+    for number, kind_page in enumerate(kind_pages, 1):
+        chapters = {str(number): kind_page}
+        below = [page for page in subpages if page.url.startswith(kind_page.url)]
+        for part, page in enumerate(below, 1):
+            chapters[f"{number}.{part}"] = page
+        kinds.append(chapters)
     return kinds
 
 
@@ -180,12 +199,12 @@ def _build_view(url: str, subject: Article, printed: list[_PrintedArticle]) -> P
         url=url,
         back=subject.url,
         title=number_marks(_find_title(subject.html), None),
-        contents=tuple(heading for heading, _ in printed),
-        html="".join(html for _, html in printed),
+        contents=tuple(article.heading for article in printed),
+        html="".join(article.html for article in printed),
     )
 
 
-def _print_articles(view_url: str, articles: dict[str, Article]) -> Iterator[_PrintedArticle]:
+def _print_articles(view_url: str, articles: _Chapters) -> Iterator[_PrintedArticle]:
     """Print the articles of one view on demand, so that a view which exceeds the limit is not printed whole."""
     prefixes = {article.url: _anchor_prefix(article.url) for article in articles.values()}
     printed = (_print_article(number, article, view_url, prefixes) for number, article in articles.items())
@@ -197,7 +216,7 @@ def _shorten_repeats(printed: Iterable[_PrintedArticle]) -> Iterator[_PrintedArt
     links: dict[str, str] = {}
     for heading, html in printed:
         shortened, new_anchors = _shorten_parameters(html, links)
-        yield heading, shortened
+        yield _PrintedArticle(heading, shortened)
         title = Markup(heading.title).striptags()  # noqa: S704 - only its text is used
         for description, anchor in new_anchors.items():
             links[description] = f'<a class="again" href="#{anchor}">{heading.number} - {escape(title)}</a>'
@@ -235,14 +254,9 @@ def _demote_heading(tag: re.Match[str]) -> str:
 
 def _print_article(number: str, article: Article, view_url: str, prefixes: dict[str, str]) -> _PrintedArticle:
     """Return one page as a numbered chapter. `prefixes` has the anchor prefix of each page in the view, by URL."""
-    prefix, html = prefixes[article.url], _PERMALINK.sub("", number_marks(article.html, None))
-    anchors = _ID.findall(html) if article.former_urls else []
-    # Empty elements keep links such as `#old` and `#old--a` working after a page was renamed.
-    aliases = "".join(
-        f'<span id="{_anchor_prefix(url)}{anchor and "--"}{anchor}"></span>'
-        for url in article.former_urls
-        for anchor in ("", *_list_former_anchors(anchors, url, article))
-    )
+    prefix = prefixes[article.url]
+    html = _PERMALINK.sub("", number_marks(article.html, None))
+    aliases = _format_aliases(article, html)
     html = _rewrite_values(html, _ID, lambda anchor: f' id="{prefix}--{anchor}"')
     html = _rewrite_values(html, _HREF, lambda url: f' href="{_rebase_link(url, article.url, view_url, prefixes)}"')
     html = _rewrite_values(html, _SRC, lambda url: f' src="{_rebase_link(url, article.url, view_url, prefixes)}"')
@@ -252,13 +266,38 @@ def _print_article(number: str, article: Article, view_url: str, prefixes: dict[
     html = _REQUEST_PATH.sub(_allow_line_breaks, html)
     sections = tuple((f"#{anchor}", title) for anchor, title in _SECTION.findall(html))
     html = _SUBHEADING_TAG.sub(_demote_heading, html)
-    title, found = _find_title(html), _TITLE.search(html)
-    attributes, body = (found[1], html[: found.start()] + html[found.end() :]) if found else ("", html)
+    title = _find_title(html)
+    attributes, body = _remove_title(html)
     printed = (
         f'<section class="printed" id="{prefix}">\n<h2{attributes}>{number} - {title}{aliases}</h2>\n'
         f'<p class="source"><a href="{relative_url(article.url, view_url)}">{article.url}</a></p>{body}</section>\n'
     )
-    return Heading(number=number, href=f"#{prefix}", title=title, sections=sections), printed
+    return _PrintedArticle(Heading(number=number, href=f"#{prefix}", title=title, sections=sections), printed)
+
+
+def _remove_title(html: str) -> tuple[str, str]:
+    """Return the attributes of a page's `<h1>`, and the page without that element."""
+    title = _TITLE.search(html)
+    if not title:
+        return "", html
+    return title["attributes"], html[: title.start()] + html[title.end() :]
+
+
+def _format_aliases(article: Article, html: str) -> str:
+    """Return empty elements that keep links such as `#old` and `#old--a` working after a page was renamed."""
+    if not article.former_urls:
+        return ""
+    anchors = _ID.findall(html)
+    aliases = []
+    for url in article.former_urls:
+        prefix = _anchor_prefix(url)
+        aliases.append(prefix)
+        aliases += [_prefix_anchor(prefix, anchor) for anchor in _list_former_anchors(anchors, url, article)]
+    return "".join(f'<span id="{alias}"></span>' for alias in aliases)
+
+
+def _prefix_anchor(prefix: str, anchor: str) -> str:
+    return f"{prefix}--{anchor}" if anchor else prefix
 
 
 def _list_former_anchors(anchors: list[str], url: str, article: Article) -> list[str]:
@@ -277,9 +316,11 @@ def _keep_letters(name: str) -> str:
 
 def _rewrite_values(html: str, attribute: re.Pattern[str], rewrite: Callable[[str], str]) -> str:
     """Replace each occurrence of an attribute, calling `rewrite` once per distinct value."""
+    # The pattern has one group, so every second piece is a value.
     pieces = attribute.split(html)
-    rewritten = {value: rewrite(value) for value in set(pieces[1::2])}
-    pieces[1::2] = [rewritten[value] for value in pieces[1::2]]
+    values = pieces[1::2]
+    rewritten = {value: rewrite(value) for value in set(values)}
+    pieces[1::2] = [rewritten[value] for value in values]
     return "".join(pieces)
 
 
@@ -288,11 +329,11 @@ def _rebase_link(href: str, page_url: str, view_url: str, prefixes: dict[str, st
     path, separator, anchor = href.partition("#")
     if ":" in path or path.startswith("/"):
         return href
-    target = (
-        posixpath.normpath(posixpath.join(page_url, path)) + ("/" if path.endswith("/") else "") if path else page_url
-    )
+    target = posixpath.normpath(posixpath.join(page_url, path)) if path else page_url
+    if path.endswith("/"):
+        target += "/"
     if target in prefixes:
-        return f"#{prefixes[target]}--{anchor}" if anchor else f"#{prefixes[target]}"
+        return f"#{_prefix_anchor(prefixes[target], anchor)}"
     return f"{relative_url(target, view_url)}{separator}{anchor}"
 
 
@@ -302,5 +343,5 @@ def _anchor_prefix(url: str) -> str:
 
 
 def _find_title(html: str) -> str:
-    found = _TITLE.search(html)
-    return _PERMALINK.sub("", found[2]).strip() if found else ""
+    title = _TITLE.search(html)
+    return _PERMALINK.sub("", title["text"]).strip() if title else ""

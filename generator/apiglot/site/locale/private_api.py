@@ -101,7 +101,10 @@ def remove_event_handlers(plugins: PluginCollection, events: Iterable[str], *, o
     """
     for event in events:
         handlers = plugins.events[event]
-        handlers[:] = [each for each in handlers if only is not None and getattr(each, "__self__", None) is not only]
+        if only is None:
+            handlers.clear()
+        else:
+            handlers[:] = [handler for handler in handlers if getattr(handler, "__self__", None) is not only]
 
 
 def filter_watch(server: LiveReloadServer, folder: Path, is_input: Callable[[Path], bool]) -> None:
@@ -172,7 +175,8 @@ def skip_hidden_theme_folders(theme: Theme) -> None:
         env = create_environment()
 
         def list_templates(filter_func: Callable[[str], bool]) -> list[str]:
-            return sorted(filter(filter_func, {name for folder in theme.dirs for name in list_visible(folder)}))
+            names = {name for folder in theme.dirs for name in list_visible(folder)}
+            return sorted(name for name in names if filter_func(name))
 
         vars(env)["list_templates"] = list_templates
         return env
@@ -211,7 +215,8 @@ def cache_sidebar(env: jinja2.Environment, config: MkDocsConfig) -> None:
         return render_once
 
     env.globals["cache_nav_item"] = cache_nav_item
-    wrapper, original = jinja2.DictLoader({_NAV_ITEM: _CACHED_NAV_ITEM}), jinja2.PrefixLoader({"uncached": env.loader})
+    wrapper = jinja2.DictLoader({_NAV_ITEM: _CACHED_NAV_ITEM})
+    original = jinja2.PrefixLoader({"uncached": env.loader})
     env.loader = jinja2.ChoiceLoader([wrapper, original, env.loader])
 
 
@@ -227,15 +232,14 @@ def cache_frame(env: jinja2.Environment, config: MkDocsConfig) -> None:
     if config.theme.name != "material" or config.nav or is_overridden or _has_assets_among_pages(config):
         return
     for name in (*_SHARED_PARTIALS, *_SECTION_PARTIALS):
-        partial = env.get_template(f"partials/{name}.html")
-        find_group = find_unlisting_section if name in _SECTION_PARTIALS else lambda _: True
-        partial.root_render_func = _cache_output(partial.root_render_func, find_group)
+        template = env.get_template(f"partials/{name}.html")
+        template.root_render_func = _cache_output(template.root_render_func, by_section=name in _SECTION_PARTIALS)
     # A template, hook or plugin may give each page other styles and scripts.
     has_own_templates = is_custom and any(custom.glob("*.html"))
     if not has_own_templates and not loads_other_code(config):
         blocks = env.get_template("base.html").blocks
         for name in blocks.keys() & _SHARED_BLOCKS:
-            blocks[name] = _cache_output(blocks[name], lambda _: True)
+            blocks[name] = _cache_output(blocks[name], by_section=False)
     # The theme imports this template for its translation macro `t`. Evaluate it once, and memoize the macro.
     words = env.get_template("partials/language.html")
     module = SimpleNamespace(t=cache(words.make_module({"config": config}).t))  # type: ignore[attr-defined]
@@ -248,19 +252,24 @@ def _has_assets_among_pages(config: MkDocsConfig) -> bool:
     return any(posixpath.normpath(str(asset)).startswith(REFERENCE) for asset in assets)
 
 
-def _cache_output(render: _Render, find_group: Callable[[Page], object]) -> _Render:
-    """Reuse a template's output for pages of the same depth and group. A page without a group is always rendered."""
+def _cache_output(render: _Render, *, by_section: bool) -> _Render:
+    """Reuse a template's output for the generated pages of the same depth.
+
+    With `by_section`, only the pages of one section share an output, and only if the sidebar does not list them.
+    """
     rendered: dict[tuple[int, int], str] = {}
 
     def render_once(context: Context) -> Iterator[str]:
         page = context.get("page")
-        group = page and page.url.startswith(REFERENCE) and "generated_by" in page.meta and find_group(page)
-        if not group:
+        is_generated = page and page.url.startswith(REFERENCE) and "generated_by" in page.meta
+        section = find_unlisting_section(page) if is_generated and by_section else None
+        if not is_generated or (by_section and not section):
             yield from render(context)
             return
-        key = (id(group), page.url.count("/"))
+        key = (id(section), page.url.count("/"))
         # A page links to itself as `./`, which its siblings cannot use.
-        own_link = f'href="../{page.url.rstrip("/").rpartition("/")[2]}/"'
+        folder_name = page.url.rstrip("/").rpartition("/")[2]
+        own_link = f'href="../{folder_name}/"'
         if key not in rendered:
             rendered[key] = "".join(render(context)).replace('href="./"', own_link)
         yield rendered[key].replace(own_link, 'href="./"')

@@ -50,7 +50,8 @@ def load_locale_config(
     # `build_site` applies strict mode itself, to the warnings of all locales.
     config.load_dict({"site_dir": str(site_dir), "strict": False})
     errors, warnings = config.validate()
-    for name, error in errors:
+    if errors:
+        name, error = errors[0]
         advice = "" if path.name == CONFIG_FILE else f"; fix it there or in {CONFIG_FILE}"
         reason = " ".join(str(error).split())
         raise ConfigError(f"`{name}` is not valid: {reason}{advice}", where=path.name)
@@ -129,7 +130,7 @@ class BuildLog(logging.Handler):
         reason = explain_encoding_error(error) or str(error) or type(error).__name__
         if isinstance(error, Abort):
             # For a plugin's error, MkDocs logs the page first and the reason afterwards.
-            reason = next((each.message for each in self.errors if each.message), "")
+            reason = next((entry.message for entry in self.errors if entry.message), "")
         message = logged.message if reason in logged.message else f"{logged.message} {reason}".strip()
         where = f"docs/{self.locale}/{logged.page}" if logged.page else _find_config_file(project, self.locale).name
         return RenderError(f"the page cannot be built: {message}", where=where)
@@ -138,11 +139,11 @@ class BuildLog(logging.Handler):
 def can_capture_log() -> bool:
     """Return whether the logging setup of this process lets every warning of MkDocs reach `capture_build`."""
     names = [name for name in list(logging.root.manager.loggerDict) if name.startswith("mkdocs.")]
-    is_muted = any(
-        logger.disabled or logger.filters or logger.level > logging.WARNING or not logger.propagate
-        for logger in map(logging.getLogger, names)
-    )
-    return not (is_muted or logging.getLogger("mkdocs").disabled or logging.root.manager.disable >= logging.WARNING)
+    for name in names:
+        logger = logging.getLogger(name)
+        if logger.disabled or logger.filters or logger.level > logging.WARNING or not logger.propagate:
+            return False
+    return not logging.getLogger("mkdocs").disabled and logging.root.manager.disable < logging.WARNING
 
 
 @contextlib.contextmanager
@@ -156,15 +157,11 @@ def capture_build(project: Path, locale: str, *, is_shared: bool = False) -> Ite
     """
     # Material's notice about MkDocs 2 concerns Apiglot's maintainers, not its users.
     os.environ.setdefault("NO_MKDOCS_2_WARNING", "1")
-    log, logger, own = BuildLog(locale), logging.getLogger("mkdocs"), logging.getLogger(_OWN_LOGGER)
+    log = BuildLog(locale)
     if is_shared:
         thread = threading.current_thread()
         log.addFilter(lambda _: threading.current_thread() is thread)
-    with _BUILDING:
-        handlers, propagate, level, own_level = logger.handlers, logger.propagate, logger.level, own.level
-        logger.handlers, logger.propagate = [log], False
-        logger.setLevel(logging.WARNING)
-        own.setLevel(logging.DEBUG)
+    with _BUILDING, _redirect_logging(log):
         try:
             yield log
         except ApiglotError:
@@ -173,10 +170,26 @@ def capture_build(project: Path, locale: str, *, is_shared: bool = False) -> Ite
             if error is log.caller_error:
                 raise
             raise log.explain(error, project) from error
-        finally:
-            logger.handlers, logger.propagate = handlers, propagate
-            logger.setLevel(level)
-            own.setLevel(own_level)
+
+
+@contextlib.contextmanager
+def _redirect_logging(log: BuildLog) -> Iterator[None]:
+    """Send MkDocs' warnings, and all messages of Apiglot's plugin, to `log` alone."""
+    logger = logging.getLogger("mkdocs")
+    plugin_logger = logging.getLogger(_OWN_LOGGER)
+    handlers, propagate = logger.handlers, logger.propagate
+    level, plugin_level = logger.level, plugin_logger.level
+    logger.handlers = [log]
+    logger.propagate = False
+    logger.setLevel(logging.WARNING)
+    plugin_logger.setLevel(logging.DEBUG)
+    try:
+        yield
+    finally:
+        logger.handlers = handlers
+        logger.propagate = propagate
+        logger.setLevel(level)
+        plugin_logger.setLevel(plugin_level)
 
 
 class BuildObserver(BasePlugin[NoSettings]):

@@ -66,13 +66,14 @@ class SiteSearch:
         if index is None:
             is_status_page = page.file.src_uri == COVERAGE_PAGE and page.file.generated_by
             title = unescape(str(page.title or ""))
-            found = index_html(page.content or "", title, without=_STATISTICS if is_status_page else ())
-            found = replace(found, older="canonical" in page.meta)
+            indexed = index_html(page.content or "", title, without=_STATISTICS if is_status_page else ())
+            indexed = replace(indexed, older="canonical" in page.meta)
         else:
-            added = tuple(_index_added_sections(page, index)) if added is None else added
+            if added is None:
+                added = tuple(_index_added_sections(page, index))
             self.added_sections[page.file.src_uri] = added
-            found = replace(index.search, entries=(*index.search.entries, *added))
-        self.pages[page.url] = replace(found, url="" if page.is_homepage else page.url, src_uri=page.file.src_uri)
+            indexed = replace(index.search, entries=(*index.search.entries, *added))
+        self.pages[page.url] = replace(indexed, url="" if page.is_homepage else page.url, src_uri=page.file.src_uri)
 
     def install_worker(self, html: str) -> str:
         """Return a page that starts our search worker instead of the theme's."""
@@ -93,10 +94,12 @@ def _index_added_sections(page: Page, index: PageIndex) -> list[SearchEntry]:
     added = set(_iter_subheadings(page.toc)).difference(index.anchors, _UNINDEXED_SECTIONS)
     if not added:
         return []
-    entries = index_html(page.content or "", "").entries
-    found = (each for entry in entries if entry.anchor in added for each in (entry, *entry.children))
+    entries: list[SearchEntry] = []
+    for heading in index_html(page.content or "", "").entries:
+        if heading.anchor in added:
+            entries += (heading, *heading.children)
     indexed = set(index.anchors)
-    return [replace(entry, kind="heading", children=()) for entry in found if entry.anchor not in indexed]
+    return [replace(entry, kind="heading", children=()) for entry in entries if entry.anchor not in indexed]
 
 
 def _iter_subheadings(entries: Iterable[AnchorLink]) -> Iterator[str]:

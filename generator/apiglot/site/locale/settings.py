@@ -65,15 +65,22 @@ def configure_theme(config: MkDocsConfig, project: Path, locale: str, translate:
     built_in = bundled_path("templates", "theme").resolve()
     if built_in not in (Path(path).resolve() for path in config.theme.dirs):
         config.theme.dirs.insert(1 if config.theme.custom_dir else 0, str(built_in))
-    hidden = {f"/{each}/" for each in find_hidden_locales(project) - {locale}}
+    hidden = {f"/{code}/" for code in find_hidden_locales(project) - {locale}}
     languages = list_languages(project, config.extra.get("alternate"))
-    config.extra["alternate"] = [each for each in languages if each.get("link") not in hidden]
+    config.extra["alternate"] = [entry for entry in languages if entry.get("link") not in hidden]
     if is_right_to_left(locale) and not config.theme.get("direction"):
         config.theme["direction"] = "rtl"
+    _translate_labels(config, translate)
+
+
+def _translate_labels(config: MkDocsConfig, translate: Translator) -> None:
+    """Translate the labels that are set in mkdocs.yml: those of the colour switch and of permalinks."""
     palettes = config.theme.get("palette")
-    for palette in palettes if isinstance(palettes, list) else ():
-        if (toggle := palette.get("toggle")) and "name" in toggle:
-            toggle["name"] = translate(toggle["name"])
+    if isinstance(palettes, list):
+        for palette in palettes:
+            toggle = palette.get("toggle")
+            if toggle and "name" in toggle:
+                toggle["name"] = translate(toggle["name"])
     toc = config.mdx_configs["toc"]
     toc["permalink_title"] = translate(toc.get("permalink_title", "Link to this section"))
 
@@ -86,8 +93,12 @@ def list_languages(project: Path, configured: list[dict[str, str]] | None) -> li
     languages = load_config(project).languages if (project / FILE_NAME).is_file() else ()
     if configured is None:
         configured = [
-            {"name": language_name(each.code), "link": f"/{each.code}/", "lang": language_tag(each.code)}
-            for each in languages
+            {"name": language_name(locale.code), "link": f"/{locale.code}/", "lang": language_tag(locale.code)}
+            for locale in languages
         ]
-    names = {f"/{each.code}/": {"name": each.name} for each in languages if each.name}
-    return [each | names.get(each.get("link", ""), {}) for each in configured]
+    names_by_link = {f"/{locale.code}/": locale.name for locale in languages}
+    entries = [dict(entry) for entry in configured]
+    for entry in entries:
+        if name := names_by_link.get(entry.get("link", "")):
+            entry["name"] = name
+    return entries

@@ -15,9 +15,10 @@ def configure_versions(config: MkDocsConfig, locale: str) -> None:
 
     Both mike's plugin and Material's switcher take the last folder of the site for the version. Here it is the locale.
     """
-    version, mike = os.environ.get("MIKE_DOCS_VERSION"), config.plugins.get("mike")
+    version = os.environ.get("MIKE_DOCS_VERSION")
     if not version:
         return
+    mike = config.plugins.get("mike")
     options = mike.config if mike else {}
     if config.site_url:
         root = config.site_url.removesuffix(f"/{locale}/").rstrip("/")

@@ -58,7 +58,7 @@ def build_locale(  # noqa: PLR0913 - all but three are optional
         load_indexes: Returns the encoded indexes of the locale. Default: none, as for a site without a reference.
         options: Overrides from the command line.
         downloads: The files that pages link to. The caller writes them.
-        max_seconds: Set if the process has other work. The locale is then declined if it would probably take longer, or
+        max_seconds: Set in the caller's own process. The locale is then declined if it would probably take longer, or
             if it has hooks or other plugins, which may change the process in any way.
 
     Raises:
@@ -73,20 +73,22 @@ def build_locale(  # noqa: PLR0913 - all but three are optional
         config = load_locale_config(project, locale, site_dir, options)
         config.extra[SCHEMAS] = load_config(project).schemas
         announce_downloads(config, downloads)
-        previous = None
+
         unknown_input = find_unknown_input(config)
+        if unknown_input and is_shared:
+            raise WorkerNeededError(locale)
+        previous = None
         if not unknown_input:
-            # Otherwise another plugin may want the full list.
+            # This is safe only without other plugins, which may want the full list of the theme's files.
             skip_hidden_theme_folders(config.theme)
             if published and (inputs := list_inputs(project, locale, config)):
                 previous = PreviousBuild(project, locale, published, inputs)
-        elif is_shared:
-            raise WorkerNeededError(locale)
         load_indexes = cache(load_indexes or partial(encode_indexes, {}))
         if previous and (unchanged := previous.link_if_unchanged(site_dir, load_indexes)):
             return unchanged
         if max_seconds is not None and _estimate_seconds(config, previous) > max_seconds:
             raise WorkerNeededError(locale)
+
         plugin = get_plugin(config)
         plugin.supplied_indexes = decode_indexes(load_indexes())
         plugin.reuse = previous.pages if previous else None

@@ -11,8 +11,7 @@ from __future__ import annotations
 
 import re
 from collections.abc import Collection, Iterator, Mapping
-from itertools import chain, count
-from typing import Any
+from typing import Any, NamedTuple
 from urllib.parse import quote
 
 from msgspec import UNSET
@@ -77,46 +76,43 @@ class JsonSchemaWriter:
         self._hidden = frozenset(hidden)
         self._filter = ValueFilter(self._definitions, self._hidden, obeys_marks=False)
         self._cache: dict[str, JsonSchema] = {}
+        """The schema of each type without overrides. Kinds share these, so they must not be changed."""
         self._fields_at_paths: dict[tuple[str, Brief], JsonSchema] = {}
         self._targets = {
             name: [target for target in used_types(definition) if target in self._definitions]
             for name, definition in self._definitions.items()
         }
+        """The types that each type refers to directly."""
 
     def of(self, resource: Resource, comment: str = "") -> JsonSchema:
         """Return the schema for the manifests of a kind. `comment` is for people who read the file."""
         name = resource.definitions[0].name
         variants = _Variants()
-        root = self._variant(name, self._briefs[name].at_paths if name in self._briefs else (), variants)
+        overrides = self._briefs[name].at_paths if name in self._briefs else ()
+        root = self._variant(name, overrides, variants)
         definitions = {}
         # The queue grows during the loop, until it has every type that the kind reaches.
-        for key, inner, overrides in variants.queue:
-            definitions[key] = self._variant(inner, overrides, variants)
-        identity = (field for field in ("apiVersion", "kind") if field in root.get("properties", ()))
-        if required := sorted({*root.get("required", ()), *identity}):
-            root = root | {"required": required}
+        for variant in variants.queue:
+            definitions[variant.key] = self._variant(variant.type_name, variant.overrides, variants)
+        required = set(root.get("required", ()))
+        required.update(field for field in ("apiVersion", "kind") if field in root.get("properties", ()))
+        if required:
+            root = root | {"required": sorted(required)}
         head = {"$schema": DRAFT, "$comment": comment} if comment else {"$schema": DRAFT}
         return {**head, **root, "type": "object", "definitions": dict(sorted(definitions.items()))}
 
     def list_types(self, resource: Resource) -> list[str]:
         """Return the full names of the types in the schema of a kind."""
-        found = [resource.definitions[0].name]
-        seen = set(found)
-        for name in found:
-            found += (target for target in self._targets[name] if target not in seen)
+        names = [resource.definitions[0].name]
+        seen = set(names)
+        for name in names:  # A breadth-first search: the list grows during the loop.
+            names += (target for target in self._targets[name] if target not in seen)
             seen.update(self._targets[name])
-        return found
+        return names
 
     def _variant(self, name: str, overrides: _Overrides, variants: _Variants) -> JsonSchema:
-        """Return a type's schema with path-dependent facts applied, and queue the types that it refers to."""
+        """Return a type's schema with the overrides applied, and queue the types that it refers to."""
         definition = self._definitions[name]
-
-        def link(schema: JsonSchema, type_: Type, below: _Overrides) -> JsonSchema:
-            for target in iter_references(type_):
-                if target in self._definitions and (key := variants.add(target, below)) != target:
-                    schema = _replace_reference(schema, _pointer(target), _pointer(key))
-            return schema
-
         shared = self._definition(definition)
         # The cached schema fits unless a field differs here, or one of its references needs a variant's name.
         if not overrides and all(variants.add(target, ()) == target for target in self._targets[name]):
@@ -124,35 +120,56 @@ class JsonSchemaWriter:
         properties = {}
         for field in definition.fields:
             # The overrides, relative to this field. The empty path is the field itself.
-            below = {path[1:]: brief for path, brief in overrides if path[0] == field.name} if overrides else {}
+            below = {path[1:]: brief for path, brief in overrides if path[0] == field.name}
             brief = below.pop((), None)
             schema = self._field_at_path(definition, field, brief) if brief else shared["properties"][field.name]
-            properties[field.name] = link(schema, field.type, tuple(below.items()))
-        return link(shared, definition.type, ()) | ({"properties": properties} if properties else {})
+            properties[field.name] = self._refer_to_variants(schema, field.type, tuple(below.items()), variants)
+        result = dict(self._refer_to_variants(shared, definition.type, (), variants))
+        if properties:
+            result["properties"] = properties
+        return result
+
+    def _refer_to_variants(
+        self, schema: JsonSchema, type_: Type, overrides: _Overrides, variants: _Variants
+    ) -> JsonSchema:
+        """Return a schema whose references lead to the variants with some overrides, and queue those variants."""
+        for target in iter_references(type_):
+            if target not in self._definitions:
+                continue
+            key = variants.add(target, overrides)
+            if key != target:
+                schema = _replace_reference(schema, _pointer(target), _pointer(key))
+        return schema
 
     def _definition(self, definition: Definition) -> JsonSchema:
         """Return the schema of a type. It allows null, so that an optional field can be a plain reference."""
-        if definition.name not in self._cache:
-            brief = self._briefs.get(definition.name)
-            schema = self._value(definition.type, definition, brief.itself if brief else None, nullable=True)
-            # The API declares a string, but the server also takes `cpu: 1`.
-            if definition.name == QUANTITY:
-                schema["type"] = ["string", "number", "null"]
-            if definition.fields:
-                briefs = {each.name: each for each in brief.fields} if brief else {}
-                schema["properties"] = {
-                    field.name: self._field(definition, field, briefs.get(field.name)) for field in definition.fields
-                }
-                if definition.name not in self._open_types:
-                    schema.pop("additionalProperties", None)
-                    schema |= {"additionalProperties": False} if self._strict else _known_fields_hint(definition)
-            self._cache[definition.name] = schema
-        return self._cache[definition.name]
+        if definition.name in self._cache:
+            return self._cache[definition.name]
+        brief = self._briefs.get(definition.name)
+        schema = self._value(definition.type, definition, brief.itself if brief else None, nullable=True)
+        # The API declares a string, but the server also takes `cpu: 1`.
+        if definition.name == QUANTITY:
+            schema["type"] = ["string", "number", "null"]
+        if definition.fields:
+            field_briefs = {field.name: field for field in brief.fields} if brief else {}
+            schema["properties"] = {
+                field.name: self._field(definition, field, field_briefs.get(field.name)) for field in definition.fields
+            }
+            if definition.name not in self._open_types:
+                schema.pop("additionalProperties", None)
+                if self._strict:
+                    schema["additionalProperties"] = False
+                else:
+                    schema |= _known_fields_hint(definition)
+        self._cache[definition.name] = schema
+        return schema
 
     def _field_at_path(self, owner: Definition, field: Field, brief: Brief) -> JsonSchema:
         """Like `_field`, but cached, because every kind with a pod template overrides the same fields."""
-        if (schema := self._fields_at_paths.get((owner.name, brief))) is None:
-            schema = self._fields_at_paths[owner.name, brief] = self._field(owner, field, brief)
+        schema = self._fields_at_paths.get((owner.name, brief))
+        if schema is None:
+            schema = self._field(owner, field, brief)
+            self._fields_at_paths[owner.name, brief] = schema
         return schema
 
     def _field(self, owner: Definition, field: Field, brief: Brief | None) -> JsonSchema:
@@ -163,10 +180,11 @@ class JsonSchemaWriter:
         # The server drops a null before it validates, and then applies the default.
         nullable = not constant and (not field.required or has_default or is_go_nil)
         schema = self._value(field.type, field, brief, nullable=nullable)
+        # With a brief, `_annotate` has added the default that the page shows.
         if has_default and not brief and field.default is not UNSET:
             schema["default"] = field.default.value
         if self._hidden:
-            is_hidden = not self._hidden.isdisjoint((owner.name, f"{owner.name}.{field.name}"))
+            is_hidden = owner.name in self._hidden or f"{owner.name}.{field.name}" in self._hidden
             self._filter_defaults(schema, field.type, is_hidden=is_hidden)
         return schema | {"const": constant} if constant else schema
 
@@ -182,13 +200,14 @@ class JsonSchemaWriter:
             case Map(inner):
                 self._filter_defaults(schema["additionalProperties"], inner, is_hidden=is_hidden)
 
-    def _value(self, type_: Type, facts: Facts, brief: Brief | None, *, nullable: bool) -> JsonSchema:
-        schema = self._constrained(type_, facts, brief.values if brief else None, nullable=nullable)
+    def _value(self, type_: Type, keywords: Facts, brief: Brief | None, *, nullable: bool) -> JsonSchema:
+        schema = self._constrained(type_, keywords, brief.values if brief else None, nullable=nullable)
         return _annotate(schema, brief) if brief else schema
 
-    def _constrained(self, type_: Type, facts: Facts, meanings: EnumTable | None, *, nullable: bool) -> JsonSchema:
-        schema = self._type(type_, facts, meanings) | constraint_keywords(facts) | _enum(facts, meanings)
-        if nullable or facts.nullable:
+    def _constrained(self, type_: Type, keywords: Facts, meanings: EnumTable | None, *, nullable: bool) -> JsonSchema:
+        """Return the schema of a value without its description. `meanings` describes the values of its enum."""
+        schema = self._type(type_, keywords, meanings) | constraint_keywords(keywords) | _enum(keywords, meanings)
+        if nullable or keywords.nullable:
             _allow_null(schema)
         elif isinstance(type_, Ref) and "$ref" in schema and self._refuses_null(type_.name):
             # Every definition allows null, so the reference has to refuse it.
@@ -201,21 +220,23 @@ class JsonSchemaWriter:
     def _refuses_null(self, name: str) -> bool:
         return not is_built_in(name) and not self._definitions[name].nullable
 
-    def _type(self, type_: Type, facts: Facts = NO_FACTS, meanings: EnumTable | None = None) -> JsonSchema:
+    def _type(self, type_: Type, keywords: Facts = NO_FACTS, meanings: EnumTable | None = None) -> JsonSchema:
         schema: JsonSchema = {}
-        inner_facts = facts.items or NO_FACTS
-        default = {} if inner_facts.default is UNSET else {"default": inner_facts.default.value}
+        item_keywords = keywords.items or NO_FACTS
+        default = {} if item_keywords.default is UNSET else {"default": item_keywords.default.value}
         match type_:
             case Ref(name) if name in self._definitions:
                 schema["$ref"] = _pointer(name)
             case Array(inner):
-                items = self._constrained(inner, inner_facts, meanings, nullable=bool(default))
+                items = self._constrained(inner, item_keywords, meanings, nullable=bool(default))
                 schema = {"type": "array", "items": items | default}
             case Map(inner):
-                values = self._constrained(inner, inner_facts, meanings, nullable=True)
+                values = self._constrained(inner, item_keywords, meanings, nullable=True)
                 schema = {"type": "object", "additionalProperties": values | default}
             case Scalar(name, format_):
-                schema = {"type": name} | ({"format": format_} if format_ and is_portable_format(format_) else {})
+                schema["type"] = name
+                if format_ and is_portable_format(format_):
+                    schema["format"] = format_
             case IntOrString():
                 schema["type"] = ["integer", "string"]
             case OneOf(options):
@@ -226,20 +247,32 @@ class JsonSchemaWriter:
         return schema
 
 
+class _Variant(NamedTuple):
+    key: str
+    """Its name in `definitions`."""
+    type_name: str
+    overrides: _Overrides
+
+
 class _Variants:
-    """Names the definitions of one schema. A type whose facts differ by path gets further entries: `Name-2`."""
+    """Names the definitions of one schema. A type whose briefs differ by path gets further entries: `Name-2`."""
 
     def __init__(self) -> None:
-        self.queue: list[tuple[str, str, _Overrides]] = []
+        self.queue: list[_Variant] = []
         self._keys: dict[tuple[str, _Overrides], str] = {}
         self._taken: set[str] = set()
 
     def add(self, name: str, overrides: _Overrides) -> str:
+        """Queue a variant if it is new, and return its key. The first variant of a type gets the type's name."""
         if (name, overrides) not in self._keys:
-            key = next(each for each in chain([name], (f"{name}-{n}" for n in count(2))) if each not in self._taken)
+            key = name
+            number = 1
+            while key in self._taken:
+                number += 1
+                key = f"{name}-{number}"
             self._taken.add(key)
             self._keys[name, overrides] = key
-            self.queue.append((key, name, overrides))
+            self.queue.append(_Variant(key, name, overrides))
         return self._keys[name, overrides]
 
 
@@ -257,7 +290,7 @@ def _replace_reference(schema: Any, old: str, new: str) -> Any:
     if isinstance(schema, dict):
         return {key: _replace_reference(value, old, new) for key, value in schema.items()}
     if isinstance(schema, list):
-        return [_replace_reference(each, old, new) for each in schema]
+        return [_replace_reference(item, old, new) for item in schema]
     return new if schema == old else schema
 
 
@@ -272,14 +305,10 @@ def _allow_null(schema: JsonSchema) -> None:
 
 def _annotate(schema: JsonSchema, brief: Brief) -> JsonSchema:
     """Add the hover text, the default and the deprecation flag."""
-    heading = SEPARATOR.join(filter(None, (f"`{brief.type_label}`" if brief.type else "", *brief.marks)))
-    # Editors list the values of an enum themselves.
-    blocks = (*(brief.text if "enum" in schema else brief.described), *brief.more)
-    link = markdown.link(f"{brief.name} ↗", brief.address) if "://" in brief.address else ""
     texts: JsonSchema = {}
     if description := "\n".join(plain_lines(brief.described)):
         texts["description"] = description
-    if hover := "\n\n".join(filter(None, (heading, _BLOCK_SEPARATOR.sub("", markdown.blocks(blocks)), link))):
+    if hover := _format_hover(brief, has_enum="enum" in schema):
         texts["markdownDescription"] = hover
     # Of several schemas for one value, an editor shows the text of the innermost.
     for part in (*schema.get("allOf", ()), *schema.get("anyOf", ())):
@@ -287,15 +316,29 @@ def _annotate(schema: JsonSchema, brief: Brief) -> JsonSchema:
             part.update(texts)
     if default := brief.default:
         schema["default"] = default.value
-    return texts | schema | ({"deprecated": True} if brief.deprecated else {})
+    annotated = texts | schema
+    if brief.deprecated:
+        annotated["deprecated"] = True
+    return annotated
 
 
-def _enum(facts: Facts, meanings: EnumTable | None) -> JsonSchema:
-    if not facts.enum:
+def _format_hover(brief: Brief, *, has_enum: bool) -> str:
+    """Return the Markdown that an editor shows: the type and badges, the description, and a link to the page."""
+    type_label = f"`{brief.type_label}`" if brief.type else ""
+    heading = SEPARATOR.join(filter(None, (type_label, *brief.marks)))
+    # Editors list the values of an enum themselves.
+    description = brief.text if has_enum else brief.described
+    body = _BLOCK_SEPARATOR.sub("", markdown.blocks((*description, *brief.more)))
+    link = markdown.link(f"{brief.name} ↗", brief.address) if "://" in brief.address else ""
+    return "\n\n".join(filter(None, (heading, body, link)))
+
+
+def _enum(keywords: Facts, meanings: EnumTable | None) -> JsonSchema:
+    if not keywords.enum:
         return {}
-    schema: JsonSchema = {"enum": [value.value for value in facts.enum]}
+    schema: JsonSchema = {"enum": [value.value for value in keywords.enum]}
     by_value = {value.value: value.text for value in meanings.values} if meanings else {}
-    texts = [by_value.get(format_value(value), "") for value in facts.enum]
+    texts = [by_value.get(format_value(value), "") for value in keywords.enum]
     if any(texts):
         schema["enumDescriptions"] = list(map(as_typed, texts))
         schema["markdownEnumDescriptions"] = list(map(markdown.inline, texts))
@@ -327,7 +370,7 @@ def dispatch_schema(paths: Mapping[GroupVersionKind, str]) -> JsonSchema:
     versions = dict.fromkeys(gvk.api_version for gvk in paths)
     return {
         "$schema": DRAFT,
-        "properties": {"apiVersion": {"defaultSnippets": [{"label": each, "body": each} for each in versions]}},
+        "properties": {"apiVersion": {"defaultSnippets": [{"label": name, "body": name} for name in versions]}},
         "allOf": [
             {"if": {"not": {"required": ["apiVersion"]}}, "then": {"defaultSnippets": snippets}},
             *({"if": _matches_kind(gvk), "then": {"$ref": quote(path)}} for gvk, path in paths.items()),

@@ -53,58 +53,63 @@ def defaulted_fields(owner: Definition) -> set[str]:
     return defaulted
 
 
-def constraint_keywords(facts: Facts) -> JsonSchema:
+def constraint_keywords(keywords: Facts) -> JsonSchema:
     """Return the keywords for everything but a value's type, enum and default."""
-    schema = dict(_simple_keywords(facts))
-    fields, defaulted = {}, set()
-    if isinstance(facts, Definition):
-        fields, defaulted = {field.name: field for field in facts.fields}, defaulted_fields(facts)
+    schema = dict(_simple_keywords(keywords))
+    fields: dict[str, Field] = {}
+    defaulted: set[str] = set()
+    if isinstance(keywords, Definition):
+        fields = {field.name: field for field in keywords.fields}
+        defaulted = defaulted_fields(keywords)
         required = [name for name, field in fields.items() if field.required and name not in defaulted]
         if required:
             schema["required"] = required
-        if facts.min_properties:
-            schema["minProperties"] = max(facts.min_properties - len(defaulted), 0)
-    if facts.required_sets or facts.other_rules:
-        raw = (rule.value for rule in facts.other_rules if is_draft_7(rule) and _is_portable(rule.value))
-        if combined := [_relax_required(rule, fields, defaulted) for rule in (*_required_sets(facts), *raw)]:
+        if keywords.min_properties:
+            schema["minProperties"] = max(keywords.min_properties - len(defaulted), 0)
+    if keywords.required_sets or keywords.other_rules:
+        raw = (rule.value for rule in keywords.other_rules if is_draft_7(rule) and _is_portable(rule.value))
+        combined = [_relax_required(rule, fields, defaulted) for rule in (*_required_sets(keywords), *raw)]
+        if combined:
             # Null satisfies every `required`, and so would fail a `oneOf` or `not` of those.
             schema |= {"if": NOT_NULL, "then": {"allOf": combined}}
     return schema
 
 
-def _simple_keywords(facts: Facts) -> Iterator[tuple[str, Any]]:
-    if facts.minimum is not None:
-        yield ("exclusiveMinimum" if facts.exclusive_minimum else "minimum"), facts.minimum
-    if facts.maximum is not None:
-        yield ("exclusiveMaximum" if facts.exclusive_maximum else "maximum"), facts.maximum
+def _simple_keywords(keywords: Facts) -> Iterator[tuple[str, Any]]:
+    if keywords.minimum is not None:
+        yield ("exclusiveMinimum" if keywords.exclusive_minimum else "minimum"), keywords.minimum
+    if keywords.maximum is not None:
+        yield ("exclusiveMaximum" if keywords.exclusive_maximum else "maximum"), keywords.maximum
     for name, keyword in _KEYWORDS.items():
-        if (value := getattr(facts, name)) is not None:
+        if (value := getattr(keywords, name)) is not None:
             yield keyword, value
-    if facts.unique_items:
+    if keywords.unique_items:
         yield "uniqueItems", True
-    if facts.pattern and (pattern := translate_pattern(facts.pattern)):
+    if keywords.pattern and (pattern := translate_pattern(keywords.pattern)):
         yield "pattern", pattern
-    if facts.validations:
-        yield rules.KEYWORD, [{"rule": each.rule, "message": each.message} for each in facts.validations]
+    if keywords.validations:
+        yield rules.KEYWORD, [{"rule": check.rule, "message": check.message} for check in keywords.validations]
 
 
-def _required_sets(facts: Facts) -> Iterator[JsonSchema]:
+def _required_sets(keywords: Facts) -> Iterator[JsonSchema]:
     """Yield the rules such as "exactly one of these fields". "At most one" forbids every pair."""
-    for choice in facts.required_sets:
+    for choice in keywords.required_sets:
         sets = [{"required": list(member)} for member in choice.members]
         pairs = [{"required": sorted({*one, *other})} for one, other in combinations(choice.members, 2)]
         if choice.rule == "exactly-one":
             yield {"oneOf": sets}
         elif choice.rule == "at-least-one":
             yield {"anyOf": sets}
-        elif forbidden := sets if choice.rule == "none" else pairs:
-            yield {"not": {"anyOf": forbidden}}
+        else:
+            forbidden = sets if choice.rule == "none" else pairs
+            if forbidden:
+                yield {"not": {"anyOf": forbidden}}
 
 
 def _relax_required(rule: Any, fields: Mapping[str, Field], defaulted: set[str]) -> Any:
     """Rewrite `required` in a rule so that a field with a default counts as set, and a null one as unset."""
     if isinstance(rule, list):
-        return [_relax_required(each, fields, defaulted) for each in rule]
+        return [_relax_required(branch, fields, defaulted) for branch in rule]
     if not isinstance(rule, dict):
         return rule
     branches = [key for key in ("allOf", "anyOf", "oneOf", "not") if key in rule]

@@ -10,9 +10,13 @@ import re
 from functools import lru_cache
 
 _ESCAPE = r"\\(?:x[0-9a-fA-F]{2}|.)"
-# An escape, a class `[^a-z]`, a count `{1,3}`, an opening `(?P<name>`, a repeated anchor `^*`, or any character.
 _TOKEN = re.compile(
-    rf"{_ESCAPE}|\[\^?+\]?+(?>(?:\\.|[^\]\\])*)\]?|\{{\d+(?:,\d*)?\}}|\(\?(?:[:=!]|<[=!]|P?<\w+>)?|[$^][*+?]|.",
+    rf"{_ESCAPE}"  # `\d` or `\x41`
+    r"|\[\^?+\]?+(?>(?:\\.|[^\]\\])*)\]?"  # A class, `[^a-z]`, whose first member can be `]`. It may be unclosed.
+    r"|\{\d+(?:,\d*)?\}"  # A count: `{1,3}`
+    r"|\(\?(?:[:=!]|<[=!]|P?<\w+>)?"  # The opening of a special group: `(?:`, `(?<=` or `(?P<name>`
+    r"|[$^][*+?]"  # A repeated anchor: `^*`
+    r"|.",
     re.DOTALL,
 )
 # Inside a class: a shorthand such as `\d`, a character, or a range such as `a-z`.
@@ -63,8 +67,12 @@ def _translate_class(token: str) -> str:
         # A hyphen at either end is literal in every dialect.
         if low == "-" and not high and index in {0, len(members) - 1}:
             parts.append(low)
+        elif shorthand:
+            parts.append(shorthand)
+        elif high:
+            parts.append(f"{_class_character(low)}-{_class_character(high)}")
         else:
-            parts.append(shorthand or "-".join(map(_class_character, filter(None, (low, high)))))
+            parts.append(_class_character(low))
     return f"{opening}{''.join(parts)}]"
 
 
