@@ -5,8 +5,6 @@ from __future__ import annotations
 import os
 import re
 import tempfile
-from collections import defaultdict
-from collections.abc import Iterable, Iterator
 from pathlib import Path
 from typing import NamedTuple
 
@@ -17,10 +15,16 @@ _OPENING = re.compile(rb"^<{7,}(?: .*)?\r?$", re.MULTILINE)
 """The attribute `conflict-marker-size` makes markers longer."""
 # A whole line: `<<<<<<< HEAD`, `||||||| base`, `=======` or `>>>>>>> topic`.
 _MARKER = re.compile(rb"(<{7,}|\|{7,}|={7,}|>{7,})(?: .*)?\s*")
+_SECTION_AFTER_MARKER = {b"<": "ours", b"|": "base", b"=": "theirs", b">": "common"}
 _REGULAR_FILE = b"100"
 """The start of the modes 100644 and 100755. Links and submodules have others."""
 _UNDO_TAG = b"U"
 """How `ls-files -t` marks the versions of a conflict that has since been staged."""
+_BASE, _OURS, _THEIRS = 1, 2, 3
+"""The stages under which git's index has the versions of a conflict."""
+
+_StagesByPath = dict[str, dict[int, str]]
+"""For each file, the id of the blob in each stage."""
 
 
 class Conflict(NamedTuple):
@@ -61,26 +65,40 @@ def find_conflicts(folder: Path, *, with_resolved: bool = False) -> list[Conflic
     depth = _find_depth(folder)
     if depth is None:
         return []
-    listing = read_git_output(
-        folder, "ls-files", "-z", "-t", "--unmerged", "--resolve-undo", "--", "../" * depth or "."
-    )
-    unmerged: defaultdict[str, dict[int, str]] = defaultdict(dict)
-    staged: defaultdict[str, dict[int, str]] = defaultdict(dict)
-    for line in filter(None, listing.split(b"\0")):
-        # Each line is `TAG MODE BLOB STAGE`, a tab and the path. Stage 1 is the base, 2 is ours, and 3 is theirs.
-        facts, _, name = line.partition(b"\t")
-        tag, mode, blob, stage = facts.split()
-        if mode.startswith(_REGULAR_FILE):
-            (staged if tag == _UNDO_TAG else unmerged)[os.fsdecode(name)][int(stage)] = blob.decode()
-
-    conflicts = []
+    unmerged, staged = _list_stages(folder, "../" * depth or ".")
     stages_by_path = staged | unmerged
-    contents = dict(_read_unresolved(folder, stages_by_path, stages_by_path if with_resolved else unmerged))
-    blobs = read_blobs(folder, [blob for path in contents for blob in stages_by_path[path].values()])
+    contents = {}
+    blob_ids: list[str] = []
+    for path, stages in stages_by_path.items():
+        content = read_if_present(folder / path)
+        if content is None:
+            continue
+        if with_resolved or path in unmerged or find_marker_line(content):
+            contents[path] = content
+            blob_ids += stages.values()
+
+    blobs = read_blobs(folder, blob_ids)
+    conflicts = []
     for path, content in sorted(contents.items()):
-        base, ours, theirs = (blobs.get(stages_by_path[path].get(stage, "")) for stage in (1, 2, 3))
-        conflicts.append(Conflict(path, base, ours, theirs, content))
+        versions = {stage: blobs.get(blob_id) for stage, blob_id in stages_by_path[path].items()}
+        conflicts.append(Conflict(path, versions.get(_BASE), versions.get(_OURS), versions.get(_THEIRS), content))
     return conflicts
+
+
+def _list_stages(folder: Path, top: str) -> tuple[_StagesByPath, _StagesByPath]:
+    """Return the versions of the unmerged files below `top`, and those of the conflicts that were staged since."""
+    listing = read_git_output(folder, "ls-files", "-z", "-t", "--unmerged", "--resolve-undo", "--", top)
+    unmerged: _StagesByPath = {}
+    staged: _StagesByPath = {}
+    for line in filter(None, listing.split(b"\0")):
+        # Each line is `TAG MODE BLOB STAGE`, a tab and the path.
+        columns, _, name = line.partition(b"\t")
+        tag, mode, blob_id, stage = columns.split()
+        if mode.startswith(_REGULAR_FILE):
+            files = staged if tag == _UNDO_TAG else unmerged
+            stages = files.setdefault(os.fsdecode(name), {})
+            stages[int(stage)] = blob_id.decode()
+    return unmerged, staged
 
 
 def _find_depth(folder: Path) -> int | None:
@@ -90,14 +108,6 @@ def _find_depth(folder: Path) -> int | None:
         if os.path.lexists(ancestor / ".git"):
             return depth
     return None
-
-
-def _read_unresolved(folder: Path, paths: Iterable[str], unmerged: Iterable[str]) -> Iterator[tuple[str, bytes]]:
-    unmerged = set(unmerged)
-    for path in paths:
-        content = read_if_present(folder / path)
-        if content is not None and (path in unmerged or find_marker_line(content)):
-            yield path, content
 
 
 def find_marker_line(content: bytes) -> int:
@@ -111,20 +121,21 @@ def split_sides(content: bytes) -> tuple[bytes, bytes]:
     if b"<<<<<<<" not in content or b">>>>>>>" not in content:
         return content, content
     ours, theirs = [], []
-    # `section` is the character of the last marker, or empty outside a conflict. All markers of one conflict have the
-    # same size, so a `=========` of another size is content.
-    section, size = b"", 0
+    section = "common"
+    # All markers of one conflict have the same size, so a `=========` of another size is content.
+    marker_size = 0
     for line in content.splitlines(keepends=True):
         match = _MARKER.fullmatch(line)
         marker = match[1] if match else b""
-        if not section and marker.startswith(b"<"):
-            section, size = b"<", len(marker)
-        elif section and len(marker) == size:
-            section = b"" if marker.startswith(b">") else marker[:1]
+        if section == "common" and marker.startswith(b"<"):
+            section = "ours"
+            marker_size = len(marker)
+        elif section != "common" and len(marker) == marker_size:
+            section = _SECTION_AFTER_MARKER[marker[:1]]
         else:
-            if section in {b"", b"<"}:
+            if section in {"common", "ours"}:
                 ours.append(line)
-            if section in {b"", b"="}:
+            if section in {"common", "theirs"}:
                 theirs.append(line)
     return b"".join(ours), b"".join(theirs)
 

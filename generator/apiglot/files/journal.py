@@ -74,16 +74,17 @@ class Journal:
 
     def write(self, target: Path, content: bytes, verify: Callable[[], object]) -> None:
         """Create or replace a file atomically. `verify` runs at the last moment, and may raise to prevent it."""
-        with _naming(target):
-            backup = self._announce(target, _digest(content))
+        with _locate_errors_at(target):
+            backup = self._log_change(target, _digest(content))
             with _replacing(target, content):
                 _keep_version(target, backup)
                 verify()
 
     def remove(self, target: Path, verify: Callable[[], object]) -> None:
         """Remove a file, unless `verify` raises."""
-        with _naming(target):
-            _keep_version(target, self._announce(target, ""))
+        with _locate_errors_at(target):
+            backup = self._log_change(target, digest="")
+            _keep_version(target, backup)
             verify()
             target.unlink(missing_ok=True)
 
@@ -91,17 +92,25 @@ class Journal:
     def keep_translations_visible(self, targets: Iterable[Path]) -> Iterator[None]:
         """Keep copies of the PO files among the targets while a block changes them. After an error, call `undo`."""
         catalogs = [target for target in targets if target.suffix == ".po"]
-        copies = []
         # A single PO file is replaced atomically, and needs no copy.
-        for catalog in catalogs if len(catalogs) > 1 else ():
-            if catalog.is_file() and not (copy := _name_copy(catalog, catalog)).exists():
-                with _naming(catalog):
-                    self._log(_Step(action="copy", path=self._name(copy)))
-                    _keep_version(catalog, copy)
-                copies.append(copy)
+        copies = self._copy_catalogs(catalogs) if len(catalogs) > 1 else []
         yield
         for copy in copies:
             copy.unlink(missing_ok=True)
+
+    def _copy_catalogs(self, catalogs: Iterable[Path]) -> list[Path]:
+        """Put a copy beside each PO file that exists, and return the copies that are new."""
+        copies = []
+        for catalog in catalogs:
+            if not catalog.is_file():
+                continue
+            copy = _name_copy(catalog, catalog)
+            if not copy.exists():
+                with _locate_errors_at(catalog):
+                    self._log(_Step(action="copy", path=self._name(copy)))
+                    _keep_version(catalog, copy)
+                copies.append(copy)
+        return copies
 
     def undo(self, start: int = 0) -> list[str]:
         """Restore the files as they were before step `start`, except those that were changed or committed since.
@@ -116,14 +125,19 @@ class Journal:
             # The indexes of each file's steps. The backup of the first one is the version to restore.
             history: dict[str, list[int]] = {}
             copies = set()
-            for index, step in list(enumerate(self._steps))[start:]:
+            for index, step in enumerate(self._steps[start:], start):
                 if step.action == "copy":
                     copies.add(self._locate(step.path))
                 else:
                     history.setdefault(step.path, []).append(index)
 
             # Undoing also moves translations between PO files, so it needs the same copies as writing.
-            originals = {path: self._show_original(path, indexes[0]) for path, indexes in history.items()}
+            originals = {}
+            for path, indexes in history.items():
+                if original := self._copy_old_catalog(path, indexes[0]):
+                    originals[path] = original
+                    copies.add(original)
+
             # The copy of an old version stays if that version is neither restored nor in git.
             needed = set()
             for path, indexes in reversed(history.items()):
@@ -131,9 +145,9 @@ class Journal:
                     is_safe = self._was_committed(path, indexes[0])
                 else:
                     is_safe = self._restore(path, indexes)
-                if not is_safe and (original := originals[path]):
-                    needed.add(original)
-            for copy in copies.union(filter(None, originals.values())) - needed - self.committed:
+                if not is_safe and path in originals:
+                    needed.add(originals[path])
+            for copy in copies - needed - self.committed:
                 _remove_copy(copy)
             self._remove_new_folders(start)
             self._forget(start)
@@ -194,7 +208,7 @@ class Journal:
         # Git does not store the times of files, so the header of a log that came with a checkout does not match.
         return f"apiglot journal {_FORMAT} {(self._folder / _STAMP).stat().st_mtime_ns}\n".encode()
 
-    def _announce(self, target: Path, digest: str) -> Path:
+    def _log_change(self, target: Path, digest: str) -> Path:
         """Log a change, and return the place for the file's old version."""
         new_folders = next(count for count, folder in enumerate(target.parents) if folder.is_dir())
         action: Literal["add", "replace"] = "replace" if target.is_file() else "add"
@@ -203,16 +217,20 @@ class Journal:
 
     def _log(self, step: _Step) -> None:
         if not self._steps:
-            self.discard()
-            self._folder.mkdir()
-            (self._folder / _STAMP).touch()
-            if self._folder.name == PROJECT_JOURNAL:
-                (self._folder / _HEAD).write_text(read_head(self._root), encoding="ascii")
-            (self._folder / _LOG).write_bytes(self._format_header())
+            self._create_log()
         with (self._folder / _LOG).open("ab") as log:
             self._offsets.append(log.tell())
             self._steps.append(step)
             log.write(msgspec.json.encode(step) + b"\n")
+
+    def _create_log(self) -> None:
+        self.discard()
+        self._folder.mkdir()
+        (self._folder / _STAMP).touch()
+        # Only the project's journal is loaded by a later command, which asks what was committed meanwhile.
+        if self._folder.name == PROJECT_JOURNAL:
+            (self._folder / _HEAD).write_text(read_head(self._root), encoding="ascii")
+        (self._folder / _LOG).write_bytes(self._format_header())
 
     def _remove_new_folders(self, start: int) -> None:
         for step in reversed(self._steps[start:]):
@@ -228,7 +246,7 @@ class Journal:
             self._locate_backup(index).unlink(missing_ok=True)
         del self._steps[start:], self._offsets[start:]
 
-    def _show_original(self, path: str, index: int) -> Path | None:
+    def _copy_old_catalog(self, path: str, index: int) -> Path | None:
         """Put the old version of a PO file beside it, and return that copy."""
         target, backup = self._locate(path), self._locate_backup(index)
         if target.suffix != ".po" or not backup.is_file():
@@ -243,22 +261,24 @@ class Journal:
 
     def _restore(self, path: str, indexes: Sequence[int]) -> bool:
         """Undo the steps of one file. Return False if someone else has changed it since."""
-        target, first, backup = self._locate(path), self._steps[indexes[0]], self._locate_backup(indexes[0])
+        target = self._locate(path)
+        first_step = self._steps[indexes[0]]
+        backup = self._locate_backup(indexes[0])
         _remove_file(_name_temporary(target))
         current = _digest_file(target)
-        is_own = any(self._steps[index].digest == current for index in indexes)
-        if first.action == "add":
-            if is_own:
+        is_as_written = any(self._steps[index].digest == current for index in indexes)
+        if first_step.action == "add":
+            if is_as_written:
                 _remove_file(target)
             return True
 
         # Without a backup, the file was never replaced, or is restored already.
         if not backup.is_file() or current == _digest_file(backup):
             return True
-        if is_own:
+        if is_as_written:
             target.parent.mkdir(parents=True, exist_ok=True)
             _move_back(backup, target)
-        return is_own
+        return is_as_written
 
     def _locate_backup(self, index: int) -> Path:
         return self._folder / str(index)
@@ -287,6 +307,7 @@ def is_catalog_copy(name: str) -> bool:
 
 
 def _name_copy(catalog: Path, version: Path) -> Path:
+    """Return `apps.before-1a2b3c4d.po` for `apps.po`. The digest is that of the file `version`."""
     return catalog.with_name(f"{catalog.stem}.before-{_digest_file(version)[:8]}.po")
 
 
@@ -302,7 +323,8 @@ def _remove_file(path: Path) -> None:
 def _remove_copy(copy: Path) -> None:
     """Remove the copy of a PO file, unless someone has written something into it that the file lacks."""
     _remove_file(_name_temporary(copy))
-    catalog = copy.with_name(f"{copy.name.rpartition('.before-')[0]}.po")
+    stem, _, _ = copy.name.rpartition(".before-")
+    catalog = copy.with_name(f"{stem}.po")
     # The name of a copy has the digest of its content, so it still fits unless the copy was edited.
     if _name_copy(catalog, copy) == copy or _digest_file(copy) == _digest_file(catalog):
         _remove_file(copy)
@@ -330,7 +352,7 @@ def _move_back(backup: Path, target: Path) -> None:
 
 
 @contextlib.contextmanager
-def _naming(target: Path) -> Iterator[None]:
+def _locate_errors_at(target: Path) -> Iterator[None]:
     """Let an error name the file that was to change, instead of no file or one of the journal."""
     try:
         yield

@@ -61,12 +61,14 @@ def _undo_killed_command(project: Path) -> tuple[str, ...]:
     journal = Journal(project)
     try:
         journal.load()
-        changes = "uncommitted changes" if journal.committed else "changes"
-        notices = [f"warning: an earlier command was killed, and its {changes} are now undone"] if len(journal) else []
-        notices += [
-            f"warning: {copy} is the old version of a file that was edited since; `apiglot sync` merges the two"
-            for copy in journal.undo()
-        ]
+        notices = []
+        if len(journal) > 0:
+            changes = "uncommitted changes" if journal.committed else "changes"
+            notices.append(f"warning: an earlier command was killed, and its {changes} are now undone")
+        for copy in journal.undo():
+            notices.append(
+                f"warning: {copy} is the old version of a file that was edited since; `apiglot sync` merges the two"
+            )
         journal.discard()
     except OSError as error:
         raise convert_os_error(error, project) from None

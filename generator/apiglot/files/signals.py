@@ -48,5 +48,6 @@ def _handling(numbers: Iterable[int], handler: Callable[[int, FrameType | None],
     with contextlib.ExitStack() as stack:
         if threading.current_thread() is threading.main_thread():
             for number in numbers:
-                stack.callback(signal.signal, number, signal.signal(number, handler))
+                previous_handler = signal.signal(number, handler)
+                stack.callback(signal.signal, number, previous_handler)
         yield

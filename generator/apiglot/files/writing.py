@@ -52,7 +52,9 @@ def apply_plan(plan: Plan, root: Path, folder: str = "", *, project: Path | None
             # A new project does not have it yet.
             top.mkdir(parents=True, exist_ok=True)
     except OSError as error:
-        raise convert_os_error(error, Path(os.path.realpath(root)) if folder else top.parent) from None
+        # The message names the folder relative to one above it.
+        above = Path(os.path.realpath(root)) if folder else top.parent
+        raise convert_os_error(error, above) from None
     with locate_errors_in(folder):
         _check_targets(plan, top)
         plan = require_proof(plan, top)

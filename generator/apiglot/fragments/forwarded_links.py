@@ -28,7 +28,9 @@ def accept_forwarded_links(files: Files, parents: Mapping[str, str]) -> None:
 
     for page in pages.values():
         for target, links in (page.links_to_anchors or {}).items():
-            for anchor in list(links) if target.src_uri in subpages else ():
+            if target.src_uri not in subpages:
+                continue
+            for anchor in list(links):
                 if _is_forwarded(anchor, pages[target.src_uri], subpages[target.src_uri]):
                     del links[anchor]
 

@@ -29,10 +29,12 @@ def batch_sections(html: str, env: jinja2.Environment) -> str:
     if not bounds or bounds[-1] - bounds[0] < LONG_PAGE:
         return html
     assert env.loader is not None
-    script = shorten_script(env.loader.get_source(env, BATCH_SCRIPT)[0])
+    source, _, _ = env.loader.get_source(env, BATCH_SCRIPT)
+    script = shorten_script(source)
     batches = "".join(f'<div class="batch">{html[start:end]}</div>' for start, end in pairwise(bounds))
     batches = _HIGHLIGHTED_PUNCTUATION.sub(r"\1", batches)
-    return f"{html[: bounds[0]]}<script>{script}</script>{batches}{html[bounds[-1] :]}"
+    before, after = html[: bounds[0]], html[bounds[-1] :]
+    return f"{before}<script>{script}</script>{batches}{after}"
 
 
 def shorten_script(source: str) -> str:
@@ -45,8 +47,10 @@ def _find_bounds(html: str) -> list[int]:
     bounds: list[int] = []
     depth = 0
     for tag in _TAG.finditer(html):
-        if not tag["heading"]:
-            depth += -1 if tag["end"] else 1
+        if tag["end"]:
+            depth -= 1
+        elif not tag["heading"]:
+            depth += 1
         elif depth == 0 and (not bounds or tag.start() - bounds[-1] > _BATCH_SIZE):
             bounds.append(tag.start())
         # This end tag closes the element in which the HTML began.

@@ -1,4 +1,4 @@
-"""Add a page's translation notices, the marks on its English text, and its "Translate" links.
+"""Add a page's translation notices, the marks on its untranslated text, and its "Translate" links.
 
 They are added at build time because they contain percentages and PO line numbers: in the committed Markdown, one edit
 of a catalog would change hundreds of pages. The Markdown marks each untranslated text with its message id instead.
@@ -28,9 +28,13 @@ _MESSAGE_ATTRIBUTE = re.compile(rf' {MESSAGE}="[0-9a-f]+"(?=[^<>]*>)')
 _NESTED_BLOCKS = ("p", "ul", "ol", "dl", "div", "pre", "table", "details", "blockquote")
 _HEADINGS = ("h1", "h2", "h3", "h4")
 _MORE_DESCRIPTION = re.compile(
-    r'\s*<(?:p\b(?![^<>]* class="(?!english|draft))|[uo]l\b|[^<>]*(?:continued-text|highlight))'
+    r"\s*<(?:"
+    r'p\b(?![^<>]* class="(?!english|draft))'  # A paragraph without a class, or with one of these two.
+    r"|[uo]l\b"
+    r"|[^<>]*(?:continued-text|highlight)"  # The collapsed rest of the text, or a code block.
+    r")"
 )
-"""An element that continues a description: an ordinary `<p>`, a `<ul>`, a collapsed rest, or a code block."""
+"""The start of an element that continues a description."""
 _PROPERTIES_OR_SECTION = re.compile(r"\s*<(?:dl|h2)\b")
 """The `<dl>` of a page's properties, or the `<h2>` of a section. Either ends the description."""
 _COMPLETE = 100
@@ -65,7 +69,7 @@ class Notices:
         if (links or needs_marks) and f" {MESSAGE}=" in html:
             root: Any = lxml.html.document_fromstring(f"<body>{html}").find("body")
             if needs_marks:
-                _mark_english(root)
+                _mark_source_texts(root)
             self._add_links(root, links)
             html = str(lxml.html.tostring(root, encoding="unicode")).removeprefix("<body>").removesuffix("</body>")
         if coverage is not None:
@@ -77,25 +81,38 @@ class Notices:
         return _format_notice([escape(self._translate(theme_strings.MODEL_WRITTEN))])
 
     def _add_notices(self, html: str, coverage: PageCoverage, guide_url: str) -> str:
-        """Add a notice about the page's own descriptions below its introduction, and one about shared texts at its end.
+        top, bottom = self._compose_notices(coverage, guide_url)
+        if top:
+            position = _find_notice_position(html)
+            html = f"{html[:position]}\n{top}{html[position:]}"
+        return f"{html}{bottom}\n" if bottom else html
 
-        Minor remarks and links go to `top or bottom`: they join a notice at the top, but never start one.
+    def _compose_notices(self, coverage: PageCoverage, guide_url: str) -> tuple[str, str]:
+        """Return the notices for the top and the bottom of a page, either of which can be empty.
+
+        The first is about the page's own descriptions, and the second about the texts that it shares with other pages.
         """
-        top, bottom = list(self._describe_coverage(coverage)), list[str]()
-        if coverage.built_in:
-            (top if coverage.built_in == "own" else bottom).append(escape(self._translate(theme_strings.MODEL_WRITTEN)))
+        top = list(self._describe_coverage(coverage))
+        bottom: list[str] = []
+        if coverage.built_in == "own":
+            top.append(escape(self._translate(theme_strings.MODEL_WRITTEN)))
+        elif coverage.built_in:
+            bottom.append(escape(self._translate(theme_strings.MODEL_WRITTEN)))
+
+        # Minor remarks and links join a notice at the top, but never start one.
+        main = top or bottom
         if coverage.has_draft_labels:
-            (top or bottom).append(escape(self._translate(theme_strings.DRAFT_LABELS)))
-        if coverage.built_in or coverage.draft_percent or coverage.has_draft_labels:
-            is_below = coverage.built_in == "shared" and not coverage.draft_percent
-            notice = bottom if is_below else top or bottom
-            notice.append(self._format_link(guide_url, theme_strings.HOW_TO_REVIEW))
-        notice, link = top or bottom, self._format_link(coverage.url, _choose_link_label(coverage))
-        # Two links in a row would read as one.
-        notice.append(f"· {link}" if link and notice and notice[-1].endswith("</a>") else link)
-        position = _find_notice_position(html)
-        above, below = _format_notice(top), _format_notice(bottom)
-        return "".join((html[:position], above and f"\n{above}", html[position:], below and f"{below}\n"))
+            main.append(escape(self._translate(theme_strings.DRAFT_LABELS)))
+        # The link to the guide follows the remark about unreviewed descriptions.
+        if coverage.built_in == "shared" and not coverage.draft_percent:
+            bottom.append(self._format_link(guide_url, theme_strings.HOW_TO_REVIEW))
+        elif coverage.built_in or coverage.draft_percent or coverage.has_draft_labels:
+            main.append(self._format_link(guide_url, theme_strings.HOW_TO_REVIEW))
+        if link := self._format_link(coverage.url, _choose_link_label(coverage)):
+            # Two links in a row would read as one.
+            follows_link = main and main[-1].endswith("</a>")
+            main.append(f"· {link}" if follows_link else link)
+        return _format_notice(top), _format_notice(bottom)
 
     def _describe_coverage(self, coverage: PageCoverage) -> Iterator[str]:
         texts = [theme_strings.PAGE_DRAFTS] if coverage.draft_percent else []
@@ -149,15 +166,24 @@ class Notices:
 def _find_notice_position(html: str) -> int:
     """Return the end of the description that starts with the summary; without a summary, that of the title."""
     summary = html.find('<p class="summary')
-    start, end_tag = (summary, "</p>") if summary >= 0 else (0, "</h1>")
-    position = found + len(end_tag) if (found := html.find(end_tag, start)) >= 0 else 0
-    if summary < 0 or not _MORE_DESCRIPTION.match(html, position):
-        return position
-    following = _PROPERTIES_OR_SECTION.search(html, position)
-    skipped = html[position : following.start()] if following else ""
+    if summary < 0:
+        return _find_end(html, "</h1>", 0)
+    summary_end = _find_end(html, "</p>", summary)
+    if not _MORE_DESCRIPTION.match(html, summary_end):
+        return summary_end
+    following = _PROPERTIES_OR_SECTION.search(html, summary_end)
+    if not following:
+        return summary_end
+    skipped = html[summary_end : following.start()]
     # With unbalanced tags, that position is inside a container, where the notice could be collapsed.
     is_nested = any(skipped.count(f"<{tag}") != skipped.count(f"</{tag}>") for tag in ("details", "div"))
-    return position if is_nested else position + len(skipped)
+    return summary_end if is_nested else following.start()
+
+
+def _find_end(html: str, end_tag: str, start: int) -> int:
+    """Return the position after the next end tag, or the start of the page if there is none."""
+    position = html.find(end_tag, start)
+    return position + len(end_tag) if position >= 0 else 0
 
 
 def _choose_link_label(coverage: PageCoverage) -> str:
@@ -171,35 +197,45 @@ def _format_notice(parts: list[str]) -> str:
     return f'<p class="notice">{text}</p>' if text else ""
 
 
-def _mark_english(root: Any) -> None:
-    """Give a class to the first English text of each field, parameter or introduction of a section."""
+def _mark_source_texts(root: Any) -> None:
+    """Give a class to the first untranslated text of each field, parameter or introduction of a section."""
     marked = set()
     section = root
-    # The English title of a link does not make its text English.
+    # A link to a page in another language has `lang` too, but does not make the text around it untranslated.
     for element in root.xpath(".//*[@lang][not(self::a)] | .//h1 | .//h2 | .//h3 | .//h4"):
         if element.get("lang") is None:
             section = element
             continue
-        # The descriptions of enum values are definitions inside that of their field.
-        entries = [each for each in (element, *element.iterancestors("dd")) if each.tag == "dd"]
-        owner = entries[-1] if entries else next(element.iterancestors("tr", "details"), section)
+        owner = _find_owner(element, section)
         if owner not in marked and element.tag not in _HEADINGS:
             marked.add(owner)
             element.classes.add("english")
+
+
+def _find_owner(text: Any, section: Any) -> Any:
+    """Return the definition, table row or collapsible section that a text is part of, or else `section`."""
+    # The descriptions of enum values are definitions inside that of their field, so the outermost one counts.
+    if definitions := list(text.iterancestors("dd")):
+        return definitions[-1]
+    if text.tag == "dd":
+        return text
+    return next(text.iterancestors("tr", "details"), section)
 
 
 def _append_to_text(element: Any, additions: list[Any]) -> None:
     """Insert elements after an element's own text, before any block that is nested in it."""
     position = next((number for number, child in enumerate(element) if child.tag in _NESTED_BLOCKS), len(element))
     if position:
-        element[position - 1].tail = f"{(element[position - 1].tail or '').rstrip()} "
+        # In lxml, the text after a child is that child's `tail`.
+        previous = element[position - 1]
+        previous.tail = (previous.tail or "").rstrip() + " "
     else:
-        element.text = f"{(element.text or '').rstrip()} "
+        element.text = (element.text or "").rstrip() + " "
     element[position:position] = additions
 
 
 def mark_untranslated(html: str, coverage: PageCoverage | None) -> str:
-    """Give a page that is mostly English the class that hides the marks in its field tree."""
+    """Give a page that is mostly untranslated the class that hides the marks in its field tree."""
     if coverage is None or not coverage.is_mostly_english:
         return html
     return html.replace('<article class="', '<article class="untranslated ', 1)

@@ -1,7 +1,7 @@
 """Give a page the switch that shows originals, and the data that it loads.
 
 The Markdown marks each translation with `data-original`: the id of its message, then `-first` or `-rest` if it shows
-only a part. assets/originals.js puts the English at these marks.
+only a part. assets/originals.js puts the source text at these marks.
 
 The build replaces each id with a position in the page's originals.json, which the browser loads on demand. In a host
 site the marks keep their ids, and the Markdown extension embeds the data; the MkDocs plugin then moves it to a file.
@@ -80,7 +80,10 @@ def number_marks(html: str, originals: PageOriginals | None) -> str:
 
     def number(mark: re.Match[str]) -> str:
         position = positions.get(mark["id"])
-        return _EMPTY_MARK if position is None else f' data-original="{position}{mark["part"] or ""}"'
+        if position is None:
+            return _EMPTY_MARK
+        part = mark["part"] or ""
+        return f' data-original="{position}{part}"'
 
     return _MARK.sub(number, html)
 
@@ -106,13 +109,10 @@ def render_switch(
 def insert_switch(html: str, switch: str, *, may_use_header: bool) -> str:
     """Return a page with the switch in the theme's header, which stays in view, or else at the start of its article."""
     article = html.find("<article")
-    option = _HEADER_OPTION.search(html, 0, max(article, 0)) if may_use_header else None
-    if option:
-        position = option.start()
-    elif article >= 0:
-        position = html.index(">", article) + 1
-    else:
+    if article < 0:
         return html
+    option = _HEADER_OPTION.search(html, 0, article) if may_use_header else None
+    position = option.start() if option else html.index(">", article) + 1
     return f"{html[:position]}{switch}{html[position:]}"
 
 
@@ -127,7 +127,8 @@ def link_sections(html: str, english_url: str, env: jinja2.Environment, locale: 
         raise RenderError("must define the macro link(url), as the built-in file does", where=_SECTION_TEMPLATE)
 
     def link(heading: re.Match[str]) -> str:
-        return heading[0] + str(macros.link(f"{english_url}#{quote(unescape(heading['id']))}")).strip()
+        anchor = quote(unescape(heading["id"]))
+        return heading[0] + str(macros.link(f"{english_url}#{anchor}")).strip()
 
     before, start, article = html.partition("<article")
     return before + start + _SECTION_HEADING.sub(link, article)
@@ -142,4 +143,9 @@ def embed_originals(originals: PageOriginals, translate: Translator) -> str:
 
 def move_originals_to_files(html: str, publish: Callable[[bytes], str]) -> str:
     """Replace the data that `embed_originals` put into a page with its URL, which `publish` returns."""
-    return _EMBEDDED_DATA.sub(lambda data: f'data-url="{escape(publish(unescape(data[1]).encode()))}"', html)
+
+    def move(attribute: re.Match[str]) -> str:
+        data = unescape(attribute[1]).encode()
+        return f'data-url="{escape(publish(data))}"'
+
+    return _EMBEDDED_DATA.sub(move, html)

@@ -94,7 +94,8 @@ def load_ui_translations(locale: str, project: Path) -> Translations:
         return PseudoTranslations()
     own, built_in = _read_ui_catalogs(locale, project)
     config = _load_settings(project)
-    settings, source = config.translations, SourceLanguage(locale=config.source_locale)
+    settings = config.translations
+    source = SourceLanguage(locale=config.source_locale)
     shared = read_shared_catalogs(project, settings.shared, locale, UI)
     edited = map(migrate_ui_strings, (*own.catalogs, *shared))
     catalogs = (*edited, *map(add_released_wordings, built_in.catalogs))
@@ -144,7 +145,9 @@ def describe_origin(translate: Translator, attributions: Iterable[Attribution], 
     lines = [translate(MODEL_WRITTEN_FILE)] if has_built_in else []
     for attribution in attributions:
         terms = f"{attribution.license} {attribution.license_url}".strip()
-        line = f"{translate(ADAPTED_FROM)} {attribution.credit} {attribution.url} {f'({terms})' if terms else ''}"
+        line = f"{translate(ADAPTED_FROM)} {attribution.credit} {attribution.url}"
+        if terms:
+            line += f" ({terms})"
         lines.append(" ".join(line.split()))
     return lines
 

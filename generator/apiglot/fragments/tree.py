@@ -89,11 +89,13 @@ def render_field_tree(
         variables: More template variables. The tree loads its own scripts only if they include `page`.
     """
     attributes = attributes or {}
-    # These repeat the data in the form that the script of 0.2.0 reads, which adds much to a large page.
-    may_be_released = "data-fields" in attributes or _is_overridden(env)
-    path_badges, path_notes = (tree.path_badges, tree.path_notes) if may_be_released else ({}, {})
+    # The script of 0.2.0 needs the data in another form. That adds much to a large page, so it is written only if a
+    # host site or a theme override may still have that script.
+    may_have_old_script = "data-fields" in attributes or _is_overridden(env)
+    path_badges = tree.path_badges if may_have_old_script else {}
+    path_notes = tree.path_notes if may_have_old_script else {}
     html = env.get_template(_TEMPLATE).render(
-        rows=format_first_rows(tree.schema, released=may_be_released),
+        rows=format_first_rows(tree.schema, released=may_have_old_script),
         example=tree.example,
         title=title,
         attributes=attributes,
@@ -110,7 +112,9 @@ def move_tree_types_to_files(html: str, publish: Callable[[bytes], str]) -> str:
     """Move the types of large trees out of a page. `publish` stores their JSON and returns its URL."""
 
     def move_types(attribute: re.Match[str]) -> str:
-        schema = msgspec.json.decode(unescape(attribute[0])) if len(attribute[0]) > _MAX_EMBEDDED_SCHEMA else {}
+        if len(attribute[0]) <= _MAX_EMBEDDED_SCHEMA:
+            return attribute[0]
+        schema = msgspec.json.decode(unescape(attribute[0]))
         if "types" not in schema:
             return attribute[0]
         schema["typesUrl"] = publish(msgspec.json.encode(schema.pop("types")))
@@ -173,8 +177,8 @@ def insert_field_tree(html: str, tree: FieldTree, page: Page, env: jinja2.Enviro
     anchors = page.present_anchor_ids or ()
     if tree.example and tree.example.anchor not in anchors:  # A template override has left the example out.
         tree = replace(tree, example=None)
-    # The name of the element that has the anchor, such as `h2`.
-    tag = html[html.rfind("<", 0, attribute) + 1 : attribute].partition(" ")[0]
+    tag_start = html.rfind("<", 0, attribute) + 1
+    tag, _, _ = html[tag_start:attribute].partition(" ")  # Usually `h2`.
     element, end_tag, rest = html[attribute:].partition(f"</{tag}>")
     markup = render_field_tree(tree, tree.kind, env, page=page, config=config, base_url=get_relative_url(".", page.url))
     shortcuts = env.get_template("partials/shortcuts.html").render(tree=tree, anchors=anchors)
@@ -186,8 +190,7 @@ def insert_body_trees(html: str, page: Page, env: jinja2.Environment) -> str:
     """Return a page of REST operations with the script, and the empty tree, for the fields of their bodies."""
     tree = render_field_tree(FieldTree(anchor="", schema=TreeSchema(fields=())), "", env)
     script = f'<script src="{get_relative_url(TREE_SCRIPT, page.url)}" defer></script>'
-    before, end, after = html.rpartition("</article>")
-    return f'{before}<template class="body-trees">{tree}</template>{script}{end}{after}' if end else html
+    return _append_to_article(html, f'<template class="body-trees">{tree}</template>{script}')
 
 
 def insert_operations_script(html: str, page: Page) -> str:
@@ -195,10 +198,12 @@ def insert_operations_script(html: str, page: Page) -> str:
 
     The script is not deferred, so that the browser does not first paint what it hides.
     """
-    before, end, after = html.rpartition("</article>")
-    return (
-        f'{before}<script src="{get_relative_url(OPERATIONS_SCRIPT, page.url)}"></script>{end}{after}' if end else html
-    )
+    return _append_to_article(html, f'<script src="{get_relative_url(OPERATIONS_SCRIPT, page.url)}"></script>')
+
+
+def _append_to_article(html: str, addition: str) -> str:
+    before, end_tag, after = html.rpartition("</article>")
+    return f"{before}{addition}{end_tag}{after}" if end_tag else html
 
 
 def mark_single_operation(html: str) -> str:

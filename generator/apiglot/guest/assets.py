@@ -19,10 +19,10 @@ _REM = re.compile(r"(?<![\w.-])(-?\d*\.?\d+)rem\b(?=[^{};]*[;}])")
 
 def read_assets() -> dict[str, str]:
     """Return the assets by their path in `docs_dir`."""
-    styles = _concatenate(
-        "guest.css", *(f"theme/{name}" for name in (*tree.STYLES, ORIGINALS_STYLES)), "guest-colors.css"
-    )
-    scripts = _concatenate(*(f"theme/{name}" for name in (*tree.SCRIPTS, ORIGINALS_SCRIPT)))
+    theme_styles = [f"theme/{name}" for name in (*tree.STYLES, ORIGINALS_STYLES)]
+    theme_scripts = [f"theme/{name}" for name in (*tree.SCRIPTS, ORIGINALS_SCRIPT)]
+    styles = _concatenate("guest.css", *theme_styles, "guest-colors.css")
+    scripts = _concatenate(*theme_scripts)
     return {
         # The styles assume Material's root font size of 20px, which a guest must not impose on other themes.
         STYLES: _REM.sub(r"calc(\1 * var(--apiglot-rem, 1rem))", styles),

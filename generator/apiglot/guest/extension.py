@@ -98,13 +98,11 @@ class _ExpandDirectives(Treeprocessor):
     def _expand_all(self, root: Element, host: HostPage) -> None:
         elements = list(root.iter())
         parents = {child: parent for parent in elements for child in parent}
-        # The host's own headings get their ids later, and must get the same ones as without the directive.
-        taken = {each.attrib["id"] for each in elements if "id" in each.attrib}
-        taken |= {slugify("".join(each.itertext()), "-") for each in elements if each.tag in _LEVELS}
-        embedder = Embedder(self._reference or load_reference(self._settings, host.root), host, taken)
-        level = 0
+        reference = self._reference or load_reference(self._settings, host.root)
+        embedder = Embedder(reference, host, _find_taken_ids(elements))
+        preceding_level = 0
         for element in elements:
-            level = _LEVELS.get(element.tag, level)
+            preceding_level = _LEVELS.get(element.tag, preceding_level)
             if element.tag != _MARKER:
                 continue
             try:
@@ -112,7 +110,7 @@ class _ExpandDirectives(Treeprocessor):
                 fragment = embedder.embed(element.attrib["target"], options)
             except ApiglotError as error:
                 raise ConfigError(str(error), where=_locate_directive(element.attrib["target"], host)) from None
-            self._insert(fragment, parents[element], element, options.heading_level or level + 1)
+            self._insert(fragment, parents[element], element, options.heading_level or preceding_level + 1)
 
     def _insert(self, fragment: Fragment, parent: Element, marker: Element, level: int) -> None:
         """Replace a marker with a fragment, whose `h1` gets the given level."""
@@ -121,11 +119,14 @@ class _ExpandDirectives(Treeprocessor):
         # Each heading gives four parts: the pattern's three groups, and the HTML up to the next heading.
         start, *parts = _HEADING.split(fragment.html)
         headings = []
-        for own_level, attributes, text, body in zip(parts[::4], parts[1::4], parts[2::4], parts[3::4], strict=True):
-            tag = f"h{min(level + int(own_level) - 1, DEEPEST_HEADING)}"
+        for offset in range(0, len(parts), 4):
+            level_in_fragment, attributes, text, body = parts[offset : offset + 4]
+            level_on_page = level + int(level_in_fragment) - 1
+            tag = f"h{min(level_on_page, DEEPEST_HEADING)}"
             heading = Element(tag, {name: unescape(value) for name, value in _ATTRIBUTE.findall(attributes)})
             heading.set(OWN_HEADING, "")
-            heading.text, heading.tail = store(text), store(body)
+            heading.text = store(text)
+            heading.tail = store(body)
             headings.append(heading)
         # MkDocs validates links against the ids of elements, and does not look into this raw HTML.
         anchors = Element(_ANCHOR)
@@ -146,8 +147,21 @@ class _FinishPage(Treeprocessor):
                 _insert_text(parent, list(parent).index(element), element.tail or "")
                 parent.remove(element)
         if parents:
-            under = {each.get("id", ""): each.attrib.pop(UNDER, "") for each in root.iterfind(f".//*[@{OWN_HEADING}]")}
-            _nest_contents(getattr(self.md, "toc_tokens", []), under)
+            parent_ids = {}
+            for heading in root.iterfind(f".//*[@{OWN_HEADING}]"):
+                parent_ids[heading.get("id", "")] = heading.attrib.pop(UNDER, "")
+            _nest_contents(getattr(self.md, "toc_tokens", []), parent_ids)
+
+
+def _find_taken_ids(elements: list[Element]) -> set[str]:
+    taken = set()
+    for element in elements:
+        if "id" in element.attrib:
+            taken.add(element.attrib["id"])
+        # The host's own headings get their ids later, and must get the same ones as without the directive.
+        if element.tag in _LEVELS:
+            taken.add(slugify("".join(element.itertext()), "-"))
+    return taken
 
 
 def _insert_text(parent: Element, position: int, text: str) -> None:
@@ -158,21 +172,30 @@ def _insert_text(parent: Element, position: int, text: str) -> None:
         parent.text = (parent.text or "") + text
 
 
-def _nest_contents(siblings: list[dict[str, Any]], under: dict[str, str], title: str = "") -> None:
+def _nest_contents(siblings: list[dict[str, Any]], parent_ids: dict[str, str], title: str = "") -> None:
     """Move entries below their parents and drop the common part of their paths, which a sidebar has no room for.
 
-    Below `Lamp.spec`, the entry `Lamp.spec.tls` becomes `tls`. `under` maps the id of each of Apiglot's headings to
-    that of its parent, or to "". `title` is the name of the entry above the siblings.
+    Below `Lamp.spec`, the entry `Lamp.spec.tls` becomes `tls`.
+
+    Args:
+        siblings: The entries of one level of the table of contents.
+        parent_ids: Maps the id of each of Apiglot's headings to that of its parent, or to "".
+        title: The name of the entry above the siblings.
     """
-    by_id = {entry["id"]: (entry, entry["name"]) for entry in siblings}
+    by_id = {entry["id"]: entry for entry in siblings}
+    full_names = {entry["id"]: entry["name"] for entry in siblings}
     for entry in tuple(siblings):
-        _nest_contents(entry["children"], under, entry["name"])
-        parent, path = by_id.get(under.get(entry["id"], ""), (entry, title))
-        if entry["id"] in under:
-            name = entry["name"].removeprefix(f"{path}.").removeprefix(f"{title}.")
+        _nest_contents(entry["children"], parent_ids, entry["name"])
+        parent_id = parent_ids.get(entry["id"], "")
+        if entry["id"] in parent_ids:
+            parent_name = full_names.get(parent_id, title)
+            name = entry["name"].removeprefix(f"{parent_name}.").removeprefix(f"{title}.")
             # Unlike a field, an API group has dots in its name, but not in its anchor.
-            entry["name"] = entry["html"] = _keep_end_of_path(name) if "." in entry["id"] else name
-        if parent is not entry:
+            if "." in entry["id"]:
+                name = _keep_end_of_path(name)
+            entry["name"] = entry["html"] = name
+        parent = by_id.get(parent_id)
+        if parent is not None and parent is not entry:
             parent["children"].append(entry)
             siblings.remove(entry)
 
@@ -194,7 +217,8 @@ def _locate_directive(target: str, host: HostPage) -> str:
     """Return the page's file, with the directive's line unless that is ambiguous or in an included file."""
     if host.source is None:
         return ""
-    name = (host.source.relative_to(host.root) if host.source.is_relative_to(host.root) else host.source).as_posix()
+    path = host.source.relative_to(host.root) if host.source.is_relative_to(host.root) else host.source
+    name = path.as_posix()
     pattern = re.compile(rf"::: *apiglot\s*{re.escape(target)}\s*$")
     with suppress(OSError, UnicodeError):
         lines = host.source.read_text(encoding="utf-8-sig").split("\n")

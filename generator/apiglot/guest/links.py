@@ -29,22 +29,37 @@ _LINK = re.compile(r'<a\b(?P<before>[^<>]*?) href="(?P<href>[^"<>]*)"(?P<after>[
 
 def claim_ids(html: str, taken: set[str]) -> tuple[str, dict[str, str]]:
     """Give each heading an id, and number ids that the host page has. Return the HTML and each id's new value."""
-    own = set(map(unescape, _ID.findall(html)))
+    fragment_ids = set(map(unescape, _ID.findall(html)))
 
     def add_id(heading: re.Match[str]) -> str:
         slug = slugify(unescape(strip_tags(heading["text"])), "-") or "title"
-        return f'{heading["start"]} id="{claim_anchor(own, slug)}">{heading["text"]}'
+        return f'{heading["start"]} id="{claim_anchor(fragment_ids, slug)}">{heading["text"]}'
 
     html = _HEADING_WITHOUT_ID.sub(add_id, html)
-    ids = {name: claim_anchor(taken, name) for name in dict.fromkeys(map(unescape, _ID.findall(html)))}
-    return _ID.sub(lambda match: f' id="{escape(ids[unescape(match[1])])}"', html), ids
+    new_ids: dict[str, str] = {}
+    for old_id in map(unescape, _ID.findall(html)):
+        if old_id not in new_ids:
+            new_ids[old_id] = claim_anchor(taken, old_id)
+
+    def replace_id(attribute: re.Match[str]) -> str:
+        new_id = new_ids[unescape(attribute[1])]
+        return f' id="{escape(new_id)}"'
+
+    return _ID.sub(replace_id, html), new_ids
 
 
 class LinkResolver:
     """Points links at the fragment itself where possible, and otherwise at the reference's pages."""
 
     def __init__(self, home: str, ids: Mapping[str, str], pages: Mapping[str, str], page_url: PageUrl) -> None:
-        """Take the fragment's `src_uri` and ids, and each page's `src_uri` by its file path and by its URL."""
+        """Prepare the links of one fragment.
+
+        Args:
+            home: The `src_uri` of the page that the fragment is from.
+            ids: The id on the host page for each anchor of the fragment.
+            pages: The `src_uri` of each page of the reference, both by its file path and by its URL.
+            page_url: Links to such a page.
+        """
         self._home = home
         self._ids = ids
         self._pages = pages

@@ -53,17 +53,19 @@ def insert_reference(
     sections = {posixpath.dirname(index_uri): root}
     shared_sections: dict[str, Section] = {}
     for uri, page in added.items():
-        if place := shared.get(uri):
-            if place.title not in shared_sections:
-                shared_sections[place.title] = _add_section(root, escape(place.title))
-            sections[posixpath.dirname(uri)] = _add_section(shared_sections[place.title], escape(place.subtitle))
-        _append(_ensure_section(posixpath.dirname(uri), sections, titles), page)
+        directory = posixpath.dirname(uri)
+        if group := shared.get(uri):
+            if group.title not in shared_sections:
+                shared_sections[group.title] = _add_section(root, escape(group.title))
+            sections[directory] = _add_section(shared_sections[group.title], escape(group.subtitle))
+        _append(_ensure_section(directory, sections, titles), page)
     nav.pages = list(iter_pages(nav.items))
     ours = {id(page) for page in (index, *added.values())}
     # MkDocs has set the previous and next links already. Change only those beside a page of the reference.
     for previous, following in pairwise(nav.pages):
-        if ours & {id(previous), id(following)}:
-            previous.next_page, following.previous_page = following, previous
+        if id(previous) in ours or id(following) in ours:
+            previous.next_page = following
+            following.previous_page = previous
 
 
 def replace_old_entries(nav: Navigation, files: Files, old_uris: Collection[str], index_uri: str) -> None:
@@ -76,16 +78,17 @@ def replace_old_entries(nav: Navigation, files: Files, old_uris: Collection[str]
     if not (old_pages and index):
         return
     if all(page is not index for page in listed):
-        # One of several old pages is named after its own kind or group.
+        # A single old page was the whole reference, so its title fits. One of several names only its kind or group.
         if len(old_pages) == 1 and old_pages[0].title:
             index.title = old_pages[0].title
         index.parent = old_pages[0].parent
         siblings = index.parent.children if index.parent else nav.items
         siblings.insert(siblings.index(old_pages[0]), index)
     _remove_entries(nav.items, set(map(id, old_pages)))
-    chain = [None, *iter_pages(nav.items), None]
-    for position, page in enumerate(iter_pages(nav.items)):
-        page.previous_page, page.next_page = chain[position], chain[position + 2]
+    pages = list(iter_pages(nav.items))
+    for number, page in enumerate(pages):
+        page.previous_page = pages[number - 1] if number > 0 else None
+        page.next_page = pages[number + 1] if number + 1 < len(pages) else None
 
 
 def _remove_entries(items: list[StructureItem], unwanted: set[int]) -> None:
@@ -100,7 +103,9 @@ def _remove_entries(items: list[StructureItem], unwanted: set[int]) -> None:
 
 def iter_untitled_entries(nav: object) -> Iterator[str]:
     """Yield the paths that a `nav` setting lists without a title."""
-    for entry in nav if isinstance(nav, list) else ():
+    if not isinstance(nav, list):
+        return
+    for entry in nav:
         if path := _get_untitled_path(entry):
             yield path
         elif isinstance(entry, dict):
@@ -141,8 +146,13 @@ def place_subpages(files: Files, parents: Mapping[str, str]) -> None:
 
 def unindent_navigation(html: str) -> str:
     """Remove the indentation of the menus above the reference on a large page. In Material, it is a third of them."""
-    content = html.find('<div class="apiglot') if len(html) > _LARGE_PAGE else -1
-    start, end = html.find("<nav", 0, max(content, 0)), html.rfind("</nav>", 0, max(content, 0))
+    if len(html) <= _LARGE_PAGE:
+        return html
+    reference_start = html.find('<div class="apiglot')
+    if reference_start < 0:
+        return html
+    start = html.find("<nav", 0, reference_start)
+    end = html.rfind("</nav>", 0, reference_start)
     if not 0 <= start < end:
         return html
     return html[:start] + _INDENTATION.sub("\n", html[start:end]) + html[end:]
@@ -175,8 +185,12 @@ def _create_root(nav: Navigation, index: Page, title: str) -> Section:
         return parent
     section = Section(index.title or title, [])
     siblings = parent.children if parent else nav.items
-    position = next((number for number, item in enumerate(siblings) if item is index), len(siblings))
-    siblings[position : position + 1] = [section]
+    for position, item in enumerate(siblings):
+        if item is index:
+            siblings[position] = section
+            break
+    else:
+        siblings.append(section)
     section.parent = parent
     _append(section, index)
     return section

@@ -60,6 +60,20 @@ class _NoOptions(Config):
 class GuestPlugin(BasePlugin[_NoOptions]):
     """The hooks of a build with `sources` or `project` in the plugin's options."""
 
+    # The hooks set these as the build goes on. Keys are paths in the host's `docs_dir`.
+    _listed_by_hand: set[str]
+    """The untitled entries of the `nav` setting, before literate-nav adds to them."""
+    _stubs: dict[str, str]
+    """The Markdown of each page of the reference."""
+    _forwarding: dict[str, str]
+    """The Markdown that forwards the links to each adopted page, which is one of a previous generator."""
+    _announced: dict[str, File]
+    """The stubs and forwarding pages for which the host has no file."""
+    _replaced: dict[str, str]
+    """The forwarding pages whose adopted page is still on disk."""
+    _parents: dict[str, str]
+    """The page that each subpage belongs to."""
+
     def load_config(
         self, options: dict[str, Any], config_file_path: str | None = None
     ) -> tuple[ConfigErrors, ConfigWarnings]:
@@ -77,7 +91,7 @@ class GuestPlugin(BasePlugin[_NoOptions]):
             if is_overwritten_fork(config):
                 self._reference.warn_once(OVERWRITTEN_FORK)
         self._listed_by_hand = set(iter_untitled_entries(config.nav))
-        extensions: list[Any] = [each for each in config.markdown_extensions if not isinstance(each, ApiglotExtension)]
+        extensions: list[Any] = [item for item in config.markdown_extensions if not isinstance(item, ApiglotExtension)]
         extensions.append(ApiglotExtension(self._settings, self._reference))
         config.markdown_extensions = extensions
         if STYLES not in config.extra_css:
@@ -95,11 +109,11 @@ class GuestPlugin(BasePlugin[_NoOptions]):
             self._document = renderer.document
             self._stubs = render_stubs(self._document, self._settings)
             self._forwarding = renderer.render_forwarding_pages(self._settings)
-        self._announced = {
-            src_uri: File.generated(config, src_uri, content=content, inclusion=self._choose_inclusion(src_uri, config))
-            for src_uri, content in (self._stubs | self._forwarding).items()
-            if files.get_file_from_path(src_uri) is None
-        }
+        self._announced = {}
+        for src_uri, content in (self._stubs | self._forwarding).items():
+            if files.get_file_from_path(src_uri) is None:
+                inclusion = self._choose_inclusion(src_uri, config)
+                self._announced[src_uri] = File.generated(config, src_uri, content=content, inclusion=inclusion)
         for file in self._announced.values():
             files.append(file)
 
@@ -118,31 +132,33 @@ class GuestPlugin(BasePlugin[_NoOptions]):
             if copy := files.get_file_from_path(src_uri):
                 files.remove(copy)
             files.append(File.generated(config, src_uri, content=content, inclusion=InclusionLevel.INCLUDED))
-        self._replaced: dict[str, str] = {}
-        others = (file for file in files.documentation_pages() if file is not self._announced.get(file.src_uri))
-        by_destination = {file.dest_uri: file for file in others}
+        self._replaced = {}
+        host_pages = (file for file in files.documentation_pages() if file is not self._announced.get(file.src_uri))
+        by_destination = {file.dest_uri: file for file in host_pages}
         for src_uri, content in (self._stubs | self._forwarding).items():
             file = files.get_file_from_path(src_uri)
             if file is None:
                 file = create_page_file(config, src_uri, content, self._choose_inclusion(src_uri, config))
                 files.append(file)
-            # A page of the host at the same URL is allowed in two cases: it is the adopted page that a forwarding page
-            # replaces, or it has a `page:` directive itself, and so replaces the stub.
-            own = by_destination.get(file.dest_uri)
-            if own is file and src_uri in self._forwarding:
+            host_page = by_destination.get(file.dest_uri)
+            if host_page is file and src_uri in self._forwarding:
                 self._replaced[file.src_uri] = content
-            elif own is file and embeds_page(file.content_bytes):
+            elif host_page is file and embeds_page(file.content_bytes):
+                # The host's page has a `page:` directive itself, and so takes the place of the stub.
                 file.inclusion = self._choose_inclusion(src_uri, config)
-            elif own and src_uri in self._forwarding:
-                raise PluginError(
-                    f"apiglot: {own.src_uri} has the same URL as the adopted page {src_uri}. "
-                    f"Correct the path under `pages` in {self._reference.project.adoption_name}."
-                )
-            elif own:
-                raise PluginError(
-                    f"apiglot: {own.src_uri} has the same URL as a page of the API reference. "
-                    "Set the plugin's `path` to another directory."
-                )
+            elif host_page:
+                raise self._explain_collision(host_page, src_uri)
+
+    def _explain_collision(self, host_page: File, src_uri: str) -> PluginError:
+        if src_uri in self._forwarding:
+            return PluginError(
+                f"apiglot: {host_page.src_uri} has the same URL as the adopted page {src_uri}. "
+                f"Correct the path under `pages` in {self._reference.project.adoption_name}."
+            )
+        return PluginError(
+            f"apiglot: {host_page.src_uri} has the same URL as a page of the API reference. "
+            "Set the plugin's `path` to another directory."
+        )
 
     @event_priority(_AFTER_LITERATE_NAV)
     def _fold_listed_directory(self, _files: Files, /, *, config: MkDocsConfig) -> None:
@@ -151,8 +167,10 @@ class GuestPlugin(BasePlugin[_NoOptions]):
         That listing is alphabetical, takes its titles from the names of directories, and has every subpage.
         """
         listed = set(iter_untitled_entries(config.nav)) - self._listed_by_hand
-        if config.nav and self._stubs and self._stubs.keys() <= listed:
-            unwanted = (listed & {*self._stubs, *self._forwarding}) - {f"{self._settings.path}/index.md"}
+        lists_whole_reference = self._stubs and listed.issuperset(self._stubs)
+        if config.nav and lists_whole_reference:
+            unwanted = listed & {*self._stubs, *self._forwarding}
+            unwanted.discard(f"{self._settings.path}/index.md")
             config.nav = remove_untitled_entries(config.nav, unwanted)
 
     on_files = CombinedEvent(_announce_pages, _withdraw_pages, _add_files, _fold_listed_directory)
@@ -164,27 +182,31 @@ class GuestPlugin(BasePlugin[_NoOptions]):
     @event_priority(_AFTER_STATIC_I18N)
     def on_nav(self, nav: Navigation, /, *, files: Files, **_: Any) -> None:
         """Add the reference to the navigation."""
-        self._parents: dict[str, str] = {}
-        if self._settings.pages:
-            # Most themes repeat the whole navigation on every page, so only their index lists these subpages.
-            titles = {}
-            for src_uri, title in iter_titles(self._document):
-                if parent := find_parent(self._document.page(src_uri)):
-                    self._parents[self._settings.host_uri(src_uri)] = self._settings.host_uri(parent)
-                else:
-                    titles[self._settings.host_uri(src_uri)] = title
-            index_uri = next(iter(titles))
-            replace_old_entries(nav, files, self._forwarding, index_uri)
-            unlisted = dict(self._parents)
-            # The index lists the kinds of a single group already, so that needs no section.
-            if len(self._document.groups) == 1:
-                group_uri = self._settings.host_uri(self._document.groups[0].src_uri)
-                del titles[group_uri]
-                unlisted[group_uri] = index_uri
-            sections = find_shared_sections(self._document.groups)
-            shared = {self._settings.host_uri(src_uri): section for src_uri, section in sections.items()}
-            insert_reference(nav, files, escape(self._document.locale.translations.ui(API_REFERENCE)), titles, shared)
-            place_subpages(files, unlisted)
+        self._parents = {}
+        if not self._settings.pages:
+            return
+        host_uri = self._settings.host_uri
+        groups = self._document.groups
+        # Most themes repeat the whole navigation on every page, so it omits subpages. Their parent links to them.
+        titles = {}
+        for src_uri, title in iter_titles(self._document):
+            if parent := find_parent(self._document.page(src_uri)):
+                self._parents[host_uri(src_uri)] = host_uri(parent)
+            else:
+                titles[host_uri(src_uri)] = title
+        index_uri = next(iter(titles))
+        replace_old_entries(nav, files, self._forwarding, index_uri)
+
+        unlisted = dict(self._parents)
+        # The index lists the kinds of a single group already, so that needs no section.
+        if len(groups) == 1:
+            group_uri = host_uri(groups[0].src_uri)
+            del titles[group_uri]
+            unlisted[group_uri] = index_uri
+        shared = {host_uri(src_uri): section for src_uri, section in find_shared_sections(groups).items()}
+        reference_title = escape(self._document.locale.translations.ui(API_REFERENCE))
+        insert_reference(nav, files, reference_title, titles, shared)
+        place_subpages(files, unlisted)
 
     def on_env(self, _env: object, /, *, files: Files, **_: Any) -> None:
         """Accept the site's links to fields that are now on subpages."""

@@ -37,25 +37,24 @@ class GuestReference:
         self.project = _load_project(root, settings) if settings.project else _import_sources(root, settings)
         self._renderers: dict[str, Renderer] = {}
         self._warnings: set[str] = set()
-        paths = self.project.config.paths
-        own = (FILE_NAME, paths.model, paths.locales, paths.templates) if settings.project else ()
-        self._inputs = [root / source for source in settings.sources]
-        self._inputs += [self.project.root / path for path in (*own, *self.project.config.examples)]
-        self._inputs += list_shared_folders(self.project.root, self.project.config.translations.shared)
+        self._inputs = _list_inputs(self.project, settings, root)
         self._stamps = self._stamp_inputs()
-        if stale := dict.fromkeys(path for _, path in find_stale_paths(self.project.adoption, self.project.api)):
+        self._report_stale_paths()
+
+    def _report_stale_paths(self) -> None:
+        """Log the fields to which adopted pages forward links, but which the API no longer has."""
+        stale = dict.fromkeys(path for _, path in find_stale_paths(self.project.adoption, self.project.api))
+        if stale:
             message = f"the API has no {format_list(stale, _LISTED_PATHS)}; correct or remove these paths"
             _log.info("apiglot: %s: %s", self.project.adoption_name, sanitize_line(message))
 
     @property
     def watch_paths(self) -> list[Path]:
         """The files and directories that contain the inputs. For a glob such as `crds/*.yaml`, that is `crds`."""
-        paths = (
-            path if path.exists() else Path(*takewhile(lambda part: glob.escape(part) == part, path.parts))
-            for path in self._inputs
-        )
-        adopted = [self.project.adoption_file] if self.settings.sources else []
-        return list(dict.fromkeys(path.resolve() for path in (*paths, *adopted) if path.exists()))
+        paths = [path if path.exists() else _strip_glob(path) for path in self._inputs]
+        if self.settings.sources:
+            paths.append(self.project.adoption_file)
+        return list(dict.fromkeys(path.resolve() for path in paths if path.exists()))
 
     def is_current(self) -> bool:
         """Return whether the inputs are unchanged since they were loaded."""
@@ -67,7 +66,8 @@ class GuestReference:
         Raises:
             ConfigError: `override` or the `locale` setting names a locale that is not available.
         """
-        codes, explicit = self.project.config.locale_codes, override or self.settings.locale
+        codes = self.project.config.locale_codes
+        explicit = override or self.settings.locale
         matches = match_locales(explicit or language, codes)
         if explicit and not matches:
             raise ConfigError(f"Unknown locale {explicit!r}. Use one of {', '.join(codes)}, or add it to a project.")
@@ -87,6 +87,23 @@ class GuestReference:
         patterns = (str(path) for path in self._inputs if not path.exists())
         matches = (match for pattern in patterns for match in glob.glob(pattern, recursive=True))  # noqa: PTH207
         return stamp_files((*self._inputs, *matches, self.project.adoption_file))
+
+
+def _list_inputs(project: Project, settings: GuestSettings, root: Path) -> list[Path]:
+    """Return the files, directories and globs that a reference is made from."""
+    config = project.config
+    inputs = [root / source for source in settings.sources]
+    if settings.project:
+        names = (FILE_NAME, config.paths.model, config.paths.locales, config.paths.templates)
+        inputs += [project.root / name for name in names]
+    inputs += [project.root / path for path in config.examples]
+    inputs += list_shared_folders(project.root, config.translations.shared)
+    return inputs
+
+
+def _strip_glob(pattern: Path) -> Path:
+    """Return the start of a path, up to its first part with a wildcard."""
+    return Path(*takewhile(lambda part: glob.escape(part) == part, pattern.parts))
 
 
 _loaded: dict[Path, GuestReference] = {}

@@ -17,7 +17,7 @@ from msgspec.structs import replace
 
 from apiglot.commands.publishing.corrections import create_corrections
 from apiglot.commands.publishing.coverage import create_link_finder
-from apiglot.document.nodes import DefinitionPage, ResourcePage
+from apiglot.document.nodes import DefinitionPage, Entry, Page, ResourcePage
 from apiglot.document.structure.forwarding import select_needed_pages
 from apiglot.document.structure.sitemap import folder_uri
 from apiglot.fragments.notices import Notices
@@ -96,8 +96,10 @@ class Renderer:
         self._forwarding_pages = project.forwarding_pages
         partials = MkDocsWriter(self.document, self._jinja).render_partials()
         self._partials = {f"{locale}/{path}": text for path, text in partials}
-        uris = [page.src_uri for page in self.document.outline.pages]
-        self._pages = {path: uri for uri in uris for path in (uri, folder_uri(uri))}
+        self._pages: dict[str, str] = {}
+        for page in self.document.outline.pages:
+            self._pages[page.src_uri] = page.src_uri
+            self._pages[folder_uri(page.src_uri)] = page.src_uri
         loader = jinja2.FileSystemLoader([folder / "theme" for folder in project.template_folders])
         self._theme = jinja2.Environment(loader=loader)  # noqa: S701 - theme templates escape explicitly, as in MkDocs
         configure_environment(self._theme, translations)
@@ -117,24 +119,28 @@ class Renderer:
         md = PageMarkdown(page.src_uri, self.document, self._cache, self._jinja)
         source = render_template(self._jinja, page.template, page.src_uri, md=md, page=page, field=excerpt.field)
         html, ids = claim_ids(convert_page(source, self._partials, self._docs), placement.taken_ids)
-        if (tree := self._build_tree(excerpt)) and tree.anchor in ids:
+        tree = self._build_tree(excerpt)
+        if tree and tree.anchor in ids:
             html = _insert_after(html, ids[tree.anchor], self._render_tree(tree, excerpt, ids, placement))
         html = LinkResolver(page.src_uri, ids, self._pages, placement.page_href).rewrite(html, page.src_uri)
+
         # The notice speaks of "this page", which would be wrong in the middle of the host's own text.
         coverage = measure_page(page, self.document, self._find_link) if excerpt.is_whole_page else None
         html = self._notices.annotate(html, coverage)
-        if not placement.has_built_in and self.document.shows_built_in((page, *filter(None, [excerpt.field]))):
+        if not placement.has_built_in and self.document.shows_built_in(_list_nodes(excerpt)):
             placement.has_built_in = True
             # With a coverage, `annotate` has added this notice already.
-            html += "" if coverage else self._notices.format_built_in_notice()
+            if not coverage:
+                html += self._notices.format_built_in_notice()
         html = self._add_originals(html + self._credits, excerpt, placement, has_tree=tree is not None)
         if excerpt.is_whole_page and not placement.has_release:
             placement.has_release = True
             html = add_release(html, self.document.release)
+
         classes = "apiglot untranslated" if coverage and coverage.is_mostly_english else "apiglot"
         direction = ' dir="rtl"' if is_right_to_left(self._language) else ""
         html = f'<div class="{classes}" lang="{self._language}"{direction}>\n{html}\n</div>'
-        return Fragment(html=isolate_values(html, self._language), ids=(*ids.values(),))
+        return Fragment(html=isolate_values(html, self._language), ids=tuple(ids.values()))
 
     def render_forwarding_pages(self, settings: GuestSettings) -> dict[str, str]:
         """Return the Markdown of the pages that take the place of adopted ones, by their path in `docs_dir`.
@@ -152,19 +158,22 @@ class Renderer:
         if not self.document.locale.translations.has_messages:
             return html
         linked = [section for _, section in self.excerpts.iter_linked_types(excerpt)] if has_tree else []
-        originals = self._originals.collect((excerpt.page, *filter(None, [excerpt.field]), *linked))
+        originals = self._originals.collect((*_list_nodes(excerpt), *linked))
         if originals is None:
             return html
-        url = placement.alternate_urls.get(find_closest_locale(originals.locale, placement.alternate_urls), "")
-        switch = "" if placement.has_switch else render_switch(self._theme, english_url=url, locale=originals.locale)
-        placement.has_switch = True
-        html = html.replace("</h1>", f"</h1>{switch}", 1) if "</h1>" in html else switch + html
+        if not placement.has_switch:
+            source_language = find_closest_locale(originals.locale, placement.alternate_urls)
+            url = placement.alternate_urls.get(source_language, "")
+            switch = render_switch(self._theme, english_url=url, locale=originals.locale)
+            html = html.replace("</h1>", f"</h1>{switch}", 1) if "</h1>" in html else switch + html
+            placement.has_switch = True
         return html + embed_originals(originals, self.document.locale.translations.ui)
 
     def _build_tree(self, excerpt: Excerpt, locate: Locate | None = None) -> FieldTree | None:
         page = excerpt.page
         builder = TreeBuilder(page, self.document.locale, locate)
-        if excerpt.is_whole_page or (isinstance(page, ResourcePage) and not excerpt.field):
+        is_whole_kind = isinstance(page, ResourcePage) and not excerpt.field
+        if excerpt.is_whole_page or is_whole_kind:
             return builder.build_tree()
         assert isinstance(page, (ResourcePage, DefinitionPage))
         if not page.sections or not page.sections[0].fields:
@@ -189,8 +198,8 @@ class Renderer:
     def _collect_types(self, excerpt: Excerpt, locate: Locate) -> TreeTypes:
         """Return the fields of every type that the tree can reach, by the link to that type."""
         linked = (
-            DefinitionPage(src_uri=src_uri, template="", title="", sections=(section,))
-            for (src_uri, _), section in self.excerpts.iter_linked_types(excerpt)
+            DefinitionPage(src_uri=location.src_uri, template="", title="", sections=(section,))
+            for location, section in self.excerpts.iter_linked_types(excerpt)
         )
         fields_by_url = {}
         for page in (*linked, excerpt.page):
@@ -199,6 +208,10 @@ class Renderer:
                 if url := locate(page.src_uri, anchor):
                     fields_by_url[url] = fields
         return fields_by_url
+
+
+def _list_nodes(excerpt: Excerpt) -> tuple[Page | Entry, ...]:
+    return (excerpt.page, excerpt.field) if excerpt.field else (excerpt.page,)
 
 
 def _insert_after(html: str, anchor: str, addition: str) -> str:

@@ -60,7 +60,7 @@ class SiteConfig:
     def find_missing_entries(self, inputs: Iterable[Path]) -> dict[str, list[str]]:
         """Return the entries that the reference needs and the file lacks, by setting."""
         values = self._values
-        scripts = [each.get("path") if isinstance(each, dict) else each for each in values.extra_javascript]
+        scripts = [script.get("path") if isinstance(script, dict) else script for script in values.extra_javascript]
         missing = {
             "extra_css": [] if STYLES in values.extra_css else [STYLES],
             "extra_javascript": [] if SCRIPT in scripts else [SCRIPT],
@@ -70,13 +70,16 @@ class SiteConfig:
 
     def locate_page(self, file: Path) -> str:
         """Return the path by which the site's pages link to a file, or "" if it is outside `docs_dir`."""
-        docs, file = (self.root / self.docs_dir).resolve(), file.resolve().with_suffix(".md")
+        docs = (self.root / self.docs_dir).resolve()
+        file = file.resolve().with_suffix(".md")
         if not file.is_relative_to(docs):
             return ""
         parts = file.relative_to(docs).parts
         # In the folder layout of mkdocs-static-i18n, pages link to `en/api.md` as `api.md`.
-        has_language_folders = (_find_entry(self._values.plugins, "i18n") or {}).get("docs_structure") == "folder"
-        return "/".join(parts[1:] if has_language_folders and len(parts) > 1 else parts)
+        i18n_options = _find_entry(self._values.plugins, "i18n") or {}
+        if i18n_options.get("docs_structure") == "folder" and len(parts) > 1:
+            parts = parts[1:]
+        return "/".join(parts)
 
     def _find_options(self, *, with_plugin: bool) -> dict[str, object]:
         if (options := _find_entry(self._values.markdown_extensions, _EXTENSION)) is not None:
@@ -113,8 +116,11 @@ def _find_file() -> Path | None:
 
 def _find_entry(entries: tuple[str | dict[str, Any], ...] | dict[str, Any], name: str) -> dict[str, object] | None:
     """Return the options of an extension or a plugin. MkDocs takes a list of them, or a mapping."""
-    for entry in entries if isinstance(entries, tuple) else (entries,):
-        if isinstance(entry, dict) and isinstance(options := entry.get(name), dict):
+    if isinstance(entries, dict):
+        entries = (entries,)
+    for entry in entries:
+        options = entry.get(name) if isinstance(entry, dict) else None
+        if isinstance(options, dict):
             return options
     return None
 

@@ -33,14 +33,19 @@ def iter_titles(document: Document) -> Iterator[tuple[str, str]]:
     """Yield the `src_uri` and title of each page in reading order. Themes print titles as HTML, so they are escaped."""
     for src_uri, nav_title in build_navigation(document.outline, document.groups).items():
         page = document.page(src_uri)
-        title = f"{page.title} {page.gvk.version}" if isinstance(page, ResourcePage) and page.canonical else page.title
+        title = page.title
+        # Another version of the kind is the canonical page, and has the same title.
+        if isinstance(page, ResourcePage) and page.canonical:
+            title += f" {page.gvk.version}"
         yield src_uri, escape(nav_title or title, quote=False).replace('"', "&quot;")
 
 
 def render_stubs(document: Document, settings: GuestSettings) -> dict[str, str]:
     """Return the stub pages by their path in `docs_dir`."""
+    if not settings.pages:
+        return {}
     stubs = {}
-    for src_uri, title in iter_titles(document) if settings.pages else ():
+    for src_uri, title in iter_titles(document):
         # The macros plugin would evaluate the title as a template.
         meta = {"title": title, "generated_by": "apiglot", "render_macros": False}
         front_matter = yaml.safe_dump(meta, allow_unicode=True, sort_keys=False)
@@ -55,14 +60,15 @@ def plan_stubs(renderer: Renderer, settings: GuestSettings, docs: Path) -> Plan:
         OutputError: An unrelated page has the path of a stub.
     """
     stubs = render_stubs(renderer.document, settings) | renderer.render_forwarding_pages(settings)
-    edited = {
-        path for path, content in read_files(docs, stubs).items() if embeds_page(content) and not is_stub(content)
-    }
+    for path, content in read_files(docs, stubs).items():
+        is_edited = embeds_page(content) and not is_stub(content)
+        if is_edited:
+            del stubs[path]
     return plan_output(
         docs,
         "",
         "stubs",
-        {path: text for path, text in stubs.items() if path not in edited} | read_assets(),
+        stubs | read_assets(),
         recognize=lambda: read_tree(docs, settings.path, suffixes=(".md",)),
         has_marker=lambda content: is_stub(content) or is_asset(content) or is_forwarding_page(content),
         find_unlisted=partial(_find_unlisted_stubs, docs, settings),

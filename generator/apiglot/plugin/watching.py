@@ -18,7 +18,8 @@ if TYPE_CHECKING:
 
 def ignore_generated_files(server: LiveReloadServer, docs: Path) -> None:
     """Make a server ignore the generated files in `docs`. Hand-written pages can be in the same folders."""
-    build, building = server.builder, threading.Lock()
+    build = server.builder
+    building = threading.Lock()
     generated = _list_generated_files(docs)
 
     def build_and_list() -> None:

@@ -99,13 +99,15 @@ class WholeSitePlugin(BasePlugin[NoSettings]):
 
     def on_files(self, files: Files, /, *, config: MkDocsConfig) -> Files:
         """Leave MkDocs nothing to render."""
-        config.nav, config.extra_templates = None, []
+        config.nav = None
+        config.extra_templates = []
         config.theme.static_templates.clear()
         return Files([])
 
     def on_post_build(self, *, config: MkDocsConfig) -> None:
         """Copy the files that the build wrote into `site_dir`. They are the user's now, so none is a hard link."""
-        for path in (*(read_record(self._output, "site") or ()), record_name("site")):
+        built_files = read_record(self._output, "site") or ()
+        for path in (*built_files, record_name("site")):
             target = Path(config.site_dir, path)
             target.parent.mkdir(parents=True, exist_ok=True)
             copy_file(self._output / path, target)

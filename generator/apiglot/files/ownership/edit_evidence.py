@@ -14,12 +14,12 @@ A committed page can be an edit too; see `_find_committed_edits`.
 from __future__ import annotations
 
 import os
-from collections.abc import Iterable, Iterator, Mapping
+from collections.abc import Collection, Iterable, Iterator, Mapping
 from functools import cache
 from pathlib import Path
 from typing import Literal, NamedTuple
 
-from apiglot.files.conflicts import find_conflicts
+from apiglot.files.conflicts import Conflict, find_conflicts
 from apiglot.git_process import find_incoming_commit, read_blobs, read_git_output
 
 Verdict = Literal["edited", "unedited", "unknown"]
@@ -42,6 +42,15 @@ class Replacement(NamedTuple):
     """Whether the old content differs from a generated one only in white space and markup."""
 
 
+class _GitVersions(NamedTuple):
+    """The versions of a file that git has. Each is None if there is none."""
+
+    committed: bytes | None
+    staged: bytes | None
+    incoming: bytes | None
+    """In the commit or stash that is being merged."""
+
+
 def strip_markup(content: bytes) -> bytes:
     """Return a file without the characters that formatters choose."""
     return content.translate(None, _MARKUP)
@@ -52,29 +61,48 @@ def judge_replacements(folder: Path, files: Mapping[str, Replacement]) -> dict[s
     if not files:
         return {}
     conflicts = {conflict.path: conflict for conflict in find_conflicts(folder)}
-    # The commit that is being merged, as a list of one or none.
-    incoming = [*(find_incoming_commit(folder) or ())][:1]
-    # `stash pop` keeps the stash after a conflict.
-    merged_commits = incoming or (["refs/stash"] if conflicts else [])
-    # `:0:PATH` is git's name for the staged version.
-    blobs = read_blobs(folder, [f"{source}:./{path}" for path in files for source in ("HEAD", ":0", *merged_commits)])
-
-    verdicts: dict[str, Verdict] = {}
-    for path, file in files.items():
-        committed, staged = blobs.get(f"HEAD:./{path}"), blobs.get(f":0:./{path}")
-        others = [blobs[name] for commit in merged_commits if (name := f"{commit}:./{path}") in blobs]
-        if _is_same(file.old, committed) or any(_is_same(file.old, other) for other in others):
-            verdicts[path] = "unedited"
-        elif path in conflicts:
-            verdicts[path] = "edited" if conflicts[path].has_typed_lines else "unedited"
-        # Git has merged the two versions without a conflict, and staged the result.
-        elif others and _is_same(file.old, staged) and _is_mixture(file.old, committed or b"", others[0]):
-            verdicts[path] = "unedited"
-        else:
-            verdicts[path] = _judge_uncommitted(file, staged)
+    tips = ["HEAD"]
+    merged_commit = ""
+    if incoming := find_incoming_commit(folder):
+        merged_commit, _ = incoming
+        tips.append(merged_commit)
+    elif conflicts:
+        # `stash pop` keeps the stash after a conflict.
+        merged_commit = "refs/stash"
+    versions = _read_versions(folder, files.keys(), merged_commit)
+    verdicts = {path: _judge_file(file, versions[path], conflicts.get(path)) for path, file in files.items()}
 
     from_git = {path: file for path, file in files.items() if verdicts[path] == "unedited" and not file.is_reformatted}
-    return verdicts | dict.fromkeys(_find_committed_edits(folder, from_git, ["HEAD", *incoming]), "edited")
+    for path in _find_committed_edits(folder, from_git, tips):
+        verdicts[path] = "edited"
+    return verdicts
+
+
+def _read_versions(folder: Path, paths: Collection[str], merged_commit: str) -> dict[str, _GitVersions]:
+    # `:0:PATH` is git's name for the staged version.
+    revisions = ["HEAD", ":0", merged_commit] if merged_commit else ["HEAD", ":0"]
+    blobs = read_blobs(folder, [f"{revision}:./{path}" for path in paths for revision in revisions])
+    return {
+        path: _GitVersions(
+            committed=blobs.get(f"HEAD:./{path}"),
+            staged=blobs.get(f":0:./{path}"),
+            incoming=blobs.get(f"{merged_commit}:./{path}"),
+        )
+        for path in paths
+    }
+
+
+def _judge_file(file: Replacement, versions: _GitVersions, conflict: Conflict | None) -> Verdict:
+    if _is_same(file.old, versions.committed) or _is_same(file.old, versions.incoming):
+        return "unedited"
+    if conflict is not None:
+        return "edited" if conflict.has_typed_lines else "unedited"
+    is_merged_and_staged_by_git = (
+        versions.incoming is not None
+        and _is_same(file.old, versions.staged)
+        and _is_mixture(file.old, versions.committed or b"", versions.incoming)
+    )
+    return "unedited" if is_merged_and_staged_by_git else _judge_uncommitted(file, versions.staged)
 
 
 def _judge_uncommitted(file: Replacement, staged: bytes | None) -> Verdict:
@@ -93,8 +121,10 @@ def _judge_uncommitted(file: Replacement, staged: bytes | None) -> Verdict:
 
 def _is_mixture(content: bytes, one: bytes, other: bytes) -> bool:
     """Return whether a file has only lines of two versions, and all that they share."""
-    lines, first, second = (set(version.splitlines()) for version in (content, one, other))
-    return first & second <= lines <= first | second
+    lines = set(content.splitlines())
+    first = set(one.splitlines())
+    second = set(other.splitlines())
+    return lines.issuperset(first & second) and lines.issubset(first | second)
 
 
 def _find_committed_edits(folder: Path, files: Mapping[str, Replacement], tips: Iterable[str]) -> Iterator[str]:
@@ -105,7 +135,10 @@ def _find_committed_edits(folder: Path, files: Mapping[str, Replacement], tips: 
     if not files:
         return
     changes = [change for tip in tips for change in _list_last_changes(folder, tip, files.keys())]
-    blobs = read_blobs(folder, [f"{commit}{up}:./{path}" for path, commit in changes for up in ("", "^")])
+    blob_names = []
+    for path, commit in changes:
+        blob_names += [f"{commit}:./{path}", f"{commit}^:./{path}"]
+    blobs = read_blobs(folder, blob_names)
 
     @cache
     def has_changed_inputs(*commits: str) -> bool:
@@ -113,7 +146,8 @@ def _find_committed_edits(folder: Path, files: Mapping[str, Replacement], tips: 
         return any(name.endswith(_INPUT_SUFFIXES) for name in names.split(b"\0"))
 
     for path, commit in changes:
-        before, after = blobs.get(f"{commit}^:./{path}"), blobs.get(f"{commit}:./{path}")
+        before = blobs.get(f"{commit}^:./{path}")
+        after = blobs.get(f"{commit}:./{path}")
         if before is None or after is None or not _is_undone(before, after, files[path].new):
             continue
         # If the inputs changed in that commit and again since, both versions may be generated ones.
@@ -125,9 +159,11 @@ def _list_last_changes(folder: Path, tip: str, paths: Iterable[str]) -> list[tup
     """Return each of some files that one of the latest commits changed, with the last such commit."""
     options = ("--format=%x01%H", "--name-only", "-z", "--relative", "--no-renames", "--no-show-signature")
     log = read_git_output(folder, "log", f"-{_SEARCHED_COMMITS}", *options, tip, "--", ".")
-    wanted, commits = set(paths), {}
-    # Oldest first, so that the latest commit of a file wins. The empty part before the first separator is skipped.
-    for entry in log.split(b"\x01")[:0:-1]:
+    wanted = set(paths)
+    commits: dict[str, str] = {}
+    # Each entry is `\x01COMMIT\0\nPATH\0PATH\0`. Read the oldest first, so that the latest commit of a file wins.
+    _, *entries = log.split(b"\x01")
+    for entry in reversed(entries):
         commit, *names = entry.split(b"\0")
         changed = wanted.intersection(os.fsdecode(name.lstrip(b"\n")) for name in names)
         commits.update(dict.fromkeys(changed, commit.decode()))
@@ -138,8 +174,11 @@ def _is_undone(before: bytes, after: bytes, new: bytes) -> bool:
     """Return whether `new` has all the lines that a commit removed from a file, and none that it added."""
     if not new or _has_same_wording(before, after):
         return False
-    old_lines, committed_lines, new_lines = (set(version.splitlines()) for version in (before, after, new))
-    removed, added = old_lines - committed_lines, committed_lines - old_lines
+    old_lines = set(before.splitlines())
+    committed_lines = set(after.splitlines())
+    new_lines = set(new.splitlines())
+    removed = old_lines - committed_lines
+    added = committed_lines - old_lines
     return bool(removed or added) and removed <= new_lines and added.isdisjoint(new_lines)
 
 

@@ -46,34 +46,61 @@ def keep_other_versions(plan: Plan, project: Path, top: Path) -> list[ReplacedEd
     """
     if not plan.outputs or not (project / FILE_NAME).is_file():
         return []
-    # By path, `written` has the checksums of the recent versions, and `wordings` that of the last one without its
-    # markup.
-    names = [_name_cache_file(prefix, project, top) for prefix in ("written", "wording")]
-    written, wordings = (_read_checksums(project, name) for name in names)
-
-    old, new = dict(plan.read), {file.path: file.content for file in (*plan.added, *plan.changed)}
+    history = _History(project, top)
+    old = dict(plan.read)
+    new = {file.path: file.content for file in (*plan.added, *plan.changed)}
     others = {}
     for path in plan.outputs:
-        earlier = written.get(path, [])
-        if (content := old.get(path)) and _compute_checksum(content) not in earlier:
-            others[path] = Replacement(
-                old=content,
-                new=new.get(path, b""),
-                was_written=bool(earlier),
-                is_rewritten=path in new and earlier[-1:] == [_compute_checksum(new[path])],
-                is_reformatted=_digest_wording(content) in (*wordings.get(path, ()), _digest_wording(new.get(path))),
-            )
+        content = old.get(path)
+        if content and not history.has_version(path, content):
+            others[path] = history.describe_replacement(path, content, new.get(path))
         if path in new:
-            checksum = _compute_checksum(new[path])
-            written[path] = [*(each for each in earlier if each != checksum), checksum][-_REMEMBERED:]
-            wordings[path] = [_digest_wording(new[path])]
+            history.add_version(path, new[path])
 
     edits = _copy_versions(plan, others, project, top)
-    # Unlike the copies, the checksums are only a cache, so a failure to write them stops nothing.
-    with suppress(OSError, OutputError, UnicodeError):
-        for name, checksums in zip(names, (written, wordings), strict=True):
-            write_cache_file(project, name, msgspec.msgpack.encode(checksums))
+    history.save()
     return edits
+
+
+class _History:
+    """The checksums of the files that Apiglot wrote to one folder on this machine."""
+
+    def __init__(self, project: Path, top: Path) -> None:
+        self._project = project
+        self._versions_file = _name_cache_file("written", project, top)
+        self._wordings_file = _name_cache_file("wording", project, top)
+        self._versions = _read_checksums(project, self._versions_file)
+        """By path, the checksums of the recent versions, the latest last."""
+        self._wordings = _read_checksums(project, self._wordings_file)
+        """By path, a list of one checksum: that of the latest version without its markup."""
+
+    def has_version(self, path: str, content: bytes) -> bool:
+        return _compute_checksum(content) in self._versions.get(path, [])
+
+    def describe_replacement(self, path: str, old: bytes, new: bytes | None) -> Replacement:
+        """Compare a file with its earlier versions. `new` is None if the file is to be removed."""
+        versions = self._versions.get(path)
+        latest = versions[-1] if versions else None
+        generated_wordings = [*self._wordings.get(path, ()), _digest_wording(new)]
+        return Replacement(
+            old=old,
+            new=new or b"",
+            was_written=latest is not None,
+            is_rewritten=new is not None and _compute_checksum(new) == latest,
+            is_reformatted=_digest_wording(old) in generated_wordings,
+        )
+
+    def add_version(self, path: str, content: bytes) -> None:
+        latest = _compute_checksum(content)
+        earlier = [checksum for checksum in self._versions.get(path, []) if checksum != latest]
+        self._versions[path] = [*earlier, latest][-_REMEMBERED:]
+        self._wordings[path] = [_digest_wording(content)]
+
+    def save(self) -> None:
+        # Unlike the copies, the checksums are only a cache, so a failure to write them stops nothing.
+        with suppress(OSError, OutputError, UnicodeError):
+            write_cache_file(self._project, self._versions_file, msgspec.msgpack.encode(self._versions))
+            write_cache_file(self._project, self._wordings_file, msgspec.msgpack.encode(self._wordings))
 
 
 def _copy_versions(plan: Plan, others: Mapping[str, Replacement], project: Path, top: Path) -> list[ReplacedEdit]:
@@ -81,13 +108,14 @@ def _copy_versions(plan: Plan, others: Mapping[str, Replacement], project: Path,
     for path, verdict in judge_replacements(top, others).items():
         if verdict == "unedited":
             continue
-        place = relative_path(top / path, project.resolve())
+        project_path = relative_path(top / path, project.resolve())
         # An output can be outside the project, or on another Windows drive. Its copy must stay in the state folder.
-        copy = name_version(place.replace("../", "").replace(":", "").lstrip("/"), others[path].old)
+        inner_path = project_path.replace("../", "").replace(":", "").lstrip("/")
+        copy = name_version(inner_path, others[path].old)
         copies[copy] = others[path].old
         # The command has stored the text of a file that it took in, and reports that itself.
         if verdict == "edited" and path not in plan.taken_in:
-            edits.append(ReplacedEdit(place, f"{REPLACED_DIR}/{copy}"))
+            edits.append(ReplacedEdit(project_path, f"{REPLACED_DIR}/{copy}"))
     try:
         write_replaced_files(project, copies)
     except OSError as error:
@@ -125,7 +153,9 @@ def name_version(path: str, content: bytes) -> str:
 
 def remember_documents(plan: Plan, project: Path, top: Path) -> None:
     """Store the translated documents of an applied plan, for `recall_document`."""
-    for file in plan.documents if (project / FILE_NAME).is_file() else ():
+    if not (project / FILE_NAME).is_file():
+        return
+    for file in plan.documents:
         with suppress(OSError, OutputError):
             write_cache_file(project, _name_cache_file("document", project, top / file.path), file.content)
 

@@ -51,15 +51,19 @@ def plan_output(  # noqa: PLR0913 - the keywords say how to tell the writer's fi
     Raises:
         OutputError: A desired file would overwrite a file of the user or of another writer.
     """
-    prefix, recognize = f"{folder}/" if folder else "", cache(recognize)
+    prefix = f"{folder}/" if folder else ""
+    recognize = cache(recognize)
     record = read_record(root / folder, writer)
     recorded = {prefix + path for path in record or ()}
+
     # Stale files are earlier output that is no longer desired.
-    stale = set(recognize() if record is None else recorded) - desired.keys()
-    unknown = find_unlisted(stale | desired.keys()) if find_unlisted else {}
-    stale |= {path for path, is_own in unknown.items() if is_own}
-    strays = unknown.keys() - stale
-    existing = read_files(root, stale | (desired.keys() - _find_respelled(root, desired, stale)))
+    earlier_output = set(recognize()) if record is None else recorded
+    stale = earlier_output - desired.keys()
+    lookalikes = find_unlisted(stale | desired.keys()) if find_unlisted else {}
+    stale |= {path for path, is_certain in lookalikes.items() if is_certain}
+    strays = lookalikes.keys() - stale
+    respelled = set(_find_respelled(root, desired, stale))
+    existing = read_files(root, stale | (desired.keys() - respelled))
     # The folders of two outputs can be nested, and neither may take the other's files.
     claimed = _find_claimed(root, existing.keys() - recorded)
     refuse_to_overwrite(claimed & desired.keys(), "belongs to another output of Apiglot; choose another folder")
@@ -69,28 +73,37 @@ def plan_output(  # noqa: PLR0913 - the keywords say how to tell the writer's fi
             return False
         if path in taken_in:
             return True
-        return has_marker(content) if has_marker else path in recorded or path in recognize()
+        if has_marker:
+            return has_marker(content)
+        return path in recorded or path in recognize()
 
     removed = [path for path in existing.keys() - desired.keys() if is_owned(path, existing[path])]
     plan = plan_files(desired, existing, remove=removed, taken_in=taken_in)
     refuse_to_overwrite([path for path in list_paths(plan.changed) if not is_owned(path, existing[path])])
     if writer != "progress":  # Statistics are disposable.
         plan = replace(plan, outputs=tuple(path for path, _ in plan.read))
-    unlisted = () if record is None else (existing.keys() & desired.keys()) - recorded
-    plan = replace(plan, unlisted=tuple(sorted(unlisted)), strays=tuple(sorted(strays - _find_claimed(root, strays))))
-    if recorded == desired.keys() and not plan.removed:
-        return plan
+    if record is not None:
+        unlisted = [path for path in desired if path in existing and path not in recorded]
+        plan = replace(plan, unlisted=tuple(sorted(unlisted)))
+    strays -= _find_claimed(root, strays)
+    plan = replace(plan, strays=tuple(sorted(strays)))
+    record_is_current = recorded == desired.keys() and not plan.removed
+    return plan if record_is_current else _plan_record(plan, prefix, writer, desired.keys())
 
-    def list_files(*paths: str) -> tuple[File, ...]:
+
+def _plan_record(plan: Plan, prefix: str, writer: Writer, desired: Collection[str]) -> Plan:
+    """Add the update of a folder's record to a plan. `prefix` is the folder with its slash."""
+
+    def build_record(paths: Collection[str]) -> File:
+        # An empty file in `Plan.last` removes the record.
         content = format_record(path.removeprefix(prefix) for path in paths) if paths else b""
-        return (File(path=prefix + record_name(writer), content=content),)
+        return File(path=prefix + record_name(writer), content=content)
 
     # The record lists the removed files until they are gone, so that they are still known as Apiglot's after a crash.
-    return replace(
-        plan,
-        first=list_files(*desired, *plan.removed),
-        last=list_files(*desired) if plan.removed or not desired else (),
-    )
+    plan = replace(plan, first=(build_record([*desired, *plan.removed]),))
+    if plan.removed or not desired:
+        plan = replace(plan, last=(build_record(desired),))
+    return plan
 
 
 def _find_respelled(root: Path, desired: Iterable[str], stale: Iterable[str]) -> Iterator[str]:

@@ -32,12 +32,14 @@ def require_proof(plan: Plan, top: Path) -> Plan:
         OutputError: There is no proof for a file.
         FileChangedError: A file has changed since the plan read it.
     """
-    for path, remedy in plan.edited:
+    if plan.edited:
+        path, remedy = plan.edited[0]
         raise OutputError(remedy, where=path)
 
     replacements = dict.fromkeys(plan.removed, b"")
     replacements |= {file.path: file.content for file in (*plan.first, *plan.added, *plan.changed, *plan.last)}
-    expected, proof = dict(plan.read), _Proof(top)
+    expected = dict(plan.read)
+    proof = _Proof(top)
     # If the file system ignores case, a new file seems to exist while the one that it replaces does.
     leaving = {path.casefold() for path in plan.removed}
     respelled = {file.path for file in plan.added if file.path.casefold() in leaving}
@@ -55,7 +57,8 @@ def require_proof(plan: Plan, top: Path) -> Plan:
     refuse_to_overwrite(foreign)
     # A plan can write a record twice, before and after its changes, so no content is expected of it.
     records = {file.path for file in (*plan.first, *plan.last)}
-    return replace(plan, read=tuple(item for item in expected.items() if item[0] not in records))
+    read = tuple((path, content) for path, content in expected.items() if path not in records)
+    return replace(plan, read=read)
 
 
 class _Proof:
@@ -80,8 +83,11 @@ class _Proof:
         """Return whether a signed page includes a partial, or a signed `all.json` refers to a schema."""
         find = self._find_schemas if file.suffix == ".json" else self._find_partials
         # The locale's folder is one or two above the file's: `en/_partials/a.md`, `en/_partials/first/a.md`.
-        locale_folders = file.parents[1:3]
-        return any(file.relative_to(each.parent).as_posix() in find(each.parent, each.name) for each in locale_folders)
+        for locale_folder in file.parents[1:3]:
+            root = locale_folder.parent
+            if file.relative_to(root).as_posix() in find(root, locale_folder.name):
+                return True
+        return False
 
 
 def _needs_no_signature(listing: Listing) -> bool:

@@ -25,9 +25,10 @@ def find_included_partials(docs: Path, locale: str) -> set[str]:
 
 def find_schemas(folder: Path, locale: str) -> set[str]:
     """Return the two schemas of a locale that select by kind, and those that they refer to, relative to `folder`."""
-    found = set()
+    schemas = set()
     for path, content in read_files(folder, (f"{locale}/all.json", f"{locale}/all-strict.json")).items():
         if is_signed(f"/{path}", content):
             references = filter(is_inner_path, _REFERENCE.findall(content.decode(errors="replace")))
-            found |= {path, *(f"{locale}/{each}" for each in references)}
-    return found
+            schemas.add(path)
+            schemas.update(f"{locale}/{reference}" for reference in references)
+    return schemas

@@ -29,23 +29,33 @@ _URL = r"[A-Za-z0-9._~:/?#@$+,;=%-]++"
 _CODE = r"`[^`\s][^`\n]*+(?<![\s\\])`(?!`)"
 """A code span in single backticks, without a space at either end or a final backslash."""
 _TEXT = (
-    r"[^\\`*_\[\]<&!]++|!(?!\[)|\\[*_\[\]()#+.!-]|\\(?=[A-Za-z0-9])|(?<=[A-Za-z0-9])_++(?=[A-Za-z0-9])"
-    r"|&(?:lt|amp);|&(?![#\w])|<(?=[ =] ?[\w ])"
+    r"[^\\`*_\[\]<&!]++"  # Plain characters.
+    r"|!(?!\[)"  # A `!` that starts no image.
+    r"|\\[*_\[\]()#+.!-]"  # An escape that both parsers know.
+    r"|\\(?=[A-Za-z0-9])"  # The backslash of `\d`.
+    r"|(?<=[A-Za-z0-9])_++(?=[A-Za-z0-9])"  # The underscore of `page_size`.
+    r"|&(?:lt|amp);"
+    r"|&(?![#\w])"  # `a & b`
+    r"|<(?=[ =] ?[\w ])"  # `a <= b`
 )
-"""Literal text: plain characters, or a special one that cannot start markup.
-
-In order: `!` that starts no image, an escape that both parsers know, a backslash before a letter or digit, the
-underscore of `page_size`, `&lt;` and `&amp;`, and the signs in `a & b` and `a <= b`.
-"""
+"""Literal text: plain characters, or a special one that cannot start markup."""
 _NO_LIST = r"(?!\{)"
 _OPTIONAL_LIST = rf"(?:{ATTRIBUTE_LIST}(?![^`*\[]*\}})|{_NO_LIST})"
 """After an element: an attribute list such as `{.warn}`, or no opening brace at all."""
-_LINK = rf"\[(?>(?:{_CODE}{_NO_LIST}|{_TEXT})+)\]\({_URL}\){_OPTIONAL_LIST}|<https?://{_URL}>{_NO_LIST}"
-"""`[Pod](pod.md)` or `<https://example.org>`."""
-_SPAN = rf"{_TEXT}|{_CODE}{_NO_LIST}|{_LINK}|\[(?>(?:{_TEXT})*)\](?!\()|{ORIGINAL_SLOT}{_NO_LIST}"
-"""Text, code, a link, brackets that are no link as in `[0]`, or the empty element for a translation's original."""
+_LINK = (
+    rf"\[(?>(?:{_CODE}{_NO_LIST}|{_TEXT})+)\]\({_URL}\){_OPTIONAL_LIST}"  # `[Pod](pod.md)`
+    rf"|<https?://{_URL}>{_NO_LIST}"  # `<https://example.org>`
+)
+_SPAN = (
+    rf"{_TEXT}|{_CODE}{_NO_LIST}|{_LINK}"
+    rf"|\[(?>(?:{_TEXT})*)\](?!\()"  # Brackets that are no link: `[0]`
+    rf"|{ORIGINAL_SLOT}{_NO_LIST}"  # The empty element for a translation's original.
+)
 _EMPHASIS = "|".join(
-    rf"(?<![^ (]){mark}(?!\s)(?>(?:{_SPAN})+)(?<![\s*]){mark}(?![^ \n{{.,:;)]){_OPTIONAL_LIST}"
+    rf"(?<![^ (]){mark}(?!\s)"  # The opening mark: at the start, or after a space or `(`.
+    rf"(?>(?:{_SPAN})+)"
+    rf"(?<![\s*]){mark}(?![^ \n{{.,:;)])"  # The closing mark: at the end, or before a space or punctuation.
+    rf"{_OPTIONAL_LIST}"
     for mark in (r"\*", r"\*\*")
 )
 """`*one*` or `**two**` around whole words, without further emphasis inside."""
@@ -83,14 +93,20 @@ def _apply_attribute_lists(html: str) -> str:
     >>> _apply_attribute_lists("<em>beta</em>{.warn}")
     '<em class="warn">beta</em>'
     """
-    done, *pieces = _LIST_AFTER_ELEMENT.split(html)
-    for tag, source, following in zip(pieces[::3], pieces[1::3], pieces[2::3], strict=True):
+    done = ""
+    position = 0
+    for match in _LIST_AFTER_ELEMENT.finditer(html):
+        tag, attribute_list = match.groups()
+        done += html[position : match.start()]
+        position = match.end()
         # Portable markup never nests an element in one of the same name.
         before, _, element = done.rpartition(f"<{tag}")
-        existing, _, content = element.partition(">")
-        attributes = {"href": existing.split('"')[1]} if existing else {}
-        done = f"{before}<{tag}{format_attributes(attributes | parse_attributes(source))}>{content}</{tag}>{following}"
-    return done
+        # Only a link has an attribute already: ` href="pod.md"`.
+        href, _, content = element.partition(">")
+        attributes = {"href": href.split('"')[1]} if href else {}
+        attributes |= parse_attributes(attribute_list)
+        done = f"{before}<{tag}{format_attributes(attributes)}>{content}</{tag}>"
+    return done + html[position:]
 
 
 def _convert_with_python_markdown(text: str) -> str:
