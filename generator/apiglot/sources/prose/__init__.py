@@ -1,9 +1,9 @@
 """The prose of source documents, as they are written. Harvesting and the `source` export share this package.
 
 files.py reads a document with the files that it references. places.py lists where it has prose, pairing.py matches
-the places of two documents, and rewriting.py replaces values in the text of a file. withholding.py removes internal
-parts, and bundling.py joins the files for a download, with the keys that public_keys.py allows.
-examples.py lists the strings in examples, which only a harvest makes translatable.
+the places of two documents, and rewriting.py replaces values in the text of a file. withholding.py removes the parts
+that internal_nodes.py finds, and bundling.py joins the files for a download, with the keys that public_keys.py
+allows. examples.py lists the strings in examples, which only a harvest makes translatable.
 
 Add a new place to places.py. An importer that rewrites its text keeps the position with `copy_origins`.
 """

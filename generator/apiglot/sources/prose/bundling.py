@@ -14,8 +14,7 @@ import re
 from collections import deque
 from collections.abc import Callable, Mapping
 from contextlib import suppress
-from itertools import chain, count
-from typing import Any
+from typing import Any, NamedTuple
 from urllib.parse import quote, unquote
 
 from msgspec import UNSET
@@ -40,6 +39,14 @@ _REQUIRED_SCHEMAS = ("schema", "items", "itemSchema")
 _MAX_HOPS = 16
 
 
+_Address = tuple[str, ...]
+
+
+class _Component(NamedTuple):
+    kind: str
+    source: Located
+
+
 class Bundler:
     """Makes one copy of a document, with only the keys of `public_keys.py` and without comments.
 
@@ -56,21 +63,22 @@ class Bundler:
     ) -> None:
         """Take a document, its translated values and the parts to leave out. `rewrite_prose` changes each text."""
         self._document = document
-        self._root = root = Located(document.root.value, document.root.file, document.root.pointer)
-        self._values = {file: apply_edits(file.values, each) for file, each in edits.items() if each}
+        self._root = Located(document.root.value, document.root.file, document.root.pointer)
+        self._translated = {file: apply_edits(file.values, edits[file]) for file in edits if edits[file]}
         self._withheld = withheld
         self._changes = withheld.changes if withheld else {}
         self._rewrite_prose = rewrite_prose
-        self._schemas: tuple[str, ...] = ("definitions",) if "swagger" in root.value else ("components", "schemas")
-        self._addresses: dict[tuple[SourceFile, Pointer], tuple[str, ...]] = {}
+        self._is_swagger = "swagger" in self._root.value
+        self._schema_section: _Address = ("definitions",) if self._is_swagger else ("components", "schemas")
+        self._addresses: dict[tuple[SourceFile, Pointer], _Address] = {}
         """The place in the copy of each component, and of each schema that becomes one."""
-        self._declared: dict[tuple[str, ...], tuple[str, Located]] = {}
-        """The kind and the source of the component at each address."""
-        self._waiting: deque[tuple[str, ...]] = deque()
-        self._used: set[tuple[str, ...]] = set()
+        self._declared: dict[_Address, _Component] = {}
+        self._waiting: deque[_Address] = deque()
+        self._used: set[_Address] = set()
         self._inlining: list[tuple[SourceFile, Pointer]] = []
         """The stack of targets that are being copied in place of their references. It detects cycles."""
         self._links: list[dict[str, Any]] = []
+        """The `links` of each copied response, for `_remove_dead_links`."""
 
     def bundle(self) -> dict[str, Any]:
         """Return the copy.
@@ -80,7 +88,7 @@ class Bundler:
         """
         value, file, pointer = self._read(self._root)
         self._declare_components(value)
-        rest = {key: each for key, each in value.items() if key not in ("components", *_SWAGGER_SECTIONS)}
+        rest = {key: member for key, member in value.items() if key not in ("components", *_SWAGGER_SECTIONS)}
         bundle: dict[str, Any] = self._copy("document", rest, file, pointer)
         components = {}
         while self._waiting:
@@ -99,35 +107,39 @@ class Bundler:
         return bundle
 
     def _declare_components(self, document: dict[str, Any]) -> None:
-        """Register the address of each entry in `components`, and in Swagger's top-level sections."""
+        """Register the address of each entry in Swagger's top-level sections, and in `components`."""
         top = self._root._replace(value=document)
-        holders: list[tuple[tuple[str, ...], str, Located, tuple[str, ...]]] = [
-            ((), "document", top, _SWAGGER_SECTIONS)
-        ]
+        components = None
         if isinstance(document.get("components"), dict):
             components = self._follow(_enter(top, "components"))
-            holders.append((("components",), "components", components, tuple(components.value)))
-        for prefix, holder_kind, holder, sections in holders:
-            for section in sections:
-                kind = find_child_kind(holder_kind, section).removeprefix(MAP)
-                if kind and isinstance(holder.value.get(section), dict):
-                    entries = self._follow(_enter(holder, section))
-                    for name in entries.value:
-                        self._declare((*prefix, section, name), kind, _enter(entries, name))
+        for section in _SWAGGER_SECTIONS:
+            self._declare_section((section,), top, parent_kind="document")
+        if components:
+            for section in components.value:
+                self._declare_section(("components", section), components, parent_kind="components")
 
-    def _declare(self, address: tuple[str, ...], kind: str, entry: Located) -> None:
+    def _declare_section(self, address: _Address, parent: Located, parent_kind: str) -> None:
+        section = address[-1]
+        kind = find_child_kind(parent_kind, section).removeprefix(MAP)
+        if kind and isinstance(parent.value.get(section), dict):
+            entries = self._follow(_enter(parent, section))
+            for name in entries.value:
+                self._declare((*address, name), kind, _enter(entries, name))
+
+    def _declare(self, address: _Address, kind: str, entry: Located) -> None:
         self._addresses[entry.file, entry.pointer] = address
         is_public = not self._is_removed(entry)
-        if is_public and _is_reference(entry.value) and len(entry.value) == 1 and not entry.value[REF].startswith("#"):
+        if is_public and _only_refers_to_file(entry.value):
             # As in an import, an entry that only points to another file gives its name to what is there.
             target = self._resolve(entry.value[REF], entry.file)
-            if self._addresses.setdefault((target.file, target.pointer), address) == address:
+            first_address = self._addresses.setdefault((target.file, target.pointer), address)
+            if first_address == address:
                 entry = target
-        self._declared[address] = kind, entry
+        self._declared[address] = _Component(kind, entry)
         if is_public and kind in ("schema", "security scheme"):
             self._use(address)
 
-    def _use(self, address: tuple[str, ...]) -> None:
+    def _use(self, address: _Address) -> None:
         """Queue a component for copying, once."""
         if address not in self._used:
             self._used.add(address)
@@ -160,13 +172,16 @@ class Bundler:
             copy = referenced
         for key, inner in value.items():
             inner_kind = PROSE if kind == TEXTS and not key.startswith("x-") else classify_key(kind, key)
-            if inner_kind and not (has_reference and key == REF):
-                member = self._copy_member(inner_kind, inner, file, (*pointer, key))
-                if member is UNSET and key in _REQUIRED_SCHEMAS and not kind.startswith(MAP):
+            if not inner_kind or (has_reference and key == REF):
+                continue
+            member = self._copy_member(inner_kind, inner, file, (*pointer, key))
+            lost_all_items = member == [] and inner != []
+            if member is UNSET:
+                # In a map, `items` is a name that the author chose, and not the keyword.
+                if key in _REQUIRED_SCHEMAS and not kind.startswith(MAP):
                     copy[key] = {}
-                elif member is not UNSET and (member != [] or inner == []):
-                    # An empty list stays only if the author wrote it, and not if all its items were withheld.
-                    copy[key] = member
+            elif not lost_all_items:
+                copy[key] = member
         return self._finish(kind, copy, file)
 
     def _copy_list(self, kind: str, source: Located) -> list[Any]:
@@ -185,14 +200,14 @@ class Bundler:
         """Return what the path itself tells about a withheld parameter, which OpenAPI requires. Any other is UNSET."""
         if parameter.get("in") != "path":
             return UNSET
-        type_ = {"type": "string"} if "swagger" in self._root.value else {"schema": {"type": "string"}}
+        type_ = {"type": "string"} if self._is_swagger else {"schema": {"type": "string"}}
         return {"name": parameter.get("name"), "in": "path", "required": True, **type_}
 
     def _finish(self, kind: str, copy: dict[str, Any], file: SourceFile) -> Any:
         """Correct the parts of an object that refer to others without a `$ref`."""
         if kind == "discriminator":
             if isinstance(copy.get("mapping"), dict):
-                copy["mapping"] = {name: self._refer_to_subtype(each, file) for name, each in copy["mapping"].items()}
+                copy["mapping"] = {name: self._refer_to_subtype(ref, file) for name, ref in copy["mapping"].items()}
             if "defaultMapping" in copy:
                 copy["defaultMapping"] = self._refer_to_subtype(copy["defaultMapping"], file)
         elif kind == "code sample" and _is_reference(copy.get("source")):
@@ -211,7 +226,8 @@ class Bundler:
         if kind == "schema" and not isinstance(target.value, list):
             return {REF: self._refer_to_schema(target)}
         key = target.file, target.pointer
-        if (address := self._addresses.get(key)) and self._declared[address][0] == kind:
+        address = self._addresses.get(key)
+        if address and self._declared[address].kind == kind:
             self._use(address)
             return {REF: _format_reference(address)}
         if key in self._inlining:
@@ -225,26 +241,33 @@ class Bundler:
         """Return the `$ref` for a schema in the copy. The schema becomes a component if it needs to."""
         key = target.file, target.pointer
         if key not in self._addresses:
-            # A pointer into a component, such as `#/components/schemas/Pet/properties/id`, can stay. One through a list
-            # or an extension cannot, because the copy may lack earlier items, or the extension.
             steps = target.pointer[len(self._root.pointer) :]
-            owner = tuple(map(str, steps[: len(self._schemas) + 1]))
-            is_stable = all(isinstance(step, str) and not step.startswith("x-") for step in steps)
-            is_local = target.file is self._root.file and owner[:-1] == self._schemas
-            if is_local and is_stable and owner in self._used and not self._is_removed(target):
+            if self._keeps_position(target, steps):
                 return _format_reference(steps)
             self._name_schema(target)
         self._use(self._addresses[key])
         return _format_reference(self._addresses[key])
 
+    def _keeps_position(self, target: Located, steps: Pointer) -> bool:
+        """Return whether the copy has a schema at the same steps, such as `#/components/schemas/Pet/properties/id`."""
+        owner = tuple(map(str, steps[: len(self._schema_section) + 1]))
+        is_in_named_schema = target.file is self._root.file and owner[:-1] == self._schema_section
+        if not is_in_named_schema or owner not in self._used or self._is_removed(target):
+            return False
+        # The copy may lack the earlier items of a list, or an extension.
+        return all(isinstance(step, str) and not step.startswith("x-") for step in steps)
+
     def _name_schema(self, target: Located) -> None:
         """Name a schema after its key or its file, in the characters that OpenAPI allows."""
         keys = [step for step in target.pointer[1:] if isinstance(step, str)]
         name = re.sub(r"[^A-Za-z0-9._-]+", "_", keys[-1] if keys else target.file.path.stem)
-        names = chain([name], (f"{name}{number}" for number in count(2)))
-        address = next(address for each in names if (address := (*self._schemas, each)) not in self._declared)
+        address = (*self._schema_section, name)
+        number = 1
+        while address in self._declared:
+            number += 1
+            address = (*self._schema_section, f"{name}{number}")
         self._addresses[target.file, target.pointer] = address
-        self._declared[address] = "schema", target
+        self._declared[address] = _Component("schema", target)
 
     def _refer_to_subtype(self, ref: Any, file: SourceFile) -> Any:
         """Return a value of a discriminator's mapping, which is a reference or the name of a schema."""
@@ -256,16 +279,22 @@ class Bundler:
     def _copy_data(self, source: Located) -> Any:
         """Copy a value such as an example or an enum, following a `$ref` where an import does."""
         value, file, pointer = source
-        key = pointer[-1]
-        if key in _REFERABLE_DATA and _is_reference(value):
-            ref = value[REF]
-            # An example can itself be a JSON Schema. Its `$ref` is then data, and stays as written.
-            is_schema = key in _EXAMPLES and (len(value) > 1 or (ref.startswith("#") and "/examples/" not in ref))
-            if not is_schema and (key not in _EXAMPLES or self._document.locate(ref, file)):
-                value, file, pointer = self._follow(source)
-                if self._withheld and (value := self._withheld.filter_value(value)) is UNSET:
-                    return UNSET
+        if pointer[-1] in _REFERABLE_DATA and _is_reference(value) and not self._is_literal_example(source):
+            value, file, pointer = self._follow(source)
+            if self._withheld:
+                value = self._withheld.filter_value(value)
+            if value is UNSET:
+                return UNSET
         return apply_changes(value, self._changes[file], pointer) if self._changes.get(file) else value
+
+    def _is_literal_example(self, source: Located) -> bool:
+        """Return whether a `$ref` is the data of an example, which can itself be a JSON Schema."""
+        if source.pointer[-1] not in _EXAMPLES:
+            return False
+        ref = source.value[REF]
+        has_other_keys = len(source.value) > 1
+        refers_to_schema = ref.startswith("#") and "/examples/" not in ref
+        return has_other_keys or refers_to_schema or self._document.locate(ref, source.file) is None
 
     def _read_code(self, ref: str, file: SourceFile) -> Any:
         """Return the code that a sample refers to, or None if it cannot be read."""
@@ -280,13 +309,17 @@ class Bundler:
     def _remove_dead_links(self, bundle: dict[str, Any]) -> None:
         """Remove the links to withheld operations that `InternalParts` does not find by their ids."""
         paths = bundle.get("paths") or {}
-        operations = {f"#/paths/{escape_pointer(path)}/{key}" for path, item in paths.items() for key in item or ()}
-        shared = bundle.get("components", {}).get("links", {})
-        for links in (*self._links, shared):
-            for name, stated in list(links.items()):
-                link = shared.get(unquote(stated[REF].rpartition("/")[2])) if _is_reference(stated) else stated
-                ref = unquote(str(link.get("operationRef", ""))) if isinstance(link, dict) else ""
-                if not link or (ref.startswith("#/paths/") and ref not in operations):
+        operation_refs: set[str] = set()
+        for path, path_item in paths.items():
+            operation_refs.update(f"#/paths/{escape_pointer(path)}/{method}" for method in path_item or ())
+        shared_links = bundle.get("components", {}).get("links", {})
+        for links in (*self._links, shared_links):
+            for name in list(links):
+                link = links[name]
+                if _is_reference(link):
+                    shared_name = unquote(link[REF].rpartition("/")[2])
+                    link = shared_links.get(shared_name)
+                if _is_dead_link(link, operation_refs):
                     del links[name]
 
     def _is_removed(self, source: Located) -> bool:
@@ -309,9 +342,9 @@ class Bundler:
 
     def _read(self, source: Located) -> Located:
         """Return a value with its translations."""
-        if source.file not in self._values:
+        if source.file not in self._translated:
             return source
-        value: Any = self._values[source.file]
+        value: Any = self._translated[source.file]
         for step in source.pointer:
             value = value[step]
         return source._replace(value=value)
@@ -323,6 +356,19 @@ def _enter(parent: Located, key: str | int) -> Located:
 
 def _is_reference(value: Any) -> bool:
     return isinstance(value, dict) and isinstance(value.get(REF), str)
+
+
+def _only_refers_to_file(value: Any) -> bool:
+    return _is_reference(value) and len(value) == 1 and not value[REF].startswith("#")
+
+
+def _is_dead_link(link: Any, operation_refs: set[str]) -> bool:
+    if not link:
+        return True  # The link itself was withheld.
+    if not isinstance(link, dict):
+        return False
+    ref = unquote(str(link.get("operationRef", "")))
+    return ref.startswith("#/paths/") and ref not in operation_refs
 
 
 def _format_reference(steps: Pointer) -> str:

@@ -12,7 +12,7 @@ from typing import Any
 import pyromark
 
 _COMMENT = re.compile(
-    rb"(?<!\\)<!--(?:-?>|.*?-->)"
+    rb"(?<!\\)<!--(?:-?>|.*?-->)"  # `<!-- note -->` or the empty `<!-->`, unless a backslash escapes it.
     rb"|^ {0,3}<!--(?!-?>|.*?-->).*"  # At the start of a line, a comment without an end takes the rest.
     rb"""|^[ >]*\[[^\]\n]+\]: *(?:#|<>) +["'(][^\n]*""",  # `[//]: # (note)` defines a link that nothing uses.
     re.DOTALL | re.MULTILINE,
@@ -33,11 +33,15 @@ def remove_comments(text: str) -> str:
     masked = bytearray(content)
     for start, end in _iter_code_ranges(text):
         masked[start:end] = content[start:end].replace(b"<!--", b"____").replace(b"]:", b"__")
-    parts, done = [], 0
+    parts = []
+    position = 0
     for comment in _COMMENT.finditer(masked):
-        parts.append(content[done : comment.start()])
-        done = comment.end()
-    return b"".join((*parts, content[done:])).decode().strip("\n") if parts else text
+        parts.append(content[position : comment.start()])
+        position = comment.end()
+    if not parts:
+        return text
+    parts.append(content[position:])
+    return b"".join(parts).decode().strip("\n")
 
 
 def _remove_unused_definitions(text: str) -> str:
@@ -48,8 +52,13 @@ def _remove_unused_definitions(text: str) -> str:
     blocks = [(span["start"], span["end"]) for _, span in pyromark.events_with_range(text)]
 
     def keep_if_used(match: re.Match[bytes]) -> bytes:
+        # The parser reports no block for a real definition.
         is_text = any(start <= match.start(1) < end for start, end in blocks)
-        return match[0] if is_text or text.casefold().count(match[1].decode().casefold()) > 1 else b""
+        if is_text:
+            return match[0]
+        label = match[1].decode().casefold()
+        is_used = text.casefold().count(label) > 1
+        return match[0] if is_used else b""
 
     kept = _DEFINITION.sub(keep_if_used, content)
     return text if kept == content else kept.decode().strip("\n")

@@ -36,7 +36,8 @@ def _iter_strings(value: Any, steps: Pointer) -> Iterator[tuple[Pointer, str]]:
     if isinstance(value, str):
         yield steps, value
     elif isinstance(value, dict | list):
-        for key, item in value.items() if isinstance(value, dict) else enumerate(value):
+        members = value.items() if isinstance(value, dict) else enumerate(value)
+        for key, item in members:
             if key != REF:
                 yield from _iter_strings(item, (*steps, key))
 

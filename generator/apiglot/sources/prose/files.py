@@ -57,7 +57,8 @@ class SourceFile:
     @property
     def is_data(self) -> bool:
         """Whether it is JSON or YAML, unlike a referenced description, code sample or image."""
-        return self.yaml_1_2 is None or self.path.suffix.lower() in _DATA_SUFFIXES
+        is_referenced = self.yaml_1_2 is not None
+        return not is_referenced or self.path.suffix.lower() in _DATA_SUFFIXES
 
     @cached_property
     def text(self) -> str:
@@ -112,7 +113,8 @@ class FileSet:
                 if document.found:
                     continue
                 raise
-            if roots and self._files.setdefault(file.path, file) is file:
+            if roots and file.path not in self._files:
+                self._files[file.path] = file
                 self.roots += roots
 
     def resolve(self, ref: str, start: SourceFile) -> Located | None:
@@ -136,7 +138,7 @@ class FileSet:
                 here = Located(here.value[key], here.file, (*here.pointer, key))
         except (SourceError, LookupError, TypeError, ValueError):
             return None
-        return None if anchor else here
+        return None if anchor else here  # A named anchor, as in `#pet`, is not a pointer.
 
     def list_files(self, root: Located) -> list[SourceFile]:
         """Return the file of a root, and every file that it needs, such as those of examples and code samples."""
@@ -147,7 +149,8 @@ class FileSet:
             if file is not root.file and file.path.suffix.lower() not in _DATA_SUFFIXES:
                 continue
             with suppress(SourceError):
-                for path in sorted({ref.partition("#")[0] for ref in _iter_references(file.values)} - {""}):
+                paths = {ref.partition("#")[0] for ref in _iter_references(file.values)}
+                for path in sorted(paths - {""}):
                     referenced = self.open(path, file)
                     if referenced and referenced not in files:
                         files.append(referenced)
@@ -157,14 +160,15 @@ class FileSet:
         """Yield what the references in a value lead to. That is a whole file unless they point straight into it."""
         for ref in _iter_references(value):
             path = ref.partition("#")[0]
-            if (file := self.open(path, start) if path else start) is None:
+            file = self.open(path, start) if path else start
+            if file is None:
                 continue
-            target = self.resolve(ref, start) if file.is_data else None
-            if target and target.file is file:
-                yield target
-            else:
-                whole = self.resolve("#", file) if file.is_data else None
-                yield whole or Located(None, file, ())
+            target = None
+            if file.is_data:
+                target = self.resolve(ref, start)
+                if target is None or target.file is not file:
+                    target = self.resolve("#", file)
+            yield target or Located(value=None, file=file, pointer=())
 
     def open(self, relative: str, start: SourceFile) -> SourceFile | None:
         """Return the file at a path that another one names, or None if it is missing or may not be read."""

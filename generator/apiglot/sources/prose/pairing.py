@@ -12,7 +12,7 @@ leaves alone, so the descriptions of `query limit` are paired even if the parame
     alternative   its field names and constants
     tag           its name, or else the operations that have it
 
-`one` and `own` belong to the first document, and `other` to the second. places.py explains places and trails.
+`left` belongs to the first document, and `right` to the second. places.py explains places and trails.
 """
 
 from __future__ import annotations
@@ -46,6 +46,9 @@ _SHOWN_CHARACTERS = 60
 _ABSENT: Any = object()
 
 
+_Pair = tuple[SourceNode, SourceNode]
+
+
 class Difference(NamedTuple):
     """A place where the second document differs from the first in more than prose."""
 
@@ -76,142 +79,156 @@ class Pairing:
         self.places: list[tuple[ProsePlace, ProsePlace]] = []
         self.differences: list[Difference] = []
         self.examples: list[tuple[ProsePlace, Difference]] = []
-        self._first, self._second = first, second
-        self._operations: list[tuple[SourceNode, SourceNode]] = []
+        self._first = first
+        self._second = second
+        self._operations: list[_Pair] = []
         self.tag_names: dict[str, str] = {}
         self._shared_ids = _list_unique_ids(first) & _list_unique_ids(second)
-        self._strays: tuple[list[SourceNode], list[SourceNode]] = [], []
+        self._first_strays: list[SourceNode] = []
+        self._second_strays: list[SourceNode] = []
         """The operations of each document that the other lacks at that path and method."""
         self._operations_are_settled = False
         self._seen: set[tuple[SourceFile, Pointer, SourceFile, Pointer]] = set()
 
         # Tags are known only by their operations, so they wait for those.
-        postponed: list[tuple[SourceNode, SourceNode]] = []
+        postponed: list[_Pair] = []
         self._walk([(first.root, second.root)], postponed)
         self._walk(self._match_strays(), postponed)
         self._match_tags()
-        self._walk(postponed, None)
+        self._walk(postponed, postponed=None)
         # A tag's display name is found both as a key and as its title.
-        distinct = {(one.file, one.pointer, other.file, other.pointer): (one, other) for one, other in self.places}
+        distinct = {(left.file, left.pointer, right.file, right.pointer): (left, right) for left, right in self.places}
         self.places = list(distinct.values())
         self.differences.sort(key=lambda difference: difference.label)
 
-    def _walk(
-        self, pairs: Sequence[tuple[SourceNode, SourceNode]], postponed: list[tuple[SourceNode, SourceNode]] | None
-    ) -> None:
+    def _walk(self, pairs: Sequence[_Pair], postponed: list[_Pair] | None) -> None:
         """Compare pairs of nodes breadth-first. Lists of tags and tag groups go to `postponed`, unless it is None."""
         waiting = deque(pairs)
         while waiting:
-            one, other = pair = waiting.popleft()
-            identity = (one.file, one.pointer, other.file, other.pointer)
-            if postponed is not None and one.kind in (LIST + "tag", LIST + "tag group"):
-                postponed.append(pair)
-            elif self._are_other_operations(one, other):
-                self._note_unmatched(one, self._first)
-                self._note_unmatched(other, self._second)
+            left, right = waiting.popleft()
+            identity = (left.file, left.pointer, right.file, right.pointer)
+            if postponed is not None and left.kind in (LIST + "tag", LIST + "tag group"):
+                postponed.append((left, right))
+            elif self._are_other_operations(left, right):
+                self._note_unmatched(left, self._first)
+                self._note_unmatched(right, self._second)
             elif identity not in self._seen:
                 self._seen.add(identity)
-                waiting += self._compare(one, other)
+                waiting += self._compare(left, right)
 
-    def _are_other_operations(self, one: SourceNode, other: SourceNode) -> bool:
+    def _are_other_operations(self, left: SourceNode, right: SourceNode) -> bool:
         """Return whether two operations have different ids, one of which has its match elsewhere."""
-        ids = {_find_operation_id(one), _find_operation_id(other)} if one.kind == "operation" else set()
+        if left.kind != "operation":
+            return False
+        ids = {_find_operation_id(left), _find_operation_id(right)}
         return len(ids) > 1 and not ids.isdisjoint(self._shared_ids)
 
-    def _compare(self, one: SourceNode, other: SourceNode) -> Iterator[tuple[SourceNode, SourceNode]]:
+    def _compare(self, left: SourceNode, right: SourceNode) -> Iterator[_Pair]:
         """Record the places and differences of two nodes, and yield the pairs below them."""
-        own_places, other_places = self._first.list_places(one), self._second.list_places(other)
-        self._match_places(own_places, other_places)
-        own_target, other_target = self._first.follow(one), self._second.follow(other)
-        if own_target and other_target and self._refers_elsewhere(one, other, other_target):
-            self._note(one.trail, one.value[REF], other.value[REF])
+        left_places = self._first.list_places(left)
+        right_places = self._second.list_places(right)
+        self._match_places(left_places, right_places)
+        left_target = self._first.follow(left)
+        right_target = self._second.follow(right)
+        if left_target and right_target and self._refers_elsewhere(left, right, right_target):
+            self._note(left.trail, left.value[REF], right.value[REF])
             return
         # One document may inline what the other refers to. If both refer, the keys beside `$ref` are compared too.
-        if own_target or other_target:
-            yield own_target or one, other_target or other
-            if not (own_target and other_target):
+        if left_target or right_target:
+            yield left_target or left, right_target or right
+            if not (left_target and right_target):
                 return
-        if type(one.value) is not type(other.value):
-            self._note(one.trail, one.value, other.value)
+        if type(left.value) is not type(right.value):
+            self._note(left.trail, left.value, right.value)
             return
 
-        own_children, other_children = self._first.list_children(one), self._second.list_children(other)
-        if isinstance(one.value, dict):
-            own = _strip(one, own_places, own_children, is_followed=bool(own_target))
-            self._compare_values(one, own, _strip(other, other_places, other_children, is_followed=bool(other_target)))
-        if one.kind == "operation" and not own_target:
-            self._operations.append((one, other))
-        for own_child, other_child in self._match_children(one, own_children, other_children):
-            if own_child.kind != TEXTS or _has_same_order(one, other, own_child):
-                yield own_child, other_child
+        left_children = self._first.list_children(left)
+        right_children = self._second.list_children(right)
+        if isinstance(left.value, dict):
+            left_data = _strip(left, left_places, left_children, is_followed=bool(left_target))
+            right_data = _strip(right, right_places, right_children, is_followed=bool(right_target))
+            self._compare_values(left, left_data, right_data)
+        if left.kind == "operation" and not left_target:
+            self._operations.append((left, right))
+        for left_child, right_child in self._match_children(left, left_children, right_children):
+            if left_child.kind != TEXTS or _has_same_order(left, right, left_child):
+                yield left_child, right_child
 
-    def _refers_elsewhere(self, one: SourceNode, other: SourceNode, target: SourceNode) -> bool:
+    def _refers_elsewhere(self, left: SourceNode, right: SourceNode, target: SourceNode) -> bool:
         """Return whether the second document has the target of the first one's reference, but uses another."""
-        expected = self._second.follow(other._replace(value=one.value))
+        expected = self._second.follow(right._replace(value=left.value))
         if expected is None:
             return False
-        ends = [self._second.resolve(node) for node in (expected, target)]
-        return len({(end.file, end.pointer) for end in ends}) > 1
+        expected_end = self._second.resolve(expected)
+        actual_end = self._second.resolve(target)
+        return (expected_end.file, expected_end.pointer) != (actual_end.file, actual_end.pointer)
 
-    def _match_places(self, own: list[ProsePlace], others: list[ProsePlace]) -> None:
-        by_key = {place.key: place for place in others if place.text}
-        for place in own:
+    def _match_places(self, left_places: list[ProsePlace], right_places: list[ProsePlace]) -> None:
+        by_key = {place.key: place for place in right_places if place.text}
+        for place in left_places:
             # The items of a list in an extension have nothing but their position to go by.
-            if place.text and place.key in by_key and _count_siblings(place, own) == _count_siblings(place, others):
+            if (
+                place.text
+                and place.key in by_key
+                and _count_siblings(place, left_places) == _count_siblings(place, right_places)
+            ):
                 self.places.append((place, by_key[place.key]))
 
-    def _compare_values(self, node: SourceNode, own: dict[str, Any], other: dict[str, Any]) -> None:
+    def _compare_values(self, node: SourceNode, left: dict[str, Any], right: dict[str, Any]) -> None:
         """Record the differences outside prose. Tag names may be translated, so they are mapped back or skipped."""
         if node.kind in ("operation", "tag"):
             key = "tags" if node.kind == "operation" else "name"
-            own.pop(key, None)
-            other.pop(key, None)
-            if isinstance(parent := other.get("parent"), str):
-                other["parent"] = self.tag_names.get(parent, parent)
-        elif node.kind == "tag group" and isinstance(other.get("tags"), list):
-            other["tags"] = [self.tag_names.get(str(name), name) for name in other["tags"]]
+            left.pop(key, None)
+            right.pop(key, None)
+            if isinstance(parent := right.get("parent"), str):
+                right["parent"] = self.tag_names.get(parent, parent)
+        elif node.kind == "tag group" and isinstance(right.get("tags"), list):
+            right["tags"] = [self.tag_names.get(str(name), name) for name in right["tags"]]
         known = len(self.differences)
-        self._note_differences(node.trail, own, other)
+        self._note_differences(node.trail, left, right)
         self._find_translated_examples(node, self.differences[known:])
 
     def _find_translated_examples(self, node: SourceNode, differences: Sequence[Difference]) -> None:
-        places = {place.label: place for place in list_example_strings(node)} if differences else {}
+        if not differences:
+            return
+        places = {place.label: place for place in list_example_strings(node)}
         for difference in differences:
-            place, translation = places.get(difference.label), difference.second
+            place = places.get(difference.label)
+            translation = difference.second
             if place is None or place.text != difference.first or not isinstance(translation, str):
                 continue
             if translation.strip() and (has_words(place.text) or has_words(translation)):
                 self.examples.append((place, difference))
 
-    def _note_differences(self, trail: Trail, own: Any, other: Any) -> None:
-        if own == other:
+    def _note_differences(self, trail: Trail, left: Any, right: Any) -> None:
+        if left == right:
             return
-        if isinstance(own, dict) and isinstance(other, dict):
-            for key in own | other:
-                self._note_differences((*trail, key), own.get(key, _ABSENT), other.get(key, _ABSENT))
-        elif not (isinstance(own, list) and isinstance(other, list)):
-            self._note(trail, own, other)
+        if isinstance(left, dict) and isinstance(right, dict):
+            for key in left | right:
+                self._note_differences((*trail, key), left.get(key, _ABSENT), right.get(key, _ABSENT))
+        elif not (isinstance(left, list) and isinstance(right, list)):
+            self._note(trail, left, right)
         elif trail[-1] in _UNORDERED:
-            if sorted(map(repr, own)) != sorted(map(repr, other)):
-                self._note(trail, own, other)
-        elif len(own) == len(other):
-            for index, items in enumerate(zip(own, other, strict=True)):
+            if sorted(map(repr, left)) != sorted(map(repr, right)):
+                self._note(trail, left, right)
+        elif len(left) == len(right):
+            for index, items in enumerate(zip(left, right, strict=True)):
                 self._note_differences((*trail, str(index)), *items)
         else:
-            self._note(trail, own, other)
+            self._note(trail, left, right)
 
-    def _note(self, trail: Trail, own: Any, other: Any) -> None:
-        self.differences.append(Difference(format_trail(trail), own, other))
+    def _note(self, trail: Trail, left: Any, right: Any) -> None:
+        self.differences.append(Difference(format_trail(trail), left, right))
 
     def _match_children(
-        self, parent: SourceNode, own: list[SourceNode], others: list[SourceNode]
-    ) -> Iterator[tuple[SourceNode, SourceNode]]:
+        self, parent: SourceNode, left_children: list[SourceNode], right_children: list[SourceNode]
+    ) -> Iterator[_Pair]:
         """Pair children by their keys, then the remaining ones by weaker evidence, and report those left over."""
-        own_keys = _number_repeats([self._identify(child, self._first) for child in own])
-        other_keys = _number_repeats([self._identify(child, self._second) for child in others])
-        unmatched = dict(zip(other_keys, others, strict=True))
+        left_keys = _number_repeats([self._identify(child, self._first) for child in left_children])
+        right_keys = _number_repeats([self._identify(child, self._second) for child in right_children])
+        unmatched = dict(zip(right_keys, right_children, strict=True))
         missing = []
-        for key, child in zip(own_keys, own, strict=True):
+        for key, child in zip(left_keys, left_children, strict=True):
             if key in unmatched:
                 yield child, unmatched.pop(key)
             else:
@@ -220,9 +237,9 @@ class Pairing:
         extra = list(unmatched.values())
         if parent.trail == ("paths",):
             for identify in (_identify_without_slash, _list_operation_ids):
-                for one, other in _take_unique_pairs(missing, extra, identify):
-                    self._note(one.trail, one.trail[-1], other.trail[-1])
-                    yield one, other
+                for left, right in _take_unique_pairs(missing, extra, identify):
+                    self._note(left.trail, left.trail[-1], right.trail[-1])
+                    yield left, right
 
         if parent.kind == LIST + "parameter":
             yield from _take_unique_pairs(missing, extra, _locate_variable)
@@ -245,23 +262,27 @@ class Pairing:
         members = document.list_children(node) if node.kind in (LIST + "parameter", "path") else [node]
         for member in members:
             if member.kind == "operation" and _find_operation_id(member) and not self._operations_are_settled:
-                self._strays[document is self._second].append(member)
+                strays = self._second_strays if document is self._second else self._first_strays
+                strays.append(member)
             else:
                 self._note_absence(member, document)
 
     def _note_absence(self, node: SourceNode, document: ProseDocument) -> None:
-        values = (node.value, _ABSENT) if document is self._first else (_ABSENT, node.value)
-        self._note(node.trail, *values)
+        if document is self._first:
+            self._note(node.trail, node.value, _ABSENT)
+        else:
+            self._note(node.trail, _ABSENT, node.value)
 
-    def _match_strays(self) -> list[tuple[SourceNode, SourceNode]]:
+    def _match_strays(self) -> list[_Pair]:
         """Return the operations that have the same `operationId` at another path or method."""
         self._operations_are_settled = True
-        pairs = _take_unique_pairs(*self._strays, _find_operation_id)
-        for one, other in pairs:
-            self._note(one.trail, format_trail(one.trail), format_trail(other.trail))
-        for nodes, document in zip(self._strays, (self._first, self._second), strict=True):
-            for node in nodes:
-                self._note_absence(node, document)
+        pairs = _take_unique_pairs(self._first_strays, self._second_strays, _find_operation_id)
+        for left, right in pairs:
+            self._note(left.trail, format_trail(left.trail), format_trail(right.trail))
+        for node in self._first_strays:
+            self._note_absence(node, self._first)
+        for node in self._second_strays:
+            self._note_absence(node, self._second)
         return pairs
 
     def _identify(self, node: SourceNode, document: ProseDocument) -> Hashable:
@@ -282,46 +303,56 @@ class Pairing:
             return frozenset(rename.get(str(tag), str(tag)) for tag in value.get("tags") or ())
         return rename.get(name, name) if node.kind == "tag" else name
 
-    def _is_variant(self, one: SourceNode, other: SourceNode) -> bool:
+    def _is_variant(self, left: SourceNode, right: SourceNode) -> bool:
         """Return whether two schemas or servers have the same index and type, and share at least half their fields."""
-        if one.pointer[-1] != other.pointer[-1] or one.kind not in ("schema", "server"):
+        if left.pointer[-1] != right.pointer[-1] or left.kind not in ("schema", "server"):
             return False
-        own, others = _as_mapping(self._first.resolve(one).value), _as_mapping(self._second.resolve(other).value)
-        own_names, other_names = (_as_mapping(each.get("properties")).keys() for each in (own, others))
-        has_same_fields = 2 * len(own_names & other_names) >= len(own_names | other_names)
-        return own.get("type") == others.get("type") and has_same_fields
+        left_value = _as_mapping(self._first.resolve(left).value)
+        right_value = _as_mapping(self._second.resolve(right).value)
+        left_names = _as_mapping(left_value.get("properties")).keys()
+        right_names = _as_mapping(right_value.get("properties")).keys()
+        has_same_fields = 2 * len(left_names & right_names) >= len(left_names | right_names)
+        return left_value.get("type") == right_value.get("type") and has_same_fields
 
     def _match_tags(self) -> None:
         """Pair the tags that have the same name, or else mostly the same operations."""
-        own_tags = self._first.list_tags(list(self._first.iter_nodes()))
-        other_tags = self._second.list_tags(list(self._second.iter_nodes()))
-        # Each pair of operations votes for the tags at the same position, and the most votes win.
-        shared: Counter[tuple[str, str]] = Counter()
-        for one, other in self._operations:
-            own, others = list_operation_tags(one), list_operation_tags(other)
-            if len(own) == len(others):
-                shared.update(zip(own, others, strict=True))
+        left_tags = self._first.list_tags(list(self._first.iter_nodes()))
+        right_tags = self._second.list_tags(list(self._second.iter_nodes()))
+        self.tag_names = {name: name for name in right_tags if name in left_tags}
+        self._match_tags_by_operations()
+        self._match_parent_tags(left_tags, right_tags)
 
-        self.tag_names = {name: name for name in other_tags if name in own_tags}
-        for (own_name, other_name), _ in shared.most_common():
-            if other_name not in self.tag_names and own_name not in self.tag_names.values():
-                self.tag_names[other_name] = own_name
+        for right_name, left_name in self.tag_names.items():
+            self.places.append((left_tags[left_name], right_tags[right_name]))
+        for left, right in self._operations:
+            left_names = list_operation_tags(left)
+            right_names = list_operation_tags(right)
+            if set(left_names) != {self.tag_names.get(name, name) for name in right_names}:
+                self._note((*left.trail, "tags"), left_names, right_names)
 
-        # A parent may have no operations, and is then known by its children.
+    def _match_tags_by_operations(self) -> None:
+        """Let each pair of operations vote for the tags at the same position. The most votes win."""
+        votes: Counter[tuple[str, str]] = Counter()
+        for left, right in self._operations:
+            left_names = list_operation_tags(left)
+            right_names = list_operation_tags(right)
+            if len(left_names) == len(right_names):
+                votes.update(zip(left_names, right_names, strict=True))
+
+        for (left_name, right_name), _ in votes.most_common():
+            if right_name not in self.tag_names and left_name not in self.tag_names.values():
+                self.tag_names[right_name] = left_name
+
+    def _match_parent_tags(self, left_tags: dict[str, ProsePlace], right_tags: dict[str, ProsePlace]) -> None:
+        """Pair the parents of paired tags. A parent may have no operations, and is then known only by its children."""
         matched = list(self.tag_names.items())
-        for other_name, own_name in matched:
-            own_parent, other_parent = _find_parent(own_tags, own_name), _find_parent(other_tags, other_name)
-            is_new = other_parent not in self.tag_names and own_parent not in self.tag_names.values()
-            if own_parent and other_parent and is_new:
-                self.tag_names[other_parent] = own_parent
-                matched.append((other_parent, own_parent))
-
-        for other_name, own_name in self.tag_names.items():
-            self.places.append((own_tags[own_name], other_tags[other_name]))
-        for one, other in self._operations:
-            own, others = list_operation_tags(one), list_operation_tags(other)
-            if set(own) != {self.tag_names.get(name, name) for name in others}:
-                self._note((*one.trail, "tags"), own, others)
+        for right_name, left_name in matched:
+            left_parent = _find_parent(left_tags, left_name)
+            right_parent = _find_parent(right_tags, right_name)
+            is_new = right_parent not in self.tag_names and left_parent not in self.tag_names.values()
+            if left_parent and right_parent and is_new:
+                self.tag_names[right_parent] = left_parent
+                matched.append((right_parent, left_parent))
 
 
 def count_shared_parts(first: ProseDocument, second: ProseDocument) -> int:
@@ -344,19 +375,28 @@ def _list_parts(document: ProseDocument) -> set[str]:
 
 
 def _take_unique_pairs(
-    own: list[SourceNode], others: list[SourceNode], identify: Callable[[SourceNode], Hashable]
-) -> list[tuple[SourceNode, SourceNode]]:
+    left_nodes: list[SourceNode], right_nodes: list[SourceNode], identify: Callable[[SourceNode], Hashable]
+) -> list[_Pair]:
     """Remove the nodes that have an identity which occurs once in each list, and return them in pairs."""
-    groups: dict[Hashable, tuple[list[SourceNode], list[SourceNode]]] = {}
-    for side, nodes in enumerate((own, others)):
-        for node in nodes:
-            groups.setdefault(identify(node), ([], []))[side].append(node)
-    pairs = [(one[0], other[0]) for key, (one, other) in groups.items() if key and len(one) == len(other) == 1]
+    right_by_identity = _index_unique(right_nodes, identify)
+    pairs = []
+    for identity, node in _index_unique(left_nodes, identify).items():
+        if identity in right_by_identity:
+            pairs.append((node, right_by_identity[identity]))
 
     taken = {id(node) for pair in pairs for node in pair}
-    for nodes in (own, others):
+    for nodes in (left_nodes, right_nodes):
         nodes[:] = [node for node in nodes if id(node) not in taken]
     return pairs
+
+
+def _index_unique(nodes: list[SourceNode], identify: Callable[[SourceNode], Hashable]) -> dict[Hashable, SourceNode]:
+    """Return the nodes by identity, without those whose identity is empty or repeated."""
+    groups: dict[Hashable, list[SourceNode]] = {}
+    for node in nodes:
+        if identity := identify(node):
+            groups.setdefault(identity, []).append(node)
+    return {identity: group[0] for identity, group in groups.items() if len(group) == 1}
 
 
 def _identify_without_slash(path: SourceNode) -> str:
@@ -366,8 +406,12 @@ def _identify_without_slash(path: SourceNode) -> str:
 def _locate_variable(parameter: SourceNode) -> tuple[int, int] | None:
     """Return the position of a path parameter among the variables of its path, and their number."""
     location, _, name = parameter.trail[-1].partition(" ")
-    variables = _VARIABLE.findall(parameter.trail[1]) if parameter.trail[0] == "paths" and location == "path" else []
-    return (variables.index(f"{{{name}}}"), len(variables)) if f"{{{name}}}" in variables else None
+    if parameter.trail[0] != "paths" or location != "path":
+        return None
+    path_template = parameter.trail[1]
+    variables = _VARIABLE.findall(path_template)
+    variable = "{" + name + "}"
+    return (variables.index(variable), len(variables)) if variable in variables else None
 
 
 def _list_unique_ids(document: ProseDocument) -> set[str]:
@@ -402,13 +446,17 @@ def _is_shared_section(trail: Trail) -> bool:
 def _identify_schema(node: SourceNode, schema: dict[str, Any]) -> Hashable:
     """Tell the alternatives of `oneOf` and the like apart by their fields and constants."""
     properties = _as_mapping(schema.get("properties"))
-    if not properties and isinstance(ref := _as_mapping(node.value).get(REF), str):
+    ref = _as_mapping(node.value).get(REF)
+    if not properties and isinstance(ref, str):
+        # `#/components/schemas/Cat` and `schemas/Cat.yaml` both give `Cat`.
         return re.sub(r"\.(?:json|ya?ml)\Z", "", ref.rpartition("/")[2])
     constants = []
     for name, field in sorted(properties.items()):
         values = _as_mapping(field).get("enum") or [_as_mapping(field).get("const")]
-        constants.append((name, values if isinstance(values, list) and len(values) == 1 else None))
-    return repr([constants, *(schema.get(key) for key in ("type", "format", "const", "enum"))])
+        is_constant = isinstance(values, list) and len(values) == 1
+        constants.append((name, values if is_constant else None))
+    keywords = [schema.get(key) for key in ("type", "format", "const", "enum")]
+    return repr([constants, *keywords])
 
 
 def _number_repeats(keys: Sequence[Hashable]) -> list[Hashable]:
@@ -422,28 +470,33 @@ def _number_repeats(keys: Sequence[Hashable]) -> list[Hashable]:
     return numbered
 
 
-def _has_same_order(one: SourceNode, other: SourceNode, texts: SourceNode) -> bool:
+def _has_same_order(left: SourceNode, right: SourceNode, texts: SourceNode) -> bool:
     """Return whether the meanings of enum values can be matched. In a list, they follow the order of the values."""
-    return isinstance(texts.value, dict) or one.value.get("enum") == other.value.get("enum")
+    return isinstance(texts.value, dict) or left.value.get("enum") == right.value.get("enum")
 
 
 def _count_siblings(place: ProsePlace, places: Sequence[ProsePlace]) -> int:
     """Count the places whose keys differ from this one's only in list indexes, like `x-faq.0.q` and `x-faq.1.q`."""
     pattern = re.sub(r"\.\d+", "", place.key)
-    return sum(re.sub(r"\.\d+", "", other.key) == pattern for other in places) if pattern != place.key else 1
+    if pattern == place.key:
+        return 1
+    return sum(1 for sibling in places if re.sub(r"\.\d+", "", sibling.key) == pattern)
 
 
 def _strip(
     node: SourceNode, places: Sequence[ProsePlace], children: Sequence[SourceNode], *, is_followed: bool
 ) -> dict[str, Any]:
     """Return the value of a node without its prose, and without the parts that are compared as nodes."""
-    skipped = {child.pointer[-1] for child in children} | ({REF} if is_followed else set())
+    skipped = {child.pointer[-1] for child in children}
+    if is_followed:
+        skipped.add(REF)
     keys = {place.key for place in places}
 
     def strip(value: Any, key: str) -> Any:
         if key in keys:
             return None
-        if not any(each.startswith(f"{key}.") for each in keys):
+        contains_prose = any(prose_key.startswith(f"{key}.") for prose_key in keys)
+        if not contains_prose:
             return value
         if isinstance(value, list):
             return [strip(item, f"{key}.{index}") for index, item in enumerate(value)]

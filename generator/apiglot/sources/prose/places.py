@@ -184,7 +184,9 @@ def format_trail(trail: Trail) -> str:
     """Return a trail as a label for messages: `GET /pets parameters.query limit`."""
     steps = [step for step in trail if step != REF]
     request, rest = split_request(steps)
-    return f"{request} {'.'.join(rest)}".rstrip() if request and steps[0] == "paths" else ".".join(steps)
+    if request and steps[0] == "paths":
+        return f"{request} {'.'.join(rest)}".rstrip()
+    return ".".join(steps)
 
 
 def split_request(trail: Sequence[str]) -> tuple[str, list[str]]:
@@ -258,7 +260,9 @@ class ProseDocument:
     def resolve(self, node: SourceNode) -> SourceNode:
         """Return the end of a chain of references."""
         seen = set()
-        while (target := self.follow(node)) and (target.file, target.pointer) not in seen:
+        while target := self.follow(node):
+            if (target.file, target.pointer) in seen:
+                break
             seen.add((target.file, target.pointer))
             node = target
         return node
@@ -268,18 +272,21 @@ class ProseDocument:
         children = []
         for key, kind in _iter_child_kinds(node):
             value = node.value[key]
-            # Before JSON Schema 2020-12, `items` could be a list of schemas.
+            if not isinstance(value, dict | list):
+                continue
+            child = SourceNode(kind, value, node.file, (*node.pointer, key), (*node.trail, str(key)))
             if isinstance(value, list) and kind == "schema":
-                children.append(
-                    SourceNode(LIST + kind, value, node.file, (*node.pointer, key), (*node.trail, str(key)))
-                )
-            elif isinstance(value, dict) or (isinstance(value, list) and kind.startswith((LIST, TEXTS))):
-                child = SourceNode(kind, value, node.file, (*node.pointer, key), (*node.trail, str(key)))
-                name = self._name_item(child) if isinstance(key, int) else ""
-                children.append(child._replace(trail=(*node.trail, name)) if name else child)
+                # Before JSON Schema 2020-12, `items` could be a list of schemas.
+                child = child._replace(kind=LIST + kind)
+            elif isinstance(value, list) and not kind.startswith((LIST, TEXTS)):
+                continue  # A list where an object belongs.
+            elif isinstance(key, int) and (name := self._name_item(child)):
+                child = child._replace(trail=(*node.trail, name))
+            children.append(child)
         return children
 
     def _name_item(self, item: SourceNode) -> str:
+        """Return the name of a list item in a trail, such as `query limit`, or "" if it has only its index."""
         if item.kind != "parameter" and item.kind not in _NAMING_KEYS:
             return ""
         value = self.resolve(item).value
@@ -291,20 +298,8 @@ class ProseDocument:
 
     def list_places(self, node: SourceNode) -> list[ProsePlace]:
         """Return the places for prose that belong to a node itself."""
-        found: list[tuple[Pointer, Any]] = []
-        if node.kind == TEXTS:
-            pairs = node.value.items() if isinstance(node.value, dict) else enumerate(node.value)
-            found += [((key,), value) for key, value in pairs if key != REF and not str(key).startswith("x-")]
-        elif node.kind in _SHAPES and isinstance(node.value, dict):
-            for key in _SHAPES[node.kind].prose:
-                if key in node.value or key == "description":
-                    found.append(((key,), node.value.get(key, "")))
-            for steps in self._prose_keys:
-                if steps[0] in node.value:
-                    found += _iter_matches(node.value, steps, ())
-
         places = []
-        for keys, value in found:
+        for keys, value in self._list_prose_values(node):
             text = Located(value, node.file, (*node.pointer, *keys))
             # With `description: {$ref: intro.md}`, the text is in the other file.
             if isinstance(value, dict) and isinstance(value.get(REF), str):
@@ -312,6 +307,23 @@ class ProseDocument:
             if isinstance(text.value, str):
                 places.append(ProsePlace(node, ".".join(map(str, keys)), *text))
         return places
+
+    def _list_prose_values(self, node: SourceNode) -> list[tuple[Pointer, Any]]:
+        """Return the value of each prose key of a node, with its pointer relative to the node."""
+        values: list[tuple[Pointer, Any]] = []
+        if node.kind == TEXTS:
+            members = node.value.items() if isinstance(node.value, dict) else enumerate(node.value)
+            for name, value in members:
+                if name != REF and not str(name).startswith("x-"):
+                    values.append(((name,), value))
+        elif node.kind in _SHAPES and isinstance(node.value, dict):
+            for key in _SHAPES[node.kind].prose:
+                if key in node.value or key == "description":
+                    values.append(((key,), node.value.get(key, "")))
+            for steps in self._prose_keys:
+                if steps[0] in node.value:
+                    values += _iter_matches(node.value, steps, ())
+        return values
 
     def find_syntax(self, place: ProsePlace) -> Syntax:
         """Return how renderers read the text of a place."""
@@ -336,7 +348,9 @@ class ProseDocument:
         """
         tags: dict[str, ProsePlace] = {}
         for node in nodes:
-            name = node.value.get("name") if node.kind == "tag" and isinstance(node.value, dict) else None
+            if node.kind != "tag" or not isinstance(node.value, dict):
+                continue
+            name = node.value.get("name")
             if isinstance(name, str):
                 # OpenAPI 3.2 has `summary` for this.
                 key = "summary" if "summary" in node.value and DISPLAY_NAME not in node.value else DISPLAY_NAME
@@ -365,8 +379,12 @@ class ProseDocument:
 
 def list_operation_tags(node: SourceNode) -> list[str]:
     """Return the tags of a node that is an operation."""
-    tags = node.value.get("tags") if node.kind == "operation" and isinstance(node.value, dict) else None
-    return [tag for tag in tags if isinstance(tag, str)] if isinstance(tags, list) else []
+    if node.kind != "operation" or not isinstance(node.value, dict):
+        return []
+    tags = node.value.get("tags")
+    if not isinstance(tags, list):
+        return []
+    return [tag for tag in tags if isinstance(tag, str)]
 
 
 def find_heading_scope(place: ProsePlace) -> str | None:

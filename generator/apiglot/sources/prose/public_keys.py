@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from functools import cache
-from typing import Any, Literal
+from typing import Any
 
 from apiglot.sources.prose.comments import remove_comments
 from apiglot.sources.prose.places import LIST, MAP, find_child_kind, list_prose_keys
@@ -53,8 +53,8 @@ _IDENTIFIERS = frozenset({"$id", "$anchor", "$schema"})
 
 
 @cache
-def classify_key(kind: str, key: str) -> str | Literal[False]:
-    """Return `PROSE`, `DATA` or the kind of a key's value, or False if a published copy omits the key."""
+def classify_key(kind: str, key: str) -> str | None:
+    """Return `PROSE`, `DATA` or the kind of a key's value, or None if a published copy omits the key."""
     if child := _WITHOUT_PROSE.get(kind, {}).get(key) or find_child_kind(kind, key):
         return child
     if key in list_prose_keys(kind):
@@ -62,8 +62,8 @@ def classify_key(kind: str, key: str) -> str | Literal[False]:
     if kind == "schema":
         # Pages show any other keyword as a rule.
         is_keyword = not key.startswith("x-") and key not in _UNSHOWN_KEYWORDS | _IDENTIFIERS
-        return (is_keyword or key.startswith(_SCHEMA_EXTENSIONS)) and DATA
-    return key in _DATA_KEYS.get(kind, "").split() and DATA
+        return DATA if is_keyword or key.startswith(_SCHEMA_EXTENSIONS) else None
+    return DATA if key in _DATA_KEYS.get(kind, "").split() else None
 
 
 def remove_notes(value: Any, kind: str = "schema") -> Any:

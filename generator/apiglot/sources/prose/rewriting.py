@@ -60,7 +60,7 @@ class Rewriter:
         if not edits:
             return file.document.data.replace(b"\r\n", b"\n") if _is_utf8(file.document.data) else file.document.data
         if file.is_text:
-            return str(edits[0,]).encode()
+            return str(edits[0,]).encode()  # The whole file is one value, its first document.
         if is_json(file):
             return _apply_splices(file.text, [self._splice_json(*edit) for edit in _deepest_first(edits)])
 
@@ -80,7 +80,8 @@ class Rewriter:
         """Return how many of the file's comments a result of `rewrite` lacks."""
         if not self._comments or not _is_utf8(content):
             return 0
-        return (self._comments - Counter(iter_comments(content.decode().removeprefix("\ufeff")))).total()
+        remaining = Counter(iter_comments(content.decode().removeprefix("\ufeff")))
+        return (self._comments - remaining).total()
 
     @cached_property
     def _comments(self) -> Counter[str]:
@@ -113,11 +114,14 @@ class Rewriter:
 
     def _is_borrowed(self, pointer: Pointer) -> bool:
         """Return whether a value comes from an alias or a merge."""
-        node, value = self._yaml_documents[int(pointer[0])], self._file.values[int(pointer[0])]
-        for step in pointer[1:]:
+        number, *steps = pointer
+        node = self._yaml_documents[int(number)]
+        value = self._file.values[int(number)]
+        for step in steps:
             try:
                 node = _find_child(node, step)
             except LookupError:
+                # A key that is in the data but not in the text comes from a merge. Any other key is new.
                 return isinstance(value, dict) and step in value
             if node.tag == _ALIAS:
                 return True
@@ -144,14 +148,15 @@ class Rewriter:
                 steps.pop()
                 spans[tuple(steps)] = starts.pop(), token.end()
                 if not starts:
-                    steps[0] += 1
+                    steps[0] += 1  # The next document of the file.
             elif isinstance(steps[-1], int):
                 steps[-1] += 1
         return spans
 
     def _splice_json(self, pointer: Pointer, value: Any) -> _Splice:
         """Replace a value, or append a member to its parent with the indentation of the first member."""
-        text, written = self._file.text, json.dumps(value, ensure_ascii=False)
+        text = self._file.text
+        written = json.dumps(value, ensure_ascii=False)
         if pointer in self._json_spans:
             return _Splice(*self._json_spans[pointer], written)
 
@@ -161,7 +166,7 @@ class Rewriter:
         position = start + 1 + len(content.rstrip())
         key = pointer[-1]
         member = written if isinstance(key, int) else f"{json.dumps(key, ensure_ascii=False)}: {written}"
-        has_members = bool(content.strip()) or (isinstance(key, int) and key > 0)
+        has_members = bool(content.strip()) or _follows_item(key)
         return _Splice(position, position, f",{indentation or ' '}{member}" if has_members else member)
 
     @cached_property
@@ -219,7 +224,8 @@ def iter_comments(text: str) -> Iterator[str]:
     """Yield the comments of a YAML file, which are between its tokens, or in the first line of a block scalar."""
     done = 0
     for token in yaml.scan(text, Loader=Loader):
-        start, end = token.start_mark.index, token.end_mark.index
+        start = token.start_mark.index
+        end = token.end_mark.index
         yield from _COMMENT.findall(text, done, start)
         if getattr(token, "style", None) in ("|", ">"):
             yield from _COMMENT.findall(text[start:end].partition("\n")[0])
@@ -246,7 +252,11 @@ class _Dumper(yaml.SafeDumper):
 
     def represent_str(self, data: str) -> yaml.ScalarNode:
         is_ambiguous = parse_scalar_1_1(data) != data or parse_scalar_1_2(data) != data
-        style = "|" if "\n" in data else '"' if is_ambiguous else None
+        style = None
+        if "\n" in data:
+            style = "|"
+        elif is_ambiguous:
+            style = '"'
         return self.represent_scalar("tag:yaml.org,2002:str", data, style)
 
 
@@ -299,7 +309,8 @@ def _iter_corrections(node: Any, actual: Any, expected: Any, pointer: Pointer) -
         yield pointer, expected
         return
     children = dict(_iter_children(node))
-    for key in expected if isinstance(expected, dict) else range(len(children)):
+    keys = list(expected) if isinstance(expected, dict) else list(range(len(children)))
+    for key in keys:
         if key in children:
             yield from _iter_corrections(children[key], actual[key], expected[key], (*pointer, key))
         elif actual.get(key) != expected[key]:
@@ -311,6 +322,11 @@ def _skip_properties(text: str, node: Any) -> int:
     return properties.end() if properties else int(node.start_mark.index)
 
 
+def _follows_item(key: str | int) -> bool:
+    """Return whether a new member needs a comma even in an empty list, because another edit adds an earlier item."""
+    return isinstance(key, int) and key > 0
+
+
 def _add_yaml_member(text: str, parent: Any, key: str | int, value: Any) -> _Splice:
     """Append a key or item to a collection, in the flow or block style that the collection has."""
     written = _format_flow(value)
@@ -319,18 +335,20 @@ def _add_yaml_member(text: str, parent: Any, key: str | int, value: Any) -> _Spl
         members = [child for _, child in _iter_children(parent)]
         position = members[-1].end_mark.index if members else _skip_properties(text, parent) + 1
         member = written if isinstance(key, int) else f"{_format_flow(key)}: {written}"
-        return _Splice(position, position, f", {member}" if parent.value or key not in (0, str(key)) else member)
+        has_members = bool(members) or _follows_item(key)
+        return _Splice(position, position, f", {member}" if has_members else member)
 
     # The parser ends a block at the next token, after any comments. Its last scalar or flow value gives the real end.
     last = parent
     while not isinstance(last, yaml.ScalarNode) and not last.flow_style:
-        last = last.value[-1][1] if isinstance(last, yaml.MappingNode) else last.value[-1]
+        _, last = list(_iter_children(last))[-1]
     end = len(text[: last.end_mark.index].rstrip())
     line_end = text.find("\n", end)
     position = len(text) if line_end < 0 else line_end
 
     start = _skip_properties(text, parent)
-    indentation = " " * (start - text.rfind("\n", 0, start) - 1)
+    line_start = text.rfind("\n", 0, start) + 1
+    indentation = " " * (start - line_start)
     member = f"- {written}" if isinstance(key, int) else f"{key}: {written}"
     return _Splice(position, position, f"\n{indentation}{member}")
 
@@ -342,13 +360,15 @@ def _format_block_scalar(value: str, old: str) -> str:
     comment = top.removeprefix(header)
     first_line = next((line for line in lines if line.strip()), "")
     content = value.removesuffix("\n")
-    # Quote if the old block shows no indentation or has a header such as `|2` or `|+`, or if the value has outer white
-    # space or needs an escape.
-    if not first_line or re.match(r"\S*[\d+]", header) or content != content.strip() or _NEEDS_ESCAPE.search(value):
+    has_special_header = re.match(r"\S*[\d+]", header)  # Such as `|2` or `|+`.
+    needs_quotes = content != content.strip() or _NEEDS_ESCAPE.search(value)
+    # Without a line of text, the old block shows no indentation to copy.
+    if not first_line or has_special_header or needs_quotes:
         return _format_flow(value) + comment
     indentation = first_line[: len(first_line) - len(first_line.lstrip(" "))]
     indented = [indentation + line if line else "" for line in content.split("\n")]
-    return "\n".join([("|" if value.endswith("\n") else "|-") + comment, *indented])
+    new_header = "|" if value.endswith("\n") else "|-"
+    return "\n".join([new_header + comment, *indented])
 
 
 def _is_plain(value: str) -> bool:

@@ -23,15 +23,15 @@ from apiglot.model.types import Json
 from apiglot.model.views.withholding import Withheld
 from apiglot.sources.positions import Positions
 from apiglot.sources.prose.files import Located, Pointer, SourceFile, is_openapi
-from apiglot.sources.prose.places import LIST, MAP, METHODS, REF, ProseDocument, SourceNode, list_operation_tags
-from apiglot.sources.schemas.keywords import INTERNAL, read_mark
+from apiglot.sources.prose.internal_nodes import NodeGraph, NodeId, identify
+from apiglot.sources.prose.places import MAP, REF, ProseDocument, SourceNode, list_operation_tags
+from apiglot.sources.schemas.keywords import INTERNAL
 from apiglot.text.origins import Origin, get_origins
 
-_Key = tuple[SourceFile, Pointer]
-_MARKABLE = frozenset({"path", "operation", "parameter", "body", "response", "schema", "example", "server"})
+_WHOLE_FILE: Pointer = ()
 _RULES = ("not", "dependentRequired", "dependentSchemas", "dependencies", "discriminator")
 _CONDITION = ("if", "then", "else")
-_SECTIONS = (("definitions",), ("parameters",), ("responses",))
+_SWAGGER_SECTIONS = (("definitions",), ("parameters",), ("responses",))
 
 
 class Unpublished(NamedTuple):
@@ -53,35 +53,55 @@ def locate_unpublished(positions: Positions, internal: Withheld, hidden: Withhel
 
     A position stays if a published part has it too, such as a parameter that is hidden in only one of its operations.
     """
-    types = {each.name: each for each in hidden.api.definitions()}
-    operations = {each.request: each for each in hidden.api.operations()}
-    parameters = {*internal.parameters, *hidden.parameters}
-    # These names are traced strings: each carries the source positions of its part, which `_locate` reads.
-    kept: list[str] = []
-    removed = [*internal.schemes, *hidden.schemes]
-    for request, operation in positions.operations.items():
-        (kept if request in operations else removed).append(operation.id)
-        for parameter in positions.parameters.get(request, ()) if request in operations else ():
-            (removed if f"{request} {parameter.name}" in parameters else kept).append(parameter.name)
-    for name, definition in types.items():
-        shown = {field.name for field in definition.documented_fields}
-        for field in positions.types[name].documented_fields:
-            (kept if field.name in shown else removed).append(field.name)
+    public = hidden.api
+    type_names = list(dict.fromkeys(definition.name for definition in public.definitions()))
+    hidden_types = [positions.types[name].name for name in hidden.types]
+    exempt = [name for name in type_names if positions.types[name].internal]
+    for source in public.sources:
+        exempt += (scheme.name for scheme in source.security_schemes)
 
-    exempt = [name for name in types if positions.types[name].internal]
-    exempt += (scheme.name for source in hidden.api.sources for scheme in source.security_schemes)
+    values = hidden.values | internal.values
     # An example that `x-internal` has filtered may be filtered again by `hide`.
-    twice = {old: hidden.values.get(new, new) if isinstance(new, Json) else new for old, new in internal.values.items()}
+    for original, filtered in internal.values.items():
+        if isinstance(filtered, Json) and filtered in hidden.values:
+            values[original] = hidden.values[filtered]
     return Unpublished(
-        parts=_locate(removed) - _locate(kept),
-        types=_locate(positions.types[name].name for name in hidden.types) - _locate(types),
+        parts=_locate_removed_parts(positions, internal, hidden),
+        types=_locate(hidden_types) - _locate(type_names),
         exempt=_locate(exempt),
-        values=hidden.values | twice,
+        values=values,
         obeys_marks=obeys_marks,
     )
 
 
+def _locate_removed_parts(positions: Positions, internal: Withheld, hidden: Withheld) -> set[Origin]:
+    public_requests = {operation.request for operation in hidden.api.operations()}
+    public_types = {definition.name: definition for definition in hidden.api.definitions()}
+    removed_parameters = {*internal.parameters, *hidden.parameters}
+    kept: list[str] = []
+    removed = [*internal.schemes, *hidden.schemes]
+    for request, operation in positions.operations.items():
+        if request not in public_requests:
+            removed.append(operation.id)
+            continue
+        kept.append(operation.id)
+        for parameter in positions.parameters.get(request, ()):
+            if f"{request} {parameter.name}" in removed_parameters:
+                removed.append(parameter.name)
+            else:
+                kept.append(parameter.name)
+    for name, definition in public_types.items():
+        public_fields = {field.name for field in definition.documented_fields}
+        for field in positions.types[name].documented_fields:
+            if field.name in public_fields:
+                kept.append(field.name)
+            else:
+                removed.append(field.name)
+    return _locate(removed) - _locate(kept)
+
+
 def _locate(names: Iterable[str]) -> set[Origin]:
+    """Return the source positions that names carry as traced strings; see `text/origins.py`."""
     return {origin for name in names for origin in get_origins(name)}
 
 
@@ -98,51 +118,34 @@ class InternalParts:
         self._document = document
         self._unpublished = unpublished
         self._values = unpublished.values
-        self._verdicts: dict[_Key, bool] = {}
-        # Find the internal nodes, and the named components (`entries`).
-        nodes = self._reach([document.root], {}, skips_internal=False)
-        self._marked_tags = {str(tag.value.get("name")) for tag in nodes if tag.kind == "tag" and self._is_marked(tag)}
-        internal = [node for node in nodes if self._is_internal(node)]
+        self._graph = NodeGraph(document, unpublished.parts, unpublished.exempt, obeys_marks=unpublished.obeys_marks)
 
-        entries = {_identify(node): node for node in nodes if _is_entry(node)}
-        # Find what is still in use. A component that an internal node reaches (`released`) must also be reached from a
-        # public one. All other components are roots, like the document itself.
-        released = {_identify(node) for node in self._reach(internal, entries, skips_internal=False)}
-        starts = [document.root, *(node for key, node in entries.items() if key not in released)]
-        public = self._reach(starts, entries, skips_internal=True)
-        used = {(node.file, node.pointer[:length]) for node in public for length in range(len(node.pointer) + 1)}
-        # Remove the rest, except for a node that contains the target of a public reference.
-        for node in (*internal, *entries.values()):
-            if _identify(node) not in used:
+        nodes = self._graph.nodes
+        internal = [node for node in nodes if self._graph.is_internal(node)]
+        components = {identify(node): node for node in nodes if _is_component(node)}
+        public = self._find_public_nodes(internal, components)
+        # Even an internal node stays if it contains the target of a public reference.
+        needed = _identify_with_containers(public)
+        self.unused = {identify(node) for node in nodes if node.file is not document.root.file} - needed
+
+        for node in (*internal, *components.values()):
+            if identify(node) not in needed:
                 self.remove(node)
-        for node in (each for each in public if each.kind == "schema"):
-            # An entry that points to another file gives its name to the type there.
-            target = document.follow(node) if _identify(node) in entries else None
-            if node.origin in unpublished.types or (
-                target and target.trail[-1] == REF and target.origin in unpublished.types
-            ):
-                self.remove(node)
-        self.unused = {_identify(node) for node in nodes if node.file is not document.root.file} - used
-        # Remove the mentions of those parts from the public ones.
-        self._remove_unused_tags(nodes, public)
-        self._remove_schemes(public)
-        operations = (node for node in internal if node.kind == "operation")
-        self._operation_ids = {str(node.value.get("operationId")) for node in operations} - {"None"}
-        self._parameter_names = self._name_parameters(internal) - self._name_parameters(public)
         for node in public:
-            # In a collection such as "map of schema", the keys are the author's names and not keywords.
-            if isinstance(node.value, dict) and " of " not in node.kind:
-                self._remove_mentions(node)
-                self._replace_values(node)
+            if node.kind == "schema" and self._is_hidden_type(node, components):
+                self.remove(node)
+        self._remove_unused_tags(public)
+        self._remove_schemes(public)
+        self._remove_mentions(internal, public)
+        # This comes last, because it depends on all removals.
         for node in public:
             self._inline_moved_target(node)
 
     def is_removed(self, file: SourceFile, pointer: Pointer) -> bool:
         """Return whether a value is left out, by itself or with what contains it."""
         changes = self.changes.get(file, {})
-        return (file, pointer) in self.unused or any(
-            changes.get(pointer[: end + 1]) is UNSET for end in range(len(pointer))
-        )
+        prefixes = (pointer[: end + 1] for end in range(len(pointer)))
+        return (file, pointer) in self.unused or any(changes.get(prefix) is UNSET for prefix in prefixes)
 
     def is_unchanged(self, file: SourceFile, pointer: Pointer) -> bool:
         """Return whether a value is neither left out nor inside one that is replaced."""
@@ -157,108 +160,79 @@ class InternalParts:
     def filter_value(self, value: Any) -> Any:
         """Return an example without its internal fields, or UNSET if nothing of it may be shown."""
         kept = self._values.get(Json(value))
-        return kept.value if isinstance(kept, Json) else value if kept is None else UNSET
+        if kept is None:
+            return value
+        return UNSET if kept is UNSET else kept.value
+
+    def _remove_below(self, node: SourceNode, *steps: str | int) -> None:
+        self.changes[node.file][*node.pointer, *steps] = UNSET
+
+    def _find_public_nodes(self, internal: list[SourceNode], components: dict[NodeId, SourceNode]) -> list[SourceNode]:
+        """Return the nodes that are still in use.
+
+        A component that an internal node uses needs a public user too. The others are roots, like the document itself.
+        """
+        used_by_internal = {identify(node) for node in self._graph.reach(internal, components)}
+        roots = [self._document.root]
+        roots += (node for node_id, node in components.items() if node_id not in used_by_internal)
+        return self._graph.reach(roots, components, skips_internal=True)
+
+    def _is_hidden_type(self, schema: SourceNode, components: dict[NodeId, SourceNode]) -> bool:
+        if schema.origin in self._unpublished.types:
+            return True
+        if identify(schema) not in components:
+            return False
+        # A component such as `Pet: {$ref: pet.yaml}` gives its name to the type there.
+        target = self._document.follow(schema)
+        return target is not None and _is_unnamed_target(target) and target.origin in self._unpublished.types
 
     def _name_parameters(self, nodes: list[SourceNode]) -> set[str]:
         """Return the parameters among some nodes as a link names them: `id` and `path.id`."""
         names: set[str] = set()
-        for node in (each for each in nodes if each.kind == "parameter"):
+        for node in nodes:
+            if node.kind != "parameter":
+                continue
             match self._document.resolve(node).value:
                 case {"name": str(name), "in": str(location)}:
                     names |= {name, f"{location}.{name}"}
         return names
 
-    def _is_marked(self, node: SourceNode) -> bool:
-        is_marked = isinstance(node.value, dict) and read_mark(node.value.get(INTERNAL))
-        return is_marked and self._unpublished.obeys_marks and node.origin not in self._unpublished.exempt
-
-    def _is_internal(self, node: SourceNode) -> bool:
-        key = _identify(node)
-        if key not in self._verdicts:
-            self._verdicts[key] = False  # This ends a cycle.
-            self._verdicts[key] = node.kind in _MARKABLE and isinstance(node.value, dict) and self._judge(node)
-        return self._verdicts[key]
-
-    def _judge(self, node: SourceNode) -> bool:
-        """Return whether a node is internal: by its mark, the model, its `$ref`, its tags or its children.
-
-        Children count in groups, of which one must be wholly internal: the operations of a path, the `items` of a list,
-        or the alternatives of a `oneOf`.
-        """
-        target = self._document.follow(node)
-        if self._is_marked(node) or node.origin in self._unpublished.parts or (target and self._is_internal(target)):
-            return True
-        if tags := list_operation_tags(node):
-            return self._marked_tags.issuperset(tags)
-        if node.origin in self._unpublished.exempt:
-            return False
-        children = {child.pointer[-1]: child for child in self._document.list_children(node)}
-        if node.kind == "path":
-            groups = [[child for key, child in children.items() if key in METHODS]]
-        elif (
-            node.kind in ("response", "body", "example", "server")
-            or "properties" in node.value
-            or node.value.get("in") == "body"
-        ):
-            # These stay even if their content is internal: a response without its schema still has a status code.
-            groups = []
-        else:
-            groups = [[children[key]] for key in ("schema", "items", "additionalProperties") if key in children]
-            groups += [self._document.list_children(children[key]) for key in ("oneOf", "anyOf") if key in children]
-            if "allOf" in children:
-                parts = self._document.list_children(children["allOf"])
-                # A branch with only a description cannot keep a schema public, but its mark applies to the whole.
-                typed = [part for part in parts if REF in part.value or "properties" in part.value]
-                groups += [typed, [part for part in parts if self._is_marked(part) and part not in typed]]
-        return any(group and all(map(self._is_internal, group)) for group in groups)
-
-    def _reach(
-        self, starts: Iterable[SourceNode], entries: Mapping[_Key, SourceNode], *, skips_internal: bool
-    ) -> list[SourceNode]:
-        """Return the nodes reachable from `starts`. One in `entries` is reached only by reference, not as a child."""
-        reached: dict[_Key, SourceNode] = {}
-        waiting = list(starts)
-        for node in waiting:
-            if _identify(node) not in reached and not (skips_internal and self._is_internal(node)):
-                reached[_identify(node)] = node
-                waiting += (child for child in self._document.list_children(node) if _identify(child) not in entries)
-                waiting += filter(None, (self._document.follow(node), *dict(self._iter_subtypes(node)).values()))
-        return list(reached.values())
-
-    def _iter_subtypes(self, node: SourceNode) -> Iterator[tuple[str, SourceNode | None]]:
-        """Yield each value in a discriminator's mapping with its schema, which is given by reference or by name."""
-        match node.kind, node.value:
-            case "schema", {"discriminator": {"mapping": dict(mapping)}}:
-                for value, ref in mapping.items():
-                    is_reference = "/" in str(ref) or str(ref).endswith((".json", ".yaml", ".yml"))
-                    full = ref if is_reference else f"#/components/schemas/{ref}"
-                    yield value, self._document.follow(node._replace(value={REF: full}))
-
-    def _remove_unused_tags(self, nodes: list[SourceNode], public: list[SourceNode]) -> None:
-        old, new = ({tag for node in group for tag in list_operation_tags(node)} for group in (nodes, public))
-        unused = (old - new) | self._marked_tags
-        for node in (each for each in public if isinstance(each.value, dict)):
+    def _remove_unused_tags(self, public: list[SourceNode]) -> None:
+        tags_before = {tag for node in self._graph.nodes for tag in list_operation_tags(node)}
+        tags_after = {tag for node in public for tag in list_operation_tags(node)}
+        unused = (tags_before - tags_after) | self._graph.marked_tags
+        for node in public:
+            if not isinstance(node.value, dict):
+                continue
             if node.kind == "tag" and str(node.value.get("name")) in unused:
-                self.changes[node.file][node.pointer] = UNSET
+                self.remove(node)
             elif node.kind == "operation":
-                self._remove_names(node, "tags", self._marked_tags)
+                self._remove_names(node, "tags", self._graph.marked_tags)
             elif node.kind == "tag group":
                 self._remove_names(node, "tags", unused)
-                if node.value.get("tags") and (*node.pointer, "tags") in self.changes[node.file]:
-                    self.changes[node.file][node.pointer] = UNSET
+                lost_all_tags = node.value.get("tags") and (*node.pointer, "tags") in self.changes[node.file]
+                if lost_all_tags:
+                    self.remove(node)
 
     def _remove_schemes(self, public: list[SourceNode]) -> None:
         """Remove the security schemes that are marked or serve only unpublished operations, and their requirements."""
         names = set()
-        for node in (each for each in public if each.kind == "security scheme" and each.trail[-1] != REF):
-            is_withheld = node.origin in self._unpublished.parts or self._is_marked(self._document.resolve(node))
-            if is_withheld and node.origin not in self._unpublished.exempt:
-                names.add(node.trail[-1])
-                self.remove(node)
-        for owner in (each for each in public if each.kind in ("document", "operation")):
-            for index, requirement in enumerate(_list_requirements(owner)):
-                if not names.isdisjoint(requirement):
-                    self.changes[owner.file][*owner.pointer, "security", index] = UNSET
+        schemes = [node for node in public if node.kind == "security scheme" and not _is_unnamed_target(node)]
+        for scheme in schemes:
+            if scheme.origin in self._unpublished.exempt:
+                continue
+            if scheme.origin in self._unpublished.parts or self._graph.is_marked(self._document.resolve(scheme)):
+                names.add(scheme.trail[-1])
+                self.remove(scheme)
+
+        owners = [node for node in public if node.kind in ("document", "operation")]
+        for owner in owners:
+            requirements = owner.value.get("security")
+            if not isinstance(requirements, list):
+                continue
+            for index, requirement in enumerate(requirements):
+                if isinstance(requirement, dict) and names.intersection(requirement):
+                    self._remove_below(owner, "security", index)
 
     def _remove_names(self, node: SourceNode, key: str, names: set[Any]) -> None:
         """Remove names from a list such as `tags` or `required`, and the key itself if none is left."""
@@ -269,85 +243,91 @@ class InternalParts:
                 pointers = [(*node.pointer, key)]
             self.changes[node.file].update(dict.fromkeys(pointers, UNSET))
 
-    def _remove_mentions(self, node: SourceNode) -> None:
-        if node.kind == "link":
-            self._filter_link(node)
-        elif node.kind == "operation":
-            self._remove_empty_callbacks(node)
-        for value, subtype in self._iter_subtypes(node):
-            if subtype and self._is_internal(subtype):
-                self.changes[node.file][*node.pointer, "discriminator", "mapping", value] = UNSET
-        if node.kind == "schema":
-            self._remove_field_names(node)
-        elif node.kind == "media type" and isinstance(node.value.get("encoding"), dict):
-            for schema in (each for each in self._document.list_children(node) if each.pointer[-1] == "schema"):
-                _, hidden = self._find_internal_fields(schema)
-                self.changes[node.file].update({(*node.pointer, "encoding", name): UNSET for name in hidden})
+    def _remove_mentions(self, internal: list[SourceNode], public: list[SourceNode]) -> None:
+        """Remove the names and values of internal parts from the public nodes."""
+        operation_ids = {str(node.value.get("operationId")) for node in internal if node.kind == "operation"}
+        operation_ids.discard("None")  # An operation without an id.
+        parameter_names = self._name_parameters(internal) - self._name_parameters(public)
+        for node in public:
+            # In a collection such as "map of schema", the keys are the author's names and not keywords.
+            is_collection = " of " in node.kind
+            if is_collection or not isinstance(node.value, dict):
+                continue
+            if node.kind == "link":
+                self._filter_link(node, operation_ids, parameter_names)
+            elif node.kind == "operation":
+                self._remove_empty_callbacks(node)
+            elif node.kind == "schema":
+                self._filter_discriminator(node)
+                self._remove_field_names(node)
+            elif node.kind == "media type":
+                self._filter_encoding(node)
+            elif node.kind == "example":
+                self._filter_serialized_value(node)
+            self._replace_values(node)
 
-    def _filter_link(self, link: SourceNode) -> None:
-        if self._is_marked(link) or str(link.value.get("operationId")) in self._operation_ids:
+    def _filter_link(self, link: SourceNode, internal_ids: set[str], internal_parameters: set[str]) -> None:
+        if self._graph.is_marked(link) or str(link.value.get("operationId")) in internal_ids:
             self.remove(link)
         elif isinstance(link.value.get("parameters"), dict):
-            for name in self._parameter_names.intersection(link.value["parameters"]):
-                self.changes[link.file][*link.pointer, "parameters", name] = UNSET
+            for name in internal_parameters.intersection(link.value["parameters"]):
+                self._remove_below(link, "parameters", name)
 
     def _remove_empty_callbacks(self, operation: SourceNode) -> None:
         """Remove the callbacks that would have nothing left but their names."""
-        for callbacks in (each for each in self._document.list_children(operation) if each.pointer[-1] == "callbacks"):
-            for callback in self._document.list_children(callbacks):
-                paths = self._document.list_children(self._document.resolve(callback))
-                if paths and all(map(self._is_internal, paths)):
-                    self.remove(callback)
+        callbacks = self._graph.find_child(operation, "callbacks")
+        if not callbacks:
+            return
+        for callback in self._document.list_children(callbacks):
+            paths = self._document.list_children(self._document.resolve(callback))
+            if self._graph.are_all_internal(paths):
+                self.remove(callback)
 
-    def _remove_field_names(self, node: SourceNode) -> None:
+    def _filter_discriminator(self, schema: SourceNode) -> None:
+        for value, subtype in self._graph.iter_subtypes(schema):
+            if self._graph.is_internal(subtype):
+                self._remove_below(schema, "discriminator", "mapping", value)
+
+    def _remove_field_names(self, schema: SourceNode) -> None:
         """Remove the internal fields of a schema from its `required` lists, and the other rules that name them."""
-        parts, hidden = self._find_internal_fields(node)
-        for part in parts if hidden else ():
-            # Edit only the parts written inside this schema. A referenced parent is shared with other schemas.
-            if isinstance(part.value, dict) and part.pointer[: len(node.pointer)] == node.pointer:
-                self._remove_names(part, "required", hidden)
-                groups = [_CONDITION, *((key,) for key in _RULES)]
-                groups += [(key,) for key in ("oneOf", "anyOf") if _only_constrains(part.value, key)]
-                for keys in groups:
-                    if _names_any([part.value.get(key) for key in keys], hidden):
-                        self.changes[part.file].update({(*part.pointer, key): UNSET for key in keys})
+        parts = self._graph.list_with_parents(schema)
+        internal_fields = self._graph.find_internal_fields(parts)
+        if not internal_fields:
+            return
+        for part in parts:
+            # A referenced parent is shared with other schemas, and must not be edited for this one.
+            is_inside = part.pointer[: len(schema.pointer)] == schema.pointer
+            if is_inside and isinstance(part.value, dict):
+                self._remove_names(part, "required", internal_fields)
+                for keyword in _list_revealing_keywords(part.value, internal_fields):
+                    self._remove_below(part, keyword)
 
-    def _find_internal_fields(self, node: SourceNode) -> tuple[list[SourceNode], set[str | int]]:
-        """Return a schema with those that it inherits from, and the names of the internal fields in all of them."""
-        parts, hidden = {_identify(node): node}, set()
-        waiting = [node]
-        for part in waiting:
-            inner = [self._document.follow(part)]
-            for child in self._document.list_children(part):
-                if child.pointer[-1] == "properties":
-                    fields = self._document.list_children(child)
-                    is_gone = self._is_internal(part)
-                    hidden |= {field.pointer[-1] for field in fields if is_gone or self._is_internal(field)}
-                elif child.pointer[-1] == "allOf" and child.kind.startswith(LIST):
-                    inner += self._document.list_children(child)
-            waiting += (each for each in inner if each and parts.setdefault(_identify(each), each) is each)
-        return waiting, hidden
+    def _filter_encoding(self, media_type: SourceNode) -> None:
+        if not isinstance(media_type.value.get("encoding"), dict):
+            return
+        if schema := self._graph.find_child(media_type, "schema"):
+            for name in self._graph.find_internal_fields(self._graph.list_with_parents(schema)):
+                self._remove_below(media_type, "encoding", name)
+
+    def _filter_serialized_value(self, example: SourceNode) -> None:
+        """Remove the serialized form of an example that loses fields, because it would still show them."""
+        text = example.value.get("serializedValue")
+        if not isinstance(text, str):
+            return
+        spellings = [text, *_collect_values(example).values()]
+        with suppress(ValueError, RecursionError):
+            spellings.append(json.loads(text))
+        if any(Json(spelling) in self._values for spelling in spellings):
+            self._remove_below(example, "serializedValue")
 
     def _replace_values(self, node: SourceNode) -> None:
-        """Replace the examples, defaults and constants that have unpublished fields with their filtered forms."""
-        keys = ("value", "dataValue") if node.kind == "example" else ("example", "default", "const")
-        stated: dict[Pointer, Any] = {(key,): node.value[key] for key in keys if key in node.value}
-        examples = node.value.get("examples")
-        if node.kind in ("schema", "response") and isinstance(examples, dict | list):
-            pairs = examples.items() if isinstance(examples, dict) else enumerate(examples)
-            stated |= {("examples", key): value for key, value in pairs}
-        if node.kind == "schema" and isinstance(members := node.value.get("enum"), list):
-            stated |= {("enum", index): each for index, each in enumerate(members) if isinstance(each, dict | list)}
-        for steps, value in stated.items():
-            if (kept := self._values.get(Json(value))) is not None:
-                self.changes[node.file][*node.pointer, *steps] = UNSET if kept is UNSET else kept.value
-        # The serialized form would still show the removed fields.
-        if node.kind == "example" and isinstance(text := node.value.get("serializedValue"), str):
-            spellings = [text, *stated.values()]
-            with suppress(ValueError, RecursionError):
-                spellings.append(json.loads(text))
-            if any(Json(each) in self._values for each in spellings):
-                self.changes[node.file][*node.pointer, "serializedValue"] = UNSET
+        """Replace the values that have unpublished fields with their filtered forms."""
+        for steps, value in _collect_values(node).items():
+            filtered = self._values.get(Json(value))
+            if filtered is UNSET:
+                self._remove_below(node, *steps)
+            elif filtered is not None:
+                self.changes[node.file][*node.pointer, *steps] = filtered.value
 
     def _inline_moved_target(self, node: SourceNode) -> None:
         """Replace a reference to a list item that a removal would shift, such as `#/paths/~1a/get/parameters/2`."""
@@ -356,8 +336,10 @@ class InternalParts:
             return
         changes = self.changes[target.file]
         for depth, step in enumerate(target.pointer):
-            earlier = range(step) if isinstance(step, int) else ()
-            if any(changes.get((*target.pointer[:depth], index)) is UNSET for index in earlier):
+            if not isinstance(step, int):
+                continue
+            earlier_items = [(*target.pointer[:depth], index) for index in range(step)]
+            if any(changes.get(item) is UNSET for item in earlier_items):
                 self.changes[node.file][node.pointer] = apply_changes(target.value, changes, target.pointer)
 
 
@@ -368,41 +350,58 @@ def collect_changes(
 
     A referenced file with anything unpublished keeps only what the published parts of all documents refer to.
     """
-    changes: dict[SourceFile, dict[Pointer, Any]] = {file: {} for each in documents for file in each.list_files()}
+    changes: dict[SourceFile, dict[Pointer, Any]] = {}
+    for document in documents:
+        changes.update({file: {} for file in document.list_files()})
     if not parts:
         return changes
     for internal in parts.values():
-        for file, own in internal.changes.items():
-            changes[file].update({pointer: value for pointer, value in own.items() if pointer[1:]})
+        for file, file_changes in internal.changes.items():
+            # A pointer of one step is a whole document. Its file is left out below, if nothing refers to it.
+            changes[file].update({pointer: value for pointer, value in file_changes.items() if len(pointer) > 1})
 
-    # Follow the references that remain after the changes, to find the parts of each file that are still needed.
+    used = _find_used_pointers(documents, parts, changes)
+    partly_used = {file for internal in parts.values() for file, _ in internal.unused}
+    for file, pointers in used.items():
+        if not file.is_data or _WHOLE_FILE in pointers:
+            continue
+        if file in partly_used or INTERNAL.encode() in file.document.data:
+            changes[file].update(dict.fromkeys(_iter_unused(file.values[0], (0,), pointers), UNSET))
+    return {file: file_changes for file, file_changes in changes.items() if used.get(file)}
+
+
+def _find_used_pointers(
+    documents: Sequence[ProseDocument],
+    parts: Mapping[ProseDocument, InternalParts],
+    changes: Mapping[SourceFile, Mapping[Pointer, Any]],
+) -> dict[SourceFile, set[Pointer]]:
+    """Follow the references that remain after the changes, and return their targets in each file."""
     used: defaultdict[SourceFile, set[Pointer]] = defaultdict(set)
     for document in documents:
-        waiting = [Located(document.root.file.values, document.root.file, ())]
+        waiting = [Located(document.root.file.values, document.root.file, _WHOLE_FILE)]
         # An extension may still refer to these.
         unpublished = parts[document].unused if document in parts else ()
         for value, file, pointer in waiting:
             if pointer not in used[file] and (file, pointer) not in unpublished:
                 used[file].add(pointer)
                 waiting += document.list_targets(apply_changes(value, changes[file], pointer), file)
-
-    partly_used = {file for internal in parts.values() for file, _ in internal.unused}
-    for file, pointers in used.items():
-        if file.is_data and () not in pointers and (file in partly_used or INTERNAL.encode() in file.document.data):
-            changes[file].update(dict.fromkeys(_iter_unused(file.values[0], (0,), pointers), UNSET))
-    return {file: own for file, own in changes.items() if used[file]}
+    return used
 
 
 def _iter_unused(value: Any, pointer: Pointer, used: set[Pointer]) -> Iterator[Pointer]:
     """Yield the members of a mapping that no used pointer leads to or through."""
     if pointer in used or not isinstance(value, dict):
         return
-    inside = {each for each in used if each[: len(pointer)] == pointer}
-    keys = {each[len(pointer)] for each in inside}
-    for key, inner in value.items():
-        if key in keys:
-            yield from _iter_unused(inner, (*pointer, key), inside)
-        elif not (is_openapi(value) and (key in ("openapi", "swagger", "info") or not inner)):
+    depth = len(pointer)
+    used_inside = {target for target in used if target[:depth] == pointer}
+    used_keys = {target[depth] for target in used_inside}
+    for key, member in value.items():
+        if key in used_keys:
+            yield from _iter_unused(member, (*pointer, key), used_inside)
+            continue
+        # A referenced file that is an OpenAPI document keeps its header, and empty sections such as `paths: {}`.
+        is_skeleton = is_openapi(value) and (key in ("openapi", "swagger", "info") or not member)
+        if not is_skeleton:
             yield *pointer, key
 
 
@@ -419,14 +418,44 @@ def apply_changes(value: Any, changes: Mapping[Pointer, Any], pointer: Pointer =
     return value
 
 
-def _identify(node: SourceNode) -> _Key:
-    return node.file, node.pointer
+def _identify_with_containers(nodes: Iterable[SourceNode]) -> set[NodeId]:
+    node_ids = set()
+    for node in nodes:
+        for length in range(len(node.pointer) + 1):
+            node_ids.add((node.file, node.pointer[:length]))
+    return node_ids
 
 
-def _list_requirements(owner: SourceNode) -> list[list[str]]:
-    """Return the schemes of each alternative in the `security` of a document or an operation."""
-    stated = owner.value.get("security")
-    return [list(each) if isinstance(each, dict) else [] for each in stated] if isinstance(stated, list) else []
+def _is_unnamed_target(node: SourceNode) -> bool:
+    """Return whether a node is the target of a `$ref`, and not a component with a name of its own."""
+    return node.trail[-1:] == (REF,)
+
+
+def _collect_values(node: SourceNode) -> dict[Pointer, Any]:
+    """Return the examples, defaults and constants of a node, by their pointers relative to it."""
+    keys = ("value", "dataValue") if node.kind == "example" else ("example", "default", "const")
+    values: dict[Pointer, Any] = {(key,): node.value[key] for key in keys if key in node.value}
+    examples = node.value.get("examples")
+    # In any other kind, each of the `examples` is a node.
+    if node.kind in ("schema", "response") and isinstance(examples, dict | list):
+        pairs = examples.items() if isinstance(examples, dict) else enumerate(examples)
+        values |= {("examples", key): example for key, example in pairs}
+    enum = node.value.get("enum")
+    if node.kind == "schema" and isinstance(enum, list):
+        for index, member in enumerate(enum):
+            if isinstance(member, dict | list):
+                values["enum", index] = member
+    return values
+
+
+def _list_revealing_keywords(schema: dict[str, Any], fields: set[str | int]) -> list[str]:
+    """Return the keywords of the rules that name one of some fields. `if`, `then` and `else` are one rule."""
+    keywords: list[str] = []
+    if _names_any([schema.get(keyword) for keyword in _CONDITION], fields):
+        keywords += _CONDITION
+    choices = [keyword for keyword in ("oneOf", "anyOf") if _only_constrains(schema, keyword)]
+    keywords += (keyword for keyword in (*_RULES, *choices) if _names_any(schema.get(keyword), fields))
+    return keywords
 
 
 def _names_any(value: Any, fields: set[str | int]) -> bool:
@@ -437,11 +466,18 @@ def _names_any(value: Any, fields: set[str | int]) -> bool:
 
 def _only_constrains(schema: dict[str, Any], key: str) -> bool:
     """Return whether the alternatives of a schema only require or limit fields, and add none of their own."""
-    options, fields = schema.get(key), _name_fields(schema)
-    return isinstance(options, list) and all(
-        isinstance(each, dict) and set(each) <= {"required", "properties"} and _name_fields(each) <= fields
-        for each in options
-    )
+    options = schema.get(key)
+    if not isinstance(options, list):
+        return False
+    fields = _name_fields(schema)
+    for option in options:
+        if not isinstance(option, dict):
+            return False
+        other_keywords = option.keys() - {"required", "properties"}
+        new_fields = _name_fields(option) - fields
+        if other_keywords or new_fields:
+            return False
+    return True
 
 
 def _name_fields(schema: dict[str, Any]) -> set[str]:
@@ -449,9 +485,9 @@ def _name_fields(schema: dict[str, Any]) -> set[str]:
     return set(fields) if isinstance(fields, dict) else set()
 
 
-def _is_entry(node: SourceNode) -> bool:
+def _is_component(node: SourceNode) -> bool:
     """Return whether a node is a named component, which other parts use by reference."""
-    if node.trail[-1:] == (REF,) or node.kind == "security scheme" or node.kind.startswith(MAP):
+    if _is_unnamed_target(node) or node.kind == "security scheme" or node.kind.startswith(MAP):
         return False
     section = tuple(step for step in node.trail[:-1] if step != REF)
-    return section in _SECTIONS or section[:-1] == ("components",)
+    return section in _SWAGGER_SECTIONS or section[:-1] == ("components",)
