@@ -34,10 +34,10 @@ class Combined(NamedTuple):
 
     schema: dict[str, Any]
     """Without allOf, oneOf, anyOf and not."""
-    options: tuple[dict[str, Any], ...]
+    options: tuple[dict[str, Any], ...] = ()
     """The alternative schemas, if the value has one of several types."""
-    required_sets: tuple[RequiredSet, ...]
-    other_rules: tuple[Json, ...]
+    required_sets: tuple[RequiredSet, ...] = ()
+    other_rules: tuple[Json, ...] = ()
     """Sorted."""
     idle: tuple[str, ...] = ()
     """Combinations that accept every value."""
@@ -63,34 +63,16 @@ def flatten_schema(schema: dict[str, Any], prepare: _Prepare, *, structural: boo
     """
     schema = prepare(schema)
     if schema.keys().isdisjoint(KEYWORDS + CONDITION_KEYWORDS):
-        return Combined(schema, (), (), ())
-    merger = _Merger(prepare, structural=structural)
-    merger.add(schema)
-    result = Combined(merger.flat, (), (), (), idle=tuple(merger.idle), bases=tuple(merger.bases))
-    # A choice that restricts the value has the first claim to the alternatives.
-    for keyword, stated in sorted(merger.choices, key=lambda choice: _is_open(*choice)):
-        value = stated if keyword == "not" else [_without_empty_fields(branch) for branch in stated]
-        # A value has one type, so only one combination can supply its options.
-        is_choice = keyword != "not" and not result.options
-        is_documenting = is_choice and is_rest and "$ref" not in merger.flat and _is_open(keyword, stated)
-        if is_documenting and _declares_types(value):
-            result = result._replace(options=_complete_options(merger.flat, stated), keyword=keyword)
-        elif keyword != "not" and (value == [{}] or _is_open(keyword, value)):
-            result = result._replace(idle=(*result.idle, keyword))
-        elif is_choice and _is_choice_of_types(merger.flat, value) and _is_int_or_string(value):
-            merger.flat["x-kubernetes-int-or-string"] = True
-        elif sets := read_required_sets(keyword, value):
-            result = result._replace(required_sets=result.required_sets + sets)
-        elif is_choice and (_is_choice_of_types(merger.flat, value) or (not structural and _declares_types(value))):
-            result = result._replace(options=_complete_options(merger.flat, stated), keyword=keyword)
+        return Combined(schema)
+    flattener = _Flattener(prepare, structural=structural, is_rest=is_rest)
+    flattener.merge(schema)
+    # An open choice comes last, so that one which restricts the value has the first claim to the options.
+    for keyword, value in sorted(flattener.choices, key=lambda choice: _is_open(*choice)):
+        if keyword == "not":
+            flattener.add_negation(value)
         else:
-            merger.rules.add(Json({keyword: stated}))
-            if is_rest and keyword != "not" and _declares_objects(value):
-                choice = Combined(
-                    {}, _complete_options(merger.flat, stated), (), (Json({keyword: stated}),), keyword=keyword
-                )
-                result = result._replace(further_choices=(*result.further_choices, choice))
-    return result._replace(other_rules=tuple(sorted(merger.rules, key=str)))
+            flattener.add_choice(keyword, value)
+    return flattener.finish()
 
 
 def _is_open(keyword: str, branches: Any) -> bool:
@@ -101,48 +83,63 @@ def _is_open(keyword: str, branches: Any) -> bool:
 def _complete_options(flat: dict[str, Any], branches: list[dict[str, Any]]) -> tuple[dict[str, Any], ...]:
     """Give each alternative the `type` and `format` that stand beside the choice, unless it has its own."""
     shared = {key: flat[key] for key in ("type", "format") if key in flat}
-    # The keys of the branch come first, because they tell its position.
-    return tuple(branch | shared | branch for branch in branches)
+    return tuple(_add_missing_keys(branch, shared) for branch in branches)
 
 
-class _Merger:
-    """Merges `allOf` branches into one schema. A keyword that conflicts with an earlier one is kept as a rule."""
+def _add_missing_keys(first: dict[str, Any], second: dict[str, Any]) -> dict[str, Any]:
+    """Return `first`, followed by the keys that only `second` has. `get_origins` locates a mapping by its first key."""
+    return first | {key: value for key, value in second.items() if key not in first}
 
-    def __init__(self, prepare: _Prepare, *, structural: bool) -> None:
-        self.flat: dict[str, Any] = {}
-        self.choices: list[tuple[str, Any]] = []
-        self.rules: set[Json] = set()
-        self.idle: list[str] = []
-        self.bases: list[Any] = []
+
+class _Flattener:
+    """Collects the parts of a `Combined`, in two passes.
+
+    `merge` joins the `allOf` branches into one flat schema, and lists every `oneOf`, `anyOf` and `not` in `choices`.
+    Those are classified afterwards, because their form depends on the whole flat schema.
+    """
+
+    def __init__(self, prepare: _Prepare, *, structural: bool, is_rest: bool) -> None:
         self._prepare = prepare
         self._structural = structural
+        self._is_rest = is_rest
+        self.choices: list[tuple[str, Any]] = []
+        """Each keyword with its value."""
+        self._flat: dict[str, Any] = {}
+        self._options: tuple[dict[str, Any], ...] = ()
+        self._options_keyword = ""
+        self._required_sets: list[RequiredSet] = []
+        self._rules: set[Json] = set()
+        self._idle: list[str] = []
+        self._bases: list[Any] = []
+        self._further_choices: list[Combined] = []
 
-    def add(self, schema: dict[str, Any]) -> None:
+    def merge(self, schema: dict[str, Any]) -> None:
+        """Merge a schema and its `allOf` branches. A keyword that conflicts with an earlier one is kept as a rule."""
         lists = {key: _read_branches(key, schema[key]) for key in ("allOf", "oneOf", "anyOf") if key in schema}
         schema = _extract_null_branch(schema | lists)
         condition = extract_condition(schema)
         if is_complete(condition):
-            self.rules.add(Json(condition))
+            self._rules.add(Json(condition))
         else:
-            self.idle += condition.keys()
+            self._idle += condition.keys()
         unexpressed = {}
         for key, value in schema.items():
             if key in KEYWORDS or key in condition:
                 continue
-            is_expressed = self._merge(key, value)
+            is_expressed = self._merge_keyword(key, value)
             if not is_expressed:
                 unexpressed[key] = value
         if unexpressed:
-            self.rules.add(Json({"allOf": [unexpressed]}))
+            self._rules.add(Json({"allOf": [unexpressed]}))
         for keyword in ("oneOf", "anyOf", "not"):
             if keyword in schema and (keyword, schema[keyword]) not in self.choices:
                 self.choices.append((keyword, schema[keyword]))
         for branch in schema.get("allOf", ()):
-            self.add(_mark_fields(self._prepare(branch)))
+            self.merge(_mark_fields(self._prepare(branch)))
 
-    def _merge(self, key: str, value: Any) -> bool:
+    def _merge_keyword(self, key: str, value: Any) -> bool:
         """Merge one keyword, and return whether the flat schema now fully expresses it."""
-        old = self.flat.setdefault(key, value)
+        old = self._flat.setdefault(key, value)
         if old is value:
             return True
         if Json(old) == Json(value):
@@ -150,25 +147,95 @@ class _Merger:
             return True
         match key, old, value:
             case "$ref", _, _ if not self._structural:
-                self.bases.append(value)
+                self._bases.append(value)
             case "description", str(), str():
-                self.flat[key] = join_paragraphs(old, value)
+                self._flat[key] = join_paragraphs(old, value)
             case "required", list(), list():
-                self.flat[key] = [*old, *(name for name in value if name not in old)]
+                self._flat[key] = old + [name for name in value if name not in old]
             case "properties", dict(), dict():
-                merge_origins(dict.fromkeys(old), dict.fromkeys(value))
-                # A field in two branches must satisfy both. A CRD keeps the first, and the second becomes a rule.
-                both = {name: {"allOf": [old[name], value[name]]} for name in old.keys() & value.keys()}
-                self.flat[key] = old | value | old | ({} if self._structural else both)
-                return not self._structural or all(old[name] == value[name] for name in both)
+                return self._merge_properties(old, value)
             case "enum", list(), list():
                 return set(map(Json, old)) == set(map(Json, value))
             case _:
-                # The outermost annotation applies.
-                return (
-                    key in ANNOTATIONS or key in ("title", "example", "default", "externalDocs") or not RULES.match(key)
-                )
+                # Annotations do not conflict: the outermost one applies.
+                return _is_annotation(key)
         return True
+
+    def _merge_properties(self, old: dict[str, Any], new: dict[str, Any]) -> bool:
+        """Merge the fields of a branch, like `_merge_keyword`. A field in two branches must satisfy both."""
+        merge_origins(dict.fromkeys(old), dict.fromkeys(new))  # Of the names only, and not of their schemas.
+        merged = _add_missing_keys(old, new)
+        self._flat["properties"] = merged
+        shared_names = old.keys() & new.keys()
+        if self._structural:
+            # A CRD keeps the first declaration, and a different second one becomes a rule.
+            return all(old[name] == new[name] for name in shared_names)
+        for name in shared_names:
+            merged[name] = {"allOf": [old[name], new[name]]}
+        return True
+
+    def add_negation(self, schema: Any) -> None:
+        """Classify the value of a `not`."""
+        if required_sets := read_required_sets("not", schema):
+            self._required_sets += required_sets
+        else:
+            self._rules.add(Json({"not": schema}))
+
+    def add_choice(self, keyword: str, branches: list[dict[str, Any]]) -> None:
+        """Classify a `oneOf` or `anyOf`. The first form that fits wins."""
+        simplified = [_without_empty_fields(branch) for branch in branches]
+        # A value has one type, so only one choice can supply it.
+        can_set_type = not self._options
+        if can_set_type and self._is_documentation(keyword, branches) and _declares_types(simplified):
+            self._set_options(keyword, branches)
+        elif simplified == [{}] or _is_open(keyword, simplified):
+            self._idle.append(keyword)
+        elif can_set_type and _is_choice_of_types(self._flat, simplified) and _is_int_or_string(simplified):
+            self._flat["x-kubernetes-int-or-string"] = True
+        elif required_sets := read_required_sets(keyword, simplified):
+            self._required_sets += required_sets
+        elif can_set_type and self._can_be_options(simplified):
+            self._set_options(keyword, branches)
+        else:
+            rule = Json({keyword: branches})
+            self._rules.add(rule)
+            if self._is_rest and _declares_objects(simplified):
+                options = _complete_options(self._flat, branches)
+                self._further_choices.append(Combined(schema={}, options=options, other_rules=(rule,), keyword=keyword))
+
+    def _is_documentation(self, keyword: str, branches: list[dict[str, Any]]) -> bool:
+        """Return whether a choice restricts nothing but is shown anyway, like `anyOf: [{$ref: Cat}, {}]`."""
+        return self._is_rest and "$ref" not in self._flat and _is_open(keyword, branches)
+
+    def _can_be_options(self, branches: list[dict[str, Any]]) -> bool:
+        if _is_choice_of_types(self._flat, branches):
+            return True
+        return not self._structural and _declares_types(branches)
+
+    def _set_options(self, keyword: str, branches: list[dict[str, Any]]) -> None:
+        self._options = _complete_options(self._flat, branches)
+        self._options_keyword = keyword
+
+    def finish(self) -> Combined:
+        return Combined(
+            schema=self._flat,
+            options=self._options,
+            required_sets=tuple(self._required_sets),
+            other_rules=tuple(sorted(self._rules, key=str)),
+            idle=tuple(self._idle),
+            keyword=self._options_keyword,
+            bases=tuple(self._bases),
+            further_choices=tuple(self._further_choices),
+        )
+
+
+def _is_annotation(key: str) -> bool:
+    """Return whether a keyword does not restrict the value. That includes vendor extensions."""
+    return key in ANNOTATIONS or key in ("title", "example", "default", "externalDocs") or not RULES.match(key)
+
+
+def _without_key(schema: dict[str, Any], removed: str) -> dict[str, Any]:
+    return {key: value for key, value in schema.items() if key != removed}
 
 
 def _mark_fields(branch: dict[str, Any]) -> dict[str, Any]:
@@ -176,8 +243,11 @@ def _mark_fields(branch: dict[str, Any]) -> dict[str, Any]:
     fields = branch.get("properties")
     if not (isinstance(fields, dict) and read_mark(branch.get(INTERNAL))):
         return branch
-    marked = {name: (field if isinstance(field, dict) else {}) | {INTERNAL: True} for name, field in fields.items()}
-    return {key: value for key, value in branch.items() if key != INTERNAL} | {"properties": marked}
+    marked = {}
+    for name, field in fields.items():
+        schema = field if isinstance(field, dict) else {}
+        marked[name] = schema | {INTERNAL: True}
+    return _without_key(branch, INTERNAL) | {"properties": marked}
 
 
 def _without_empty_fields(branch: dict[str, Any]) -> dict[str, Any]:
@@ -185,7 +255,7 @@ def _without_empty_fields(branch: dict[str, Any]) -> dict[str, Any]:
     fields = branch.get("properties")
     if not isinstance(fields, dict) or any(value != {} for value in fields.values()):
         return branch
-    return {key: value for key, value in branch.items() if key != "properties"}
+    return _without_key(branch, "properties")
 
 
 def _extract_null_branch(schema: dict[str, Any]) -> dict[str, Any]:
@@ -195,7 +265,7 @@ def _extract_null_branch(schema: dict[str, Any]) -> dict[str, Any]:
         if not isinstance(branches, list) or not any(map(_is_null, branches)):
             continue
         rest = [branch for branch in branches if not _is_null(branch)]
-        schema = {key: value for key, value in schema.items() if key != keyword} | {"nullable": True}
+        schema = _without_key(schema, keyword) | {"nullable": True}
         if len(rest) == 1:
             schema["allOf"] = [*schema.get("allOf", []), rest[0]]
         elif rest:
@@ -204,24 +274,31 @@ def _extract_null_branch(schema: dict[str, Any]) -> dict[str, Any]:
 
 
 def _is_null(branch: Any) -> bool:
+    """Return whether an alternative only allows null, and has no description that `nullable` would lose."""
     return "description" not in branch and (branch.get("type") == "null" or branch.get("enum") == [None])
 
 
 def _read_branches(keyword: str, value: Any) -> list[dict[str, Any]]:
     if not isinstance(value, list) or not all(isinstance(branch, dict | bool) for branch in value):
         raise ValueError(f"{keyword} must be a list of schemas")
-    return [{} if branch is True else {"not": {}} if branch is False else branch for branch in value]
+    branches: list[dict[str, Any]] = []
+    for branch in value:
+        if branch is True:
+            branches.append({})
+        elif branch is False:
+            branches.append({"not": {}})
+        else:
+            branches.append(branch)
+    return branches
 
 
 def _declares_types(branches: list[dict[str, Any]]) -> bool:
     """Return whether alternatives have types, fields or descriptions of their own, and not only constraints."""
-    fields = (
-        each
-        for branch in branches
-        if isinstance(branch.get("properties"), dict)
-        for each in branch["properties"].values()
-    )
-    return any(isinstance(each, dict) and not _DECLARATIONS.isdisjoint(each) for each in (*branches, *fields))
+    schemas: list[Any] = list(branches)
+    for branch in branches:
+        if isinstance(branch.get("properties"), dict):
+            schemas += branch["properties"].values()
+    return any(isinstance(schema, dict) and not _DECLARATIONS.isdisjoint(schema) for schema in schemas)
 
 
 def _declares_objects(branches: list[dict[str, Any]]) -> bool:
@@ -229,6 +306,7 @@ def _declares_objects(branches: list[dict[str, Any]]) -> bool:
 
 
 def _is_choice_of_types(flat: dict[str, Any], branches: list[dict[str, Any]]) -> bool:
+    """Return whether each alternative is a bare type, and the schema around them states no other type."""
     if flat.get("x-kubernetes-int-or-string") is True or flat.get("format") == "int-or-string":
         return _is_int_or_string(branches)
     if "type" in flat or "$ref" in flat or "properties" in flat:
@@ -237,8 +315,6 @@ def _is_choice_of_types(flat: dict[str, Any], branches: list[dict[str, Any]]) ->
 
 
 def _states_only_a_type(branch: dict[str, Any]) -> bool:
-    if not branch:
-        return False
     states_type = "type" in branch or "$ref" in branch
     return states_type and branch.keys() <= _TYPE_KEYWORDS
 

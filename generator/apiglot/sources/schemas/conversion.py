@@ -6,14 +6,15 @@ An inline object becomes a definition named by its dotted path. A keyword that n
 For example, `Lamp` with the property `spec: {properties: {watts: {type: integer, maximum: 60}}}` gives two definitions:
 `Lamp`, whose field `spec` refers to `Lamp.spec`, and `Lamp.spec` with the field `watts`.
 
-The reader is a recursive descent. At each schema, `_flatten` resolves combinations and collects `facts`, the
-constraints and texts. `_read_object` or `_read_type` then reads the structure, and updates `facts` in place. Inline
-definitions accumulate in `_nested`.
+The reader is a recursive descent. At each schema, `_flatten` resolves combinations and collects `attributes`, the
+constraints and texts. `_read_object` or `_read_type` then reads the structure, and updates `attributes` in place.
+Inline definitions accumulate in `_nested`.
 """
 
 from __future__ import annotations
 
 import re
+from collections.abc import Container
 from functools import lru_cache
 from typing import Any, NamedTuple
 
@@ -51,7 +52,9 @@ OBJECT_META = "io.k8s.apimachinery.pkg.apis.meta.v1.ObjectMeta"
 Attributes = dict[str, Any]
 """Keyword arguments for `Facts` or one of its subclasses."""
 
-_ANY, _OBJECT, _INT_OR_STRING = AnyType(), Object(), IntOrString()
+_ANY = AnyType()
+_OBJECT = Object()
+_INT_OR_STRING = IntOrString()
 _scalar = lru_cache(maxsize=512)(Scalar)
 _ref = lru_cache(maxsize=8192, typed=True)(Ref)
 
@@ -62,9 +65,16 @@ _APPLIES_TO = {
     "additionalProperties": ("object",),
     "required": ("object",),
 }
-_COMMENT = re.compile(r"\n|\s\S+\.\Z|\A(?:\S+ ){6}|\A\S+ (?:is|are|holds|contains|specifies|defines) |\A\+[a-z]")
-"""A `title` that is a sentence. Generators for Protocol Buffers put the first paragraph of a comment there. It has
-several lines, a final full stop or at least seven words, or starts like `Spec defines ...` or `+optional`."""
+_COMMENT = re.compile(
+    r"\n"  # Several lines.
+    r"|\s\S+\.\Z"  # Several words and a final full stop.
+    r"|\A(?:\S+ ){6}"  # At least seven words.
+    r"|\A\S+ (?:is|are|holds|contains|specifies|defines) "  # `Spec defines the lamp`
+    r"|\A\+[a-z]"  # `+optional`
+)
+"""A `title` that is a sentence. Generators for Protocol Buffers put the first paragraph of a comment there."""
+_BUILT_IN_PREFIX = "meta:"
+"""Starts a `$ref` that `as_object_meta` wrote. A full type name follows, and not a pointer."""
 _MAX_LABEL_LENGTH = 40
 _VALUE_DESCRIPTIONS = ("x-enumDescriptions", "x-enum-descriptions")
 
@@ -117,10 +127,13 @@ class SchemaReader:
         """
         self._context = context
         self._resolver = resolver
-        self._document_zeros = self._zeros = zeros
+        self._document_zeros = zeros
+        self._zeros = zeros
+        """The policy for the current named schema. It also tells a CRD's schema (KEEP) from a Go type (DROP)."""
         self._drop_name_titles = drop_name_titles
         self._is_rest = is_rest
         self._nested: list[Definition] = []
+        """The inline types of the current schema. Each comes after the types inside it."""
 
     def read_named(self, schema: Any, path: SchemaPath) -> tuple[Definition, ...]:
         """Return the definition of a named schema, followed by its inline types."""
@@ -128,17 +141,20 @@ class SchemaReader:
         kinds = path.at.read(schema, "x-kubernetes-group-version-kind", keywords.read_kinds) or ()
         if is_custom_resource(path.name, kinds):
             self._zeros = ZeroPolicy.KEEP
-        heading = "" if path.heading == path.name.rpartition(".")[2] else path.heading
+        default_heading = path.name.rpartition(".")[2]
+        heading = "" if path.heading == default_heading else path.heading
         root = replace(self._define(schema, path), heading=heading, kinds=kinds)
         self._zeros = self._document_zeros
         return (root, *self._take_nested())
 
     def read_inline(self, schema: Any, path: SchemaPath) -> tuple[Type, Attributes, tuple[Definition, ...]]:
         """Return the type, constraints and inline types of a schema in an operation."""
-        return *self._read_value(schema, path), self._take_nested()
+        type_, attributes = self._read_value(schema, path)
+        return type_, attributes, self._take_nested()
 
     def _take_nested(self) -> tuple[Definition, ...]:
-        nested, self._nested = self._nested, []
+        nested = self._nested
+        self._nested = []
         return tuple(sorted(nested, key=lambda definition: definition.heading))
 
     def _trace(self, path: SchemaPath, schema: Any) -> SchemaPath:
@@ -148,53 +164,59 @@ class SchemaReader:
     def _define(self, schema: Any, path: SchemaPath) -> Definition:
         """Read a schema as a definition, whatever its type. This is for named schemas and alternatives."""
         path = self._trace(path, schema)
-        combined, facts = self._flatten(schema, path)
+        combined, attributes = self._flatten(schema, path)
         schema = combined.schema
         if isinstance(schema.get("properties"), dict) or self._is_object(combined):
-            return replace(self._read_object(combined, path, facts), **facts)
+            definition = self._read_object(combined, path, attributes)
+            # No field contains this object, so it also gets the remaining attributes.
+            return replace(definition, **attributes)
         patterns = self._read_pattern_fields(schema, path)
-        # An object inside a named list or map has no field to be named after.
-        inner = path if combined.options else path.append("items" if "items" in schema else "values")
-        type_ = self._read_type(combined, inner, facts)
-        return Definition(name=path.name, heading=path.heading, type=type_, pattern_fields=patterns, **facts)
+        inner = path
+        if not combined.options:
+            # An object inside a named list or map has no field to be named after.
+            inner = path.append("items" if "items" in schema else "values")
+        type_ = self._read_type(combined, inner, attributes)
+        return Definition(name=path.name, heading=path.heading, type=type_, pattern_fields=patterns, **attributes)
 
     def _read_value(self, schema: Any, path: SchemaPath) -> tuple[Type, Attributes]:
         """Read the schema of a field, item or payload. An inline object becomes a reference to a new definition."""
         path = self._trace(path, schema)
-        combined, facts = self._flatten(schema, path)
+        combined, attributes = self._flatten(schema, path)
         if self._is_object(combined):
-            self._nested.append(self._read_object(combined, path, facts))
-            return _ref(path.name), facts
-        type_ = self._read_type(combined, path, facts)
+            self._nested.append(self._read_object(combined, path, attributes))
+            return _ref(path.name), attributes
+        type_ = self._read_type(combined, path, attributes)
         if not self._has_pattern_fields(combined.schema):
-            return type_, facts
-        # The values of a map may already have the name.
-        own = path.append("patterns") if path.name in iter_references(type_) else path
-        patterns = self._read_pattern_fields(combined.schema, own)
-        moved = {name: facts.pop(name) for name in OBJECT_FACTS if name in facts}
-        self._nested.append(
-            Definition(name=own.name, heading=own.heading, type=type_, pattern_fields=patterns, **moved)
+            return type_, attributes
+        # Pattern fields need a definition. The inline values of the map may have taken its name already.
+        if path.name in iter_references(type_):
+            path = path.append("patterns")
+        patterns = self._read_pattern_fields(combined.schema, path)
+        constraints = _pop_object_constraints(attributes)
+        definition = Definition(
+            name=path.name, heading=path.heading, type=type_, pattern_fields=patterns, **constraints
         )
-        return _ref(own.name), facts
+        self._nested.append(definition)
+        return _ref(path.name), attributes
 
     def _has_pattern_fields(self, schema: dict[str, Any]) -> bool:
         patterns = schema.get("patternProperties")
-        if not (self._is_rest and patterns and isinstance(patterns, dict)) or schema.get("type", "object") != "object":
+        if not self._is_rest or not patterns or not isinstance(patterns, dict):
             return False
-        # Only the raw keyword can say that some names are forbidden.
-        return all(isinstance(each, dict) or each is True for each in patterns.values())
+        if schema.get("type", "object") != "object":
+            return False
+        # The schema `false` forbids the matching names, which only the raw keyword can say.
+        return all(isinstance(subschema, dict) or subschema is True for subschema in patterns.values())
 
     def _read_pattern_fields(self, schema: dict[str, Any], path: SchemaPath) -> tuple[Field, ...]:
         """Read `patternProperties` as fields. An inline object there is named `pattern1`, `pattern2` and so on."""
         if not self._has_pattern_fields(schema):
             return ()
         fields = []
-        for number, (pattern, stated) in enumerate(schema["patternProperties"].items(), 1):
-            label = f"pattern{number}"
-            while label in path.at.read_mapping(schema, "properties"):
-                label += "_"
-            type_, facts = self._read_value(stated, path.append(label).descend("patternProperties", pattern))
-            fields.append(Field(name=pattern, type=type_, **facts))
+        for number, (pattern, subschema) in enumerate(schema["patternProperties"].items(), 1):
+            label = _make_unique(f"pattern{number}", path.at.read_mapping(schema, "properties"))
+            type_, attributes = self._read_value(subschema, path.append(label).descend("patternProperties", pattern))
+            fields.append(Field(name=pattern, type=type_, **attributes))
         return tuple(fields)
 
     def _is_object(self, combined: Combined) -> bool:
@@ -204,22 +226,26 @@ class SchemaReader:
             return True
         if "$ref" in schema:
             extends = combined.bases or combined.options or isinstance(schema.get("properties"), dict)
-            # `as_object_meta` writes `meta:`. Limits on `metadata.name` must not make a new type of ObjectMeta.
-            return bool(extends) and not str(schema["$ref"]).startswith("meta:")
-        if not (schema.get("properties") and isinstance(schema["properties"], dict)) or _is_int_or_string(schema):
+            # Limits on `metadata.name` must not make a new type of ObjectMeta.
+            return bool(extends) and not str(schema["$ref"]).startswith(_BUILT_IN_PREFIX)
+        properties = schema.get("properties")
+        if not properties or not isinstance(properties, dict) or _is_int_or_string(schema):
             return False
         return schema.get("type") == "object" or (schema.get("type") is None and "items" not in schema)
 
     def _flatten(self, schema: Any, path: SchemaPath) -> tuple[Combined, Attributes]:
-        if path.depth > (limit := self._context.limits.schema_depth):
+        """Resolve the combinations of a schema, and read all keywords but those of its type and fields."""
+        limit = self._context.limits.schema_depth
+        if path.depth > limit:
             message = f"schemas are nested more than {limit} levels deep; move inner ones to named schemas"
             raise path.at.shorten().error(message + suggest_limit("schema_depth"))
+        is_crd = self._zeros is ZeroPolicy.KEEP
         try:
             combined = flatten_schema(
                 _require_schema(schema, path),
                 self._prepare,
                 is_rest=self._is_rest,
-                structural=self._zeros is ZeroPolicy.KEEP,
+                structural=is_crd,
             )
         except ValueError as error:
             raise path.at.error(str(error)) from None
@@ -229,62 +255,72 @@ class SchemaReader:
             ) from None
         for keyword in (*combined.idle, *_find_inapplicable(combined.schema)):
             self._context.omit("idle-keyword", keyword, "has no effect there", path.at)
-        facts = self._read_facts(combined.schema, path)
+        attributes = self._read_attributes(combined.schema, path)
+        for problem in keywords.find_type_mismatches(combined.schema):
+            self._context.notes.warn(f"{path.at.where}: {path.heading}: {problem}", kind="type-mismatch")
         if combined.required_sets:
-            facts["required_sets"] = combined.required_sets
+            attributes["required_sets"] = combined.required_sets
         if self._is_rest and combined.keyword == "anyOf":
-            facts["any_of"] = True
-        presented = {rule for choice in combined.further_choices for rule in choice.other_rules}
+            attributes["any_of"] = True
+        shown_as_types = {rule for choice in combined.further_choices for rule in choice.other_rules}
         for rule in combined.other_rules:
-            self._add_rule(facts, rule.value, path, is_shown_raw=rule not in presented)
-        return combined, facts
+            self._add_rule(attributes, rule.value, path, is_shown_raw=rule not in shown_as_types)
+        return combined, attributes
 
     def _prepare(self, schema: dict[str, Any]) -> dict[str, Any]:
-        return normalize_schema(self._resolver.inline_scalar(schema) if self._resolver and "$ref" in schema else schema)
+        if self._resolver and "$ref" in schema:
+            schema = self._resolver.inline_scalar(schema)
+        return normalize_schema(schema)
 
-    def _read_facts(self, schema: dict[str, Any], path: SchemaPath) -> Attributes:
-        facts: Attributes = {}
+    def _read_attributes(self, schema: dict[str, Any], path: SchemaPath) -> Attributes:
+        attributes: Attributes = {}
         for key, value in schema.items():
-            if self._is_rest and (key == "example" or (key == "xml" and isinstance(value, dict))):
-                facts[key] = Json(value, keep_order=True) if key == "example" else _read_xml(schema, path.at.child(key))
-            elif known := keywords.FACTS.get(key):
-                facts[known[0]] = path.at.read(schema, key, known[1])
+            if self._is_rest and key == "example":
+                attributes["example"] = Json(value, keep_order=True)
+            elif self._is_rest and key == "xml" and isinstance(value, dict):
+                attributes["xml"] = _read_xml(schema, path.at.child(key))
+            elif key in keywords.FACTS:
+                attribute, convert = keywords.FACTS[key]
+                attributes[attribute] = path.at.read(schema, key, convert)
             elif key in _VALUE_DESCRIPTIONS and (values := _read_value_descriptions(value, schema.get("enum"))):
-                facts["values"] = values
+                attributes["values"] = values
             elif key == "patternProperties" and self._has_pattern_fields(schema):
-                self._add_rule(facts, {key: value}, path, is_shown_raw=False)
+                self._add_rule(attributes, {key: value}, path, is_shown_raw=False)
             elif key not in keywords.STRUCTURE:
-                self._read_other_keyword(key, value, facts, path)
-        self._finish_description(schema, facts, path)
-        if facts.get("unique_items") and schema.get("type") != "array":
-            del facts["unique_items"]  # Kubernetes sets it on most scalar parameters.
-        if "default" in facts and facts["default"].text == "{}" and "$ref" in schema:
-            del facts["default"]  # The zero value of a Go struct.
-        for problem in keywords.find_type_mismatches(schema):
-            self._context.notes.warn(f"{path.at.where}: {path.heading}: {problem}", kind="type-mismatch")
-        return facts
+                self._read_other_keyword(key, value, attributes, path)
+        self._finish_description(schema, attributes, path)
+        if attributes.get("unique_items") and schema.get("type") != "array":
+            del attributes["unique_items"]  # Kubernetes sets it on most scalar parameters.
+        if "default" in attributes and attributes["default"].text == "{}" and "$ref" in schema:
+            del attributes["default"]  # The zero value of a Go struct.
+        return attributes
 
-    def _finish_description(self, schema: dict[str, Any], facts: Attributes, path: SchemaPath) -> None:
+    def _finish_description(self, schema: dict[str, Any], attributes: Attributes, path: SchemaPath) -> None:
         """Drop a redundant title, move a comment-like one into the description, and add the `externalDocs` link."""
-        if title := facts.get("title"):
+        if title := attributes.get("title"):
+            is_go_type = self._zeros is ZeroPolicy.DROP
             if self._drop_name_titles and _repeats_name(title, schema, path):
-                del facts["title"]
-            elif self._zeros is ZeroPolicy.DROP or _COMMENT.search(title):
-                facts["description"] = keywords.join_paragraphs(facts.pop("title"), facts.get("description"))
+                del attributes["title"]
+            elif is_go_type or _COMMENT.search(title):
+                attributes["description"] = keywords.join_paragraphs(
+                    attributes.pop("title"), attributes.get("description")
+                )
         if "externalDocs" in schema:
-            facts["description"] = keywords.join_paragraphs(facts.get("description"), path.at.read_link(schema))
-        if self._context.drop_internal and facts.get("description"):
-            kept, dropped = split_internal_lines(facts["description"].split("\n"))
-            facts["description"] = "\n".join(kept).strip("\n").rstrip()
-            for _ in dropped:
+            attributes["description"] = keywords.join_paragraphs(
+                attributes.get("description"), path.at.read_link(schema)
+            )
+        if self._context.drop_internal and attributes.get("description"):
+            kept, dropped = split_internal_lines(attributes["description"].split("\n"))
+            attributes["description"] = "\n".join(kept).strip("\n").rstrip()
+            for _ in dropped:  # The report counts the lines.
                 self._context.notes.add(
                     "internal-text", "developer notes in descriptions", "texts.drop_internal is set"
                 )
 
-    def _read_other_keyword(self, key: str, value: Any, facts: Attributes, path: SchemaPath) -> None:
+    def _read_other_keyword(self, key: str, value: Any, attributes: Attributes, path: SchemaPath) -> None:
         match key, value:
             case "examples", list():
-                facts["examples"] = tuple(Example(value=Json(each, keep_order=self._is_rest)) for each in value)
+                attributes["examples"] = tuple(Example(value=Json(item, keep_order=self._is_rest)) for item in value)
             case "$defs" | "definitions", dict() if self._resolver:
                 for name, schema in sorted(value.items()):
                     self._resolver.name_schema(Target(schema, path.at.child(key).child(name)))
@@ -292,26 +328,26 @@ class SchemaReader:
                 mapping = path.at.child(key).read_mapping(value, "mapping")
                 self._context.omit_keys(value.keys() - {"propertyName", "mapping"}, path.at.child(key))
                 names = {choice: self._name_variant(ref, path) for choice, ref in mapping.items()}
-                self._add_discriminator(facts, {"propertyName": name, "mapping": names}, path)
+                self._add_discriminator(attributes, {"propertyName": name, "mapping": names}, path)
             case "discriminator", _:
-                self._add_discriminator(facts, value, path)
+                self._add_discriminator(attributes, value, path)
             case ("$id" | "$anchor" | "$schema", _) | ("writeOnly", False):
-                pass
+                pass  # These say nothing about the value, so they are no omission.
             case _ if key in keywords.ANNOTATIONS:
                 self._context.omit("annotation", key, "an annotation that pages do not show", path.at)
             case _ if keywords.RULES.match(key):
-                self._add_rule(facts, {key: value}, path)
+                self._add_rule(attributes, {key: value}, path)
             case _:
                 self._context.omit("vendor-extension", key, "a vendor extension", path.at)
 
-    def _add_discriminator(self, facts: Attributes, value: Any, path: SchemaPath) -> None:
+    def _add_discriminator(self, attributes: Attributes, value: Any, path: SchemaPath) -> None:
         """Keep it as a rule in a Kubernetes type, where `unions` serve that purpose, and if it is malformed."""
         if self._is_rest and (discriminator := read_discriminator(value)):
             if isinstance(value, dict) and "defaultMapping" in value:
                 self._context.omit_keys(["defaultMapping"], path.at.child("discriminator"))
-            facts["discriminator"] = discriminator
+            attributes["discriminator"] = discriminator
         else:
-            self._add_rule(facts, {"discriminator": value}, path)
+            self._add_rule(attributes, {"discriminator": value}, path)
 
     def _name_variant(self, ref: Any, path: SchemaPath) -> str:
         """Spell an entry of a discriminator mapping the same way whether or not the document is split."""
@@ -319,17 +355,18 @@ class SchemaReader:
         return f"#/components/schemas/{self._resolve(ref, path)}" if is_file else str(ref)
 
     def _add_rule(
-        self, facts: Attributes, rule: dict[str, Any], path: SchemaPath, *, is_shown_raw: bool = True
+        self, attributes: Attributes, rule: dict[str, Any], path: SchemaPath, *, is_shown_raw: bool = True
     ) -> None:
         """Keep a schema fragment verbatim in `other_rules`, and report if that hides descriptions or references."""
         fragment = Json(rule)
-        facts["other_rules"] = tuple(sorted({*facts.get("other_rules", ()), fragment}, key=str))
+        attributes["other_rules"] = tuple(sorted({*attributes.get("other_rules", ()), fragment}, key=str))
         if is_shown_raw and ('"description": "' in fragment.text or '"$ref": "' in fragment.text):
             explanation = "shown as JSON Schema, so its descriptions are not translated and its references not followed"
-            self._context.omit("raw-schema", min(rule), explanation, path.at.child(min(rule)))
+            first_keyword = min(rule)
+            self._context.omit("raw-schema", first_keyword, explanation, path.at.child(first_keyword))
 
     def _keep_keywords(
-        self, schema: dict[str, Any], keys: tuple[str, ...], facts: Attributes, path: SchemaPath
+        self, schema: dict[str, Any], keys: tuple[str, ...], attributes: Attributes, path: SchemaPath
     ) -> None:
         """Keep the keywords that the chosen type cannot express as one raw rule."""
         rule = {}
@@ -339,23 +376,23 @@ class SchemaReader:
             if value or value is False:
                 rule[key] = value
         if rule:
-            self._add_rule(facts, rule, path)
+            self._add_rule(attributes, rule, path)
 
-    def _read_type(self, combined: Combined, path: SchemaPath, facts: Attributes) -> Type:
+    def _read_type(self, combined: Combined, path: SchemaPath, attributes: Attributes) -> Type:
         schema = combined.schema
         if combined.options or "$ref" in schema:
-            self._keep_keywords(schema, ("properties", "required", "items", "additionalProperties"), facts, path)
+            self._keep_keywords(schema, ("properties", "required", "items", "additionalProperties"), attributes, path)
             return _ref(self._resolve(schema["$ref"], path)) if "$ref" in schema else self._read_options(combined, path)
         if _is_int_or_string(schema):
             return _INT_OR_STRING
         declared = schema.get("type")
         if declared == "array" or (declared is None and "items" in schema):
-            return self._read_array(schema, path, facts)
+            return self._read_array(schema, path, attributes)
         if declared == "object" or (declared is None and ("properties" in schema or "additionalProperties" in schema)):
-            return self._read_map(schema, path, facts)
+            return self._read_map(schema, path, attributes)
         if declared in SCALARS:
             return _scalar(str(declared), str(schema.get("format") or ""))
-        self._keep_keywords(schema, ("type", "format", "items", "required"), facts, path)
+        self._keep_keywords(schema, ("type", "format", "items", "required"), attributes, path)
         return _ANY
 
     def _read_options(self, combined: Combined, path: SchemaPath) -> Type:
@@ -367,110 +404,117 @@ class SchemaReader:
             label = "".join(re.findall(r"\w+", str(option.get("title", ""))))
             if not label or label in taken or len(label) > _MAX_LABEL_LENGTH:
                 label = f"option{index + 1}"
-            while label in taken:
-                label += "_"
+            label = _make_unique(label, taken)
             taken.add(label)
             inner = path.append(label).descend(combined.keyword, index)
             definition = self._define(option, inner._replace(is_alternative=True))
-            bare = Definition(name=inner.name, heading=inner.heading, type=definition.type, any_of=definition.any_of)
-            if replace(definition, xml=None) == bare:
+            if _is_only_a_type(definition):
                 options.append(definition.type)
             else:
                 self._nested.append(definition)
                 options.append(_ref(definition.name))
         return OneOf(tuple(options))
 
-    def _read_array(self, schema: dict[str, Any], path: SchemaPath, facts: Attributes) -> Type:
+    def _read_array(self, schema: dict[str, Any], path: SchemaPath, attributes: Attributes) -> Type:
         items = schema.get("items", {})
         if isinstance(items, dict) and "prefixItems" not in schema:
-            return Array(self._read_element(items, path.descend("items"), facts))
+            return Array(self._read_element(items, path.descend("items"), attributes))
         # A tuple has no single item type. Beside `prefixItems`, `items` applies only to the remaining items.
-        self._keep_keywords(schema, ("items",), facts, path)
+        self._keep_keywords(schema, ("items",), attributes, path)
         return Array(_ANY)
 
-    def _read_map(self, schema: dict[str, Any], path: SchemaPath, facts: Attributes) -> Type:
-        self._read_required(schema, facts, path)
+    def _read_map(self, schema: dict[str, Any], path: SchemaPath, attributes: Attributes) -> Type:
+        self._read_required(schema, attributes, path)
         values = schema.get("additionalProperties")
         if isinstance(values, dict):
-            return Map(self._read_element(values, path.descend("additionalProperties"), facts))
+            return Map(self._read_element(values, path.descend("additionalProperties"), attributes))
         if values is True:
             return Map(_ANY)
-        self._keep_keywords(schema, ("additionalProperties",), facts, path)
+        self._keep_keywords(schema, ("additionalProperties",), attributes, path)
         return _OBJECT
 
-    def _read_element(self, schema: dict[str, Any], path: SchemaPath, facts: Attributes) -> Type:
+    def _read_element(self, schema: dict[str, Any], path: SchemaPath, attributes: Attributes) -> Type:
         """Read the items of a list or the values of a map."""
-        before = len(self._nested)
-        type_, inner = self._read_value(schema, path)
-        if self._zeros.drops(inner, required=True):
-            del inner["default"]
-        # An inline item has no field to carry its description, so that goes to the item's own definition.
-        if len(self._nested) > before and type_ == _ref(path.name):
-            self._nested[-1] = replace(self._nested[-1], description=inner.pop("description", ""))
-        if inner:
-            facts["items"] = Facts(**inner)
+        known_types = len(self._nested)
+        type_, item_attributes = self._read_value(schema, path)
+        if self._zeros.drops(item_attributes, required=True):
+            del item_attributes["default"]
+        is_inline_object = len(self._nested) > known_types and type_ == _ref(path.name)
+        if is_inline_object:
+            # No field can carry the description, so it goes to the definition that `_read_value` has just added.
+            self._nested[-1] = replace(self._nested[-1], description=item_attributes.pop("description", ""))
+        if item_attributes:
+            attributes["items"] = Facts(**item_attributes)
         return type_
 
-    def _read_object(self, combined: Combined, path: SchemaPath, facts: Attributes) -> Definition:
-        """Return the definition of an object, and move the constraints on its fields there from `facts`."""
+    def _read_object(self, combined: Combined, path: SchemaPath, attributes: Attributes) -> Definition:
+        """Return the definition of an object, and move the constraints on its fields there from `attributes`."""
         schema = combined.schema
-        required = self._read_required(schema, facts, path)
-        fields = []
+        required = self._read_required(schema, attributes, path)
         properties = path.at.read_mapping(schema, "properties")
-        for name in properties if self._is_rest else sorted(properties):
-            stated = properties[name]
-            is_metadata = name == "metadata" and facts.get("embedded_resource") and isinstance(stated, dict)
-            inner = path.append(name).descend("properties", name)
-            field_type, own = self._read_value(as_object_meta(stated) if is_metadata else stated, inner)
-            if self._zeros.drops(own, required=name in required):
-                del own["default"]
-            fields.append(Field(name=name, type=field_type, required=name in required, **own))
-        values = schema.get("additionalProperties")
-        if values is not None and (values is not True or fields):
-            self._add_rule(facts, {"additionalProperties": values}, path)
-        bases = [self._resolve(ref, path) for ref in (schema["$ref"], *combined.bases)] if "$ref" in schema else []
+        names = list(properties) if self._is_rest else sorted(properties)
+        fields = []
+        for name in names:
+            subschema = properties[name]
+            if name == "metadata" and attributes.get("embedded_resource") and isinstance(subschema, dict):
+                subschema = as_object_meta(subschema)
+            field_type, field_attributes = self._read_value(subschema, path.append(name).descend("properties", name))
+            if self._zeros.drops(field_attributes, required=name in required):
+                del field_attributes["default"]
+            fields.append(Field(name=name, type=field_type, required=name in required, **field_attributes))
+
+        additional = schema.get("additionalProperties")
+        is_free_form = additional is True and not fields
+        if additional is not None and not is_free_form:
+            self._add_rule(attributes, {"additionalProperties": additional}, path)
+
+        bases = []
+        if "$ref" in schema:
+            bases = [self._resolve(ref, path) for ref in (schema["$ref"], *combined.bases)]
         # `type` holds the alternatives, or else the first parent. All other parents go to `bases`.
-        type_ = self._read_options(combined, path) if combined.options else _ref(bases.pop(0)) if bases else _OBJECT
-        moved = {name: facts.pop(name) for name in OBJECT_FACTS if name in facts}
+        type_: Type = _OBJECT
+        if combined.options:
+            type_ = self._read_options(combined, path)
+        elif bases:
+            type_ = _ref(bases.pop(0))
+        bases += self._read_further_choices(combined, path)
         return Definition(
             name=path.name,
             heading=path.heading,
             type=type_,
-            bases=(*bases, *self._read_further_choices(combined, path)),
+            bases=tuple(bases),
             fields=tuple(fields),
             pattern_fields=self._read_pattern_fields(schema, path),
-            **moved,
+            **_pop_object_constraints(attributes),
         )
 
     def _read_further_choices(self, combined: Combined, path: SchemaPath) -> list[str]:
         """Define a type for each group of alternatives after the first, such as `Booking.choice2`. Return the names."""
         names = []
         for number, choice in enumerate(combined.further_choices, 2):
-            label = f"choice{number}"
-            while label in path.at.read_mapping(combined.schema, "properties"):
-                label += "_"
-            own = path.append(label)
-            type_ = self._read_options(choice, own)
+            label = _make_unique(f"choice{number}", path.at.read_mapping(combined.schema, "properties"))
+            inner = path.append(label)
+            type_ = self._read_options(choice, inner)
             self._nested.append(
-                Definition(name=own.name, heading=own.heading, type=type_, any_of=choice.keyword == "anyOf")
+                Definition(name=inner.name, heading=inner.heading, type=type_, any_of=choice.keyword == "anyOf")
             )
-            names.append(own.name)
+            names.append(inner.name)
         return names
 
-    def _read_required(self, schema: dict[str, Any], facts: Attributes, path: SchemaPath) -> frozenset[str]:
+    def _read_required(self, schema: dict[str, Any], attributes: Attributes, path: SchemaPath) -> frozenset[str]:
         """Return the required names, and keep those that the object does not list as a rule."""
         required = schema.get("required") or []
         if not isinstance(required, list) or not all(isinstance(name, str) for name in required):
             raise path.at.child("required").error("required must be a list of names")
         if unlisted := [name for name in required if name not in path.at.read_mapping(schema, "properties")]:
-            self._add_rule(facts, {"required": unlisted}, path)
+            self._add_rule(attributes, {"required": unlisted}, path)
         return frozenset(required)
 
     def _resolve(self, ref: Any, path: SchemaPath) -> str:
         if not isinstance(ref, str):
             raise path.at.child("$ref").error("$ref must be a string")
-        if ref.startswith("meta:"):
-            return ref.removeprefix("meta:")
+        if ref.startswith(_BUILT_IN_PREFIX):
+            return ref.removeprefix(_BUILT_IN_PREFIX)
         if self._resolver:
             return self._resolver.name_reference(ref, path.at)
         name = unescape_segment(ref.rpartition("/")[2]) or ref
@@ -478,17 +522,34 @@ class SchemaReader:
         return name
 
 
+def _pop_object_constraints(attributes: Attributes) -> Attributes:
+    """Remove and return the attributes that belong to an object's definition, and not to the field that contains it."""
+    return {name: attributes.pop(name) for name in OBJECT_FACTS if name in attributes}
+
+
+def _make_unique(label: str, taken: Container[str]) -> str:
+    while label in taken:
+        label += "_"
+    return label
+
+
+def _is_only_a_type(option: Definition) -> bool:
+    """Return whether an alternative has no fields, texts or constraints. `any_of` and `xml` do not count."""
+    bare = Definition(name=option.name, heading=option.heading, type=option.type)
+    return replace(option, any_of=False, xml=None) == bare
+
+
 def _read_xml(schema: dict[str, Any], at: Position) -> Xml:
     """Read the `xml` of a schema. `nodeType` is OpenAPI 3.2's replacement for `attribute` and `wrapped`."""
-    stated = schema["xml"]
-    node_type = stated.get("nodeType")
+    xml = schema["xml"]
+    node_type = xml.get("nodeType")
     if node_type in ("text", "cdata"):
         return Xml(name="#text")
     if node_type == "none" and "properties" in schema:
         return Xml(name="#document-fragment")
-    names = {key: str(stated.get(key) or "") for key in ("name", "namespace", "prefix")}
-    is_attribute = node_type == "attribute" or at.is_set(stated, "attribute")
-    is_wrapped = (node_type == "element" and schema.get("type") == "array") or at.is_set(stated, "wrapped")
+    names = {key: str(xml.get(key) or "") for key in ("name", "namespace", "prefix")}
+    is_attribute = node_type == "attribute" or at.is_set(xml, "attribute")
+    is_wrapped = (node_type == "element" and schema.get("type") == "array") or at.is_set(xml, "wrapped")
     return Xml(**names, attribute=is_attribute, wrapped=is_wrapped)
 
 
@@ -496,8 +557,9 @@ def as_object_meta(schema: dict[str, Any]) -> dict[str, Any]:
     """Rewrite the schema of `metadata` as a reference: a CRD writes `type: object` and means ObjectMeta."""
     kept = {key: value for key, value in schema.items() if key not in ("type", "properties", "required")}
     restricted = {key: schema[key] for key in ("properties", "required") if schema.get(key)}
-    rules = {"allOf": [*kept.pop("allOf", []), restricted]} if restricted else {}
-    return {"$ref": f"meta:{OBJECT_META}"} | kept | rules
+    if restricted:
+        kept["allOf"] = [*kept.pop("allOf", []), restricted]
+    return {"$ref": _BUILT_IN_PREFIX + OBJECT_META} | kept
 
 
 def _require_schema(schema: Any, path: SchemaPath) -> dict[str, Any]:
@@ -528,17 +590,18 @@ def _read_value_descriptions(texts: Any, enum: Any) -> tuple[DocumentedValue, ..
         texts = [texts.get(value if isinstance(value, str) else Json(value).text) for value in enum]
     if not isinstance(texts, list) or len(texts) != len(enum):
         return ()
-    return tuple(
-        DocumentedValue(value=Json(value), description=keywords.read_description(text))
-        for value, text in zip(enum, texts, strict=True)
-        if isinstance(text, str) and text.strip()
-    )
+    documented = []
+    for value, text in zip(enum, texts, strict=True):
+        if isinstance(text, str) and text.strip():
+            documented.append(DocumentedValue(value=Json(value), description=keywords.read_description(text)))
+    return tuple(documented)
 
 
 def _repeats_name(title: str, schema: dict[str, Any], path: SchemaPath) -> bool:
-    """Return whether pages would show a title twice. They do not show the name of a constant, or a mangled title."""
+    """Return whether pages would show a title twice, as `Unit Price` on the field `unit_price`."""
     name = path.heading.rpartition(".")[2]
     if path.is_alternative:
+        # The name of an alternative is its title without spaces and punctuation. Pages show no name for a constant.
         return title == name and "enum" not in schema
     return _letters(title) == _letters(name)
 

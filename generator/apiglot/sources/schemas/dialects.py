@@ -22,14 +22,16 @@ def normalize_schema(schema: dict[str, Any]) -> dict[str, Any]:
         return schema
     schema = dict(schema)
     if "const" in schema:
-        schema["enum"] = [schema.pop("const")]
+        constant = schema.pop("const")
+        schema["enum"] = [constant]
         # A constant number has no certain type: 1 is also valid where another branch says `number`.
-        if type_ is None and isinstance(constant := schema["enum"][0], str | bool):
+        if type_ is None and isinstance(constant, str | bool):
             schema["type"] = "string" if isinstance(constant, str) else "boolean"
     if isinstance(schema.get("x-nullable"), bool):
         schema.setdefault("nullable", schema.pop("x-nullable"))
     for (key, value), format_ in _FORMATS.items():
-        if schema.get(key) == value and schema.setdefault("format", format_) == format_:
+        if schema.get(key) == value and schema.get("format", format_) == format_:
+            schema.setdefault("format", format_)
             schema.setdefault("type", "string")
             del schema[key]
     if _is_file(schema):
@@ -59,24 +61,28 @@ def _rewrite_bounds(schema: dict[str, Any]) -> None:
     ):
         if type(schema.get(flag)) in (int, float):
             limit = schema.pop(flag)
-            if not (type(schema.get(bound)) in (int, float) and is_tighter(schema[bound], limit)):
+            has_tighter_bound = type(schema.get(bound)) in (int, float) and is_tighter(schema[bound], limit)
+            if not has_tighter_bound:
                 schema |= {bound: limit, flag: True}
 
 
 def _rewrite_type_list(schema: dict[str, Any], listed: list[Any]) -> None:
     """Turn a list of types into alternatives, each with its own keywords, such as `items` for an array."""
     del schema["type"]
-    types = [str(each) for each in listed if each not in ("null", None)]
+    types = [str(entry) for entry in listed if entry not in ("null", None)]
     if len(types) < len(listed):
         schema["nullable"] = True
     if len(types) == 1:
         schema["type"] = types[0]
     elif types:
         keyword = "oneOf" if "anyOf" in schema else "anyOf"
-        options = [
-            {"type": each} | {key: schema.pop(key) for key in _STRUCTURE.get(each, ("format",)) if key in schema}
-            for each in types
-        ]
+        options = []
+        for name in types:
+            option = {"type": name}
+            for key in _STRUCTURE.get(name, ("format",)):
+                if key in schema:
+                    option[key] = schema.pop(key)
+            options.append(option)
         schema.setdefault(keyword, options)
     elif listed:
         schema["enum"] = [None]

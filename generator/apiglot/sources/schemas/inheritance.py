@@ -20,9 +20,14 @@ from apiglot.text.origins import copy_origins
 
 _UNSPECIFIED = asdict(Field(name="", type=AnyType()))
 _CUMULATIVE = ("validations", "unions", "required_sets", "other_rules")
-_TIGHTEST = dict.fromkeys(("min_length", "min_items", "min_properties"), max) | dict.fromkeys(
-    ("max_length", "max_items", "max_properties"), min
-)
+_TIGHTEST = {
+    "min_length": max,
+    "min_items": max,
+    "min_properties": max,
+    "max_length": min,
+    "max_items": min,
+    "max_properties": min,
+}
 
 
 def inherit_fields(definitions: Mapping[str, Definition], limits: Limits) -> dict[str, Definition]:
@@ -37,9 +42,11 @@ def inherit_fields(definitions: Mapping[str, Definition], limits: Limits) -> dic
     def resolve(name: str) -> Definition:
         nonlocal copied
         if name not in done:
-            done[name] = child = definitions[name]  # This also ends a cycle.
-            names = (child.type.name, *child.bases) if isinstance(child.type, Ref) else child.bases
-            if parents := [resolve(each) for each in names if each in definitions]:
+            child = definitions[name]
+            done[name] = child  # This also ends a cycle.
+            parent_names = (child.type.name, *child.bases) if isinstance(child.type, Ref) else child.bases
+            parents = [resolve(parent) for parent in parent_names if parent in definitions]
+            if parents:
                 done[name] = _extend(child, parents)
                 copied += len(done[name].fields)
             if copied > limits.aliases:
@@ -48,17 +55,20 @@ def inherit_fields(definitions: Mapping[str, Definition], limits: Limits) -> dic
                 )
         return done[name]
 
-    return {
-        name: resolve(name) if each.fields or each.bases or each.other_rules else each
-        for name, each in definitions.items()
-    }
+    result = dict(definitions)
+    for name, definition in definitions.items():
+        is_more_than_alias = definition.fields or definition.bases or definition.other_rules
+        if is_more_than_alias:
+            result[name] = resolve(name)
+    return result
 
 
 def _extend(child: Definition, parents: list[Definition]) -> Definition:
     fields: dict[str, Field] = {}
     required: set[str] = set()
     for owner in (*parents, child):
-        required.update(name for rule in owner.other_rules for name in _required_names(rule))
+        for rule in owner.other_rules:
+            required.update(_required_names(rule))
         for field in owner.fields:
             fields[field.name] = _refine(fields[field.name], field) if field.name in fields else field
     rules = [rule for rule in child.other_rules if not _required_names(rule)]
@@ -66,14 +76,19 @@ def _extend(child: Definition, parents: list[Definition]) -> Definition:
         rules.append(Json({"required": unlisted}))
     patterns = {field.name: field for owner in (*parents, child) for field in owner.pattern_fields}
     # Readers of the model follow `type`, but not `bases`, to find rules.
-    others = [parent for parent in parents if parent.name in child.bases]
+    required_sets = child.required_sets
+    validations = child.validations
+    for parent in parents:
+        if parent.name in child.bases:
+            required_sets += parent.required_sets
+            validations += parent.validations
     return replace(
         child,
         fields=tuple(replace(field, required=field.required or name in required) for name, field in fields.items()),
         pattern_fields=tuple(patterns.values()),
         other_rules=tuple(rules),
-        required_sets=tuple(dict.fromkeys(rule for owner in (child, *others) for rule in owner.required_sets)),
-        validations=tuple(dict.fromkeys(rule for owner in (child, *others) for rule in owner.validations)),
+        required_sets=tuple(dict.fromkeys(required_sets)),
+        validations=tuple(dict.fromkeys(validations)),
     )
 
 
@@ -85,26 +100,30 @@ def _required_names(rule: Json) -> list[str]:
     return []
 
 
-def _refine(inherited: Field, own: Field) -> Field:
+def _refine(inherited: Field, declared: Field) -> Field:
     """Combine two declarations of a field. A value has to satisfy both."""
     base = asdict(inherited)
-    changes = {key: value for key, value in asdict(own).items() if value != _UNSPECIFIED[key]}
-    changes |= {key: tuple(dict.fromkeys((*base[key], *changes[key]))) for key in _CUMULATIVE if key in changes}
-    changes |= {
-        key: pick(base[key], changes[key])
-        for key, pick in _TIGHTEST.items()
-        if key in changes and base[key] is not None
-    }
+    changes = {key: value for key, value in asdict(declared).items() if value != _UNSPECIFIED[key]}
+    for key in _CUMULATIVE:
+        if key in changes:
+            changes[key] = tuple(dict.fromkeys(base[key] + changes[key]))
+    for key, pick_tighter in _TIGHTEST.items():
+        if key in changes and base[key] is not None:
+            changes[key] = pick_tighter(base[key], changes[key])
     for bound, sign in (("minimum", 1), ("maximum", -1)):
         flag = f"exclusive_{bound}"
         if bound in changes and base[bound] is not None:
             # The sign lets `max` pick the tighter of either bound. At the same number, an exclusive one wins.
-            value, changes[flag] = max((sign * each[bound], each.get(flag, False)) for each in (base, changes))
-            changes[bound] = sign * value
-    if shared := tuple(value for value in own.enum if value in inherited.enum):
+            parent_limit = (sign * base[bound], base[flag])
+            child_limit = (sign * changes[bound], changes.get(flag, False))
+            number, is_exclusive = max(parent_limit, child_limit)
+            changes[bound] = sign * number
+            changes[flag] = is_exclusive
+    if shared := tuple(value for value in declared.enum if value in inherited.enum):
         changes["enum"] = shared
     # A field has one `pattern`, so the parent's is kept as a raw rule.
-    if inherited.pattern and own.pattern and inherited.pattern != own.pattern:
-        changes["other_rules"] = (*(base | changes)["other_rules"], Json({"allOf": [{"pattern": inherited.pattern}]}))
-    changes["name"] = copy_origins(own.name, own.name, inherited.name)
+    if inherited.pattern and declared.pattern and inherited.pattern != declared.pattern:
+        rules = changes.get("other_rules", inherited.other_rules)
+        changes["other_rules"] = (*rules, Json({"allOf": [{"pattern": inherited.pattern}]}))
+    changes["name"] = copy_origins(declared.name, declared.name, inherited.name)
     return replace(inherited, **changes)

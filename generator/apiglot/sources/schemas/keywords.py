@@ -28,7 +28,10 @@ def _integer(value: Any) -> int:
 def _number(value: Any) -> int | float:
     if isinstance(value, bool) or not isinstance(value, (int, float)):
         raise KeywordError("must be a number")
-    return int(value) if isinstance(value, float) and value.is_integer() and abs(value) < 2**53 else value
+    # From 2**53 on, a float cannot tell neighbouring integers apart.
+    if isinstance(value, float) and value.is_integer() and abs(value) < 2**53:
+        return int(value)
+    return value
 
 
 def read_flag(value: Any) -> bool:
@@ -130,17 +133,18 @@ def _validation(item: dict[str, Any]) -> Validation:
 
 
 def _unions(value: Any) -> tuple[Union, ...]:
-    if not isinstance(value, list) or not all(
-        isinstance(item, dict) and isinstance(item.get("fields-to-discriminateBy", {}), dict) for item in value
-    ):
+    if not isinstance(value, list) or not all(map(_is_union, value)):
         raise KeywordError("must be a list of unions")
-    return tuple(
-        Union(
-            discriminator=_text(item.get("discriminator")),
-            fields=tuple(sorted((name, str(word)) for name, word in item.get("fields-to-discriminateBy", {}).items())),
-        )
-        for item in value
-    )
+    unions = []
+    for item in value:
+        members = item.get("fields-to-discriminateBy", {})
+        fields = sorted((name, str(selector)) for name, selector in members.items())
+        unions.append(Union(discriminator=_text(item.get("discriminator")), fields=tuple(fields)))
+    return tuple(unions)
+
+
+def _is_union(item: Any) -> bool:
+    return isinstance(item, dict) and isinstance(item.get("fields-to-discriminateBy", {}), dict)
 
 
 FACTS: dict[str, tuple[str, Callable[[Any], Any]]] = {
@@ -207,7 +211,7 @@ _PYTHON_TYPES = {
 }
 
 RULES = re.compile(r"x-kubernetes-|(?!x-)")
-"""Unknown keywords that may restrict the value, and so are kept in `other_rules`."""
+"""Unknown keywords that may restrict the value, and so are kept in `other_rules`: all but other vendors' `x-` keys."""
 
 
 def join_paragraphs(*texts: str | None) -> str:
@@ -225,8 +229,11 @@ def find_type_mismatches(schema: dict[str, Any]) -> Iterator[str]:
         return
     for label, values in (("enum value", schema.get("enum", ())), ("default", [schema.get("default")])):
         for value in values:
-            actual = int if isinstance(value, float) and value.is_integer() else type(value)
-            actual = str if isinstance(value, str) else actual
+            actual = type(value)
+            if isinstance(value, float) and value.is_integer():
+                actual = int
+            elif isinstance(value, str):
+                actual = str  # A traced string is a subclass.
             if value is not None and actual not in _PYTHON_TYPES[type_]:
                 advice = "put it in quotes" if type_ == "string" else "correct the value or the type"
                 yield f"the {label} {Json(value)} is not of type {type_}; {advice}"
@@ -244,11 +251,13 @@ def read_selectable_fields(schema: Any) -> tuple[str, ...]:
 def read_kinds(value: Any) -> tuple[GroupVersionKind, ...]:
     """Return x-kubernetes-group-version-kind, sorted. It is a list on a schema and a mapping on an operation."""
     entries = value if isinstance(value, list) else [value]
-    found = set()
+    kinds = set()
     for item in entries:
         entry = item if isinstance(item, dict) else {}
-        group, version, kind = entry.get("group") or "", entry.get("version"), entry.get("kind")
+        group = entry.get("group") or ""
+        version = entry.get("version")
+        kind = entry.get("kind")
         if not (isinstance(group, str) and isinstance(version, str) and isinstance(kind, str)):
             raise KeywordError("must have a group, a version and a kind")
-        found.add(GroupVersionKind(group=group, version=version, kind=kind))
-    return tuple(sorted(found))
+        kinds.add(GroupVersionKind(group=group, version=version, kind=kind))
+    return tuple(sorted(kinds))

@@ -12,6 +12,7 @@ A "member" is the tuple of fields that one branch requires together.
 
 from __future__ import annotations
 
+from collections import Counter
 from itertools import combinations
 from typing import Any, Literal
 
@@ -22,8 +23,9 @@ _SET_RULES: dict[str, Literal["exactly-one", "at-least-one"]] = {"oneOf": "exact
 
 def read_required_sets(keyword: str, value: Any) -> tuple[RequiredSet, ...]:
     """Return the rules that a combination amounts to, or nothing if it concerns more than the presence of fields."""
-    if found := _read_negation(value) if keyword == "not" else _read_choice(keyword, value):
-        return (found,)
+    rule = _read_negation(value) if keyword == "not" else _read_choice(keyword, value)
+    if rule:
+        return (rule,)
     return _read_exclusive_choice(value) if keyword == "oneOf" else ()
 
 
@@ -58,43 +60,49 @@ def _read_exclusive_choice(branches: list[dict[str, Any]]) -> tuple[RequiredSet,
     Any further field that a branch forbids gives an "at most one of" rule.
     """
     members: list[tuple[str, ...]] = []
-    refused: list[list[str]] = []
+    forbidden: list[list[str]] = []
     for branch in branches:
         needed = _required_fields({"required": branch.get("required")})
-        none = _read_negation(branch.get("not"))
-        if branch.keys() != {"required", "not"} or needed is None or none is None or none.rule != "none":
+        negation = _read_negation(branch.get("not"))
+        if branch.keys() != {"required", "not"} or needed is None or negation is None or negation.rule != "none":
             return ()
         members.append(needed)
-        refused.append([name for (name,) in none.members])
+        forbidden.append([name for (name,) in negation.members])
     # Each branch must forbid a field of every other branch, or two members could be set together.
-    for index, names in enumerate(refused):
-        if not all(set(names) & set(member) for member in members[:index] + members[index + 1 :]):
+    for index, names in enumerate(forbidden):
+        other_members = members[:index] + members[index + 1 :]
+        if any(set(names).isdisjoint(member) for member in other_members):
             return ()
-    alone = {member[0] for member in members if len(member) == 1}
-    others = {
-        RequiredSet(rule="at-most-one", members=(member, (name,))): None
-        for member, names in zip(members, refused, strict=True)
-        for name in names
-        if name not in alone
-    }
-    return (RequiredSet(rule="exactly-one", members=tuple(members)), *others)
+    rules = [RequiredSet(rule="exactly-one", members=tuple(members))]
+    # That rule already forbids a field that is a member by itself.
+    covered = {member[0] for member in members if len(member) == 1}
+    for member, names in zip(members, forbidden, strict=True):
+        for name in names:
+            if name not in covered:
+                rules.append(RequiredSet(rule="at-most-one", members=(member, (name,))))
+    return tuple(dict.fromkeys(rules))
 
 
 def _is_none_of(branch: dict[str, Any], members: list[tuple[str, ...]]) -> bool:
     """Whether a branch is `not: {anyOf: [...]}` over just these members: Istio's way to say "at most one of"."""
     if branch.keys() != {"not"} or not isinstance(branch["not"], dict):
         return False
-    inner = branch["not"]
-    alternatives = inner["anyOf"] if inner.keys() == {"anyOf"} and isinstance(inner["anyOf"], list) else [inner]
-    return sorted(map(str, map(_required_fields, alternatives))) == sorted(map(str, members))
+    forbidden = [_required_fields(alternative) for alternative in _list_alternatives(branch["not"])]
+    return Counter(forbidden) == Counter(members)
+
+
+def _list_alternatives(schema: dict[str, Any]) -> list[Any]:
+    """Return the branches of a schema that is only an `anyOf`, or else the schema itself."""
+    if schema.keys() == {"anyOf"} and isinstance(schema["anyOf"], list):
+        return schema["anyOf"]
+    return [schema]
 
 
 def _read_negation(schema: Any) -> RequiredSet | None:
     """Read `not` over required fields as "none of" or "at most one of"."""
     if not isinstance(schema, dict):
         return None
-    alternatives = schema["anyOf"] if schema.keys() == {"anyOf"} and isinstance(schema["anyOf"], list) else [schema]
-    members = [_required_fields(branch) or () for branch in alternatives]
+    members = [_required_fields(branch) or () for branch in _list_alternatives(schema)]
     if not members or () in members:
         return None
     if all(len(member) == 1 for member in members):

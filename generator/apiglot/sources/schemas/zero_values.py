@@ -26,17 +26,17 @@ class ZeroPolicy(Enum):
     DROP = auto()
     """All: the schema was generated from Go types."""
 
-    def drops(self, facts: Mapping[str, Any], *, required: bool) -> bool:
+    def drops(self, attributes: Mapping[str, Any], *, required: bool) -> bool:
         """Return whether the default among the attributes of a value is only a zero value."""
-        if self is ZeroPolicy.KEEP or "default" not in facts or facts["default"].text not in _ZEROS:
+        if self is ZeroPolicy.KEEP or "default" not in attributes or attributes["default"].text not in _ZEROS:
             return False
-        return self is ZeroPolicy.DROP or required or _rejects_zero(facts)
+        return self is ZeroPolicy.DROP or required or _rejects_zero(attributes)
 
 
-def _rejects_zero(facts: Mapping[str, Any]) -> bool:
-    if facts.get("enum"):
-        return facts["default"] not in facts["enum"]
-    return bool(facts.get("min_length") or facts.get("minimum", 0) > 0)
+def _rejects_zero(attributes: Mapping[str, Any]) -> bool:
+    if attributes.get("enum"):
+        return attributes["default"] not in attributes["enum"]
+    return bool(attributes.get("min_length") or attributes.get("minimum", 0) > 0)
 
 
 def is_generated_from_go(schemas: Mapping[str, Any]) -> bool:
