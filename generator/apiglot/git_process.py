@@ -94,8 +94,9 @@ def read_blobs(folder: Path, names: Iterable[str]) -> dict[str, bytes]:
     blobs = {}
     for name in wanted:
         if header := _OBJECT_HEADER.fullmatch(output.readline()):
-            content = output.read(int(header[2]) + 1)[:-1]
-            if header[1] == b"blob":
+            object_type, size = header.groups()
+            content = output.read(int(size) + 1)[:-1]  # A line break follows each object.
+            if object_type == b"blob":
                 blobs[name] = content
     return blobs
 
@@ -103,8 +104,10 @@ def read_blobs(folder: Path, names: Iterable[str]) -> dict[str, bytes]:
 def find_incoming_commit(folder: Path) -> tuple[str, str] | None:
     """Return the commit that a stopped merge, cherry-pick or rebase brings in, and the base of that merge."""
     git_folder = read_git_output(folder, "rev-parse", "--absolute-git-dir").rstrip(b"\r\n")
-    for name, signs in _OPERATIONS.items() if git_folder else ():
-        if not any(Path(os.fsdecode(git_folder), sign).exists() for sign in signs):
+    if not git_folder:
+        return None
+    for name, state_files in _OPERATIONS.items():
+        if not any(Path(os.fsdecode(git_folder), file).exists() for file in state_files):
             continue
         if commit := read_git_output(folder, "rev-parse", "--verify", "--quiet", name).decode().strip():
             arguments = ("merge-base", "HEAD", commit) if name == "MERGE_HEAD" else ("rev-parse", f"{commit}^")

@@ -20,8 +20,9 @@ def identify_installation() -> str:
     Packages are identified by their versioned directory names. Apiglot may be a checkout, so its files are stamped.
     """
     # Outside a project, `explain` keeps its cache beside the built-in model.
-    own = stamp_files((PACKAGE_DIR, bundled_path("templates")), skipped_folders=("__pycache__", ".apiglot"))
-    return sha256(repr((sys.version, sorted(set(_list_packages())), own)).encode()).hexdigest()
+    stamps = stamp_files((PACKAGE_DIR, bundled_path("templates")), skipped_folders=("__pycache__", ".apiglot"))
+    packages = sorted(set(_list_packages()))
+    return sha256(repr((sys.version, packages, stamps)).encode()).hexdigest()
 
 
 def _list_packages() -> Iterator[str]:

@@ -90,7 +90,11 @@ def sanitize_text(text: str) -> str:
 
 
 def _escape_workflow_commands(text: str) -> str:
-    return _COMMAND.sub(lambda match: f"{match[0][:-1]}\\x{ord(match[0][-1]):02x}", text)
+    def escape_last_character(command: re.Match[str]) -> str:
+        indentation, character = command[0][:-1], command[0][-1]
+        return f"{indentation}\\x{ord(character):02x}"
+
+    return _COMMAND.sub(escape_last_character, text)
 
 
 def sanitize_line(text: str) -> str:
@@ -128,7 +132,8 @@ def truncate_middle(text: str, length: int = _MAX_LENGTH) -> str:
     if len(text) <= length:
         return text
     head = length * 2 // 3
-    return f"{text[:head]} … {text[head - length + 3 :]}"
+    tail = length - head - len(" … ")
+    return f"{text[:head]} … {text[-tail:]}"
 
 
 def code_span(text: str) -> str:
@@ -157,7 +162,8 @@ def format_annotation(level: AnnotationLevel, text: str, *, file: str = "", line
     """Return an escaped GitHub annotation, `::error title=T,file=F,line=N::text`, without a line end."""
     properties = {"title": title, "file": file, "line": str(line) if line and file else ""}
     stated = ",".join(f"{name}={_escape_property(value)}" for name, value in properties.items() if value)
-    return f"::{level}{' ' if stated else ''}{stated}::{_escape_data(text)}"
+    command = f"{level} {stated}" if stated else level
+    return f"::{command}::{_escape_data(text)}"
 
 
 def _escape_data(text: str) -> str:

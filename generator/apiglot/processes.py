@@ -36,9 +36,10 @@ class Processes:
     def __init__(self, count: int, module: str) -> None:
         """Start the workers. Each imports `module` while it waits for work."""
         context = multiprocessing.get_context("spawn")
-        theirs, self._ours = context.Pipe(duplex=False)
+        worker_end, self._parent_end = context.Pipe(duplex=False)
         self._steps: SimpleQueue[Step] = context.SimpleQueue()
-        self._executor = ProcessPoolExecutor(count, context, _initialize_worker, (theirs, self._steps, module))
+        self._executor = ProcessPoolExecutor(count, context, _initialize_worker, (worker_end, self._steps, module))
+        # The pool starts a worker only when it has a task for it.
         for _ in range(count):
             self.submit(os.getpid)
 
@@ -56,7 +57,7 @@ class Processes:
         return self
 
     def __exit__(self, *_: object) -> None:
-        self._ours.close()
+        self._parent_end.close()
         self._executor.shutdown(cancel_futures=True)
 
 
@@ -103,8 +104,14 @@ def _initialize_worker(closing: Connection, steps: SimpleQueue[Step], module: st
     global _steps  # noqa: PLW0603 - a process has one
     # Ctrl+C reaches every process of the terminal. Only the parent handles it.
     signal.signal(signal.SIGINT, signal.SIG_IGN)
-    threading.Thread(target=lambda: (closing.poll(None), os._exit(1)), daemon=True).start()
+    threading.Thread(target=_exit_with_parent, args=(closing,), daemon=True).start()
     _steps = steps
     # Most objects live until the worker exits, so frequent collections would find little.
     gc.set_threshold(200_000)
     import_module(module)
+
+
+def _exit_with_parent(pipe: Connection) -> None:
+    # The parent never sends anything, so this returns only when its end of the pipe closes.
+    pipe.poll(None)
+    os._exit(1)

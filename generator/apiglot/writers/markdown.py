@@ -12,9 +12,8 @@ from __future__ import annotations
 
 import re
 import string
-from collections.abc import Callable, Iterable, Mapping
+from collections.abc import Callable, Iterable, Mapping, Sequence
 from functools import lru_cache
-from itertools import accumulate
 from typing import Literal, NamedTuple
 
 from msgspec.structs import replace
@@ -58,8 +57,6 @@ APART = "<!-- -->"
 """Keeps two lists from merging, and lets a leading code fence start on its own line."""
 _MANY_ESCAPES, _MOST_ESCAPES = 4_000, 30_000
 """Python-Markdown copies the whole text for each escape. `_is_mostly_symbols` applies these limits."""
-_MERGED = ({"1"}, {"1", "-"})
-"""The markers of two adjacent lists that need `APART`: both are numbered, or one is."""
 # What can be markup inside a line. The name of the group tells `_escape` what to write.
 _ACTIVE = re.compile(
     r"(?P<backslash>\\(?=[\\`*_{}\[\]()>#+\-.!|]|$))"
@@ -72,20 +69,31 @@ _ACTIVE = re.compile(
     r"|(?P<entity>&(?=#?\w+;))"
 )
 _SPECIAL = re.compile(r"[\\`*_\[\]!<&]")
-_ESCAPE_OR_BRACKET = re.compile(r"(\\.)|[\[\]]")
+_ESCAPE_OR_BRACKET = re.compile(r"(?P<escape>\\.)|[\[\]]")
 _MANY_BRACKETS = 40
 """Above this many opening brackets, all are escaped: Python-Markdown scans the rest of the text from each one."""
 _BRACKETS = re.compile(rf"(?P<escaped>\[)|{_ACTIVE.pattern.replace('escaped', 'escaped_too')}")
-# What starts a block: `# a`, `> a`, `- a`, `---`, `!!! note`, `[a]: b`, `1. a`, `: a`, `??? a`, `~~~`.
+"""`_ACTIVE`, and every opening bracket. A pattern cannot have two groups of one name."""
+# What starts a block.
 _FIRST_ACTIVE = re.compile(
-    r"(?P<escaped>[#>]|[-+](?=\s|$)|-(?=[- ]*-[- ]*$)|!(?=!!)|\[(?=[^\]]*\]:))"
-    r"|(?P<number>\d+)\.(?=\s|$)"
-    r"|(?P<entity>:(?=\s|$)|\?(?=\?\?)|~(?=~~))"
+    r"(?P<escaped>"
+    r"[#>]"  # `# a`, `> a`
+    r"|[-+](?=\s|$)"  # `- a`
+    r"|-(?=[- ]*-[- ]*$)"  # `---`
+    r"|!(?=!!)"  # `!!! note`
+    r"|\[(?=[^\]]*\]:)"  # `[a]: b`
+    r")"
+    r"|(?P<number>\d+)\.(?=\s|$)"  # `1. a`
+    r"|(?P<entity>:(?=\s|$)|\?(?=\?\?)|~(?=~~))"  # `: a`, `??? a`, `~~~`
 )
 # pymdownx.snippets reads raw lines, code too: a line that is nothing but its marker, and a section's marker anywhere.
 _SNIPPET = re.compile(
-    r"""(?P<space>[ \t]*)(?=;*(?:-+8<-+[ \t]+(?:"(?:\\"|[^"\n])+?"|'(?:\\'|[^'\n])+?')(?![ \t])|-+8<-+(?![ \t]))$)"""
+    r"(?P<space>[ \t]*)(?=;*(?:"
+    r"""-+8<-+[ \t]+(?:"(?:\\"|[^"\n])+?"|'(?:\\'|[^'\n])+?')(?![ \t])"""  # `--8<-- "a.md"`
+    r"|-+8<-+(?![ \t])"  # `--8<--`
+    r")$)"
 )
+# `--8<-- [start:name]`
 _SECTION = re.compile(r";*-+8<-+[ \t]+\[[ \t]*(?:start|end)[ \t]*:[ \t]*[a-z][-_0-9a-z]*[ \t]*\]", re.IGNORECASE)
 _SECTION_SPACE = re.compile(r"(8<-+)[ \t]+(?=\[)")
 
@@ -144,7 +152,7 @@ def embedded(text: Text, *, in_cell: bool = False, verbatim: bool = False, prose
 
 
 def _write_embedded(text: Text, context: _Context) -> str:
-    # Emphasis marks an English text, and cannot nest.
+    # Emphasis marks an untranslated text, and cannot nest.
     if text.lang and context.emphasis == "shown":
         context = context._replace(emphasis="plain")
     return context.prose.marks.inline(text, _write_line(text.text, context))
@@ -203,7 +211,11 @@ def heading(text: str, level: int, anchor: str = "", under: str = "") -> str:
     """Return a heading with its anchor and the anchor of its parent in the table of contents."""
     content = _one_line(text)
     title = _TRAILING_HASHES.sub(r"\\\g<0>", _inline(content, _IN_HEADING))
-    return f"{'#' * level} {title}" + (f" {attr(anchor, **{UNDER: under})}" if anchor else "")
+    line = f"{'#' * level} {title}"
+    if not anchor:
+        return line
+    attributes = attr(anchor, **{UNDER: under})
+    return f"{line} {attributes}"
 
 
 @lru_cache(maxsize=8192)
@@ -232,7 +244,8 @@ def attr(id: str = "", classes: Iterable[str] = (), **values: str) -> str:  # no
     words += [f"{key}={_attr_value(value)}" for key, value in values.items() if value]
     if not words:
         return ""
-    return f"{{{' '.join(words)}}}" if id else f"{{ {' '.join(words)} }}"
+    content = " ".join(words)
+    return f"{{{content}}}" if id else f"{{ {content} }}"
 
 
 def encode_punctuation(text: str) -> str:
@@ -242,7 +255,8 @@ def encode_punctuation(text: str) -> str:
 
 def front_matter(values: Mapping[str, str]) -> str:
     """Return the YAML front matter of a page, in the order given, with its two `---` lines."""
-    return "\n".join(("---", *(f"{_yaml(key)}: {_yaml(value)}" for key, value in values.items()), "---\n"))
+    lines = "".join(f"{_yaml(key)}: {_yaml(value)}\n" for key, value in values.items())
+    return f"---\n{lines}---\n"
 
 
 class _Context(NamedTuple):
@@ -260,7 +274,8 @@ class _Context(NamedTuple):
     prose: ProseOptions = _PROSE
 
 
-_IN_TEXT, _IN_HEADING = _Context(), _Context(braces=False)
+_IN_TEXT = _Context()
+_IN_HEADING = _Context(braces=False)
 _IN_LINK = _Context(links=False, emphasis="typed")
 _IN_LINE = _Context(closing_braces=False)
 _IN_CELL = _Context(bars=False, braces=False, closing_braces=False)
@@ -268,11 +283,11 @@ _IN_CELL = _Context(bars=False, braces=False, closing_braces=False)
 
 def _inline(text: str, context: _Context = _IN_TEXT) -> str:
     """Escape a text. One that is mostly symbols becomes code, which parses much faster than thousands of escapes."""
-    if len(text) > _MANY_ESCAPES and _is_mostly_symbols(len(escape_text(text)) - len(text), len(text)):
+    if len(text) > _MANY_ESCAPES and _is_mostly_symbols(text):
         return _code(text)
     parts: list[str] = []
     spans = parse_spans(text)
-    for position, span in enumerate(spans, 1):
+    for position, span in enumerate(spans):
         if span.kind == "code":
             parts.append(_code(span.text))
         elif span.is_break:
@@ -288,8 +303,8 @@ def _inline(text: str, context: _Context = _IN_TEXT) -> str:
         elif span.kind != "text" and context.emphasis != "typed":
             shown = _inline(span.text, context._replace(emphasis="plain"))
             if context.emphasis == "shown":
-                following = spans[position].text if position < len(spans) and spans[position].kind == "text" else ""
-                shown = _emphasize(shown, span.kind, parts[-1] if parts else "", following)
+                before = parts[-1] if parts else ""
+                shown = _emphasize(shown, span.kind, before, _get_text_at(spans, position + 1))
             parts.append(shown)
         else:
             shown = _link_mentions(span.typed or span.text, context)
@@ -298,11 +313,22 @@ def _inline(text: str, context: _Context = _IN_TEXT) -> str:
     return "".join(parts)
 
 
+def _get_text_at(spans: Sequence[Span], position: int) -> str:
+    """Return the plain text at a position, or "" if that has another kind of span or is past the end."""
+    return spans[position].text if position < len(spans) and spans[position].kind == "text" else ""
+
+
 def write_image(span: Span) -> str:
     """Return an image that loads only when it comes into view, and does not tell its host which page shows it."""
     description = "" if span.text == span.href else plain_text(span.text)
-    url, alt = (re.sub(r"[^\w :/.,-]|_", lambda sign: f"&#{ord(sign[0])};", each) for each in (span.href, description))
+    url = _escape_attribute(span.href)
+    alt = _escape_attribute(description)
     return f'<img src="{url}" alt="{alt}" loading="lazy" referrerpolicy="no-referrer">'
+
+
+def _escape_attribute(value: str) -> str:
+    """Write each character that HTML or Markdown could act on as an entity."""
+    return re.sub(r"[^\w :/.,-]|_", lambda character: f"&#{ord(character[0])};", value)
 
 
 def _emphasize(markup: str, kind: str, before: str, after: str) -> str:
@@ -329,8 +355,9 @@ def _link_mentions(text: str, context: _Context) -> str:
     return "".join((*parts, _literal(text[done:], context)))
 
 
-def _is_mostly_symbols(escapes: int, length: int) -> bool:
-    return escapes > _MOST_ESCAPES or (escapes > _MANY_ESCAPES and escapes * 4 > length)
+def _is_mostly_symbols(text: str) -> bool:
+    escapes = len(escape_text(text)) - len(text)
+    return escapes > _MOST_ESCAPES or (escapes > _MANY_ESCAPES and escapes * 4 > len(text))
 
 
 def _literal(text: str, context: _Context) -> str:
@@ -346,11 +373,21 @@ def _literal(text: str, context: _Context) -> str:
 
 def _escape_unpaired_brackets(label: str) -> str:
     """Escape the brackets of a link's label unless they pair up. A lone one would move the start or end of the link."""
-    steps = (1 if match[0] == "[" else -1 for match in _ESCAPE_OR_BRACKET.finditer(label) if not match[1])
-    depths = list(accumulate(steps, initial=0))
-    if min(depths) == depths[-1] == 0:
+    if _has_paired_brackets(label):
         return label
-    return _ESCAPE_OR_BRACKET.sub(lambda match: match[1] or f"\\{match[0]}", label)
+    return _ESCAPE_OR_BRACKET.sub(lambda match: match["escape"] or f"\\{match[0]}", label)
+
+
+def _has_paired_brackets(label: str) -> bool:
+    depth = 0
+    for match in _ESCAPE_OR_BRACKET.finditer(label):
+        if match[0] == "[":
+            depth += 1
+        elif match[0] == "]":
+            depth -= 1
+        if depth < 0:
+            return False
+    return depth == 0
 
 
 def _link(span: Span, context: _Context) -> str:
@@ -363,6 +400,7 @@ def _link(span: Span, context: _Context) -> str:
             return label
         language = attr(lang=span.lang) if span.lang else ""
         return f"[{label}]({safe_uri(href)}){language}"
+    # The link's text is its URL.
     shown = _literal(span.text, context)
     if not context.links:
         return shown
@@ -375,10 +413,12 @@ def _code(content: str) -> str:
     """Return a code span, between the shortest run of backticks that its content lacks."""
     if "`" not in content and "8<" not in content:
         return f"`{content}`"
-    runs = {len(run) for run in _RUNS.findall(content)}
-    size = next(size for size in range(1, len(runs) + 2) if size not in runs)
+    runs = set(_RUNS.findall(content))
+    ticks = "`"
+    while ticks in runs:
+        ticks += "`"
     space = " " if content.startswith("`") or content.endswith("`") else ""
-    return f"{'`' * size}{space}{_escape_snippet_section(content)}{space}{'`' * size}"
+    return f"{ticks}{space}{_escape_snippet_section(content)}{space}{ticks}"
 
 
 @lru_cache(maxsize=16_384)
@@ -386,7 +426,8 @@ def safe_uri(uri: str) -> str:
     """Percent-encode the characters of a URL that could end a link or attribute."""
     safe = _UNSAFE_URI.sub(lambda match: f"%{ord(match[0]):02X}", normalize_text(uri))
     safe = _ENTITY.sub(lambda match: f"%26{match[1].replace('#', '%23')}{match[2]}", safe)
-    if safe.count("(") != safe.count(")") or ")" in safe.partition("(")[0]:
+    closes_before_opening = ")" in safe.partition("(")[0]
+    if closes_before_opening or safe.count("(") != safe.count(")"):
         safe = safe.replace("(", "%28").replace(")", "%29")
     return safe.replace("[", "%5B").replace("]", "%5D")
 
@@ -394,7 +435,9 @@ def safe_uri(uri: str) -> str:
 def _one_line(text: str) -> str:
     if "\n" in text or not text.isprintable():
         text = normalize_text(text)
-    return _SPACE.sub(" ", text).strip(" ") if "  " in text or "\n" in text else text.strip(" ")
+    if "  " in text or "\n" in text:
+        text = _SPACE.sub(" ", text)
+    return text.strip(" ")
 
 
 def _write_blocks(of: tuple[Block, ...], prose: ProseOptions) -> list[str]:
@@ -407,8 +450,7 @@ def _write_blocks(of: tuple[Block, ...], prose: ProseOptions) -> list[str]:
             continue
         if lines:
             lines.append("")
-            are_quotes = isinstance(before, Quote) and isinstance(block, Quote)
-            if are_quotes or {_list_marker(before), _list_marker(block)} in _MERGED:
+            if _must_stay_apart(before, block):
                 lines += [APART, ""]
         elif isinstance(block, CodeBlock | Quote | Fold | Divider):
             lines += [APART, ""]
@@ -417,16 +459,20 @@ def _write_blocks(of: tuple[Block, ...], prose: ProseOptions) -> list[str]:
     return lines
 
 
-def _list_marker(block: Block | None) -> str:
-    if isinstance(block, ListBlock):
-        return "1" if block.ordered else "-"
-    return "-" if isinstance(block, EnumTable) else ""
+def _must_stay_apart(first: Block | None, second: Block) -> bool:
+    """Return whether two adjacent blocks are quotes, or lists of which one is numbered. Markdown would merge them."""
+    if isinstance(first, ListBlock | EnumTable) and isinstance(second, ListBlock | EnumTable):
+        return any(isinstance(block, ListBlock) and block.ordered for block in (first, second))
+    return isinstance(first, Quote) and isinstance(second, Quote)
 
 
 def _write_block(block: Block, prose: ProseOptions) -> list[str]:
     if isinstance(block, Paragraph):
-        classes = ["callout", f"callout-{block.alert}"] if block.alert else ["quote"] * block.quoted
-        classes += ["callout-start"] * block.starts_alert
+        classes = ["quote"] if block.quoted else []
+        if block.alert:
+            classes = ["callout", f"callout-{block.alert}"]
+        if block.starts_alert:
+            classes.append("callout-start")
         return _write_heading(block, prose) if block.level else _write_text(block, prose, *classes)
     if isinstance(block, ListBlock):
         return _write_list(block, prose)
@@ -444,7 +490,7 @@ def _write_container(block: Quote | Fold, prose: ProseOptions) -> list[str]:
     if isinstance(block, Quote):
         return [f"> {line}".rstrip() for line in lines]
     summary = _write_embedded(block.summary, _IN_LINE._replace(prose=prose))
-    return [f'??? fold "{summary}"', "", *(f"    {line}" if line else "" for line in lines)]
+    return [f'??? fold "{summary}"', "", *_indent(lines)]
 
 
 def _write_heading(text: Paragraph, prose: ProseOptions) -> list[str]:
@@ -463,13 +509,14 @@ def _write_text(text: Text, prose: ProseOptions, *classes: str, **values: str) -
 def _write_list(block: ListBlock, prose: ProseOptions) -> list[str]:
     # A loose list has blank lines between its items, which an item needs for further paragraphs or code.
     loose = any(not isinstance(child, ListBlock) for item in block.items for child in item.blocks)
-    if loose and block.ordered and block.start != 1:
+    has_own_start = block.ordered and block.start != 1
+    if loose and has_own_start:
         return _write_numbered_paragraphs(block, prose)
     lines: list[str] = []
     type_ = "a" if block.letters else ""
     for number, item in enumerate(block.items, block.start):
         # By default, Python-Markdown starts every list at 1, so the first item gets its number as an attribute.
-        value = str(number) if block.ordered and number == block.start != 1 else ""
+        value = str(number) if has_own_start and number == block.start else ""
         if lines and loose:
             lines.append("")
         mark = f"{number}. " if block.ordered else "- "
@@ -479,8 +526,13 @@ def _write_list(block: ListBlock, prose: ProseOptions) -> list[str]:
 
 def _write_table(block: Table, prose: ProseOptions) -> list[str]:
     context = _IN_CELL._replace(prose=prose)
-    rows = [f"| {' | '.join(_write_embedded(text, context) for text in row)} |" for row in block.rows]
-    return [rows[0], f"|{'---|' * len(block.rows[0])}", *rows[1:]]
+    lines = []
+    for row in block.rows:
+        cells = " | ".join(_write_embedded(text, context) for text in row)
+        lines.append(f"| {cells} |")
+    header, *body = lines
+    rule = "|" + "---|" * len(block.rows[0])
+    return [header, rule, *body]
 
 
 def _write_numbered_paragraphs(block: ListBlock, prose: ProseOptions) -> list[str]:
@@ -536,7 +588,12 @@ def _write_fence(block: CodeBlock) -> list[str]:
 
 def _indent_item(mark: str, lines: list[str]) -> list[str]:
     """Return lines with a list mark before the first and four spaces before the others."""
-    return [f"{mark}{lines[0] if lines else APART}", *(f"    {line}" if line else "" for line in lines[1:])]
+    first, *others = lines or [APART]
+    return [mark + first, *_indent(others)]
+
+
+def _indent(lines: list[str]) -> list[str]:
+    return [f"    {line}" if line else "" for line in lines]
 
 
 def _attr_value(value: str) -> str:

@@ -29,7 +29,8 @@ class Row(NamedTuple):
 def plain_lines(blocks: Iterable[Block]) -> Iterator[str]:
     """Yield the lines of a description without markup."""
     for row in layout_blocks(blocks):
-        yield f"{row.first}{row.text if row.literal else as_typed(row.text)}".rstrip()
+        text = row.text if row.literal else as_typed(row.text)
+        yield f"{row.first}{text}".rstrip()
 
 
 def as_typed(text: str) -> str:
@@ -94,5 +95,5 @@ def _layout_block(block: Block, punctuation: Punctuation) -> Iterator[Row]:
     else:
         for index, item in enumerate(block.items, block.start):
             mark = f"{index}. " if block.ordered else "- "
-            inner = (*((Paragraph(text=item.text),) if item.text else ()), *item.blocks)
+            inner = (Paragraph(text=item.text), *item.blocks) if item.text else item.blocks
             yield from layout_blocks(inner, mark, " " * len(mark), punctuation)

@@ -30,7 +30,9 @@ class EscapedText(str):
         """Fill placeholders. `{% trans %}` compiles to this operator."""
         if not isinstance(values, Mapping):
             return str(self) % values
-        return _escape("%".join(_fill(part, values) for part in self.pattern.split("%%")))
+        # `%%` is a literal percent sign.
+        parts = [_fill(part, values) for part in self.pattern.split("%%")]
+        return _escape("%".join(parts))
 
 
 def unescaped(text: object) -> str:
@@ -58,11 +60,15 @@ def gettext_functions(translations: Translations) -> dict[str, Callable[..., str
 
 
 def _fill(text: str, values: Mapping[str, object]) -> str:
-    return _PLACEHOLDER.sub(lambda match: unescaped(values.get(match[1], match[0])), text) if values else text
+    """Replace each `%(name)s` that has a value, and leave the others as they are."""
+    if not values:
+        return text
+    return _PLACEHOLDER.sub(lambda match: unescaped(values.get(match[1], match[0])), text)
 
 
 @lru_cache(maxsize=4096)
 def _escape(text: str, pattern: str = "") -> EscapedText:
     escaped = EscapedText(mark_direction(markdown.cell(text)))
-    escaped.plain, escaped.pattern = text, pattern or text
+    escaped.plain = text
+    escaped.pattern = pattern or text
     return escaped

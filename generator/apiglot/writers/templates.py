@@ -61,7 +61,9 @@ def _with_lead_section(page: DefinitionPage) -> DefinitionPage:
 def as_definition(body: str) -> str:
     """Indent Markdown blocks as the definition of the preceding term."""
     lines = _BLANKS.sub("\n\n", body.strip("\n")).split("\n")
-    return ":   " + ("\n".join(f"    {line}" if line else "" for line in lines).lstrip() or NOTHING) + "\n"
+    indented = "\n".join(f"    {line}" if line else "" for line in lines)
+    content = indented.lstrip() or NOTHING
+    return f":   {content}\n"
 
 
 def join_lines(text: str) -> str:

@@ -61,10 +61,13 @@ from apiglot.writers.pages.template_context import PageMarkdown
 from apiglot.writers.plain_text import EMPTY_STRING
 
 # Syntax of Markdown dialects, shortcodes, mathematics and emoji, and URLs that GFM would link automatically.
-# No dialect reads one underscore inside a word as syntax, so `max_size` stays whole.
 _ACTIVE = re.compile(
-    r"[\\`*{}\[\]#|~$]|(?<![A-Za-z0-9])_|_(?![A-Za-z0-9])|^[-+=](?=\s|$)|(?<=^\d)[.)]"
-    r"|(?<=:)//|(?<=www)\.|(?<=\w)@(?=\w)|:(?=[\w+-]+:)"
+    r"[\\`*{}\[\]#|~$]"
+    r"|(?<![A-Za-z0-9])_|_(?![A-Za-z0-9])"  # `_a_`. No dialect reads the underscore of `max_size` as syntax.
+    r"|^[-+=](?=\s|$)"  # `- item`
+    r"|(?<=^\d)[.)]"  # `1. item`
+    r"|(?<=:)//|(?<=www)\.|(?<=\w)@(?=\w)"  # `https://a.org`, `www.a.org`, `me@a.org`
+    r"|:(?=[\w+-]+:)"  # `:smile:`
 )
 # What Hugo, Jinja macros and snippets obey even in a code fence: `{{`, `{%`, `--8<--`.
 _TEMPLATE_SYNTAX = re.compile(r"\{[{%#]|8<")
@@ -145,28 +148,38 @@ class CommonMarkPage(PageMarkdown):
     def _span(self, span: Span) -> str:  # noqa: PLR0911 - one for each kind of span
         if span.kind == "code":
             return self.code(span.text)
-        if span.is_break or span.is_image:
-            return write_image(span) if span.is_image else _BREAK
+        if span.is_image:
+            return write_image(span)
+        if span.is_break:
+            return _BREAK
         if span.page:
-            return self.link(Link(text=plain_text(span.text), src_uri=span.page[0], anchor=span.page[1]))
+            src_uri, anchor = span.page
+            return self.link(Link(text=plain_text(span.text), src_uri=src_uri, anchor=anchor))
         if span.kind == "link":
-            if span.is_bare_url and not self.is_brief:
-                return _external_link(escape_text(span.href), span.href)
-            is_plain = span.is_bare_url or span.text == span.href
-            return _external_link(escape_text(span.text) if is_plain else self._label(span.text), span.href, span.lang)
-        if span.kind in _TAGS:
-            return f"<{_TAGS[span.kind]}>{self.html(span.text)}</{_TAGS[span.kind]}>"
+            return self._link_to_url(span)
+        if tag := _TAGS.get(span.kind):
+            return f"<{tag}>{self.html(span.text)}</{tag}>"
+        if not span.text.strip():
+            return " "
         # `escape_text` strips the spaces that separate this span from its neighbours.
-        before, after = (" " if text.isspace() else "" for text in (span.text[:1], span.text[-1:]))
-        return f"{before}{escape_text(span.text)}{after}" if span.text.strip() else " "
+        before = " " if span.text[0].isspace() else ""
+        after = " " if span.text[-1].isspace() else ""
+        return f"{before}{escape_text(span.text)}{after}"
+
+    def _link_to_url(self, span: Span) -> str:
+        if span.is_bare_url and not self.is_brief:
+            return _external_link(escape_text(span.href), span.href)
+        is_plain = span.is_bare_url or span.text == span.href
+        label = escape_text(span.text) if is_plain else self._label(span.text)
+        return _external_link(label, span.href, span.lang)
 
     def _label(self, text: str) -> str:
         """Format the label of a link, which can have code but no other link."""
-        spans = (
-            Span(kind="text", text=span.text) if span.kind == "link" and not span.is_image else span
-            for span in iter_leaf_spans(text)
-        )
-        return "".join(map(self._span, spans)).strip()
+        parts = []
+        for span in iter_leaf_spans(text):
+            is_nested_link = span.kind == "link" and not span.is_image
+            parts.append(self._span(Span(kind="text", text=span.text) if is_nested_link else span))
+        return "".join(parts).strip()
 
     def code(self, text: str) -> str:
         """Format inline code. Long code has its own style, because themes override the one that it would inherit."""
@@ -203,23 +216,27 @@ class CommonMarkPage(PageMarkdown):
     def paragraphs(self, blocks: Iterable[Block]) -> str:
         """Format a description as separate blocks."""
         blocks = tuple(blocks)
-        return "\n\n".join(filter(None, (*map(self._separate_block, blocks), self.draft_source(blocks))))
+        parts = [self._separate_block(block) for block in blocks]
+        parts.append(self.draft_source(blocks))
+        return "\n\n".join(filter(None, parts))
 
     def _separate_block(self, block: Block) -> str:
         if not isinstance(block, Paragraph):
             return _unlink(self._block(block))
         if block.level:
             return self.titled(block.level, self.html(block.text), block.anchor)
-        return f"{'> ' * block.quoted}{self.html(block.text)}"
+        markup = self.html(block.text)
+        return f"> {markup}" if block.quoted else markup
 
     def draft_source(self, blocks: tuple[Block, ...], *, expanded: bool = False) -> str:
-        """Format the label and the collapsible English original that follow draft translations, if there are any."""
+        """Format the label and the collapsible original that follow draft translations, if there are any."""
         originals = draft_sources(blocks, self._locale.translations.source)
         if not originals:
             return ""
         runs = []
         for language, texts in groupby(originals, key=lambda original: original.lang):
-            runs.append(f'<span lang="{language}">{_BREAK.join(self.html(each.text) for each in texts)}</span>')
+            lines = _BREAK.join(self.html(original.text) for original in texts)
+            runs.append(f'<span lang="{language}">{lines}</span>')
         body = f"<summary>{self.phrase(title_draft_sources(originals))}</summary>{_BREAK.join(runs)}"
         return _wrap_facts(f'<details class="draft"{" open" if expanded else ""}>{body}</details>')
 
@@ -273,17 +290,21 @@ class CommonMarkPage(PageMarkdown):
                 return f"<ul>{''.join(map(self._value, values))}</ul>"
             case Table(rows=rows):
                 header = self._row(rows[0], "th") if any(cell.text for cell in rows[0]) else ""
-                return f"<table>{header}{''.join(self._row(row, 'td') for row in rows[1:])}</table>"
+                body = "".join(self._row(row, "td") for row in rows[1:])
+                return f"<table>{header}{body}</table>"
 
     def _row(self, cells: Iterable[Paragraph], tag: str) -> str:
-        return f"<tr>{''.join(f'<{tag}>{self.html(cell.text)}</{tag}>' for cell in cells)}</tr>"
+        content = "".join(f"<{tag}>{self.html(cell.text)}</{tag}>" for cell in cells)
+        return f"<tr>{content}</tr>"
 
     def _item(self, item: Item) -> str:
         return f"<li>{self._join_blocks(item.blocks, self.html(item.text))}</li>"
 
     def _value(self, value: EnumValue) -> str:
-        meaning = self.punctuation.colon + self.html(value.text) if value.text else ""
-        return f"<li>{self._join_blocks(value.blocks, self.code(value.value or EMPTY_STRING) + meaning)}</li>"
+        line = self.code(value.value or EMPTY_STRING)
+        if value.text:
+            line += self.punctuation.colon + self.html(value.text)
+        return f"<li>{self._join_blocks(value.blocks, line)}</li>"
 
     def sentence(self, blocks: tuple[Block, ...]) -> str:
         """Format the first sentence of a description."""
@@ -298,16 +319,20 @@ class CommonMarkPage(PageMarkdown):
         if details.values:
             label = phrases.KNOWN_VALUES if details.values.open else phrases.VALUES_LABEL
             values = f"{_wrap_facts(self.phrase(label))}{self.cell((details.values,))}"
-        return f"{values}{_wrap_facts(_BREAK.join(filter(None, self._list_facts(details))))}"
+        lines = [line for line in self._list_facts(details) if line]
+        return values + _wrap_facts(_BREAK.join(lines))
 
     def type_facts(self, details: Details) -> str:
         """Format the same as `facts_of`, for use outside a table cell."""
         # A Markdown link is not parsed inside an HTML block, so linked constraints get their own paragraph.
-        linked = self.constraints(each for each in details.constraints if each.link)
-        others = replace(details, constraints=tuple(each for each in details.constraints if not each.link))
-        return "\n\n".join(
-            filter(None, (linked and f'<span class="facts">{linked}</span>', _unlink(self.facts_of(others))))
-        )
+        linked = [constraint for constraint in details.constraints if constraint.link]
+        unlinked = tuple(constraint for constraint in details.constraints if not constraint.link)
+        paragraphs = []
+        if line := self.constraints(linked):
+            paragraphs.append(f'<span class="facts">{line}</span>')
+        if block := _unlink(self.facts_of(replace(details, constraints=unlinked))):
+            paragraphs.append(block)
+        return "\n\n".join(paragraphs)
 
     def _list_facts(self, details: Details) -> Iterator[str]:
         if details.title:
@@ -333,7 +358,9 @@ class CommonMarkPage(PageMarkdown):
         if entry.whole and self.is_brief:
             more = phrases.MORE_OF.filled(operation=self.title(entry.whole.operation))
             return f"{self.sentence(details.blocks)} {_link_within(self.phrase(more), self.anchor(entry.whole.anchor))}"
-        text = self.cell(details.blocks) or (self.aside(self.phrase(entry.body_text)) if entry.body_text else "")
+        text = self.cell(details.blocks)
+        if not text and entry.body_text:
+            text = self.aside(self.phrase(entry.body_text))
         return f"{text}{self.facts_of(details)}"
 
     def code_block(self, code: str, language: str) -> str:
@@ -370,8 +397,11 @@ class CommonMarkPage(PageMarkdown):
 
     def page_heading(self, *, whole: bool) -> str:
         """Format the heading of the page. `whole` says whether the file has no other pages."""
-        self._open_levels = [] if whole else [1]
-        return self._heading(1, self.page_title, "") if whole else self._heading(2, self.page_title, self.top)
+        if whole:
+            self._open_levels = []
+            return self._heading(1, self.page_title, "")
+        self._open_levels = [1]
+        return self._heading(2, self.page_title, self.top)
 
     def page_link(self) -> str:
         """Format the link to the page from the contents of its file."""
@@ -399,8 +429,9 @@ class CommonMarkPage(PageMarkdown):
 
     def type(self, type_text: TypeText | None) -> str:
         """Format a type. One that is named after its path is called `object`."""
-        is_path = type_text and any(part.src_uri and "." in part.text for part in type_text.parts)
-        return super().type(abbreviate(type_text) if type_text and is_path else type_text)
+        if type_text and any(part.src_uri and "." in part.text for part in type_text.parts):
+            type_text = abbreviate(type_text)
+        return super().type(type_text)
 
     def _link_type(self, part: Link) -> str:
         """CommonMark has no attribute lists."""
@@ -408,15 +439,19 @@ class CommonMarkPage(PageMarkdown):
 
     def titled(self, level: int, title: str, anchor: str) -> str:
         """Format a heading with an anchor, one level deeper if the file has several pages."""
-        return self._heading(level + bool(self._location.prefix), title, self.anchor(anchor))
+        if self._location.prefix:
+            level += 1
+        return self._heading(level, title, self.anchor(anchor))
 
     def _heading(self, level: int, title: str, anchor: str) -> str:
-        # MyST warns of a skipped level, which a description's own headings may have.
-        self._open_levels = [*(above for above in self._open_levels if above < level), level]
+        # MyST warns of a skipped level, which a description's own headings may have. So 1, 2, 4 becomes 1, 2, 3.
+        self._open_levels = [above for above in self._open_levels if above < level]
+        self._open_levels.append(level)
+        hashes = "#" * len(self._open_levels)
         slug = self._context.links.add_heading(self._location.file, anchor, title)
         targets = "".join(f'<a id="{name}"></a>' for name in dict.fromkeys((anchor, slug)) if name)
         # Sphinx and Docusaurus copy a heading into their navigation, with any element inside it.
-        return f"{targets}\n\n{'#' * len(self._open_levels)} {title}".lstrip()
+        return f"{targets}\n\n{hashes} {title}".lstrip()
 
     def row_link(self, row: KindRow | GroupRow) -> str:
         """Format the link of an index row."""
@@ -429,7 +464,8 @@ class CommonMarkPage(PageMarkdown):
             return None
         folder = posixpath.dirname(self._location.file) or "."
         file = "" if location.file == self._location.file else posixpath.relpath(location.file, folder)
-        return file, f"{location.prefix}{link.anchor}" if link.anchor else _page_anchor(location)
+        anchor = f"{location.prefix}{link.anchor}" if link.anchor else _page_anchor(location)
+        return file, anchor
 
     def link(self, link: Link) -> str:
         """Format a name, linked if it has a target."""
@@ -444,7 +480,8 @@ class CommonMarkPage(PageMarkdown):
             return _link_within(escape_text(link.text), anchor)
         if anchor and not self._is_alone:
             anchor = self._link_to_heading(link, anchor)
-        return f"[{escape_text(link.text)}]({safe_uri(file)}{f'#{anchor}' if anchor else ''})"
+        fragment = f"#{anchor}" if anchor else ""
+        return f"[{escape_text(link.text)}]({safe_uri(file)}{fragment})"
 
     def _link_to_heading(self, link: Link, exact: str) -> str:
         """Return the fragment that takes the place of `exact` in a link into another file.
@@ -454,11 +491,12 @@ class CommonMarkPage(PageMarkdown):
         location = self._locations[link.src_uri]
         heading = self._context.owners.get((link.src_uri, link.anchor), link.anchor)
         anchors = [f"{location.prefix}{heading}"] if heading else []
-        anchors += [_page_anchor(location)] if location.prefix else []
+        if location.prefix:
+            anchors.append(_page_anchor(location))
         links = self._context.links
         slug = links.link(self._location.file, location.file, tuple(anchors))
         # An overridden template may write its own headings, whose slugs are unknown.
-        has_page_heading = any(links.has_heading(location.file, each) for each in ("", _page_anchor(location)))
+        has_page_heading = any(links.has_heading(location.file, anchor) for anchor in ("", _page_anchor(location)))
         return slug if has_page_heading else exact
 
 

@@ -30,8 +30,10 @@ class ExportContext:
 
     def title_page(self, page: Page, version: str = "") -> str:
         """Return a page's title and a version, followed by the group of a kind whose name is ambiguous."""
-        group = self._groups.get(page.src_uri)
-        return " ".join(filter(None, (title_page(page), version, group and f"({group})")))
+        words = [title_page(page), version]
+        if group := self._groups.get(page.src_uri):
+            words.append(f"({group})")
+        return " ".join(filter(None, words))
 
     @cached_property
     def owners(self) -> dict[tuple[str, str], str]:
@@ -53,18 +55,24 @@ def shorten_section_titles(page: Page, *, is_compact: bool) -> dict[str, str]:
     So `spec.template.spec.volumes.secret` becomes `volumes.secret`.
     """
     sections: tuple[Section, ...] = getattr(page, "sections", ())
-    paths = {each.anchor: each.title.split(".") for each in sections if each.paths and " " not in each.title}
-    endings = Counter(".".join(path[start:]) for path in paths.values() for start in range(len(path)))
+    path_sections = {section.anchor: section for section in sections if section.paths and " " not in section.title}
+    ending_counts = Counter(ending for section in path_sections.values() for ending in _list_endings(section.title))
     titles = {}
-    for anchor, path in paths.items():
-        # In the compact layout and on a subpage, every path of more than two fields counts as long.
-        is_long = path[2:] if is_compact or isinstance(page, SplitPage) else len(".".join(path)) > _MAX_PATH
-        for start in reversed(range(len(path) - 1)) if is_long else ():
-            ending = ".".join(path[start:])
-            if endings[ending] == 1:
-                titles[anchor] = ending
-                break
+    for anchor, section in path_sections.items():
+        if is_compact or isinstance(page, SplitPage):
+            is_long = section.title.count(".") > 1
+        else:
+            is_long = len(section.title) > _MAX_PATH
+        unique_endings = [ending for ending in _list_endings(section.title) if ending_counts[ending] == 1]
+        if is_long and unique_endings:
+            titles[anchor] = unique_endings[0]
     return titles
+
+
+def _list_endings(path: str) -> list[str]:
+    """Return the endings of a path that have two fields or more: `b.c` and `a.b.c` for `a.b.c`."""
+    fields = path.split(".")
+    return [".".join(fields[-length:]) for length in range(2, len(fields) + 1)]
 
 
 def shorten_paths(title: str) -> str:
@@ -72,20 +80,27 @@ def shorten_paths(title: str) -> str:
     shortened = []
     for path in title.split(_RANGE):
         parent, _, name = path.rpartition(".")
-        is_generic = name in {"spec", "status", "template"}
-        shortened.append(f"{parent.rpartition('.')[2]}.{name}" if is_generic and parent else name)
+        # These names say too little alone, so they keep the field before them: `template.spec`.
+        if parent and name in {"spec", "status", "template"}:
+            _, _, parent_name = parent.rpartition(".")
+            name = f"{parent_name}.{name}"
+        shortened.append(name)
     return _RANGE.join(shortened)
 
 
 def title_page(page: Page) -> str:
     """Return the title of a page without the group."""
     if isinstance(page, SplitPage):
-        return f"{page.kind.text} {shorten_paths(page.title.removeprefix(f'{page.kind.text} '))}"
+        prefix = f"{page.kind.text} "
+        return prefix + shorten_paths(page.title.removeprefix(prefix))
     return page.title
 
 
 def find_ambiguous_kinds(pages: Iterable[Page]) -> dict[str, str]:
     """Return the group of each kind whose name another group has too, by the `src_uri` of its page."""
     kinds = [page for page in pages if isinstance(page, ResourcePage)]
-    groups = Counter(kind for kind, _ in {(page.gvk.kind, page.gvk.group) for page in kinds})
-    return {page.src_uri: page.gvk.group or "core" for page in kinds if groups[page.gvk.kind] > 1}
+    groups_by_kind: dict[str, set[str]] = {}
+    for page in kinds:
+        groups_by_kind.setdefault(page.gvk.kind, set()).add(page.gvk.group)
+    ambiguous = [page for page in kinds if len(groups_by_kind[page.gvk.kind]) > 1]
+    return {page.src_uri: page.gvk.group or "core" for page in ambiguous}

@@ -39,9 +39,14 @@ def _locate_markdown_page(page: Page, by: By) -> ExportLocation:
     if by == "kind":
         return ExportLocation(file=file)
     stem = file.removesuffix(".md").removesuffix("/index")
-    group, _, rest = stem.partition("/")
-    name = stem if by == "all" else rest or group
-    return ExportLocation(file="reference.md" if by == "all" else f"{group}.md", prefix=f"{name.replace('/', '-')}--")
+    if by == "all":
+        return ExportLocation(file="reference.md", prefix=_format_prefix(stem))
+    group, _, name_in_group = stem.partition("/")
+    return ExportLocation(file=f"{group}.md", prefix=_format_prefix(name_in_group or group))
+
+
+def _format_prefix(path: str) -> str:
+    return path.replace("/", "-") + "--"
 
 
 class Format(Record, frozen=True, kw_only=True):
@@ -111,13 +116,16 @@ def export_files(  # noqa: PLR0913 - the last two are optional
         content = render_template(jinja, template, file, **context)
         # A separate template, so that an override of the page's layout cannot lose the credits.
         if attributions:
-            content += "\n" + render_template(jinja, _CREDITS, file, md=parts[0][1], attributions=attributions)
+            _, md = parts[0]
+            content += "\n" + render_template(jinja, _CREDITS, file, md=md, attributions=attributions)
         return content
 
     # Two passes: the first collects all headings, and the second writes the links to them. See heading_links.py.
     contents = {file: render(file) for file in files}
     shared.links.resolve()
-    return contents | {file: render(file) for file in sorted(shared.links.files)}
+    for file in sorted(shared.links.files):
+        contents[file] = render(file)
+    return contents
 
 
 def _number_files(files: Iterable[str]) -> dict[str, int]:
@@ -132,5 +140,6 @@ def _number_files(files: Iterable[str]) -> dict[str, int]:
 
 
 def _file_title(pages: list[Page], locale: LocaleTranslations) -> str:
+    """Title a file of several pages: "Storage" if all are in `reference/storage/`, and otherwise "API reference"."""
     folders = {page.src_uri.split("/")[1] for page in pages}
     return folders.pop().capitalize() if len(folders) == 1 else locale.translations.ui("API reference")

@@ -7,6 +7,7 @@ leads to its type.
 from __future__ import annotations
 
 import posixpath
+from typing import NamedTuple
 
 from jinja2 import Environment
 from msgspec.structs import replace
@@ -24,6 +25,16 @@ from apiglot.writers.templates import render_template
 
 _OLD_PAGE = "old-page"
 """Stands for the `src_uri` of the forwarding page, whose own can be that of a page of the reference."""
+
+
+class _OldAnchor(NamedTuple):
+    """An item of `links` in the templates."""
+
+    name: str
+    link: str = ""
+    """The markup of the link to its new place. Empty if the reader stays on this page."""
+    script_anchor: str = ""
+    """The anchor that the script has to add to that link."""
 
 
 def move_locations(locations: Locations, folder: str) -> Locations:
@@ -64,32 +75,32 @@ def render_export_forwarding(  # noqa: PLR0913 - the last three are optional
     stand_in = replace(document.pages[0], src_uri=_OLD_PAGE)
     md = FORMATS[name].page(stand_in, {**locations, _OLD_PAGE: ExportLocation(file=carrier or page.src_uri)}, document)
     # An export by group, or in a single file, has no index.
-    first = INDEX if INDEX in locations else next(iter(locations))
+    start_page = INDEX if INDEX in locations else next(iter(locations))
 
-    def format_link(link: Link) -> tuple[str, str]:
-        """Return the markup of a link, and the anchor that the script has to add to it."""
-        if link.url:
-            return md.link(link), ""
-        link = link if link.src_uri in locations else replace(link, src_uri=first, anchor="")
-        if name == "hugo":
-            return md.link(link), ""
+    def forward(link: Link) -> _OldAnchor:
+        if not link.url and link.src_uri not in locations:
+            link = replace(link, src_uri=start_page, anchor="")
+        if link.url or name == "hugo":
+            return _OldAnchor(link.text, md.link(link))
         file, anchor = md.target(link) or ("", "")
-        fragment = f"#{anchor}" if anchor and not is_sphinx else ""
-        return f"[{md.text(link.text)}]({safe_uri(file)}{fragment})", anchor if is_sphinx else ""
+        if is_sphinx:
+            return _OldAnchor(link.text, f"[{md.text(link.text)}]({safe_uri(file)})", script_anchor=anchor)
+        fragment = f"#{anchor}" if anchor else ""
+        return _OldAnchor(link.text, f"[{md.text(link.text)}]({safe_uri(file)}{fragment})")
 
     if carrier:
         links = []
         for link in page.links:
-            # An anchor that leads to the top of this page has arrived.
-            target = locations.get(link.src_uri, locations[first])
-            is_here = target.file == carrier and not (link.url or link.anchor or target.prefix)
-            links.append((link.text, "", "") if is_here else (link.text, *format_link(link)))
-        links += ((anchor, "", "") for anchor in page.missing)
+            target = locations.get(link.src_uri, locations[start_page])
+            leads_to_top_of_carrier = target.file == carrier and not (link.url or link.anchor or target.prefix)
+            links.append(_OldAnchor(link.text) if leads_to_top_of_carrier else forward(link))
+        links += [_OldAnchor(anchor) for anchor in page.missing]
         return render_template(jinja, "formats/old_anchors.md.j2", carrier, links=links)
 
     subject = page.subject
     if subject not in locations:
-        subject = next((link.src_uri for link in page.links if link.src_uri in locations), first)
+        subject = next((link.src_uri for link in page.links if link.src_uri in locations), start_page)
+    index = forward(Link(text=document.locale.translations.ui("API reference"), src_uri=subject))
     return render_template(
         jinja,
         "formats/forwarding.md.j2",
@@ -97,8 +108,8 @@ def render_export_forwarding(  # noqa: PLR0913 - the last three are optional
         format=name,
         has_children=has_children,
         md=md,
-        index=format_link(Link(text=document.locale.translations.ui("API reference"), src_uri=subject))[0],
-        links=[(link.text, *format_link(link)) for link in page.links],
+        index=index.link,
+        links=[forward(link) for link in page.links],
         missing=page.missing,
         yaml=format_scalar,
     )

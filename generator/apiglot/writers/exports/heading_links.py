@@ -10,7 +10,6 @@ from __future__ import annotations
 import html
 import re
 from collections import defaultdict
-from itertools import chain, count
 
 _TAG = re.compile(r"<[^<>]*>")
 _NOT_IN_SLUG = re.compile(r"[^\w -]")
@@ -28,6 +27,7 @@ class HeadingLinks:
         """The slug of each heading, by its file and anchor."""
         self._anchors: defaultdict[str, set[str]] = defaultdict(set)
         self._links: set[tuple[str, tuple[str, ...]]] = set()
+        """The target file of each link, with the anchors of the headings that would do, the best first."""
         self._targets: dict[tuple[str, str], str] = {}
         """The part of `_headings` that links use, once `resolve` has run."""
 
@@ -42,8 +42,11 @@ class HeadingLinks:
         # Derive the slug as MyST does: `Lamp v1` gives `lamp-v1`, and `lamp-v1-1` the second time.
         text = html.unescape(_TAG.sub("", markup))
         base = _NOT_IN_SLUG.sub("", text.lower()).replace(" ", "-")
-        candidates = chain([base], (f"{base}-{number}" for number in count(1)))
-        slug = next(each for each in candidates if each not in self._slugs[file])
+        slug = base
+        number = 0
+        while slug in self._slugs[file]:
+            number += 1
+            slug = f"{base}-{number}"
         self._slugs[file].add(slug)
         self._headings.setdefault((file, anchor), slug)
         return ""
@@ -56,7 +59,10 @@ class HeadingLinks:
         """Record a link, and return its fragment: the slug of the first of the headings at `anchors` that has one."""
         self._links.add((file, anchors))
         self.files |= {source, file}
-        return next(filter(None, (self._targets.get((file, anchor)) for anchor in anchors)), "")
+        for anchor in anchors:
+            if slug := self._targets.get((file, anchor)):
+                return slug
+        return ""
 
     def resolve(self) -> None:
         """Choose the heading of each link, after all files have been rendered once."""

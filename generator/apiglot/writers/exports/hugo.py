@@ -49,7 +49,8 @@ class HugoPage(CommonMarkPage):
 
     def bullets(self, items: Iterable[str]) -> str:
         """Format lines of markup as a list."""
-        return self.aside(f"<ul>{''.join(f'<li>{item.strip()}</li>' for item in items)}</ul>")
+        content = "".join(f"<li>{item.strip()}</li>" for item in items)
+        return self.aside(f"<ul>{content}</ul>")
 
     def titled(self, level: int, title: str, anchor: str) -> str:
         """Format a heading with its anchors."""
@@ -61,14 +62,16 @@ class HugoPage(CommonMarkPage):
     def metadata(self, page: Page, title: str, weight: int) -> str:
         """Format the front matter."""
         place = self._place
-        api_version = place.api_version or self.api_version(page)
-        kind = {"apiVersion": api_version, "import": self.of(page, "go_import"), "kind": page.title}
+        link_title = place.link_title or None
+        if not link_title and self.of(page, "gvk") and title != page.title:
+            link_title = page.title
+        # A key whose value is None is left out.
         values = {
-            "api_metadata": {key: value for key, value in kind.items() if value} if self.of(page, "sections") else None,
+            "api_metadata": self._identify_type(page) if self.of(page, "sections") else None,
             "content_type": "api_reference",
             "description": describe_page(page.blocks),
             "title": title,
-            "linkTitle": place.link_title or (page.title if self.of(page, "gvk") and title != page.title else None),
+            "linkTitle": link_title,
             "weight": weight,
             "toc_hide": place.is_hidden or None,
             "hide_summary": place.is_hidden or None,
@@ -77,6 +80,14 @@ class HugoPage(CommonMarkPage):
         }
         lines = (f"{key}:{_yaml(value)}\n" for key, value in values.items() if value is not None)
         return f"---\n{''.join(lines)}generated_by: apiglot\n---\n"
+
+    def _identify_type(self, page: Page) -> dict[str, str]:
+        values = {
+            "apiVersion": self._place.api_version or self.api_version(page),
+            "import": self.of(page, "go_import"),
+            "kind": page.title,
+        }
+        return {key: value for key, value in values.items() if value}
 
     def api_version(self, page: Page) -> str:
         """`storage.k8s.io/v1`, `meta/v1`; empty where no group is known."""
@@ -95,13 +106,16 @@ class HugoPage(CommonMarkPage):
         if target is None:
             return super().link(link)
         file, anchor = target
-        address = f"{file.removesuffix('.md').removesuffix('/_index')}{f'#{anchor}' if anchor else ''}"
+        address = file.removesuffix(".md").removesuffix("/_index")
+        if anchor:
+            address += f"#{anchor}"
         return f'<a href="{{{{< ref "{address}" >}}}}">{escape_text(link.text)}</a>'
 
 
 def _yaml(value: object) -> str:
+    """Format a value to follow a colon or a dash, so it starts with a space or a line break."""
     if isinstance(value, dict):
-        return "".join(f"\n  {key}:{_yaml(each)}" for key, each in value.items())
+        return "".join(f"\n  {key}:{_yaml(item)}" for key, item in value.items())
     if isinstance(value, tuple):
-        return "".join(f"\n  -{_yaml(each)}" for each in value)
+        return "".join(f"\n  -{_yaml(item)}" for item in value)
     return f" {quote(value) if isinstance(value, str) else json.dumps(value)}"

@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 import posixpath
-import re
 from collections import Counter
 from collections.abc import Collection, Iterable, Mapping
 
@@ -48,7 +47,8 @@ def locate_hugo_pages(outline: Outline, navigation: Mapping[str, str]) -> dict[s
     locations = {}
     for page in outline.pages:
         title = navigation.get(page.src_uri) or name_version(page)
-        title = shorten_paths(title) if isinstance(page, SplitPage) else title
+        if isinstance(page, SplitPage):
+            title = shorten_paths(title)
         locations[page.src_uri] = HugoLocation(file=files[page.src_uri], link_title=title)
     return assign_weights(locations, navigation or locations)
 
@@ -69,15 +69,24 @@ def name_files(outline: Outline) -> dict[str, str]:
 def _name_file(page: Page, taken: Collection[str]) -> str:
     file = page.src_uri.removeprefix(f"{ROOT}/")
     if isinstance(page, DefinitionPage):
-        group = (page.group or "").partition(".")[0]
-        words = [posixpath.basename(file).removesuffix(".md")]
-        if page.version:
-            name = words[0].removesuffix(f"-{page.version}").removeprefix(f"{group}-")
-            words = [name, page.version, *([group] if group not in {"", "core"} else [])]
-        named = f"definitions/{'-'.join(words)}.md"
-        file = file if named in taken else named
+        preferred = f"definitions/{_name_definition(page)}.md"
+        if preferred not in taken:
+            file = preferred
     # With `index.md` in a folder, Hugo takes the other files there for attachments of that page.
-    return re.sub(r"(?:\A|(?<=/))index\.md\Z", INDEX_FILE, file)
+    if posixpath.basename(file) == "index.md":
+        return file.removesuffix("index.md") + INDEX_FILE
+    return file
+
+
+def _name_definition(page: DefinitionPage) -> str:
+    """Return a type's name, version and group, as in `label-selector-v1-meta`. The core group is left out."""
+    name = posixpath.basename(page.src_uri).removesuffix(".md")
+    if not page.version:
+        return name
+    group, _, _ = (page.group or "").partition(".")
+    # The page's own name can have them already.
+    name = name.removesuffix(f"-{page.version}").removeprefix(f"{group}-")
+    return f"{name}-{page.version}" if group in {"", "core"} else f"{name}-{page.version}-{group}"
 
 
 def name_version(page: Page) -> str:

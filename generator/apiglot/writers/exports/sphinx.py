@@ -19,12 +19,12 @@ _STYLE = (
 )
 _FENCE = re.compile(r"`{3,}(?!.*`)")
 _HTML_BLOCK = re.compile(r"<(?:details|div|ol|pre|table|ul)\b")
-# A code block on one line, `<code>a</code>`, or in prose the first hyphen of `--all` or an escaped backslash.
 _PARTS = re.compile(
-    r"(?P<start><pre><code[^>]*>)(?P<block>[^<]*)|<code[^>]*>(?P<code>[^<]+)</code>"
-    r"|<[^>]*>|\]\([^()]*\)|`[^`]*`|(?P<prose>-(?=-\w)|&#92;)"
+    r"(?P<start><pre><code[^>]*>)(?P<block>[^<]*)"  # A code block on one line.
+    r"|<code[^>]*>(?P<code>[^<]+)</code>"
+    r"|<[^>]*>|\]\([^()]*\)|`[^`]*`"  # Tags, link targets and Markdown's code match only so that they stay.
+    r"|(?P<prose>-(?=-\w)|&#92;)"  # The first hyphen of `--all`, or an escaped backslash.
 )
-"""Tags, the targets of links and Markdown's code match only so that they stay as they are."""
 # What smart quotes would change: quotes, backslashes, `--` and `...`.
 _ALTERED = re.compile(r"[\"'`\\]|--|\.\.\.")
 _WORD_BOUNDARY = re.compile(r"( |&#10;)")
@@ -33,25 +33,28 @@ _WORD_BOUNDARY = re.compile(r"( |&#10;)")
 def adapt_to_sphinx(page: str) -> str:
     """Return a page whose code survives smart quotes, and whose tables fit the screen."""
     front_matter, separator, body = page.partition("\n---\n") if page.startswith("---\n") else ("", "", page)
-    lines, fence = [], ""
-    for line in body.split("\n"):
-        if fence:
-            fence = "" if line == fence else fence
+    lines = body.split("\n")
+    open_fence = ""
+    for number, line in enumerate(lines):
+        if open_fence:
+            if line == open_fence:
+                open_fence = ""
         elif opening := _FENCE.match(line):
-            fence = opening[0]
+            open_fence = opening[0]
         elif not (line.startswith("#") or _HTML_BLOCK.match(line)):
-            lines.append(_protect_literals(line))
-            continue
-        lines.append(line)
-    return front_matter + separator + "\n".join(lines).rstrip("\n") + f"\n\n{_STYLE}\n"
+            lines[number] = _protect_literals(line)
+    body = "\n".join(lines).rstrip("\n")
+    return f"{front_matter}{separator}{body}\n\n{_STYLE}\n"
 
 
 def _protect_literals(line: str) -> str:
     def format_code(markup: str) -> str:
         code = html.unescape(markup)
-        ticks = "`" * (1 + max(map(len, re.findall(r"`+", code)), default=0))
+        longest_run = max(map(len, re.findall(r"`+", code)), default=0)
+        ticks = "`" * (longest_run + 1)
         padding = " " if "`" in code else ""
-        code = code.replace("|", r"\|") if line.startswith("|") else code
+        if line.startswith("|"):  # A row of a table.
+            code = code.replace("|", r"\|")
         return f"{ticks}{padding}{code}{padding}{ticks}"
 
     def protect(part: re.Match[str]) -> str:

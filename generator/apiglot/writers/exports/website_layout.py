@@ -9,6 +9,7 @@ from __future__ import annotations
 import posixpath
 from collections import defaultdict
 from collections.abc import Iterator, Mapping
+from typing import NamedTuple
 
 from msgspec.structs import replace
 
@@ -30,6 +31,15 @@ from apiglot.writers.exports.hugo_layout import (
     name_version,
     page_url,
 )
+
+
+class _Rank(NamedTuple):
+    """The sort key of a page in the sidebar. Pages of equal rank stay in reading order."""
+
+    is_hidden: bool = False
+    is_after_group_versions: bool = True
+    group_order: int = 0
+    group_folder: str = ""
 
 
 class WebsiteLayout:
@@ -87,11 +97,11 @@ class WebsiteLayout:
             anchors=map_operation_anchors(page.operations) if isinstance(page, ResourcePage) else {},
         )
 
-    def _rank(self, page: Page, location: HugoLocation) -> tuple[bool, bool, int, str]:
+    def _rank(self, page: Page, location: HugoLocation) -> _Rank:
         """Sort like the site: the group versions, then the groups by folder. `groups[].order` comes first."""
         if isinstance(page, GroupPage):
-            return False, True, self._group_order.get(page.group, 0), page_url(location.file)
-        return location.is_hidden, page.src_uri != GROUP_VERSIONS, 0, ""
+            return _Rank(group_order=self._group_order.get(page.group, 0), group_folder=page_url(location.file))
+        return _Rank(is_hidden=location.is_hidden, is_after_group_versions=page.src_uri != GROUP_VERSIONS)
 
 
 def website_stem(name: TypeName, *, is_listed: bool) -> str:
@@ -124,7 +134,8 @@ def _keep_former_addresses(
         for section in sections:
             link = links[section.definition]
             if link.src_uri != successor:
-                moved[successor].append((link, (section.anchor, *(field.anchor for field in section.fields))))
+                field_anchors = [field.anchor for field in section.fields]
+                moved[successor].append((link, (section.anchor, *field_anchors)))
     return {
         src_uri: replace(location, aliases=tuple(aliases[src_uri]), moved=tuple(moved[src_uri]))
         for src_uri, location in locations.items()

@@ -24,14 +24,15 @@ def encode_connection(connection: Connection) -> str:
     data = {
         "source": connection.source,
         "program": connection.program,
-        "servers": [_encode_server(each) for each in connection.servers],
-        "credentials": [(each.schemes, each.target, each.options, each.request) for each in connection.credentials],
+        "servers": [_encode_server(server) for server in connection.servers],
+        "credentials": [(auth.schemes, auth.target, auth.options, auth.request) for auth in connection.credentials],
         "bodies": [(_list_options(body), body) for body in connection.bodies],
         "accepted": [_encode_media_type(name, responses.get(name)) for name in connection.accepted],
         "languages": connection.languages,
         "examples": connection.variable_examples,
     }
-    return json.dumps(to_builtins({key: value for key, value in data.items() if value}), separators=(",", ":"))
+    non_empty = {key: value for key, value in data.items() if value}
+    return json.dumps(to_builtins(non_empty), separators=(",", ":"))
 
 
 def _encode_server(server: ServerChoice) -> tuple[object, ...]:

@@ -29,7 +29,8 @@ def render_forwarding_page(page: ForwardingPage, jinja: Environment, relocate: C
     folder = f"/{posixpath.dirname(page.src_uri)}"
 
     def href(src_uri: str, anchor: str = "") -> str:
-        return quote(posixpath.relpath(f"/{relocate(src_uri)}", folder)) + (f"#{anchor}" if anchor else "")
+        path = quote(posixpath.relpath(f"/{relocate(src_uri)}", folder))
+        return f"{path}#{anchor}" if anchor else path
 
     links = [(link.text, safe_uri(link.url) if link.url else href(link.src_uri, link.anchor)) for link in page.links]
     return render_template(

@@ -47,17 +47,17 @@ class TemplateMarks(Marks):
         return str(self._macros.heading_marks(self._md, text, markup))
 
     def repeated(self, text: Text, markup: str) -> str:
-        """Return an English sentence whose whole description is elsewhere on the page."""
+        """Return an untranslated sentence whose whole description is elsewhere on the page."""
         return str(self._macros.repeated_marks(self._md, text, markup))
 
     def label_draft(self, text: Text, markup: str, source: str = "") -> str:
-        """Return the markup of a text inside a line. A draft gets its badge, and its English if that is given."""
+        """Return the markup of a text inside a line. A draft gets its badge, and its original if that is given."""
         if text.state != "draft":
             return markup
         return str(self._macros.draft_marks(self._md, markup, _DRAFT_BADGE, source))
 
     def draft_sources(self, title: Phrase, sources: str, *, expanded: bool) -> str:
-        """Return the collapsible section with the English of a description's drafts."""
+        """Return the collapsible section with the originals of a description's drafts."""
         return str(self._macros.draft_sources(self._md, title, sources, expanded))
 
 

@@ -16,7 +16,6 @@ import re
 from collections import deque
 from collections.abc import Callable
 from functools import cache, lru_cache, partial
-from itertools import takewhile
 
 from apiglot.document.relative_paths import relate_path
 from apiglot.document.structure.sitemap import folder_uri
@@ -32,13 +31,17 @@ _ONLY_ANCHORS = re.compile(r'(?:<span id="[^"]*"></span>)+')
 _CODE = r"(?P<ticks>`+)(?!`).*?(?<!`)(?P=ticks)(?!`)"
 # Escapes and code come first, so that what only looks like an attribute list or a link stays as it is.
 _CELL_ATTRIBUTES = re.compile(rf"(?P<kept>\\.|{_CODE})| {_LIST}(?= \|)")
-# Code, the end of emphasis, the target of a link, or a URL, with any attribute list after it: `*alpha*{.warn}`.
+# An element with any attribute list after it, as in `*alpha*{.warn}`.
 _SPANS = re.compile(
-    rf"(?P<escape>\\.)|(?:(?P<kept>{_CODE}|\*(?=\{{))|\]\((?P<target>[^()\s]+)\)|(?P<url><https?:[^<>\s]+>))(?:{_LIST})?"
+    r"(?P<escape>\\.)|(?:"
+    rf"(?P<kept>{_CODE}|\*(?=\{{))"  # Code, or the end of emphasis.
+    r"|\]\((?P<target>[^()\s]+)\)"  # `](pod.md)`
+    r"|(?P<url><https?:[^<>\s]+>)"  # `<https://example.org>`
+    rf")(?:{_LIST})?"
 )
 # A quick test for such a list.
 _INLINE_LIST = re.compile(r"\{(?<=[`*)>]\{)")
-_LINK_DEFINITION = re.compile(r"(\[[^\]]+\]:\s+)(\S+)(.*)")
+_LINK_DEFINITION = re.compile(r"(\[[^\]]+\]:\s+)(\S+)(.*)")  # `[pod]: pod.md "Title"`
 _FENCE = re.compile(r"`{3,}(?!.*`)|~{3,}")
 # The first line of a collapsible section or an admonition: `??? more "Title"`, `!!! note`.
 _FOLD = re.compile(r'(?:\?\?\?\+?|!!!) [\w -]*?(?:"(.*)")?$')
@@ -82,7 +85,9 @@ class _Converter:
         self._labels: set[int] = set()
         """The positions of the terms that may share a line with their definition."""
         self._fence = ""
+        """The marker that opened the current code block, or "" outside one."""
         self._is_included = False
+        """Whether the current lines come from a snippet."""
         self._expand_snippet = cache(partial(expand_snippets, include=include))
 
     def convert(self, markdown: str) -> str:
@@ -119,7 +124,8 @@ class _Converter:
 
     def _add_quote(self, pending: deque[str], indent: int) -> None:
         """Take the lines of a block quote, and convert its content like a page."""
-        marker, content = " " * indent + ">", []
+        marker = " " * indent + ">"
+        content = []
         while pending and pending[0].startswith(marker):
             content.append(pending.popleft().removeprefix(marker).removeprefix(" "))
         margin = self._leave_folds(indent)
@@ -136,27 +142,35 @@ class _Converter:
         """Convert a line that may be MkDocs syntax, or that is inside a collapsible section."""
         margin = self._leave_folds(indent)
         follows_text = bool(self._lines and self._lines[-1])
+        # Testing the first character saves most lines from every pattern.
         first = text[:1]
         if first == ":" and follows_text and f"{text}   ".startswith(_DEFINITION):
             self._start_definition(margin)
-            if (body := text[len(_DEFINITION) :].lstrip()) not in {"", APART}:
+            body = text[len(_DEFINITION) :].lstrip()
+            if body not in {"", APART}:
                 self._add_syntax(indent + len(_INDENT), body)
         elif first in "`~" and (fence := _FENCE.match(text)):
             self._fence = fence[0]
             self._lines.append(margin + text)
         elif first in "?!" and (fold := _FOLD.match(text)):
-            self._folds.append(indent + len(_INDENT))
-            self._lines += (
-                [margin + self._convert_text(fold[1]), ""] if fold[1] and not text.startswith(_CONTINUED) else []
-            )
-        elif first in "{<" and ((follows_text and _ONLY_ATTRIBUTES.fullmatch(text)) or _ONLY_ANCHORS.fullmatch(text)):
+            self._open_fold(fold, indent, margin)
+        elif first in "{<" and _is_invisible(text, follows_text=follows_text):
             return
         elif first == "#":
             self._lines.append(margin + self._convert_text(_strip_attributes(text)))
         elif first == "|" and follows_text and self._lines[-1].endswith("|"):
             self._lines.append(margin + self._convert_text(_strip_cell_attributes(text)))
-        elif not (first == "-" and "8<-" in text and self._add_snippet(" " * indent + text)):
+        elif first == "-" and "8<-" in text and not self._is_included:
+            self._add_snippet(indent, margin, text)
+        else:
             self._lines.append(margin + self._convert_text(text))
+
+    def _open_fold(self, header: re.Match[str], indent: int, margin: str) -> None:
+        """Start a collapsible section or an admonition. Its title becomes a paragraph."""
+        self._folds.append(indent + len(_INDENT))
+        title = header[1]
+        if title and not header[0].startswith(_CONTINUED):
+            self._lines += [margin + self._convert_text(title), ""]
 
     def _start_definition(self, margin: str) -> None:
         """Turn the previous line, which is the term, into a list item."""
@@ -168,25 +182,30 @@ class _Converter:
 
     def _join_definition(self, position: int) -> None:
         """Put a label and its definition on one line, if the definition has only one."""
-        # A short entry has four lines: the term, a blank, the definition and a blank. The fifth shows if it goes on.
-        term, _, *following = self._lines[position : position + 5]
-        inside = " " * term.index("-") + _INDENT
-        body = list(takewhile(lambda line: line.startswith(inside), filter(None, following)))
-        if len(body) != 1 or following[0] != body[0]:
+        # A short entry has four lines: the term, a blank, the definition and a blank.
+        next_entry = position + 4
+        term, _, *following = self._lines[position : next_entry + 1]
+        definition, *rest = following or [""]
+        next_text = next((line for line in rest if line), "")
+        definition_margin = " " * term.index("-") + _INDENT
+        is_one_line = definition.startswith(definition_margin) and not next_text.startswith(definition_margin)
+        if not is_one_line:
             self._labels.remove(position)
             return
-        # Consecutive labels form a tight list.
-        end = position + 4 if position + 4 in self._labels else position + 3
-        self._lines[position:end] = [self._punctuation.label(term, body[0].lstrip())]
+        # Consecutive labels form a tight list, so the blank line between them goes too.
+        end = next_entry if next_entry in self._labels else next_entry - 1
+        self._lines[position:end] = [self._punctuation.label(term, definition.lstrip())]
 
-    def _add_snippet(self, line: str) -> bool:
-        """Add the text that a line includes, and return whether it is a snippet."""
-        if self._is_included or (text := self._expand_snippet(line)) == line:
-            return False
+    def _add_snippet(self, indent: int, margin: str, text: str) -> None:
+        """Add the text that a line includes, or the line itself if it only resembles a snippet."""
+        line = " " * indent + text
+        expanded = self._expand_snippet(line)
+        if expanded == line:
+            self._lines.append(margin + self._convert_text(text))
+            return
         self._is_included = True
-        self._add_lines(text)
+        self._add_lines(expanded)
         self._is_included = False
-        return True
 
     def _convert_text(self, line: str) -> str:
         """Remove inline attribute lists, and rewrite links."""
@@ -196,9 +215,17 @@ class _Converter:
         return _convert_spans(line, "") if "{" in line and _INLINE_LIST.search(line) else line
 
 
+def _is_invisible(line: str, *, follows_text: bool) -> bool:
+    """Return whether a line has only the attribute list of the paragraph above it, or only empty anchors."""
+    if follows_text and _ONLY_ATTRIBUTES.fullmatch(line):
+        return True
+    return _ONLY_ANCHORS.fullmatch(line) is not None
+
+
 def _rewrite_links(line: str, src_uri: str) -> str:
     if definition := _LINK_DEFINITION.fullmatch(line):
-        return f"{definition[1]}{_find_url(definition[2], src_uri)}{definition[3]}"
+        label, target, title = definition.groups()
+        return f"{label}{_find_url(target, src_uri)}{title}"
     return _convert_spans(line, src_uri)
 
 
@@ -219,7 +246,8 @@ def _find_url(target: str, src_uri: str) -> str:
     if not path.endswith(".md") or ":" in path:
         return target
     url = folder_uri(posixpath.normpath(posixpath.join(posixpath.dirname(src_uri), path)))
-    return f"{relate_path(f'/{url}', f'/{folder_uri(src_uri)}')}/{hash_}{anchor}"
+    relative_url = relate_path(f"/{url}", f"/{folder_uri(src_uri)}")
+    return f"{relative_url}/{hash_}{anchor}"
 
 
 @lru_cache(maxsize=1024)

@@ -13,6 +13,7 @@ _SNIPPET_LINE = re.compile(
     r'^(?P<indent> *)(?P<directive>-+8<-+ "(?P<path>[^":\n]+)(?::(?P<first>\d*))?(?::(?P<last>\d*))?")(?P<end>\n|\Z)',
     re.MULTILINE,
 )
+"""`--8<-- "en/_partials/limit.md:1:3"`. The numbers of the first and the last line are optional, and count from 1."""
 _PARTIAL_PATH = re.compile(rf"{PARTIALS}/[\w./~$-]+\.md")  # _partials/open/dryRun.md
 
 
@@ -56,10 +57,11 @@ def expand_snippets(source: str, include: Callable[[Snippet], str | None]) -> st
 
 
 def _expand(line: re.Match[str], include: Callable[[Snippet], str | None]) -> str:
-    first, last = int(line["first"] or 1), int(line["last"]) if line["last"] else None
+    first = int(line["first"] or 1)
+    last = int(line["last"]) if line["last"] else None
     text = include(Snippet(line["directive"], line["path"], slice(max(first - 1, 0), last)))
     if text is None:
         return line[0]
     if indent := line["indent"]:
-        text = "\n".join(each and indent + each for each in text.split("\n"))
-    return text and text + line["end"]
+        text = "\n".join(indent + included if included else "" for included in text.split("\n"))
+    return text + line["end"] if text else ""

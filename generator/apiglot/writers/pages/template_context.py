@@ -137,8 +137,8 @@ class PageMarkdown(ReleasedLayouts):
     def rest(self, details: Details, *, expanded: bool = False) -> str:
         """Format the same as `body`, without the first sentence.
 
-        Pass `expanded` inside a collapsible section whose title is that sentence. The English of drafts is then open,
-        and includes the title.
+        Pass `expanded` inside a collapsible section whose title is that sentence. The original of a draft is then
+        open, and includes the title.
         """
         _, rest = split_first_sentence(details.blocks)
         source = self.draft_source(details.blocks if expanded else rest, expanded=expanded)
@@ -214,7 +214,7 @@ class PageMarkdown(ReleasedLayouts):
         return self.phrase(phrases.DRAFT)
 
     def draft_source(self, blocks: tuple[Block, ...], *, expanded: bool = False) -> str:
-        """Format the label and the collapsible English original that follow draft translations, if there are any."""
+        """Format the label and the collapsible original that follow draft translations, if there are any."""
         sources = draft_sources(blocks, self._locale.translations.source)
         if not sources:
             return ""
@@ -228,7 +228,7 @@ class PageMarkdown(ReleasedLayouts):
 
     @staticmethod
     def original_id(text: Text) -> str:
-        """Return the id by which the site finds the English of a translation, or "" if the text is English."""
+        """Return the id by which the site finds the original of a translation, or "" if the text is untranslated."""
         return original_id(text)
 
     def front_matter(self, title: str, blocks: tuple[Block, ...], **more: str) -> str:
@@ -288,7 +288,7 @@ class PageMarkdown(ReleasedLayouts):
         return self._marks.label_draft(text, markup, source)
 
     def _with_source(self, text: Text, **options: bool) -> str:
-        """Format a text where no collapsible section fits, so that the English of a draft is on the same line."""
+        """Format a text where no collapsible section fits, so that the original of a draft is on the same line."""
         source = ""
         if text.state == "draft":
             original = source_of(text, self._locale.translations.source)
@@ -628,8 +628,8 @@ class PageMarkdown(ReleasedLayouts):
     def added_blocks(main: Entry, other: Entry) -> tuple[Block, ...]:
         """Return what one wording of a parameter adds to the main one; nothing if it differs in any other way."""
         # Compare everything but the descriptions and the badges.
-        other_facts = replace(other.details, blocks=main.details.blocks, badges=main.details.badges)
-        if other_facts != main.details:
+        other_details = replace(other.details, blocks=main.details.blocks, badges=main.details.badges)
+        if other_details != main.details:
             return ()
         return find_continuation(main.details.blocks, other.details.blocks)
 

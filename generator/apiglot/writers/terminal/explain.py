@@ -45,7 +45,8 @@ def flatten_fields(fields: Iterable[NestedField], depth: int = 0) -> Iterator[tu
 
 def format_markdown(reference: Reference, answer: Answer, *, recursive: bool = False) -> str:
     """Return an answer as Markdown. `recursive` lists nested fields too, without descriptions."""
-    brief, colon = answer.brief, reference.punctuation.colon
+    brief = answer.brief
+    colon = reference.punctuation.colon
     described = (block for blocks in answer_sections(reference, answer) for block in blocks)
     parts = [
         markdown.heading(answer_title(answer), 1),
@@ -55,11 +56,13 @@ def format_markdown(reference: Reference, answer: Answer, *, recursive: bool = F
     lines = []
     for depth, field in flatten_fields(list_fields(reference, answer, recursive=recursive)):
         summary = "" if recursive else markdown.inline(first_sentence(field.text).text)
-        lines.append(f"{'  ' * depth}- {_format_term(field.name, field)}{summary and colon}{summary}")
+        item = "  " * depth + f"- {_format_term(field.name, field)}"
+        lines.append(f"{item}{colon}{summary}" if summary else item)
     if lines:
         title = reference.labels[phrases.FIELDS_LABEL.msgid].rstrip(f":{colon}")
         parts += [markdown.heading(title, 2), "\n".join(lines)]
-    parts += map(markdown.inline, answer.type.uses if answer.type else ())
+    if answer.type:
+        parts += map(markdown.inline, answer.type.uses)
     parts.append(f"<{brief.address}>" if "://" in brief.address else markdown.code_span(brief.address))
     return "\n\n".join(filter(None, parts))
 
@@ -113,7 +116,7 @@ def _describe_value(value: EnumValue) -> str:
 def _to_json(field: NestedField) -> dict[str, Any]:
     brief = field.brief
     values = brief.values.values if brief.values else ()
-    return {
+    data: dict[str, Any] = {
         "name": brief.name,
         "type": brief.type or "object",
         "required": brief.required,
@@ -123,5 +126,7 @@ def _to_json(field: NestedField) -> dict[str, Any]:
         "values": [{"value": value.value, "description": _describe_value(value)} for value in values],
         "facts": _to_lines(brief.more),
         "url": brief.address,
-        **({} if field.children is None else {"fields": list(map(_to_json, field.children))}),
     }
+    if field.children is not None:
+        data["fields"] = [_to_json(child) for child in field.children]
+    return data

@@ -23,11 +23,14 @@ from apiglot.writers.terminal.explain import answer_sections, answer_title, flat
 _SPACE = r"[^\S\u00a0\u202f]"
 """Any but a no-break space."""
 _PARTS = re.compile(rf"(?P<space>{_SPACE}+)|(?:(?!{_SPACE}).)+")
+"""A run of spaces, or of other characters."""
 _WIDE = "[\u3001-\u30ff\u3400-\u9fff\uff01-\uff5e]"
+"""Kana, Han characters and full-width punctuation."""
 _NEVER_LAST = "（「『【《〈“‘(["  # noqa: RUF001
 _NEVER_FIRST = "、。，．：；！？）」』】》〉”’・ー々ぁぃぅぇぉっゃゅょァィゥェォッャュョ)],.:;!?"  # noqa: RUF001
 _UNSPACED_BREAK = re.compile(
-    rf"(?:(?<={_WIDE})(?=.)|(?<=.)(?={_WIDE}))(?<![{re.escape(_NEVER_LAST)}])(?![{re.escape(_NEVER_FIRST)}])"
+    rf"(?:(?<={_WIDE})(?=.)|(?<=.)(?={_WIDE}))"  # Between two characters, of which one is wide.
+    rf"(?<![{re.escape(_NEVER_LAST)}])(?![{re.escape(_NEVER_FIRST)}])"
 )
 """Chinese and Japanese lines may end after almost any character."""
 
@@ -81,8 +84,9 @@ def format_answer(reference: Reference, answer: Answer, *, width: int = 80, recu
         if not recursive and (summary := first_sentence(field.text).text):
             yield from _wrap(Row("      ", "      ", summary), width)
     yield ()
-    for line in answer.type.uses if answer.type else ():
-        yield from _wrap(Row("", "", line), width)
+    if answer.type:
+        for line in answer.type.uses:
+            yield from _wrap(Row("", "", line), width)
     yield (Styled(answer.brief.address, "faint"),)
 
 
@@ -94,11 +98,13 @@ def _wrap(row: Row, width: int) -> Iterator[Line]:
     used = 0
     for space, parts in _split_words(row.text):
         length = sum(_display_width(part.text) for part in parts)
-        if not line or used + len(space) + length > width:
-            if line:
-                yield tuple(line)
-            line = [Styled(row.others if line else row.first), *parts]
-            used = len(line[0].text) + length
+        if not line:
+            line = [Styled(row.first), *parts]
+            used = len(row.first) + length
+        elif used + len(space) + length > width:
+            yield tuple(line)
+            line = [Styled(row.others), *parts]
+            used = len(row.others) + length
         else:
             line += (Styled(space), *parts)
             used += len(space) + length
@@ -133,9 +139,11 @@ def _split_words(text: str) -> list[_Word]:
 
 def _append_prose(words: list[_Word], text: str) -> None:
     """Continue the last word with a text that has no spaces, and start a new word at each break in it."""
-    before = words[-1].parts[-1].text[-1:] if words[-1].parts else ""
-    first, *others = _UNSPACED_BREAK.split(before + text)
-    words[-1].parts.append(Styled(first.removeprefix(before)))
+    parts = words[-1].parts
+    # Whether the line may end before the text depends on the character in front of it.
+    previous_character = parts[-1].text[-1:] if parts else ""
+    first, *others = _UNSPACED_BREAK.split(previous_character + text)
+    parts.append(Styled(first.removeprefix(previous_character)))
     words.extend(_Word("", [Styled(piece)]) for piece in others)
 
 
@@ -145,4 +153,6 @@ def _replace_controls(text: str) -> str:
 
 def _display_width(text: str) -> int:
     """Count terminal columns. East Asian characters take two."""
-    return len(text) if text.isascii() else len(text) + sum(unicodedata.east_asian_width(each) in "WF" for each in text)
+    if text.isascii():
+        return len(text)
+    return sum(2 if unicodedata.east_asian_width(letter) in {"W", "F"} else 1 for letter in text)
