@@ -42,17 +42,17 @@ PLACES = SiteMap(
     ],
 )
 def test_a_type_is_written_as_people_say_it(expected: str, type_: str):
-    assert expected == str(PLACES.type_text(parse_type(type_)))
+    assert expected == str(PLACES.speller.type_text(parse_type(type_)))
 
 
 def test_a_type_leads_to_its_section():
     link = Link(text="Pod array", src_uri="reference/core/pod-v1.md", anchor="Pod")
 
-    assert (link,) == PLACES.type_text(parse_type("[]a.v1.Pod")).parts
+    assert (link,) == PLACES.speller.type_text(parse_type("[]a.v1.Pod")).parts
 
 
 def test_each_choice_of_several_types_leads_to_its_own_section():
-    parts = PLACES.type_text(parse_type("oneOf(a.v1.Pod, string, b.v1.Outer)")).parts
+    parts = PLACES.speller.type_text(parse_type("oneOf(a.v1.Pod, string, b.v1.Outer)")).parts
 
     assert ["Pod", " | string | ", "Outer"] == [part.text for part in parts]
     assert ["Pod", "", ""] == [part.anchor for part in parts]
@@ -60,7 +60,7 @@ def test_each_choice_of_several_types_leads_to_its_own_section():
 
 
 def test_a_nested_type_keeps_its_dotted_path():
-    assert "Soil.deep" == str(PLACES.type_text(parse_type("a.v1.Soil.deep")))
+    assert "Soil.deep" == str(PLACES.speller.type_text(parse_type("a.v1.Soil.deep")))
 
 
 def test_a_type_outside_the_model_shows_its_name_without_a_link():
@@ -68,4 +68,4 @@ def test_a_type_outside_the_model_shows_its_name_without_a_link():
 
 
 def test_a_name_with_odd_characters_is_shown():
-    assert "c/d e" == str(PLACES.type_text(parse_type('ref("c/d e")')))
+    assert "c/d e" == str(PLACES.speller.type_text(parse_type('ref("c/d e")')))

@@ -135,10 +135,10 @@ class TypeSections:
         links = [self._sitemap.link(definition.name)]
         for uses in self._uses[definition.name]:
             links += uses.links
-        return self._sitemap.find_titles(links)
+        return self._sitemap.speller.find_titles(links)
 
     def _describe_type(self, type_: Type, owner: Definition) -> TypeText:
-        return self._sitemap.type_text(type_, is_rest=owner.name in self._rest_types)
+        return self._sitemap.speller.type_text(type_, is_rest=owner.name in self._rest_types)
 
     def path_facts(self, resource: Resource) -> Iterator[PathFacts]:
         """Yield the facts of a kind's fields that depend on their path.

@@ -24,14 +24,16 @@ class CallbackFacts:
         self._links = _link_operations(api) if any(map(_parse_callback, api.discovery)) else {}
         self._callbacks: defaultdict[str, list[Phrase]] = defaultdict(list)
         for operation in api.discovery:
-            if found := _parse_callback(operation):
-                link = replace(self._links[operation.request], text=found["name"])
-                self._callbacks[found["caller"]].append(replace(phrases.HAS_CALLBACK.filled(name=link.text), link=link))
+            if callback := _parse_callback(operation):
+                link = replace(self._links[operation.request], text=callback["name"])
+                fact = phrases.HAS_CALLBACK.filled(name=link.text)
+                self._callbacks[callback["caller"]].append(replace(fact, link=link))
 
     def describe_cause(self, operation: Operation) -> Phrase | None:
         """Return the sentence that opens a callback, or None for any other operation."""
-        if found := _parse_callback(operation):
-            return replace(phrases.CALLBACK_OF.filled(request=found["caller"]), link=self._links.get(found["caller"]))
+        if callback := _parse_callback(operation):
+            caller = callback["caller"]
+            return replace(phrases.CALLBACK_OF.filled(request=caller), link=self._links.get(caller))
         return None
 
     def list_callbacks(self, operation: Operation) -> list[Phrase]:
@@ -44,8 +46,8 @@ def _parse_callback(operation: Operation) -> re.Match[str] | None:
 
 
 def _link_operations(api: Api) -> dict[str, Link]:
-    return {
-        operation.request: Link(text=operation.request, src_uri=src_uri, anchor=anchor)
-        for src_uri, operations in group_operations_by_page(api).items()
-        for operation, _, anchor in title_operations_by_path(operations)
-    }
+    links = {}
+    for src_uri, operations in group_operations_by_page(api).items():
+        for operation, _, anchor in title_operations_by_path(operations):
+            links[operation.request] = Link(text=operation.request, src_uri=src_uri, anchor=anchor)
+    return links

@@ -16,7 +16,8 @@ from apiglot.document.nodes import Connection, CredentialChoice, Entry, Operatio
 from apiglot.document.requests import Request, RequestBody
 from apiglot.document.rest import curl
 from apiglot.document.rest.code_samples import name_language
-from apiglot.document.rest.request_builder import RequestBuilder, clean_header
+from apiglot.document.rest.parameter_styles import clean_header
+from apiglot.document.rest.request_builder import RequestBuilder
 from apiglot.document.type_words import read_short_title
 from apiglot.model.api import Server
 from apiglot.text.blocks import Paragraph
@@ -31,10 +32,14 @@ def build_connection(builder: RequestBuilder, request: Request, section: Operati
     """Return the choices for the samples of an operation, given the request that its page starts with."""
     credentials = tuple(_list_credentials(builder))
     # Schemes that give the same request, such as OAuth and a bearer token, need no menu.
-    if len({each.request for each in credentials}) == 1:
+    if len({choice.request for choice in credentials}) == 1:
         credentials = credentials[:1]
     bodies = (request.body, *list_bodies(section.samples)) if request.body else ()
     accepted = _list_accepted(request, section)
+    saved_or_streamed = []
+    for media_type in accepted:
+        if response := builder.responses.get(media_type):
+            saved_or_streamed.append((media_type, response))
     return Connection(
         source=source,
         program=curl.format_program(request),
@@ -42,7 +47,7 @@ def build_connection(builder: RequestBuilder, request: Request, section: Operati
         credentials=credentials,
         bodies=tuple(dict.fromkeys(bodies)),
         accepted=accepted,
-        responses=tuple((name, response) for name in accepted if (response := builder.responses.get(name))),
+        responses=tuple(saved_or_streamed),
         languages=tuple(map(name_language, section.code_samples)),
         variable_examples=tuple(builder.list_variable_examples()),
     )
@@ -50,25 +55,25 @@ def build_connection(builder: RequestBuilder, request: Request, section: Operati
 
 def list_bodies(entries: Iterable[Entry]) -> tuple[RequestBody, ...]:
     """Return the distinct bodies that the commands of some samples send."""
-    return tuple(dict.fromkeys(each.sent for each in entries if isinstance(each, Sample) and each.sent))
+    return tuple(dict.fromkeys(entry.sent for entry in entries if isinstance(entry, Sample) and entry.sent))
 
 
 def _list_accepted(request: Request, section: OperationSection) -> tuple[str, ...]:
     """Return the media types of the responses, if the request asks for one of them."""
-    asked = dict(request.headers).get("Accept")
-    if asked is None:
+    accept_header = dict(request.headers).get("Accept")
+    if accept_header is None:
         return ()
-    names: list[str] = []
+    media_types: list[str] = []
     for group in section.groups:
         if group.of_response and group.role == "examples":
-            names += (clean_header(entry.type.parts[0].text) for entry in group.entries)
-    return tuple(dict.fromkeys(names)) if asked[0] in names else ()
+            media_types += (clean_header(entry.type.parts[0].text) for entry in group.entries)
+    return tuple(dict.fromkeys(media_types)) if accept_header[0] in media_types else ()
 
 
 def _list_credentials(builder: RequestBuilder) -> Iterator[CredentialChoice]:
-    for way, request in builder.by_way.items():
+    for schemes, request in builder.by_schemes.items():
         yield CredentialChoice(
-            schemes=tuple(scheme.name for scheme in way),
+            schemes=tuple(scheme.name for scheme in schemes),
             request=request,
             target=curl.format_target(request),
             options=tuple(curl.list_options(request)),
@@ -85,17 +90,18 @@ def _list_servers(builder: RequestBuilder, request: Request) -> Iterator[ServerC
             pieces = builder.fill_server(server.url, values)
             if pieces not in seen:
                 seen.add(pieces)
-                url, key = curl.format_server(pieces, request), curl.format_server(pieces, unguarded)
+                url = curl.format_server(pieces, request)
+                menu_url = curl.format_server(pieces, unguarded)
                 choice = ServerChoice(pieces=pieces, url=url, title=read_short_title(title), source_title=title)
-                yield choice if key == url else replace(choice, key=key)
+                yield choice if menu_url == url else replace(choice, key=menu_url)
 
 
 def _list_values(server: Server) -> list[dict[str, str]]:
     """Return the values that the variables of a server can have together, starting with the defaults."""
-    allowed = {each.name: tuple(dict.fromkeys((each.default, *each.enum))) for each in server.variables}
+    allowed = {variable.name: tuple(dict.fromkeys((variable.default, *variable.enum))) for variable in server.variables}
     if prod(map(len, allowed.values())) <= _MAX_COMBINATIONS:
         return [dict(zip(allowed, values, strict=True)) for values in product(*allowed.values())]
-    defaults = {each.name: each.default for each in server.variables}
+    defaults = {variable.name: variable.default for variable in server.variables}
     combinations = [defaults]
     for name, (_, *others) in allowed.items():
         combinations += (defaults | {name: value} for value in others)

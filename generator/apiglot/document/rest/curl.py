@@ -38,16 +38,19 @@ _PRINTF_ESCAPES = str.maketrans({"\\": r"\\", "%": "%%", "'": r"\047", "!": r"\0
 
 def format_command(request: Request) -> str:
     """Return the command that sends a request."""
-    start = f'{format_program(request)}"{format_server(request.server, request)}{format_target(request)}"'
+    url = format_server(request.server, request) + format_target(request)
+    start = f'{format_program(request)}"{url}"'
     body = list_body_options(request.body) if request.body else ()
     return " \\\n  ".join((start, *list_options(request), *body))
 
 
 def format_program(request: Request) -> str:
     """Return the words before the URL, with a final space."""
-    # With `-X HEAD`, curl waits for a body. GET is its default only without a body, which implies POST.
-    implied = {"HEAD": "--head "} | ({} if request.body else {"GET": ""})
-    return "curl " + implied.get(request.method, f"-X {shlex.quote(request.method)} ")
+    if request.method == "HEAD":
+        return "curl --head "  # With `-X HEAD`, curl waits for a body.
+    if request.method == "GET" and not request.body:
+        return "curl "  # With a body, curl's default is POST.
+    return f"curl -X {shlex.quote(request.method)} "
 
 
 def format_server(server: Pieces, request: Request) -> str:
@@ -71,7 +74,8 @@ def list_options(request: Request) -> Iterator[str]:
         yield f'--cert "${certificate.name}" --key "${key.name}"'
     if request.login:
         scheme, user, password = request.login
-        yield f'{"--digest " if scheme == "digest" else ""}-u "${user.name}:${password.name}"'
+        option = "--digest -u" if scheme == "digest" else "-u"
+        yield f'{option} "${user.name}:${password.name}"'
     for name, value in request.headers:
         yield format_accept(value, request.response) if name == "Accept" else format_header(name, value)
     if request.cookies:
@@ -109,8 +113,10 @@ def list_body_options(body: RequestBody) -> Iterator[str]:
         yield from (_format_field(name, value) for name, value in body.fields)
     elif body.parts:
         yield from map(_format_part, body.parts)
+    elif body.file:
+        yield f"--data-binary @{body.file}"
     else:
-        yield f"--data-binary @{body.file}" if body.file else f"--data-raw {_quote(body.text)}"
+        yield f"--data-raw {_quote(body.text)}"
 
 
 def _format_field(name: str, value: Pieces) -> str:
@@ -139,7 +145,8 @@ def _format_part(part: FormPart) -> str:
     text = part.value
     if content_type and _SPECIAL_TO_CURL.search(text):
         text = '"' + text.replace("\\", "\\\\").replace('"', '\\"') + '"'
-    return f"{'-F' if content_type else '--form-string'} {_quote(f'{part.name}={text}{content_type}')}"
+    option = "-F " if content_type else "--form-string "
+    return option + _quote(f"{part.name}={text}{content_type}")
 
 
 def _join_pairs(pairs: Iterable[Pair], separator: str) -> str:
@@ -150,6 +157,7 @@ def _expand(pieces: Pieces, following: str | Variable = "", *, is_guarded: bool 
     """Join pieces for double quotes. Their literals have no special character but `$`.
 
     With `is_guarded`, the shell refuses an unset or empty variable. curl itself refuses a URL without its server.
+    `following` is the piece that comes after the result, which decides whether a last variable needs braces.
     """
     words = []
     for piece, after in zip_longest(pieces, pieces[1:], fillvalue=following):
@@ -178,8 +186,9 @@ def _quote(text: str) -> str:
     # Not every sh has $'...'. An interactive Bash may expand `!` here, and the substitution drops final line breaks.
     escaped = _LOST_ON_PAGE.sub(_escape_bytes, text.translate(_PRINTF_ESCAPES))
     lines = escaped.rstrip("\n")
-    end = escaped.removeprefix(lines)
-    return f"\"$(printf -- '{lines}')\"" + (f"'{end}'" if end else "")
+    final_breaks = escaped.removeprefix(lines)
+    substitution = f"\"$(printf -- '{lines}')\""
+    return f"{substitution}'{final_breaks}'" if final_breaks else substitution
 
 
 def _escape_bytes(character: re.Match[str]) -> str:

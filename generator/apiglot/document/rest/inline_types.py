@@ -36,26 +36,25 @@ class SharedPage(Record, frozen=True, kw_only=True):
 
 def find_shared_pages(api: Api, stems: Stems) -> dict[str, SharedPage]:
     """Return the page of each small inline type, by its full name."""
-    candidates = {
-        page.definitions[0].name: page
-        for page in find_rest_pages(api)
-        if page.definitions[0].name.startswith(_INLINE) and _measure(page) <= _SMALL and not page.links
-    }
+    candidates = {page.definitions[0].name: page for page in find_rest_pages(api) if _can_share_page(page)}
     taken = {stems.of(page) for page in api.common} if candidates else set()
     parameters = {parameter.key: parameter for parameter in api.parameters}
     sizes: Counter[str] = Counter()
-    pages: dict[str, SharedPage] = {}
-    found = {}
-    for operation in (each for each in api.discovery if each.is_rest):
+    by_stem: dict[str, SharedPage] = {}
+    by_type = {}
+    for operation in api.discovery:
+        if not operation.is_rest:
+            continue
         stem = shared_page_stem(operation_stem(operation))
-        inputs = (name for key in operation.parameters for name in iter_references(parameters[key].type))
-        for name in (*operation.used_types(), *inputs):
+        parameter_types = (name for key in operation.parameters for name in iter_references(parameters[key].type))
+        for name in (*operation.used_types(), *parameter_types):
             # The first tag that uses a type gets it. The type keeps its own page if the shared one is full, or if
             # another type has that path.
-            if (page := candidates.pop(name, None)) and stem not in taken and sizes[stem] < _MAX_PAGE:
+            page = candidates.pop(name, None)
+            if page and stem not in taken and sizes[stem] < _MAX_PAGE:
                 sizes[stem] += _measure(page)
-                found[name] = pages.setdefault(stem, SharedPage(stem=stem, tag=operation.tag))
-    return found
+                by_type[name] = by_stem.setdefault(stem, SharedPage(stem=stem, tag=operation.tag))
+    return by_type
 
 
 def shared_page_stem(operations_stem: str) -> str:
@@ -67,10 +66,18 @@ def nest_sections(sections: tuple[Section, ...]) -> tuple[Section, ...]:
     """Return the sections of one type for a shared page. The first keeps the anchor that its page's title had."""
     first, *nested = sections
     # The automatic id of a title: `post/bookings.body` gives `postbookingsbody`.
-    slug = re.sub(r"[-\s]+", "-", re.sub(r"[^a-z0-9_\s-]", "", first.title.lower()).strip())
-    former = (*first.former_anchors, slug) if slug not in {"", first.anchor} else first.former_anchors
-    return replace(first, former_anchors=former), *(replace(each, under=each.under or first.anchor) for each in nested)
+    words = re.sub(r"[^a-z0-9_\s-]", "", first.title.lower()).strip()
+    slug = re.sub(r"[-\s]+", "-", words)
+    if slug and slug != first.anchor:
+        first = replace(first, former_anchors=(*first.former_anchors, slug))
+    nested = [replace(section, under=section.under or first.anchor) for section in nested]
+    return (first, *nested)
+
+
+def _can_share_page(page: CommonDefinition) -> bool:
+    is_inline = page.definitions[0].name.startswith(_INLINE)
+    return is_inline and _measure(page) <= _SMALL and not page.links
 
 
 def _measure(page: CommonDefinition) -> int:
-    return sum(1 + len(each.fields) for each in page.definitions)
+    return sum(1 + len(definition.fields) for definition in page.definitions)

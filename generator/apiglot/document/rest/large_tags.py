@@ -34,13 +34,16 @@ from apiglot.document.structure.sitemap import folder_uri, locate_subpage
 from apiglot.document.structure.splitting import FRAME_SIZE, make_slugs
 
 _PUNCTUATION = re.compile(r"(?:-|~[2-7][0-9a-f])+")
-"""Hyphens, and the escapes that an anchor has for signs such as `:`."""
+"""Hyphens, and the escapes that an anchor has for characters such as `:`."""
 _MAX_SLUG = 120
 """File systems limit the length of a name."""
 _SIDEBAR_SIZE = 80_000
 """The list of a tag's operations beside each of them, at its longest."""
 _RECORDS_ALLOWANCE = 80_000
-"""The bytes of request records that do not count. 0.6.0 had none, and a new split breaks links into an export."""
+"""The bytes of JSON for Python and JavaScript samples that do not count towards a page's size.
+
+Pages of 0.6.0 had no such data. Splitting a tag because of it would break published links into an export.
+"""
 
 
 def name_operation_pages(anchors: Iterable[str]) -> dict[str, str]:
@@ -74,12 +77,12 @@ class TagSplitter:
         return tuple(map(self._relink_page, divided) if self._subpages else divided)
 
     def _split_page(self, page: DiscoveryPage) -> list[Page]:
-        if not page.operations or not all(each.is_rest for each in page.operations):
+        if not page.operations or not all(section.is_rest for section in page.operations):
             return [page]
         size = FRAME_SIZE + self._sizes.measure_introduction(page)
         size += sum(map(self._sizes.measure_operation, page.operations))
         size -= min(sum(map(measure_records, page.operations)), _RECORDS_ALLOWANCE)
-        slugs = name_operation_pages(each.anchor for each in page.operations)
+        slugs = name_operation_pages(section.anchor for section in page.operations)
         src_uris = {anchor: locate_subpage(page.src_uri, slug) for anchor, slug in slugs.items()}
         if size <= self._max_page_size:
             # A tag near the limit may have been split in an earlier build, so keep those URLs working.
@@ -88,7 +91,7 @@ class TagSplitter:
             return [page]
 
         self._subpages |= {(page.src_uri, anchor): src_uri for anchor, src_uri in src_uris.items()}
-        links = tuple(link_operation(each, src_uris[each.anchor]) for each in page.operations)
+        links = tuple(link_operation(section, src_uris[section.anchor]) for section in page.operations)
         pages: list[Page] = [replace(page, template="operation_index.md.j2", operations=(), subpages=links)]
         for operation in page.operations:
             pages += self._build_subpages(operation, src_uris[operation.anchor], page)
@@ -116,15 +119,18 @@ class TagSplitter:
     def _relink_page(self, page: Page) -> Page:
         """Update the links that the model cannot place: the users of a type, callbacks and further tags."""
         if isinstance(page, DiscoveryPage):
-            linked = tuple(replace(each, link=self._relink(each.link)) for each in page.linked)
-            operations = (replace(each, facts=tuple(map(self._relink_fact, each.facts))) for each in page.operations)
+            linked = tuple(replace(row, link=self._relink(row.link)) for row in page.linked)
+            operations = map(self._relink_operation, page.operations)
             return replace(page, linked=linked, operations=tuple(operations))
         if sections := getattr(page, "sections", ()):
             return replace(page, sections=tuple(map(self._relink_section, sections)))
         return page
 
+    def _relink_operation(self, operation: OperationSection) -> OperationSection:
+        return replace(operation, facts=tuple(map(self._relink_fact, operation.facts)))
+
     def _relink_section(self, section: Section) -> Section:
-        uses = (replace(each, links=tuple(map(self._relink, each.links))) for each in section.uses)
+        uses = (replace(group, links=tuple(map(self._relink, group.links))) for group in section.uses)
         return replace(section, uses=tuple(uses))
 
     def _relink_fact(self, fact: Phrase) -> Phrase:

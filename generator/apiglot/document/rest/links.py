@@ -32,7 +32,7 @@ from apiglot.text.inline import page_target, plain_text
 Targets = Mapping[str, str]
 """The link target of each place, by a key such as `operation/listRoutes`."""
 
-_HEADING = re.compile(r"(#{1,6}) +(?!of )(\S.{0,119}?)(?: +#+)?")
+_HEADING = re.compile(r"(?P<hashes>#{1,6}) +(?!of )(?P<title>\S.{0,119}?)(?: +#+)?")
 """`## Rate limits`, but not `# of replicas`, where the sign means "number"."""
 _FRAGMENTS = (
     # Redoc, Scalar and JSON pointers
@@ -51,20 +51,22 @@ _FRAGMENTS = (
     ("operation", r"([^/]+)"),
     ("schema", r"([^/]+)"),
 )
-_TOP_LEVEL, _MAX_LEVEL = 2, 6
+_TOP_LEVEL = 2
+_MAX_LEVEL = 6
 
 
 def mark_headings(blocks: tuple[Block, ...]) -> tuple[Block, ...]:
     """Give each Markdown heading in a page's introduction an anchor, and a level below the page's title."""
-    found = [_HEADING.fullmatch(each.text) if isinstance(each, Paragraph) else None for each in blocks]
-    levels = sorted({len(heading[1]) for heading in found if heading})
+    headings = [_HEADING.fullmatch(block.text) if isinstance(block, Paragraph) else None for block in blocks]
+    # The levels are renumbered without gaps: `#` and `###` become 2 and 3.
+    levels = sorted({len(heading["hashes"]) for heading in headings if heading})
     anchors: set[str] = set()
     marked = list(blocks)
-    for index, (block, heading) in enumerate(zip(blocks, found, strict=True)):
+    for index, (block, heading) in enumerate(zip(blocks, headings, strict=True)):
         if heading and isinstance(block, Paragraph):
-            words = re.findall(r"\w+", plain_text(heading[2]).lower())
+            words = re.findall(r"\w+", plain_text(heading["title"]).lower())
             anchor = claim_anchor(anchors, anchor_id("-".join(("section", *words))))
-            level = min(_TOP_LEVEL + levels.index(len(heading[1])), _MAX_LEVEL)
+            level = min(_TOP_LEVEL + levels.index(len(heading["hashes"])), _MAX_LEVEL)
             marked[index] = replace(block, level=level, anchor=anchor)
     return tuple(marked)
 
@@ -74,15 +76,15 @@ def find_link_targets(api: Api, pages: Iterable[Page]) -> dict[str, str]:
     tags = {operation.request: operation.tag for operation in api.discovery if operation.is_rest}
     if not tags:
         return {}
-    found: defaultdict[str, set[str]] = defaultdict(set)
+    candidates: defaultdict[str, set[str]] = defaultdict(set)
     for page in pages:
         for key, anchor in _list_places(page, tags):
-            found[key].add(page_target(page.src_uri, anchor))
+            candidates[key].add(page_target(page.src_uri, anchor))
     # `_list_places` knows only the first tag of each operation. Its further tags have pages too.
     for operation in api.discovery:
         for stem, tag in tuple(iter_tag_stems(operation))[1:]:
-            found[_make_key("tag", tag)] = {page_target(f"{ROOT}/{stem}.md", "")}
-    return {key: min(targets) for key, targets in found.items() if len(targets) == 1}
+            candidates[_make_key("tag", tag)] = {page_target(f"{ROOT}/{stem}.md", "")}
+    return {key: min(targets) for key, targets in candidates.items() if len(targets) == 1}
 
 
 def resolve_link(url: str, targets: Targets) -> str:
@@ -91,8 +93,10 @@ def resolve_link(url: str, targets: Targets) -> str:
         return ""
     fragment = unquote(url[1:])
     for kind, pattern in _FRAGMENTS:
-        if (match := re.fullmatch(pattern, fragment)) and (target := targets.get(_make_key(kind, *match.groups()))):
-            return target
+        if match := re.fullmatch(pattern, fragment):
+            key = _make_key(kind, *match.groups())
+            if target := targets.get(key):
+                return target
     return ""
 
 
@@ -111,20 +115,36 @@ def _list_places(page: Page, tags: Mapping[str, str]) -> Iterator[tuple[str, str
         yield _make_key("schema", page.sections[0].definition), page.sections[0].anchor
     if not isinstance(page, DiscoveryPage):
         return
-    # The author's first heading of a name wins over later ones, and over a generated one such as Authentication.
-    headings = [
-        (plain_text(each.text), each.anchor) for each in page.blocks if isinstance(each, Paragraph) and each.anchor
-    ]
-    headings += [(topic.anchor, topic.anchor) for topic in page.topics]
-    yield from {_make_key("section", title): anchor for title, anchor in reversed(headings)}.items()
-    for each in (*page.operations, *(linked.operation for linked in page.subpages)):
-        if (tag := tags.get(f"{each.method} {each.path}")) is not None and not isinstance(page, OperationPage):
-            yield _make_key("tag", tag), ""
-    for topic in page.topics:
-        if topic.anchor == "Tags":
-            yield from ((_make_key("tag", each.name), each.anchor) for each in topic.entries)
+    yield from _index_headings(page).items()
+    yield from _list_tag_places(page, tags)
     for operation in page.operations:
         request = f"{operation.method} {operation.path}"
         if request in tags:
             yield _make_key("operation", operation.id), operation.anchor
             yield _make_key("request", operation.path, operation.method), operation.anchor
+
+
+def _index_headings(page: DiscoveryPage) -> dict[str, str]:
+    """Return the anchor of each heading by its key. The author's first heading of a name wins."""
+    anchors: dict[str, str] = {}
+    for block in page.blocks:
+        if isinstance(block, Paragraph) and block.anchor:
+            anchors.setdefault(_make_key("section", plain_text(block.text)), block.anchor)
+    # A generated heading, such as Authentication, is known by its anchor.
+    for topic in page.topics:
+        anchors.setdefault(_make_key("section", topic.anchor), topic.anchor)
+    return anchors
+
+
+def _list_tag_places(page: DiscoveryPage, tags: Mapping[str, str]) -> Iterator[tuple[str, str]]:
+    """Yield the key and the anchor of each tag that a page is about, or that an overview describes."""
+    if not isinstance(page, OperationPage):
+        moved = [linked.operation for linked in page.subpages]
+        for operation in (*page.operations, *moved):
+            request = f"{operation.method} {operation.path}"
+            if request in tags:
+                yield _make_key("tag", tags[request]), ""
+    for topic in page.topics:
+        if topic.anchor == "Tags":
+            for entry in topic.entries:
+                yield _make_key("tag", entry.name), entry.anchor

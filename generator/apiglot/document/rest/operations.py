@@ -50,12 +50,15 @@ class RestSections:
         builder = None
         if operation.is_rest and not operation.webhook:
             builder = RequestBuilder(operation, parameters, self._sources.get(operation.source), self._samples)
-        if groups := tuple(self._payloads.build(operation, section.anchor, builder.build if builder else None)):
+        build_request = builder.build if builder else None
+        groups = tuple(self._payloads.build(operation, section.anchor, build_request))
+        if groups:
             section = replace(section, groups=section.groups + groups)
         section = self._titles.add_title(section, operation)
         if not operation.is_rest:
-            query = [each.name for each in parameters if each.required and each.location == "query"]
+            query = [parameter.name for parameter in parameters if parameter.required and parameter.location == "query"]
             return replace(section, commands=commands_with_query(operation, query)) if query else section
+
         security = tuple(self._describe_security(operation))
         section = replace(
             section,
@@ -63,15 +66,18 @@ class RestSections:
             facts=(*self._list_facts(operation), *security),
             security=security,
             code_samples=list_code_samples(operation),
+            # These three were filled in for a Kubernetes API server.
             notes=(),
             commands=(),
             setup=None,
         )
-        if builder is None:
-            return section
+        return self._add_command(section, builder, operation.source) if builder else section
+
+    def _add_command(self, section: OperationSection, builder: RequestBuilder, source: str) -> OperationSection:
+        """Return a section with the curl command of its default sample, and the choices that can change it."""
         request = builder.build()
         command = next((sample.command for sample in section.samples if sample.is_default), "")
-        connection = build_connection(builder, request, section, operation.source)
+        connection = build_connection(builder, request, section, source)
         variables = tuple(dict.fromkeys(iter_variables((request, connection.bodies))))
         return replace(
             section,
@@ -90,7 +96,8 @@ class RestSections:
         """Label the wrong examples in a group of response headers. Any other group is unchanged."""
         if not (group.of_response and group.role == "parameters"):
             return group
-        headers = {header.name: header for header in operation.responses[group.statuses[0] - 1].headers}
+        first_response = operation.responses[group.statuses[0] - 1]  # `statuses` counts from 1.
+        headers = {header.name: header for header in first_response.headers}
         entries = (
             replace(entry, details=self.examples.label(entry.details, headers[entry.name], is_text=True))
             for entry in group.entries
@@ -105,17 +112,19 @@ class RestSections:
         if operation.id != f"{operation.method.lower()}{operation.path}":
             yield phrases.OPERATION_ID.filled(id=operation.id)
         if operation.servers:
-            yield (phrases.CALLBACK_URL if cause else phrases.BASE_URL).filled(urls=operation.servers)
+            label = phrases.CALLBACK_URL if cause else phrases.BASE_URL
+            yield label.filled(urls=operation.servers)
         if operation.unread_parameters:
             yield phrases.UNREAD_PARAMETERS.filled(names=operation.unread_parameters)
         yield from self._callbacks.list_callbacks(operation)
-        if operation.produces and not any(each.type or each.content for each in operation.responses):
+        if operation.produces and not any(response.type or response.content for response in operation.responses):
             yield phrases.RESPONSE_TYPES.filled(types=operation.produces)
 
     def _describe_schemes(self, connection: Connection) -> Iterator[SchemeNote]:
         source = self._sources.get(connection.source)
         descriptions = {scheme.name: scheme.description for scheme in source.security_schemes} if source else {}
-        for name in dict.fromkeys(name for choice in connection.credentials for name in choice.schemes):
+        used_names = [name for choice in connection.credentials for name in choice.schemes]
+        for name in dict.fromkeys(used_names):
             if blocks := parse_description(descriptions[name]).blocks:
                 yield SchemeNote(
                     source=connection.source, link=self._link_scheme(connection.source, name), blocks=blocks
@@ -136,7 +145,12 @@ class RestSections:
         for index, credentials in enumerate(alternatives):
             for position, credential in enumerate(credentials):
                 name = credential.scheme
-                phrase = phrases.AND_SCHEME if position else phrases.OR_SCHEME if index else phrases.AUTHENTICATED_BY
+                if position > 0:
+                    phrase = phrases.AND_SCHEME
+                elif index > 0:
+                    phrase = phrases.OR_SCHEME
+                else:
+                    phrase = phrases.AUTHENTICATED_BY
                 link = self._link_scheme(operation.source, name) if name in defined else None
                 yield replace(phrase.filled(scheme=name), link=link)
                 if credential.scopes:

@@ -25,20 +25,21 @@ def locate_overviews(api: Api) -> dict[str, str]:
     taken = {stem for operation in api.discovery for stem, _ in iter_tag_stems(operation)}
     pages = {}
     for source in api.sources:
-        if (
-            source.description
-            or source.servers
-            or source.security_schemes
-            or any(tag.description for tag in source.tags)
-            or any(_list_properties(source))
-        ):
-            stem = "operations/" + safe_segment("-".join(("about", *re.findall(r"\w+", source.title.lower()))))
+        if _needs_overview(source):
+            words = re.findall(r"\w+", source.title.lower())
+            stem = "operations/" + safe_segment("-".join(("about", *words)))
             # A tag, or another source with the same title, can have this path.
             while stem in taken:
                 stem += "~"
             taken.add(stem)
             pages[source.name] = f"{ROOT}/{stem}.md"
     return pages
+
+
+def _needs_overview(source: Source) -> bool:
+    if source.description or source.servers or source.security_schemes:
+        return True
+    return any(tag.description for tag in source.tags) or any(_list_properties(source))
 
 
 def scheme_anchor(name: str) -> str:
@@ -49,16 +50,21 @@ def scheme_anchor(name: str) -> str:
 def describe_tags(api: Api, operations: Iterable[Operation]) -> tuple[Block, ...]:
     """Return the description of the tag that some operations share."""
     used = {(operation.source, operation.tag) for operation in operations}
-    texts = dict.fromkeys(
-        tag.description for source in api.sources for tag in source.tags if (source.name, tag.name) in used
-    )
-    return mark_headings(tuple(block for text in texts for block in parse_description(text).blocks))
+    descriptions: list[str] = []
+    for source in api.sources:
+        descriptions += [tag.description for tag in source.tags if (source.name, tag.name) in used]
+    blocks: list[Block] = []
+    for description in dict.fromkeys(descriptions):
+        blocks += parse_description(description).blocks
+    return mark_headings(tuple(blocks))
 
 
 def build_overviews(api: Api) -> Iterator[DiscoveryPage]:
     """Yield the overview pages."""
     pages = locate_overviews(api)
-    for source in (each for each in api.sources if each.name in pages):
+    for source in api.sources:
+        if source.name not in pages:
+            continue
         topics = (
             _describe_servers(source),
             Topic(
@@ -69,20 +75,23 @@ def build_overviews(api: Api) -> Iterator[DiscoveryPage]:
             Topic(anchor="Scopes", title=phrases.SCOPES, entries=tuple(_list_scopes(source))),
             Topic(anchor="Tags", title=phrases.OTHER_TAGS, entries=tuple(_list_other_tags(api, source))),
         )
-        version = Property(id="version", label=phrases.API_VERSION, values=(Value(text=source.version, style="code"),))
+        properties = list(_list_properties(source))
+        if source.version:
+            version = Value(text=source.version, style="code")
+            properties.insert(0, Property(id="version", label=phrases.API_VERSION, values=(version,)))
         yield DiscoveryPage(
             src_uri=pages[source.name],
             template="overview.md.j2",
             title=" ".join(source.title.split()) or source.name,
             blocks=mark_headings(parse_description(source.description).blocks),
-            properties=(*([version] if source.version else ()), *_list_properties(source)),
+            properties=tuple(properties),
             topics=tuple(topic for topic in topics if topic.entries),
             source=source.name,
         )
 
 
 def _list_other_tags(api: Api, source: Source) -> Iterator[Entry]:
-    """Yield the described tags that no operation has first. One that an operation has later links to its page."""
+    """Yield the described tags that are no operation's first tag. Those with a page link to it."""
     operations = [operation for operation in api.discovery if operation.source == source.name]
     first_tags = {operation.tag for operation in operations}
     stems = {tag: stem for operation in operations for stem, tag in iter_tag_stems(operation)}
@@ -115,32 +124,36 @@ def _find_link(text: str) -> Link | None:
 
 
 def _describe_servers(source: Source) -> Topic:
-    entries, variables = [], []
+    entries = []
+    variable_anchors = []
     for number, server in enumerate(source.servers, 1):
         entries.append(_entry(f"server-{number}", server.url, "", server.description))
-        for each in server.variables:
-            facts = [phrases.DEFAULT.filled(value=each.default)] if each.default else []
-            facts += [phrases.VALID_VALUES.filled(values=each.enum)] if each.enum else []
-            anchor = f"server-{number}-{anchor_id(each.name)}"
-            entries.append(_entry(anchor, f"{{{each.name}}}", "string", each.description, facts))
-            variables.append(anchor)
-    return Topic(anchor="Servers", title=phrases.SERVERS, entries=tuple(entries), variables=tuple(variables))
+        for variable in server.variables:
+            constraints = []
+            if variable.default:
+                constraints.append(phrases.DEFAULT.filled(value=variable.default))
+            if variable.enum:
+                constraints.append(phrases.VALID_VALUES.filled(values=variable.enum))
+            anchor = f"server-{number}-{anchor_id(variable.name)}"
+            entries.append(_entry(anchor, f"{{{variable.name}}}", "string", variable.description, constraints))
+            variable_anchors.append(anchor)
+    return Topic(anchor="Servers", title=phrases.SERVERS, entries=tuple(entries), variables=tuple(variable_anchors))
 
 
 def _describe_scheme(scheme: SecurityScheme) -> Entry:
-    facts = [
+    labelled_values = [
         (_KEY_LOCATIONS.get(scheme.location), scheme.parameter),
         (phrases.TOKEN_FORMAT, scheme.bearer_format),
         (phrases.DISCOVERY_URL, scheme.discovery_url),
     ]
     for flow in scheme.flows:
-        facts += [
+        labelled_values += [
             (phrases.OAUTH_FLOW, flow.name),
             (phrases.AUTHORIZATION_URL, flow.authorization_url),
             (phrases.TOKEN_URL, flow.token_url),
             (phrases.REFRESH_URL, flow.refresh_url),
         ]
-    filled = (phrase.filled(value=value) for phrase, value in facts if phrase and value)
+    filled = (phrase.filled(value=value) for phrase, value in labelled_values if phrase and value)
     return _entry(
         scheme_anchor(scheme.name), scheme.name, f"{scheme.type} {scheme.scheme}".strip(), scheme.description, filled
     )
@@ -152,16 +165,16 @@ def _list_scopes(source: Source) -> Iterator[Entry]:
         for scope in dict.fromkeys(scope for flow in scheme.flows for scope in flow.scopes):
             flows = tuple(flow.name for flow in scheme.flows if scope in flow.scopes)
             # Name the flows only if some flow lacks the scope.
-            facts = [phrases.OAUTH_FLOW.filled(value=flows)] if len(flows) < len(scheme.flows) else []
+            constraints = [phrases.OAUTH_FLOW.filled(value=flows)] if len(flows) < len(scheme.flows) else []
             yield _entry(
                 claim_anchor(anchors, f"scope-{anchor_id(scope.name)}"),
                 scope.name,
                 scheme.name,
                 scope.description,
-                facts,
+                constraints,
             )
 
 
-def _entry(anchor: str, name: str, type_: str, description: str, facts: Iterable[Phrase] = ()) -> Entry:
-    details = Details(blocks=parse_description(description).blocks, constraints=tuple(facts))
+def _entry(anchor: str, name: str, type_: str, description: str, constraints: Iterable[Phrase] = ()) -> Entry:
+    details = Details(blocks=parse_description(description).blocks, constraints=tuple(constraints))
     return Entry(anchor=anchor, name=name, type=TypeText(parts=(Link(text=type_),) if type_ else ()), details=details)

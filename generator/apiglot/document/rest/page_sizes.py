@@ -1,7 +1,7 @@
 """Estimate the bytes of HTML that the parts of a REST operation take.
 
-The estimate comes from the English outline and allows for a language with two-byte letters, so every locale divides
-its pages in the same way.
+The estimate comes from the untranslated outline and allows for a language with two-byte letters, so every locale
+divides its pages in the same way.
 
 Each node costs a fixed number of bytes for its markup, plus the length of its texts times a rough weight. The result
 decides which tags large_tags.py splits, so a changed number can change published URLs.
@@ -31,8 +31,18 @@ from apiglot.document.rest.curl import list_body_options
 from apiglot.text.blocks import Block, CodeBlock, Divider, EnumTable, Fold, ListBlock, Paragraph, Quote, unwrap
 
 # The bytes of markup around one node of each kind.
-_OPERATION, _GROUP, _ENTRY, _SAMPLE, _RESPONSE = 1_500, 300, 150, 500, 250
-_TEXT, _PHRASE, _VALUE, _LINK, _CODE_BLOCK, _TOKEN = 60, 60, 20, 60, 150, 27
+_OPERATION = 1_500
+_GROUP = 300
+_ENTRY = 150
+_SAMPLE = 500
+_RESPONSE = 250
+_TEXT = 60
+_PHRASE = 60
+_VALUE = 20
+_LINK = 60
+_CODE_BLOCK = 150
+_TOKEN = 27
+
 _HIGHLIGHTED = re.compile(r'"(?:[^"\\\n]|\\.)*"|[\w.-]+|[^\s\w"]+')
 """Roughly the tokens that get an element each when code is highlighted: `"a string"`, `1.5`, `},`."""
 _ESCAPED = {'"': 5, "'": 4, "&": 4, "<": 3, ">": 3}
@@ -78,9 +88,13 @@ class SizeEstimator:
             size += _ENTRY + 2 * (len(entry.anchor) + len(entry.name))
             size += _measure_details(self._partials.get(entry.partial, entry.details))
             for link in (*entry.type.parts, *entry.responses):
-                size += len(link.text) + (_LINK + len(link.src_uri) + len(link.anchor) if link.anchor else 0)
+                size += len(link.text)
+                if link.anchor:
+                    size += _LINK + len(link.src_uri) + len(link.anchor)
             if isinstance(entry, Sample):
-                size += _SAMPLE + (_measure_code(entry.command) if entry.command else 0) + measure_body(entry.sent)
+                size += _SAMPLE + measure_body(entry.sent)
+                if entry.command:
+                    size += _measure_code(entry.command)
         return size
 
 
@@ -96,16 +110,23 @@ def _measure_menus(connection: Connection) -> int:
     """Return the part of a connection's size that the menus of a curl command need."""
     if len(connection.servers) == len(connection.credentials) == 1:
         return 0
-    texts = [each.url + 3 * each.title for each in connection.servers]
-    texts += ("".join((*each.schemes, each.target, *each.options)) for each in connection.credentials)
-    return _GROUP + sum(_TEXT + 2 * len(text) for text in texts)
+    return _measure_choices(connection, copies=1)
 
 
 def _measure_connection(connection: Connection) -> int:
     """Return the size of the choices as percent-encoded JSON. Each body counts as part of its sample."""
-    texts = [2 * each.url + 3 * each.title for each in connection.servers]
-    texts += (2 * "".join((*each.schemes, each.target, *each.options)) for each in connection.credentials)
-    return _GROUP + sum(_TEXT + 2 * len(text) for text in (*texts, *connection.accepted))
+    accepted = sum(_TEXT + 2 * len(media_type) for media_type in connection.accepted)
+    # Each server and credential is there as part of a curl command, and again as data for other languages.
+    return _measure_choices(connection, copies=2) + accepted
+
+
+def _measure_choices(connection: Connection, copies: int) -> int:
+    """Return the size of the servers and credentials, if the page has each `copies` times."""
+    lengths = [copies * len(server.url) + 3 * len(server.title) for server in connection.servers]
+    for credential in connection.credentials:
+        text = "".join((*credential.schemes, credential.target, *credential.options))
+        lengths.append(copies * len(text))
+    return _GROUP + sum(_TEXT + 2 * length for length in lengths)
 
 
 def measure_body(body: RequestBody | None) -> int:
@@ -113,8 +134,9 @@ def measure_body(body: RequestBody | None) -> int:
     if body is None:
         return 0
     data = json.dumps(to_builtins(body))
+    punctuation_count = len(data) - len(data.translate(_NO_PUNCTUATION))
     # A percent-encoded character takes two more bytes.
-    size = len(data) + 2 * (len(data) - len(data.translate(_NO_PUNCTUATION)) + data.count("  "))
+    size = len(data) + 2 * (punctuation_count + data.count("  "))
     is_repeated = not body.text or body.text not in "".join(list_body_options(body))
     return _TEXT + size * (2 if is_repeated else 1)
 
@@ -167,4 +189,4 @@ def _measure_code(text: str, *, is_highlighted: bool = True) -> int:
 
 
 def _measure_escaped(text: str) -> int:
-    return len(text.encode(errors="replace")) + sum(gain * text.count(sign) for sign, gain in _ESCAPED.items())
+    return len(text.encode(errors="replace")) + sum(gain * text.count(char) for char, gain in _ESCAPED.items())

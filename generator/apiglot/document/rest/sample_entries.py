@@ -74,10 +74,12 @@ class SampleEntries:
         entries: list[Sample] = []
         for sample in choices.samples:
             if sample.example and sample.origin == "none" and find_syntax(sample.media_type) == "other":
-                continue  # Its data cannot be written in that format, and is shown as it is below.
+                continue  # Its data cannot be written in that format, and becomes a leftover.
             entry = self._show_sample(sample, is_default=sample is choices.default)
-            if entry.details.blocks or entry.command:
-                entries.append(replace(entry, anchor=self._take_example_anchor(sample) if entry.details.blocks else ""))
+            if entry.details.blocks:
+                entries.append(replace(entry, anchor=self._take_example_anchor(sample)))
+            elif entry.command:
+                entries.append(entry)
             elif self._is_only_way_to_fields(sample, choices) or (has_every_format and _is_only_entry(sample, choices)):
                 entries.append(replace(entry, details=Details(constraints=(phrases.NO_SAMPLE,))))
         entries += (self._show_leftover(example, number) for number, example in self._unshown.items())
@@ -85,33 +87,37 @@ class SampleEntries:
         if entries and not any(entry.is_default for entry in entries):
             # The command asks for the media type of the default sample, even if that is shown as a leftover.
             wanted = choices.default.media_type if choices.default else ""
-            first = next((index for index, each in enumerate(entries) if each.type.parts[0].text == wanted), 0)
+            media_types = [entry.type.parts[0].text for entry in entries]
+            first = media_types.index(wanted) if wanted in media_types else 0
             entries[first] = replace(entries[first], is_default=True)
         return tuple(replace(entry, anchor=entry.anchor or self._claim_anchor()) for entry in entries)
 
     def _show_sample(self, sample: BodySample, *, is_default: bool) -> Sample:
-        body = self._find_body(sample.media_type)
-        alternatives = self._bodies[body - 1].alternatives
-        alternative = next((each for each in alternatives if each.type_name == sample.alternative), None)
+        body_number = self._find_body(sample.media_type)
+        alternatives = self._bodies[body_number - 1].alternatives
+        alternative = next((option for option in alternatives if option.type_name == sample.alternative), None)
         # A generated sample has the same name as the list of its alternative's fields.
         named = alternative if alternative and not sample.example else sample
 
         blocks: list[Block] = []
         if sample.example:
             blocks += parse_description(sample.example.description).blocks
-            blocks += [CodeBlock(text=sample.example.url)] if sample.example.url else []
+            if sample.example.url:
+                blocks.append(CodeBlock(text=sample.example.url))
         text = normalize_text(sample.text).strip("\n")
         code = CodeBlock(text=text, language=sample.language) if text.strip() else None
+        if code:
+            blocks.append(code)
 
         request = self._build_request(sample) if self._build_request else None
         sent = request.body if request else None
         return Sample(
-            anchor="",
+            anchor="",  # `build` assigns it.
             name=named.name or "example",
             title=named.title,
             type=TypeText(parts=(Link(text=sample.media_type),)),
-            details=Details(blocks=(*blocks, code) if code else tuple(blocks), constraints=list_labels(sample)),
-            body=body,
+            details=Details(blocks=tuple(blocks), constraints=list_labels(sample)),
+            body=body_number,
             option=alternative.number if alternative else 0,
             code=code,
             command=format_command(request) if request else "",
@@ -124,8 +130,9 @@ class SampleEntries:
 
     def _show_leftover(self, example: Example, number: int) -> Sample:
         entry = show_example(example, self._anchor, number)
-        is_data = example.value is not UNSET and example.value.text[0] in "[{"
-        syntax = find_syntax(example.media_type) if is_data and example.media_type else "json"
+        # An object or a list is displayed as JSON, which can mislead under another media type.
+        is_structured = example.value is not UNSET and example.value.text[0] in "[{"
+        syntax = find_syntax(example.media_type) if is_structured and example.media_type else "json"
         if syntax == "xml":
             # XML cannot express the value, and as JSON it would pass for the body.
             blocks = tuple(example_blocks(replace(example, value=UNSET)))
@@ -137,19 +144,24 @@ class SampleEntries:
 
     def _find_body(self, media_type: str) -> int:
         """Return the number of the schema that a media type has, counted from 1. The default is the first."""
-        return next((number for number, body in enumerate(self._bodies, 1) if media_type in body.media_types), 1)
+        for number, body in enumerate(self._bodies, 1):
+            if media_type in body.media_types:
+                return number
+        return 1
 
     def _is_only_way_to_fields(self, sample: BodySample, choices: Choices) -> bool:
         """Return whether the menu of media types needs a sample without text, to lead to the schema of that type."""
         body = self._find_body(sample.media_type)
-        siblings = [each for each in choices.samples if self._find_body(each.media_type) == body]
-        return len(self._bodies) > 1 and sample is siblings[0] and not any(each.text for each in siblings)
+        siblings = [other for other in choices.samples if self._find_body(other.media_type) == body]
+        return len(self._bodies) > 1 and sample is siblings[0] and not any(other.text for other in siblings)
 
     def _take_example_anchor(self, sample: BodySample) -> str:
         """Return the anchor of the author's example that a sample shows, or "" if it has none or is a repetition."""
         shown = sample.example
+        if shown is None:
+            return ""
         for number, example in self._unshown.items():
-            is_same = shown and (example.name, example.value, example.url) == (shown.name, shown.value, shown.url)
+            is_same = (example.name, example.value, example.url) == (shown.name, shown.value, shown.url)
             if is_same and example.media_type in {"", sample.media_type}:
                 del self._unshown[number]
                 return f"{self._anchor}-example-{number}"
@@ -161,5 +173,5 @@ class SampleEntries:
 
 def _is_only_entry(sample: BodySample, choices: Choices) -> bool:
     """Return whether a sample without text has to stand for its media type."""
-    siblings = [each for each in choices.samples if each.media_type == sample.media_type]
-    return sample is siblings[0] and not any(each.text or each.example for each in siblings)
+    siblings = [other for other in choices.samples if other.media_type == sample.media_type]
+    return sample is siblings[0] and not any(other.text or other.example for other in siblings)

@@ -5,7 +5,6 @@ from __future__ import annotations
 import re
 from collections import Counter
 from collections.abc import Collection, Iterator, Sequence
-from itertools import chain
 from typing import NamedTuple
 
 from msgspec.structs import replace
@@ -52,19 +51,23 @@ class OperationTitles:
     def __init__(self, pages: Collection[Sequence[Operation]]) -> None:
         """Take the operations that each page describes or links to."""
         self._candidates: dict[str, list[_Title]] = {}
+        """The possible titles of each operation, by its method and path. The first is the current one."""
         rest_pages = [[operation for operation in page if operation.is_rest] for page in pages]
         for page in rest_pages:
             for operation in page:
                 written = _read_summary(operation)
                 self._candidates[operation.request] = [written] if written else list(_derive_titles(operation))
         # The next candidate can repeat too, also on the page of the operation's other tag.
-        while repeated := set(chain.from_iterable(map(self._find_repeated, rest_pages))):
+        while repeated := {request for page in rest_pages for request in self._find_repeated(page)}:
             for request in repeated:
                 del self._candidates[request][0]
 
     def _find_repeated(self, page: Sequence[Operation]) -> list[str]:
         """Return the requests on a page that share their title, and have another candidate."""
-        texts = {each.request: str(self._candidates[each.request][0].phrase).casefold() for each in page}
+        texts = {}
+        for operation in page:
+            title = self._candidates[operation.request][0]
+            texts[operation.request] = str(title.phrase).casefold()
         counts = Counter(texts.values())
         return [request for request, text in texts.items() if counts[text] > 1 and len(self._candidates[request]) > 1]
 
@@ -117,7 +120,8 @@ def find_opening_sentence(blocks: tuple[Block, ...]) -> Paragraph | None:
     paragraphs = [block for block in blocks if isinstance(block, Paragraph) and _is_prose(block)]
     # A heading, such as "Usage", counts only if there is nothing else.
     paragraphs.sort(key=_is_heading)
-    return split_first_sentence(tuple(paragraphs))[0]
+    sentence, _ = split_first_sentence(tuple(paragraphs))
+    return sentence
 
 
 def format_title(sentence: Paragraph) -> str:
@@ -135,7 +139,8 @@ def is_only_title(blocks: tuple[Block, ...]) -> bool:
     """Return whether a description says nothing that its title does not, so that a page need not repeat it."""
     match blocks:
         case [Paragraph(text=text)] if _fits_heading(text):
-            return not split_first_sentence(blocks)[1]
+            _, rest = split_first_sentence(blocks)
+            return not rest
     return False
 
 

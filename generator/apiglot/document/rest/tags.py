@@ -11,7 +11,7 @@ from msgspec.structs import replace
 
 from apiglot.document.nodes import Link, LinkedOperation, OperationSection
 from apiglot.document.structure.sitemap import ROOT, group_operations_by_page
-from apiglot.model.api import Api, Operation
+from apiglot.model.api import Api, Operation, Tag
 from apiglot.model.paths import iter_tag_stems
 
 
@@ -57,6 +57,24 @@ def link_operation(section: OperationSection, src_uri: str) -> LinkedOperation:
     return LinkedOperation(link=place, operation=heading)
 
 
+def _order_tags(api: Api) -> list[tuple[str, Tag]]:
+    """Return the tags that list operations, each after the name of its source.
+
+    Hand-written operations have a source without a name. If they join an imported tag, they come last, so that they
+    follow its operations and do not move its page.
+    """
+    tags: list[tuple[str, Tag]] = []
+    for source in api.sources:
+        tags += [(source.name, tag) for tag in source.tags if tag.operations]
+    imported_names = {tag.name for source_name, tag in tags if source_name}
+
+    def joins_imported_tag(pair: tuple[str, Tag]) -> bool:
+        source_name, tag = pair
+        return not source_name and tag.name in imported_names
+
+    return sorted(tags, key=joins_imported_tag)
+
+
 class Tags:
     """The titles, groups and order of tags. A model before format 3 does not record them, so names decide the order."""
 
@@ -67,27 +85,26 @@ class Tags:
             for group in source.tag_groups:
                 for name in group.tags:
                     self._groups.setdefault((source.name, name), group.name)
-        listed = [(source.name, tag) for source in api.sources for tag in source.tags if tag.operations]
-        # Hand-written operations that join an imported tag follow its own, and do not move its page.
-        # The source of hand-written operations has an empty name.
-        imported = {tag.name for source, tag in listed if source}
-        listed.sort(key=lambda each: not each[0] and each[1].name in imported)
-        keys = dict.fromkeys((*self._groups, *((source, tag.name) for source, tag in listed)))
-        self._tag_ranks = {key: rank for rank, key in enumerate(keys)}
-        places = ((tag.name, request) for _, tag in listed for request in tag.operations)
-        self._operation_ranks = {place: rank for rank, place in enumerate(places)}
+
+        ordered_tags = _order_tags(api)
+        self._tag_ranks = {key: rank for rank, key in enumerate(self._groups)}
+        for source_name, tag in ordered_tags:
+            self._tag_ranks.setdefault((source_name, tag.name), len(self._tag_ranks))
+        requests = [(tag.name, request) for _, tag in ordered_tags for request in tag.operations]
+        self._operation_ranks = {key: rank for rank, key in enumerate(requests)}
 
     def find_title(self, operation: Operation) -> str:
-        """Return the English title of an operation's page."""
+        """Return the untranslated title of an operation's page."""
         return self._titles.get((operation.source, operation.tag)) or operation.tag
 
     def find_group(self, operation: Operation) -> str:
-        """Return the English heading above an operation's page, or ""."""
+        """Return the untranslated heading above an operation's page, or ""."""
         return self._groups.get((operation.source, operation.tag), "")
 
     def rank_page(self, operations: Iterable[Operation]) -> int:
         """Return a sort key for the page with these operations. Grouped tags come first, in the order of the groups."""
-        return min(self._tag_ranks.get((each.source, each.tag), len(self._tag_ranks)) for each in operations)
+        last = len(self._tag_ranks)
+        return min(self._tag_ranks.get((operation.source, operation.tag), last) for operation in operations)
 
     def rank_operation(self, operation: Operation) -> int:
         """Return a sort key for an operation on its page."""

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import re
 from collections.abc import Iterator, Sequence
-from itertools import chain, count
+from itertools import count
 
 from msgspec.structs import astuple
 
@@ -38,9 +38,8 @@ class VariableNames:
     def name(self, location: str, name: str) -> Variable:
         """Return the variable for an input: `$ID`, or `$QUERY_ID` if another input has that one."""
         if (location, name) not in self._names:
-            word, qualified = _to_identifier(name), _to_identifier(f"{location} {name}")
-            candidates = chain((word, qualified), (f"{qualified}_{number}" for number in count(2)))
-            self._names[location, name] = free = next(each for each in candidates if each not in self._taken)
+            free = next(candidate for candidate in _iter_candidates(location, name) if candidate not in self._taken)
+            self._names[location, name] = free
             self._taken.add(free)
         return Variable(self._names[location, name])
 
@@ -56,7 +55,21 @@ def iter_variables(part: object) -> Iterator[str]:
             yield from iter_variables(item)
 
 
+def _iter_candidates(location: str, name: str) -> Iterator[str]:
+    """Yield `ID`, `QUERY_ID`, `QUERY_ID_2` and so on."""
+    yield _to_identifier(name)
+    qualified = _to_identifier(f"{location} {name}")
+    yield qualified
+    for number in count(2):
+        yield f"{qualified}_{number}"
+
+
 def _to_identifier(name: str) -> str:
     """Return `PET_ID` for `petId`. A reserved or invalid name gets a prefix: `API_USER`, `API_2FA`."""
-    word = "_".join(re.findall(r"[A-Z0-9]+", re.sub(r"(?<=[a-z0-9])(?=[A-Z])", "_", name).upper()))
-    return f"API_{word or 'VALUE'}" if word in _ALREADY_SET or not word[:1].isalpha() else word
+    snake_case = re.sub(r"(?<=[a-z0-9])(?=[A-Z])", "_", name)
+    identifier = "_".join(re.findall(r"[A-Z0-9]+", snake_case.upper()))
+    if not identifier:
+        return "API_VALUE"
+    if identifier in _ALREADY_SET or identifier[0].isdigit():
+        return f"API_{identifier}"
+    return identifier

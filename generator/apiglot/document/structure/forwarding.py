@@ -61,20 +61,24 @@ def build_forwarding_pages(
         if target == adoption.INDEX:
             return _place(INDEX, "")
         path = parse_field_path(target or "")
-        kind = resolver.find_kind(path.kind) if path else None
-        root = resolver.resolve(FieldPath(kind=kind)) if kind else None
-        return sections.locate(root.owner.name, path.fields[:depth]) if path and root else None
+        if not path:
+            return None
+        kind = resolver.find_kind(path.kind)
+        if not kind:
+            return None
+        root = resolver.resolve(FieldPath(kind=kind))
+        return sections.locate(root.owner.name, path.fields[:depth]) if root else None
 
     def build(src_uri: str, anchors: Mapping[str, str | None]) -> ForwardingPage:
-        found = {anchor: locate(target) for anchor, target in anchors.items()}
+        places = {anchor: locate(target) for anchor, target in anchors.items()}
         # Without its fields, a path leads to the page of its kind.
         kinds = filter(None, (locate(target, depth=0) for target in anchors.values()))
         return ForwardingPage(
             src_uri=src_uri,
-            links=tuple(replace(new.link, text=old) for old, new in found.items() if new),
-            missing=tuple(old for old, new in found.items() if not new),
+            links=tuple(replace(place.link, text=old_anchor) for old_anchor, place in places.items() if place),
+            missing=tuple(old_anchor for old_anchor, place in places.items() if not place),
             subject=_find_subject({kind.link.src_uri for kind in kinds} - {INDEX}, outline),
-            approximate=tuple(old for old, new in found.items() if new and not new.is_exact),
+            approximate=tuple(old_anchor for old_anchor, place in places.items() if place and not place.is_exact),
         )
 
     return tuple(build(src_uri, anchors) for src_uri, anchors in adopted.pages.items())
@@ -89,8 +93,10 @@ def _find_subject(kinds: set[str], outline: Outline) -> str:
     if len(kinds) == 1:
         return min(kinds)
     folders = {posixpath.dirname(src_uri) for src_uri in kinds}
-    groups = (page.src_uri for page in outline.pages if isinstance(page, GroupPage))
-    return next((src_uri for src_uri in groups if {posixpath.dirname(src_uri)} == folders), INDEX)
+    for page in outline.pages:
+        if isinstance(page, GroupPage) and folders == {posixpath.dirname(page.src_uri)}:
+            return page.src_uri
+    return INDEX
 
 
 class _SectionFinder:
@@ -101,12 +107,13 @@ class _SectionFinder:
         self._urls = urls
         self._sections: dict[str, dict[str, Section]] = {}
         """The sections of each type, by the page that they are on."""
-        self._tops: set[tuple[str, str]] = set()
+        self._kind_sections: set[tuple[str, str]] = set()
+        """The page and anchor of the first section of each kind."""
         for page in outline.pages:
             for section in getattr(page, "sections", ()):
                 self._sections.setdefault(section.definition, {})[page.src_uri] = section
             if isinstance(page, ResourcePage):
-                self._tops.add((page.src_uri, page.sections[0].anchor))
+                self._kind_sections.add((page.src_uri, page.sections[0].anchor))
 
     def locate(self, definition: str, fields: tuple[str, ...]) -> _Place | None:
         """Return the place of a path below a type, or else of the closest parent that a page shows."""
@@ -116,11 +123,12 @@ class _SectionFinder:
         is_exact = True
         for depth, name in enumerate(fields, 1):
             # A section that says "Has the same fields as X" lists none itself, so continue in X.
-            if (subset := self._subsets.get(section.definition)) and name not in subset.without:
+            subset = self._subsets.get(section.definition)
+            if subset and name not in subset.without:
                 base_uri, base = self._find_section(subset.of, near=src_uri)
                 if base:
                     src_uri, section = base_uri, base
-            entry = next((each for each in section.fields if each.name == name), None)
+            entry = next((field for field in section.fields if field.name == name), None)
             if entry is None:
                 is_exact = False
                 break
@@ -132,7 +140,8 @@ class _SectionFinder:
                 return _place(src_uri, entry.anchor, is_exact=depth == len(fields))
             src_uri, section = inner_uri, inner
         # A kind has no anchor, so that its page opens at the top.
-        return _place(src_uri, "" if (src_uri, section.anchor) in self._tops else section.anchor, is_exact=is_exact)
+        anchor = "" if (src_uri, section.anchor) in self._kind_sections else section.anchor
+        return _place(src_uri, anchor, is_exact=is_exact)
 
     def _find_url(self, linked: str, fields: tuple[str, ...]) -> str:
         """Return the URL of the type at a path inside a linked Kubernetes type, or "" if there is none."""

@@ -29,11 +29,8 @@ from apiglot.text.inference import infer_status
 def add_header(page: Page) -> Page:
     """Return the page with its notices and non-empty properties."""
     notices = tuple(_list_notices(page)) if isinstance(page, ResourcePage) else ()
-    return replace(
-        page,
-        notices=notices,
-        properties=tuple(each for each in (*page.properties, *_list_properties(page)) if each.values),
-    )
+    properties = (*page.properties, *_list_properties(page))
+    return replace(page, notices=notices, properties=tuple(row for row in properties if row.values))
 
 
 def _list_notices(page: ResourcePage) -> Iterator[Notice]:
@@ -52,8 +49,11 @@ def _explain_deprecation(page: ResourcePage) -> tuple[Block, ...]:
     """Return the warning, or else the paragraph of the description that deprecates the kind and names its successor."""
     if page.deprecation_warning or not page.deprecated:
         return page.deprecation_warning
-    paragraphs = (each for each in page.blocks if isinstance(each, Paragraph) and each != first_sentence(page.blocks))
-    return tuple(each for each in paragraphs if infer_status(each.text).deprecated)[:1]
+    summary = first_sentence(page.blocks)
+    for block in page.blocks:
+        if isinstance(block, Paragraph) and block != summary and infer_status(block.text).deprecated:
+            return (block,)
+    return ()
 
 
 def _list_properties(page: Page) -> Iterator[Property]:

@@ -29,28 +29,43 @@ _SMALL_API = 12
 
 def name_release(api: Api, configured: str) -> str:
     """Return the API's title with its release, such as `Kubernetes 1.36`, or "" if nothing states the release."""
-    # The version of one source says nothing about the others. A hand-written REST API has neither name nor version.
-    stating = [source for source in api.sources if source.name or source.version]
-    versions = {source.version if states_version(source) else "" for source in stating}
-    stated = versions.pop() if len(versions) == 1 else ""
+    stated = _find_stated_version(api)
     recorded = _find_recorded_release(api)
-    # An import can replace Kubernetes with a later release without recording its changes.
     is_kubernetes = any(find_releases(api).values())
-    release = configured or (stated if is_kubernetes else "") or recorded
+    if configured:
+        release = configured
+    elif is_kubernetes and stated:
+        # An import can replace Kubernetes with a later release without recording its changes.
+        release = stated
+    else:
+        release = recorded
+
     # A name such as `Kubernetes 1.36` includes its title already.
     if " " in release:
         return release
-    return f"{api.title} {release or stated}".strip() if release or stated else ""
+    version = release or stated
+    return f"{api.title} {version}".strip() if version else ""
+
+
+def _find_stated_version(api: Api) -> str:
+    """Return the version that all sources state, or "" if they differ or one of them states none."""
+    versions = set()
+    for source in api.sources:
+        # A hand-written REST API has neither name nor version.
+        if source.name or source.version:
+            versions.add(source.version if states_version(source) else "")
+    return versions.pop() if len(versions) == 1 else ""
 
 
 def _find_recorded_release(api: Api) -> str:
     """Return the newest recorded release, unless the model is Kubernetes alone and has the fields of another one."""
     name = api.releases[0].name if api.releases else ""
-    release = read_release_setting(api, name) if name and find_releases(api) else None
-    is_outdated = (
-        release is not None and release in load_tables().releases and not fits_release(api.definitions(), release)
-    )
-    return "" if is_outdated else name
+    if not name or not find_releases(api):
+        return name
+    release = read_release_setting(api, name)
+    if release is None or release not in load_tables().releases:
+        return name
+    return name if fits_release(api.definitions(), release) else ""
 
 
 def kind_names(group: str, kind: str) -> tuple[str, str]:

@@ -24,7 +24,7 @@ from apiglot.model.types import Ref, Type, iter_references
 from apiglot.model.views.hidden_values import ValueFilter
 from apiglot.model.views.hiding import apply_hide_rules, include_inherited
 
-_Facts = TypeVar("_Facts", bound=Facts)
+_Keywords = TypeVar("_Keywords", bound=Facts)
 _Words = tuple[Link | TypeWord, ...]
 _NO_LINK = Link(text="")
 _GENERATED_COMMENTS = {phrase.msgid: phrase for phrase in (*phrases.SCALAR_TYPES.values(), phrases.INTEGER_OR_STRING)}
@@ -36,7 +36,7 @@ def discourage_hidden_fields(whole: Api, is_hidden: Callable[[str], bool]) -> di
     They are also removed from the examples of the objects that have them.
     """
     hidden = set(apply_hide_rules(whole, include_inherited(whole, is_hidden)).hidden)
-    original = {each.name: each for each in whole.definitions()}
+    original = {definition.name: definition for definition in whole.definitions()}
     if not hidden:
         return original
     values = ValueFilter(original, hidden, obeys_marks=False)
@@ -52,16 +52,16 @@ def discourage_hidden_fields(whole: Api, is_hidden: Callable[[str], bool]) -> di
     return definitions
 
 
-def _filter_example(facts: _Facts, type_: Type, values: ValueFilter) -> _Facts:
+def _filter_example(keywords: _Keywords, type_: Type, values: ValueFilter) -> _Keywords:
     """Remove hidden fields from the example of a schema.
 
     Validation needs the real default and enum. A default with a hidden field therefore stays, and its filtered copy
     serves as the example, which is tried first.
     """
-    filtered = values.filter_facts(type_, facts)
-    has_hidden_default = filtered.default != facts.default
+    filtered = values.filter_facts(type_, keywords)
+    has_hidden_default = filtered.default != keywords.default
     example = filtered.default if has_hidden_default and filtered.example is UNSET else filtered.example
-    return replace(filtered, example=example, default=facts.default, enum=facts.enum)
+    return replace(filtered, example=example, default=keywords.default, enum=keywords.enum)
 
 
 def build_example(
@@ -78,6 +78,7 @@ def build_example(
     comments: dict[str, _Words] = {}
 
     def name_type(type_: Type) -> str:
+        """Return the comment for a type, and record its words in `comments` if they need translating."""
         words = tuple(_iter_type_words(type_, definitions, sitemap))
         comment = "".join(part.text for part in join_words(words))
         if any(isinstance(word, TypeWord) for word in words):
@@ -85,7 +86,8 @@ def build_example(
         return comment
 
     skeleton = build_skeleton(resource, definitions, name_type)
-    manifest = choose_example(replace(resource, definitions=(whole[resource.definitions[0].name],)), whole)
+    complete_kind = whole[resource.definitions[0].name]
+    manifest = choose_example(replace(resource, definitions=(complete_kind,)), whole)
     if manifest is None and not skeleton:
         return None
     return Example(
@@ -111,12 +113,15 @@ def _iter_notes(manifest: Manifest | None) -> Iterator[Phrase]:
 
 
 def _iter_type_words(type_: Type, definitions: Mapping[str, Definition], sitemap: SiteMap) -> Iterator[Link | TypeWord]:
-    inner = definitions.get(next(iter_references(type_), ""))
-    type_text = sitemap.type_text(type_)
+    item_name = next(iter_references(type_), "")
+    item_path = definitions[item_name].heading if item_name in definitions else ""
+    type_text = sitemap.speller.type_text(type_)
     for word in type_text.words or type_text.parts:
         # An inline type is named after its path, which the indentation already shows.
-        is_inline = inner is not None and isinstance(word, Link) and word.text == inner.heading != ""
-        yield TypeWord(phrase=phrases.OBJECT, link=_NO_LINK) if is_inline else word
+        if item_path and isinstance(word, Link) and word.text == item_path:
+            yield TypeWord(phrase=phrases.OBJECT, link=_NO_LINK)
+        else:
+            yield word
 
 
 def _iter_own_comments(manifest: Manifest) -> Iterator[tuple[str, _Words]]:

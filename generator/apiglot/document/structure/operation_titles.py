@@ -6,6 +6,7 @@
 from __future__ import annotations
 
 from collections.abc import Iterable, Iterator, Mapping
+from typing import NamedTuple
 
 from apiglot.document import phrases
 from apiglot.document.anchors import anchor_id
@@ -24,7 +25,7 @@ _PLAIN = {
     "watch": phrases.WATCH,
     "watchlist": phrases.WATCH_LIST,
 }
-_EVERYWHERE = {"list": phrases.LIST_ALL, "watchlist": phrases.WATCH_LIST_ALL}
+_ALL_NAMESPACES = {"list": phrases.LIST_ALL, "watchlist": phrases.WATCH_LIST_ALL}
 _STATUS = {"patch": phrases.PATCH_STATUS, "get": phrases.READ_STATUS, "put": phrases.REPLACE_STATUS}
 _SUBRESOURCE = {
     "post": phrases.CREATE_SUB,
@@ -44,26 +45,50 @@ _CONNECT = {
 }
 
 
-def _title_and_rank(operation: Operation, resource: Resource) -> tuple[Phrase, tuple[object, ...]]:
-    """Return an operation's title, such as `Read Log`, and a sort key that follows the tables above.
+# The categories of a kind's operations, in page order. Within each, the tables above give the order.
+_OBJECT_RANK, _STATUS_RANK, _SUBRESOURCE_RANK, _CONNECT_RANK, _UNKNOWN_RANK = range(5)
 
-    The key starts with the category: 0 for the object itself, 1 for its status, 2 for other subresources, 3 for
-    connections, and 4 for unknown actions.
-    """
-    action, method, segments = operation.action, operation.method, subresource_path(operation, resource)
+
+class TitledOperation(NamedTuple):
+    """An operation with its heading."""
+
+    operation: Operation
+    title: Phrase
+    anchor: str
+
+
+class _RankedTitle(NamedTuple):
+    operation: Operation
+    title: Phrase
+    rank: tuple[object, ...]
+
+
+def _choose_title(operation: Operation, resource: Resource) -> _RankedTitle:
+    """Return an operation's title, such as `Read Log`, and its sort key."""
+    action = operation.action
+    segments = subresource_path(operation, resource)
     # `Proxy Path` for ("proxy", "{path}").
-    part = " ".join(segment.strip("{}").capitalize() for segment in segments)
-    if action == "connect" and method in _CONNECT:
-        return _CONNECT[method].filled(subresource=part), (3, segments, [*_CONNECT].index(method))
-    if segments == ("status",) and action in _STATUS:
-        return _STATUS[action], (1, [*_STATUS].index(action), operation.path)
-    if segments and action in _SUBRESOURCE:
-        return _SUBRESOURCE[action].filled(subresource=part), (2, segments, [*_SUBRESOURCE].index(action))
-    if action not in _PLAIN:
-        return path_title(operation), (4, operation.path, method)
-    everywhere = action in _EVERYWHERE and resource.scope == "Namespaced" and "{namespace}" not in operation.path
-    titles = _EVERYWHERE if everywhere else _PLAIN
-    return titles[action], (0, [*_PLAIN].index(action), everywhere, operation.path)
+    subresource = " ".join(segment.strip("{}").capitalize() for segment in segments)
+
+    rank: tuple[object, ...]
+    if action == "connect" and operation.method in _CONNECT:
+        title = _CONNECT[operation.method].filled(subresource=subresource)
+        rank = (_CONNECT_RANK, segments, list(_CONNECT).index(operation.method))
+    elif segments == ("status",) and action in _STATUS:
+        title = _STATUS[action]
+        rank = (_STATUS_RANK, list(_STATUS).index(action), operation.path)
+    elif segments and action in _SUBRESOURCE:
+        title = _SUBRESOURCE[action].filled(subresource=subresource)
+        rank = (_SUBRESOURCE_RANK, segments, list(_SUBRESOURCE).index(action))
+    elif action in _PLAIN:
+        omits_namespace = resource.scope == "Namespaced" and "{namespace}" not in operation.path
+        spans_namespaces = omits_namespace and action in _ALL_NAMESPACES
+        title = _ALL_NAMESPACES[action] if spans_namespaces else _PLAIN[action]
+        rank = (_OBJECT_RANK, list(_PLAIN).index(action), spans_namespaces, operation.path)
+    else:
+        title = path_title(operation)
+        rank = (_UNKNOWN_RANK, operation.path, operation.method)
+    return _RankedTitle(operation, title, rank)
 
 
 def path_title(operation: Operation) -> Phrase:
@@ -76,29 +101,29 @@ def _title_anchor(phrase: Phrase) -> str:
     return anchor_id("-".join(str(phrase).lower().split()))
 
 
-def title_operations(resource: Resource) -> Iterator[tuple[Operation, Phrase, str]]:
+def title_operations(resource: Resource) -> Iterator[TitledOperation]:
     """Yield a kind's operations in page order, each with its title and anchor."""
-    ordered = [(operation, *_title_and_rank(operation, resource)) for operation in resource.operations]
+    titles = [_choose_title(operation, resource) for operation in resource.operations]
     seen: set[str] = set()
-    for operation, phrase, _ in sorted(ordered, key=lambda title_operations: title_operations[2]):
+    for operation, phrase, _ in sorted(titles, key=lambda title: title.rank):
         # If two paths serve one kind, the path distinguishes the second.
         unique = path_title(operation) if _title_anchor(phrase) in seen else phrase
         anchor = _title_anchor(unique)
         seen.add(anchor)
-        yield operation, unique, anchor
+        yield TitledOperation(operation, unique, anchor)
 
 
-def title_operations_by_path(operations: Iterable[Operation]) -> Iterator[tuple[Operation, Phrase, str]]:
+def title_operations_by_path(operations: Iterable[Operation]) -> Iterator[TitledOperation]:
     """Yield operations sorted by path and method, each with its title and an anchor like `get-apis-apps-v1`."""
     seen: set[str] = set()
     for operation in sorted(operations, key=lambda operation: (operation.path, operation.method)):
         segments = (segment.strip("{}") for segment in operation.path.split("/"))
         anchor = anchor_id("-".join((operation.method.lower(), *filter(None, segments))))
-        # `/api` and `/api/` are two paths.
+        # `/api` and `/api/` are two paths. `~2f` is an escaped slash.
         while anchor in seen:
             anchor += "~2f"
         seen.add(anchor)
-        yield operation, path_title(operation), anchor
+        yield TitledOperation(operation, path_title(operation), anchor)
 
 
 def parameter_anchor(anchor: str, parameter: Parameter) -> str:

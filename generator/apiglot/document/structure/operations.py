@@ -9,7 +9,6 @@ parameters.py builds each parameter, and repeats.py shortens those that a page h
 from __future__ import annotations
 
 from collections.abc import Iterable, Iterator
-from itertools import chain
 
 from msgspec.structs import replace
 
@@ -18,6 +17,7 @@ from apiglot.document.contexts import attach_parameter_contexts
 from apiglot.document.fields.badges import OPERATION_LABELS, label_badges
 from apiglot.document.fields.sections import TypeSections
 from apiglot.document.nodes import (
+    BodyFields,
     Entry,
     OperationSection,
     ParameterGroup,
@@ -55,25 +55,28 @@ from apiglot.model.views.withholding import is_withheld_body
 from apiglot.schema.conversion import Side
 from apiglot.text.description import parse_description
 
-_GROUPS = {
+_LOCATION_LABELS = {
     "path": phrases.PATH_PARAMETERS,
     "query": phrases.QUERY_PARAMETERS,
     "header": phrases.HEADER_PARAMETERS,
     "cookie": phrases.COOKIE_PARAMETERS,
 }
-_BODIES = {
+_BODY_PURPOSES = {
     "post": phrases.BODY_CREATE,
     "put": phrases.BODY_REPLACE,
     "patch": phrases.BODY_PATCH,
     "delete": phrases.BODY_DELETE,
     "deletecollection": phrases.BODY_DELETE,
 }
+"""The sentence for a body without a description, by the Kubernetes action of its operation."""
 _EXTRA_PERMISSIONS = {
     "kubectl": phrases.RBAC_FOR_KUBECTL,
     "signer": phrases.RBAC_FOR_SIGNER,
     "escalation": phrases.RBAC_FOR_ESCALATION,
 }
+"""The note about a permission that is needed besides the RBAC rule, by its reason."""
 _SETUP = Setup(title=phrases.SETUP_TITLE, text=phrases.SETUP_TEXT, script=CONNECTION_SETUP)
+"""The script that sets the variables of curl commands, such as `$CACERT`."""
 
 
 class OperationSections:
@@ -88,28 +91,28 @@ class OperationSections:
         self.parameters = ParameterEntries(api, sitemap, badges, self._rest)
         self._sitemap = sitemap
         self._tags = Tags(api)
-        self._names = kubectl_names(sitemap.families)
+        self._kubectl_names = kubectl_names(sitemap.families)
 
-    def build(self, resource: Resource) -> tuple[OperationSection, ...]:
+    def build_for_kind(self, resource: Resource) -> tuple[OperationSection, ...]:
         """Return a kind's operations in page order."""
-        kubectl_name = self._names[resource.gvk]
+        kubectl_name = self._kubectl_names[resource.gvk]
         sections = []
         for operation, title, anchor in title_operations(resource):
             commands = resource_commands(operation, resource, kubectl_name)
             sections.append(self._build_section(operation, title, anchor, commands, rbac_rule(operation, resource)))
         return shorten_repeats(sections, self.parameters.partial_details)
 
-    def discovery(self, operations: Iterable[Operation]) -> tuple[OperationSection, ...]:
+    def build_without_kind(self, operations: Iterable[Operation]) -> tuple[OperationSection, ...]:
         """Return operations that belong to no kind, in the author's order, or else sorted by path and method.
 
         Webhooks follow the operations that a reader calls.
         """
-        titled = sorted(title_operations_by_path(operations), key=lambda each: self._tags.rank_operation(each[0]))
-        titled.sort(key=lambda each: each[0].webhook)
+        titled = list(title_operations_by_path(operations))
+        titled.sort(key=lambda item: (item.operation.webhook, self._tags.rank_operation(item.operation)))
         sections = []
         for operation, title, anchor in titled:
             sections.append(self._build_section(operation, title, anchor, raw_commands(operation)))
-        # A REST operation is read on its own, so it repeats what others say.
+        # A REST operation is read on its own, so it keeps the full description of every parameter.
         if all(section.is_rest for section in sections):
             return tuple(sections)
         return shorten_repeats(sections, self.parameters.partial_details)
@@ -120,16 +123,12 @@ class OperationSections:
         description = parse_description(trim_operation_description(operation))
         badges = label_badges(self._badges.for_operation(operation), OPERATION_LABELS)
         build_groups = self._build_rest_groups if operation.is_rest else self._build_kubernetes_groups
-        needs_connection = any("$CACERT" in command for command in commands)
         section = OperationSection(
             id=operation.id,
             is_rest=operation.is_rest,
             is_webhook=operation.webhook and operation.is_rest,
             anchor=anchor,
             title=title,
-            rbac_verbs=rule.verbs if rule else (),
-            rbac=_describe_rbac(rule) if rule else None,
-            rbac_groups=rule.api_groups_yaml if rule else "",
             method=operation.method,
             path=operation.path,
             blocks=description.blocks,
@@ -138,18 +137,25 @@ class OperationSections:
             groups=tuple(build_groups(operation, anchor)),
             responses=tuple(self._build_response(row, operation, anchor) for row in operation.responses),
             commands=commands,
-            notes=tuple(_list_notes(operation, rule)) if operation.responses else (),
-            setup=_SETUP if operation.responses and needs_connection else None,
         )
+        if rule:
+            section = replace(
+                section, rbac=_describe_rbac(rule), rbac_verbs=rule.verbs, rbac_groups=rule.api_groups_yaml
+            )
+        # A Kubernetes operation without responses is only a row in the table of operations, and shows no commands.
+        if operation.responses:
+            needs_setup = any("$CACERT" in command for command in commands)
+            section = replace(section, notes=tuple(_list_notes(operation, rule)), setup=_SETUP if needs_setup else None)
         return self._rest.complete(section, operation)
 
     def _build_kubernetes_groups(self, operation: Operation, anchor: str) -> Iterator[ParameterGroup]:
         for location, parameters in self._group_by_location(operation):
             entries = [
-                self.parameters.build_for_kubernetes(each, parameter_anchor(anchor, each)) for each in parameters
+                self.parameters.build_for_kubernetes(parameter, parameter_anchor(anchor, parameter))
+                for parameter in parameters
             ]
             yield ParameterGroup(
-                label=_GROUPS[location], entries=tuple(entries), has_common=self._has_common(parameters)
+                label=_LOCATION_LABELS[location], entries=tuple(entries), has_common=self._has_common(parameters)
             )
         if operation.body:
             body = self._build_body(operation.body, operation, f"{anchor}-body")
@@ -160,18 +166,19 @@ class OperationSections:
         side: Side = "response" if operation.webhook else "request"
         for location, parameters in self._group_by_location(operation):
             if location == "path":
-                # The model has Kubernetes' order, in which `name` leads.
+                # Follow the order of the placeholders in the path. The model puts `name` first, as Kubernetes does.
                 parameters.sort(key=lambda parameter: operation.path.find(f"{{{parameter.name}}}"))
-            entries, nested_fields = [], []
+            entries = []
+            nested_fields: list[BodyFields] = []
             for parameter in parameters:
-                own_anchor = parameter_anchor(anchor, parameter)
-                entries.append(self.parameters.build_for_rest(parameter, own_anchor))
-                nested_fields.append(self._rest.fields.find_in_parameter(parameter, side, own_anchor))
+                entry_anchor = parameter_anchor(anchor, parameter)
+                entries.append(self.parameters.build_for_rest(parameter, entry_anchor))
+                nested_fields += self._rest.fields.find_in_parameter(parameter, side, entry_anchor)
             yield ParameterGroup(
-                label=_GROUPS[location],
+                label=_LOCATION_LABELS[location],
                 role="parameters",
                 entries=tuple(entries),
-                fields=tuple(chain.from_iterable(nested_fields)),
+                fields=tuple(nested_fields),
                 # The page of common parameters has only the operations that a reader calls.
                 has_common=self._has_common(parameters) and not operation.webhook,
             )
@@ -180,35 +187,39 @@ class OperationSections:
         """Yield each location that has parameters, with those parameters, in page order."""
         stored = (self.parameters.by_key[key] for key in operation.parameters)
         parameters = [attach_parameter_contexts(parameter, operation, self._contexts) for parameter in stored]
-        for location in _GROUPS:
+        for location in _LOCATION_LABELS:
             if group := [parameter for parameter in parameters if parameter.location == location]:
                 yield location, group
 
     def _has_common(self, parameters: Iterable[Parameter]) -> bool:
+        """Return whether the page of common query parameters describes one of the parameters."""
         return any(parameter.key in self.parameters.common_keys for parameter in parameters)
 
     def _build_body(self, body: Body, operation: Operation, anchor: str) -> Entry:
         """Return the body of a Kubernetes operation, which is shown like a parameter."""
         blocks = parse_description(body.description).blocks
-        types = tuple(each for each in operation.consumes if each != "*/*")
-        media = (phrases.CONTENT_TYPES.filled(types=types),) if types else ()
-        own = self._rest.describe_payload(body)
+        media_types = tuple(name for name in operation.consumes if name != "*/*")
+        schema = self._rest.describe_payload(body)
+        constraints = schema.constraints
+        if media_types:
+            constraints = (phrases.CONTENT_TYPES.filled(types=media_types), *constraints)
         return Entry(
             anchor=anchor,
             name="body",
-            type=self._sitemap.type_text(body.type),
+            type=self._sitemap.speller.type_text(body.type),
             required=phrases.REQUIRED_PARAMETER if body.required else None,
-            details=replace(own, blocks=blocks + own.blocks, constraints=media + own.constraints),
-            body_text=None if blocks else _BODIES.get(operation.action, phrases.BODY_OTHER),
+            details=replace(schema, blocks=blocks + schema.blocks, constraints=constraints),
+            body_text=None if blocks else _BODY_PURPOSES.get(operation.action, phrases.BODY_OTHER),
         )
 
     def _build_response(self, response: Response, operation: Operation, anchor: str) -> ResponseRow:
+        # A description that is only the HTTP reason phrase, such as "Created", is not translated.
         reason = response.description if response.is_reason else ""
         type_text: TypeText | None = None
         if is_withheld_body(response.type, response.facts):
-            type_text = NOT_DOCUMENTED
+            type_text = NOT_DOCUMENTED  # The schema is marked as internal.
         elif response.type and not _is_undescribed(response, operation):
-            type_text = self._sitemap.type_text(response.type, is_rest=operation.is_rest)
+            type_text = self._sitemap.speller.type_text(response.type, is_rest=operation.is_rest)
         return ResponseRow(
             anchor=response_anchor(anchor, response),
             code=response.code,
@@ -219,15 +230,16 @@ class OperationSections:
 
 
 def _is_undescribed(response: Response, operation: Operation) -> bool:
-    """Return whether the type of a REST response would tell a reader nothing."""
+    """Return whether the type of a REST response would mislead, as "any JSON" does for `image/png`."""
     if not (response.type and operation.is_rest):
         return False
     return is_undescribed(response.type, (media.name for media in operation.list_content(response)))
 
 
 def _list_notes(operation: Operation, rule: RbacRule | None) -> Iterator[Phrase]:
-    for extra in rule.extras if rule else ():
-        yield _EXTRA_PERMISSIONS[extra.reason].filled(verbs=extra.verbs, resource=extra.resource)
+    if rule:
+        for extra in rule.extras:
+            yield _EXTRA_PERMISSIONS[extra.reason].filled(verbs=extra.verbs, resource=extra.resource)
     if replaces_lists(operation):
         yield phrases.REPLACES_LISTS
     if replaces_object(operation):

@@ -237,7 +237,7 @@ class _OutlineBuilder:
             sections=sort_sections(sections, self._definitions),
             path_facts=tuple(self._types.path_facts(resource)),
             example=build_example(resource, self._definitions, self._sitemap, self._whole),
-            operations=self._operations.build(resource),
+            operations=self._operations.build_for_kind(resource),
         )
 
     def _add_subpages(self, page: ResourcePage | DefinitionPage, parts: tuple[Subpage, ...]) -> Iterator[Page]:
@@ -288,8 +288,8 @@ class _OutlineBuilder:
 
     def _common_badges(self, common: CommonDefinition) -> tuple[Badge, ...]:
         """Return the badges beside the title of a shared type: only the warnings, such as `deprecated`."""
-        facts = self._badges.for_definition(common.definitions[0])
-        return tuple(badge for badge in label_badges(facts) if badge.warning)
+        badges = self._badges.for_definition(common.definitions[0])
+        return tuple(badge for badge in label_badges(badges) if badge.warning)
 
     def _is_deprecated(self, resource: Resource) -> bool:
         return any(badge.id == "deprecated" for badge in self._resource_badges(resource))
@@ -351,7 +351,9 @@ class _OutlineBuilder:
         An operation with several tags is described on the page of its first tag. The other pages link to it.
         """
         described = group_operations_by_page(self._api)
-        sections = {src_uri: self._operations.discovery(operations) for src_uri, operations in described.items()}
+        sections = {
+            src_uri: self._operations.build_without_kind(operations) for src_uri, operations in described.items()
+        }
         links = link_operations(sections)
 
         for src_uri, operations in self._tagged.items():

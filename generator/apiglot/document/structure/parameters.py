@@ -53,9 +53,10 @@ class ParameterEntries:
         for operation in api.operations():
             keys = self._rest_keys if operation.is_rest else self._kubernetes_keys
             keys.update(operation.parameters)
-        self._partial_names = {
-            each.key: safe_name(anchor_id(each.key)) for each in api.parameters if _has_partial(each)
-        }
+        self._partial_names: dict[str, str] = {}
+        for parameter in api.parameters:
+            if _has_partial(parameter):
+                self._partial_names[parameter.key] = safe_name(anchor_id(parameter.key))
         self.partial_details = {
             name: self._build_details(self.by_key[key]) for key, name in self._partial_names.items()
         }
@@ -122,7 +123,7 @@ class ParameterEntries:
         return Entry(
             anchor=anchor,
             name=parameter.name,
-            type=self._sitemap.type_text(parameter.type, is_rest=is_rest),
+            type=self._sitemap.speller.type_text(parameter.type, is_rest=is_rest),
             required=phrases.REQUIRED_PARAMETER if parameter.required else None,
             details=details,
         )
@@ -144,7 +145,7 @@ def _find_repeated_partials(pages: Iterable[Page]) -> set[str]:
 
 
 def _has_relative_link(parameter: Parameter) -> bool:
-    return any(_RELATIVE_LINK.search(each.text) for each in iter_parameter_texts(parameter))
+    return any(_RELATIVE_LINK.search(prose.text) for prose in iter_parameter_texts(parameter))
 
 
 def _has_own_translation(used: Parameter, shared: Parameter) -> bool:
@@ -152,4 +153,4 @@ def _has_own_translation(used: Parameter, shared: Parameter) -> bool:
     if used is shared:
         return False
     texts = zip(iter_parameter_texts(used), iter_parameter_texts(shared), strict=True)
-    return any(read_contexts(own.text) != read_contexts(other.text) for own, other in texts)
+    return any(read_contexts(used_text.text) != read_contexts(shared_text.text) for used_text, shared_text in texts)

@@ -6,6 +6,7 @@ yields pairs of a URL and its target. If several have the same URL, the first wi
 
 from __future__ import annotations
 
+from collections import defaultdict
 from collections.abc import Iterable, Iterator
 
 from apiglot.document.nodes import Redirect
@@ -19,8 +20,8 @@ _META = "io.k8s.apimachinery.pkg.apis.meta."
 
 def build_redirects(api: Api, sitemap: SiteMap, src_uris: Iterable[str]) -> tuple[Redirect, ...]:
     """Return all redirects, sorted. None of them shadows a page in `src_uris`."""
-    found: dict[str, str] = {}
-    for former in (
+    targets: dict[str, str] = {}
+    for list_redirects in (
         _from_unversioned_urls,
         _from_short_group_names,
         _from_old_meta_urls,
@@ -29,17 +30,19 @@ def build_redirects(api: Api, sitemap: SiteMap, src_uris: Iterable[str]) -> tupl
         _from_removed_pages,
         _from_removed_subpages,
     ):
-        for uri, target in former(api, sitemap):
-            found.setdefault(uri, target)
+        for uri, target in list_redirects(api, sitemap):
+            targets.setdefault(uri, target)
     pages = set(map(folder_uri, src_uris))
-    return tuple(Redirect(uri=uri, target=target) for uri, target in sorted(found.items()) if uri not in pages)
+    return tuple(Redirect(uri=uri, target=target) for uri, target in sorted(targets.items()) if uri not in pages)
 
 
 def find_former_title_anchor(api: Api, page: Page) -> str:
     """Return the anchor that a type's title had while its group and version were unknown, or ""."""
     name = page.definitions[0].short_name
     was_published = any(former.stem == f"definitions/{to_kebab_case(name)}" for former in api.former)
-    return name.lower() if was_published and name.isalnum() and not name.islower() else ""
+    # The automatic id of a title is in lower case, while the anchor of a type keeps its capitals.
+    had_other_anchor = name.isalnum() and not name.islower()
+    return name.lower() if was_published and had_other_anchor else ""
 
 
 def _from_unversioned_urls(_: Api, sitemap: SiteMap) -> Iterator[tuple[str, str]]:
@@ -59,18 +62,24 @@ def _from_short_group_names(api: Api, sitemap: SiteMap) -> Iterator[tuple[str, s
     kind.
     """
     folders = {sitemap.folder(resource.group) for resource in api.resources}
-    old: dict[str, set[str]] = {}
+    targets_by_url: defaultdict[str, set[str]] = defaultdict(set)
     for family in sitemap.families:
-        short = family[0].group.partition(".")[0].lower()
-        folder = sitemap.folder(family[0].group)
-        if short == safe_segment(short) and short != folder and short not in folders | RESERVED:
-            for address in ("", "print/"):
-                old[f"{ROOT}/{short}/{address}"] = {INDEX}
-            old.setdefault(f"{ROOT}/{short}/{_kind_slug(family[0])}/", set()).add(sitemap.page(family[0]))
-            for resource in family:
-                address = folder_uri(sitemap.page(resource)).replace(f"/{folder}/", f"/{short}/", 1)
-                old.setdefault(address, set()).add(sitemap.page(resource))
-    yield from ((uri, min(targets)) for uri, targets in old.items() if len(targets) == 1)
+        preferred = family[0]
+        folder = sitemap.folder(preferred.group)
+        short = preferred.group.partition(".")[0].lower()
+        is_taken = short in folders or short in RESERVED
+        if is_taken or short != safe_segment(short):
+            continue
+        targets_by_url[f"{ROOT}/{short}/"] = {INDEX}
+        targets_by_url[f"{ROOT}/{short}/print/"] = {INDEX}
+        targets_by_url[f"{ROOT}/{short}/{_kind_slug(preferred)}/"].add(sitemap.page(preferred))
+        for resource in family:
+            url = folder_uri(sitemap.page(resource)).replace(f"/{folder}/", f"/{short}/", 1)
+            targets_by_url[url].add(sitemap.page(resource))
+
+    for url, targets in targets_by_url.items():
+        if len(targets) == 1:
+            yield url, targets.pop()
 
 
 def _from_old_meta_urls(api: Api, sitemap: SiteMap) -> Iterator[tuple[str, str]]:
@@ -97,20 +106,19 @@ def _from_own_pages(api: Api, sitemap: SiteMap) -> Iterator[tuple[str, str]]:
 
 def _from_removed_pages(api: Api, sitemap: SiteMap) -> Iterator[tuple[str, str]]:
     """Redirect each removed page to the same type's current page, or to its preferred version."""
-    # In `found`, the last page wins, so the preferred version comes last.
-    pages: tuple[Page, ...] = (
-        *api.common,
-        *(resource for family in sitemap.families for resource in reversed(family)),
-    )
-    found = {strip_version(page.definitions[0].name): page for page in pages}
-    found |= {page.definitions[0].name: page for page in pages}
-    requests = {each.request: sitemap.page(page) for page in api.resources for each in page.operations}
-    requests |= {each.request: f"{ROOT}/{operation_stem(each)}.md" for each in api.discovery}
+    # The last page with a name wins, so the preferred version comes last.
+    pages: list[Page] = [*api.common]
+    for family in sitemap.families:
+        pages += reversed(family)
+    by_type = {strip_version(page.definitions[0].name): page for page in pages}
+    by_type |= {page.definitions[0].name: page for page in pages}
+    requests = {operation.request: sitemap.page(page) for page in api.resources for operation in page.operations}
+    requests |= {operation.request: f"{ROOT}/{operation_stem(operation)}.md" for operation in api.discovery}
     for former in api.former:
         # A removed page of operations is identified by a request, such as `GET /pets`, in place of a type.
         if former.type in requests:
             yield f"{ROOT}/{former.stem}/", requests[former.type]
-        elif successor := found.get(former.type) or found.get(strip_version(former.type)):
+        elif successor := by_type.get(former.type) or by_type.get(strip_version(former.type)):
             yield f"{ROOT}/{former.stem}/", sitemap.page(successor)
 
 

@@ -7,6 +7,7 @@ towards "3 changes in 1.36" in its kind's header, and for the newest release get
 from __future__ import annotations
 
 import re
+from collections import Counter
 from collections.abc import Iterable, Iterator, Mapping
 from difflib import SequenceMatcher
 from itertools import groupby
@@ -68,13 +69,21 @@ def _is_only_marked(change: ReleaseChange) -> bool:
     return not stability(version)
 
 
-def rank_change(change: ReleaseChange) -> int:
-    """Return the index of a change's category in `_CATEGORIES`: breaking changes first, descriptions last."""
+def _find_category(change: ReleaseChange) -> Phrase:
     if change.rule in TEXT_RULES:
-        return 5
+        return phrases.COUNT_TEXTS
     if change.level in _LEVELS and not _is_only_marked(change):
-        return 0 if change.level == "error" else 1
-    return 2 if change.rule in _NEW_KINDS else 3 if change.rule == "field-added" else 4
+        return phrases.COUNT_BREAKING if change.level == "error" else phrases.COUNT_MAY_BREAK
+    if change.rule in _NEW_KINDS:
+        return phrases.COUNT_NEW_KINDS
+    if change.rule == "field-added":
+        return phrases.COUNT_NEW_FIELDS
+    return phrases.COUNT_OTHERS
+
+
+def rank_change(change: ReleaseChange) -> int:
+    """Return a sort key: breaking changes first, descriptions last."""
+    return _CATEGORIES.index(_find_category(change))
 
 
 class Releases:
@@ -83,14 +92,14 @@ class Releases:
     def __init__(self, api: Api, sitemap: SiteMap) -> None:
         self._releases = tuple((release, _assign_anchors(release)) for release in api.releases)
         self._sitemap = sitemap
-        self._shared = {each.definitions[0].name: each.group_version for each in api.common}
-        self._labelled = {each.name: each for each in api.definitions() if each.label}
-        self._fields = {(each.name, field.name) for each in api.definitions() for field in each.fields}
+        self._group_versions = {common.definitions[0].name: common.group_version for common in api.common}
+        self._alternatives = {definition.name: definition for definition in api.definitions() if definition.label}
+        self._fields = {(owner.name, field.name) for owner in api.definitions() for field in owner.fields}
 
     def pages(self) -> Iterator[ChangesPage]:
         """Yield the changes page, if any release is recorded."""
         if self._releases:
-            sections = tuple(self._build_section(*each) for each in self._releases)
+            sections = tuple(self._build_section(release, anchors) for release, anchors in self._releases)
             yield ChangesPage(
                 src_uri=CHANGES,
                 template="changes.md.j2",
@@ -102,40 +111,34 @@ class Releases:
 
     def of_kind(self, page: str) -> tuple[tuple[Phrase, Link], ...]:
         """Return a count and a link for each recent release that changed a kind, given its type's full name."""
-        found = []
+        counts = []
         for release, anchors in self._releases:
             number = sum(change.page == page and change.rule not in TEXT_RULES for change in release.changes)
             if number:
                 phrase = phrases.CHANGES_IN.filled(count=str(number), release=release.name)
-                found.append((phrase, Link(text=release.name, src_uri=CHANGES, anchor=anchors[page])))
-        return tuple(found[:_RECENT_RELEASES])
+                counts.append((phrase, Link(text=release.name, src_uri=CHANGES, anchor=anchors[page])))
+        return tuple(counts[:_RECENT_RELEASES])
 
     def _build_section(self, release: Release, anchors: Mapping[str, str]) -> ReleaseSection:
-        numbers = [rank_change(change) for change in release.changes]
-        texts = [change for change in release.changes if change.rule in TEXT_RULES]
+        groups = []
+        for key, changes in _rank_groups(release).items():
+            rows = tuple(map(self._build_row, changes))
+            groups.append(ChangeGroup(title=self._build_title(key, changes[0]), anchor=anchors[key], rows=rows))
+
+        text_groups = []
+        text_changes = [change for change in release.changes if change.rule in TEXT_RULES]
+        for key, changes in _group_changes(text_changes).items():
+            diffs = tuple(map(self._build_text_change, changes))
+            text_groups.append(TextGroup(title=self._build_title(key, changes[0]), changes=diffs))
+
+        counts = Counter(map(_find_category, release.changes))
         return ReleaseSection(
             anchor=_release_anchor(release),
             name=release.name,
             base=release.base,
-            counts=tuple(
-                phrase.filled(count=str(numbers.count(number)))
-                for number, phrase in enumerate(_CATEGORIES)
-                if number in numbers
-            ),
-            groups=tuple(
-                ChangeGroup(
-                    title=self._build_title(key, members[0]),
-                    anchor=anchors[key],
-                    rows=tuple(map(self._build_row, members)),
-                )
-                for key, members in _rank_groups(release)
-            ),
-            texts=tuple(
-                TextGroup(
-                    title=self._build_title(key, members[0]), changes=tuple(map(self._build_text_change, members))
-                )
-                for key, members in _group_changes(texts)
-            ),
+            counts=tuple(label.filled(count=str(counts[label])) for label in _CATEGORIES if label in counts),
+            groups=tuple(groups),
+            texts=tuple(text_groups),
         )
 
     def _build_title(self, key: str, change: ReleaseChange) -> Link | None:
@@ -144,14 +147,15 @@ class Releases:
             return Link(text=key) if key else None
         link = self._sitemap.link(change.page)
         package, _, name = change.page.rpartition(".")
-        text = change.kind or f"{self._shared.get(change.page) or package} {name}"
+        group_version = self._group_versions.get(change.page) or package
+        text = change.kind or f"{group_version} {name}"
         return Link(text=text, src_uri=link.src_uri, anchor=link.anchor if link.src_uri else "")
 
     def _relabel(self, change: ReleaseChange) -> ReleaseChange:
         """Name an alternative or a parameter for readers. A release records the name by which the diff knows it."""
         if not change.type:
             return replace(change, label=_SHARED_PARAMETER.sub(r"\2 (\1)", change.label))
-        owner = self._labelled.get(change.type)
+        owner = self._alternatives.get(change.type)
         if owner is None or not change.label.startswith(owner.short_name):
             return change
         return replace(change, label=owner.label + change.label.removeprefix(owner.short_name))
@@ -180,7 +184,7 @@ class Releases:
 
     def _format_type(self, expression: str) -> str:
         try:
-            return str(self._sitemap.type_text(parse_type(expression), is_rest=not self._sitemap.families))
+            return str(self._sitemap.speller.type_text(parse_type(expression), is_rest=not self._sitemap.families))
         except ValueError:
             return expression
 
@@ -195,23 +199,26 @@ class Releases:
 
 def _group_key(change: ReleaseChange) -> str:
     """Return the page or API group under which a change is listed; empty for shared operations."""
-    return change.page or (change.label if change.rule.startswith("group-") else "")
+    if change.page:
+        return change.page
+    return change.label if change.rule.startswith("group-") else ""
 
 
-def _group_changes(changes: Iterable[ReleaseChange]) -> list[tuple[str, list[ReleaseChange]]]:
+def _group_changes(changes: Iterable[ReleaseChange]) -> dict[str, list[ReleaseChange]]:
     groups: dict[str, list[ReleaseChange]] = {}
     for change in changes:
         groups.setdefault(_group_key(change), []).append(change)
-    return list(groups.items())
+    return groups
 
 
-def _rank_groups(release: Release) -> list[tuple[str, list[ReleaseChange]]]:
+def _rank_groups(release: Release) -> dict[str, list[ReleaseChange]]:
     """Group all changes except those to descriptions, and sort groups and members by severity."""
-    found = _group_changes(
-        sorted((change for change in release.changes if change.rule not in TEXT_RULES), key=rank_change)
-    )
-    order = {key: number for number, (key, _) in enumerate(_group_changes(release.changes))}
-    return sorted(found, key=lambda item: (rank_change(item[1][0]), order[item[0]]))
+    changes = [change for change in release.changes if change.rule not in TEXT_RULES]
+    groups = _group_changes(sorted(changes, key=rank_change))
+    # A group ranks as its most severe change. Equal groups stay in the recorded order.
+    keys = [key for key in _group_changes(release.changes) if key in groups]
+    keys.sort(key=lambda key: rank_change(groups[key][0]))
+    return {key: groups[key] for key in keys}
 
 
 def _release_anchor(release: Release) -> str:
@@ -221,10 +228,11 @@ def _release_anchor(release: Release) -> str:
 def _assign_anchors(release: Release) -> Mapping[str, str]:
     """Return the anchor of each group, such as `release-1.36-storage.k8s.io-v1-CSIDriver`."""
     taken: set[str] = set()
-    return {
-        key: claim_anchor(taken, f"{_release_anchor(release)}-{_segment(members[0].kind or key)}")
-        for key, members in _rank_groups(release)
-    }
+    anchors = {}
+    for key, changes in _rank_groups(release).items():
+        name = changes[0].kind or key
+        anchors[key] = claim_anchor(taken, f"{_release_anchor(release)}-{_segment(name)}")
+    return anchors
 
 
 def _segment(key: str) -> str:
@@ -234,8 +242,8 @@ def _segment(key: str) -> str:
 def word_diff(base: str, revision: str) -> Iterator[TextPart]:
     """Yield the unchanged, removed and added words of two texts. A code span counts as one word."""
     old, new = _split_words(base), _split_words(revision)
-    for what, start, end, new_start, new_end in SequenceMatcher(None, old, new, autojunk=False).get_opcodes():
-        if what == "equal":
+    for opcode, start, end, new_start, new_end in SequenceMatcher(None, old, new, autojunk=False).get_opcodes():
+        if opcode == "equal":
             yield TextPart(text=" ".join(old[start:end]))
             continue
         if start < end:
@@ -266,10 +274,10 @@ def find_changed_fields(api: Api) -> Mapping[tuple[str, str], tuple[Phrase, ...]
 
 def find_removed_fields(api: Api) -> Mapping[str, tuple[Phrase, ...]]:
     """Return the notes about removed fields, by the full name of their type."""
-    found: dict[str, list[Phrase]] = {}
+    notes_by_type: dict[str, list[Phrase]] = {}
     for release in api.releases:
-        gone = [change for change in release.changes if change.rule == "field-removed"]
-        for name, changes in groupby(sorted(gone, key=lambda change: change.type), key=lambda change: change.type):
+        removals = [change for change in release.changes if change.rule == "field-removed"]
+        for name, changes in groupby(sorted(removals, key=lambda change: change.type), key=lambda change: change.type):
             fields = tuple(change.field for change in changes)
-            found.setdefault(name, []).append(phrases.REMOVED_IN.filled(release=release.name, fields=fields))
-    return {name: tuple(phrases) for name, phrases in found.items()}
+            notes_by_type.setdefault(name, []).append(phrases.REMOVED_IN.filled(release=release.name, fields=fields))
+    return {name: tuple(notes) for name, notes in notes_by_type.items()}

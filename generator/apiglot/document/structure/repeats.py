@@ -26,21 +26,24 @@ def shorten_repeats(
         partial_details: The description in each partial, by the partial's name.
     """
     ordered = sorted(sections, key=lambda section: section.deprecated)
-    first_places: dict[tuple[object, ...], WholeText] = {}
+    full_texts: dict[tuple[object, ...], WholeText] = {}
 
     def shorten_entry(entry: Entry, title: Phrase) -> Entry:
         details = partial_details.get(entry.partial, entry.details)
         # Every body is named `body`, so its sentence identifies it. Badges are shown in any case.
         description = (replace(details, badges=()), entry.body_text or entry.name)
-        whole = first_places.setdefault(description, WholeText(operation=title, anchor=entry.anchor))
-        if whole.anchor != entry.anchor and _link_saves_space(whole, details):
-            return replace(entry, whole=whole)
+        full_text = full_texts.setdefault(description, WholeText(operation=title, anchor=entry.anchor))
+        if full_text.anchor != entry.anchor and _link_saves_space(full_text, details):
+            return replace(entry, whole=full_text)
         return entry
 
     def shorten_group(group: ParameterGroup, title: Phrase) -> ParameterGroup:
         return replace(group, entries=tuple(shorten_entry(entry, title) for entry in group.entries))
 
-    for index, section in sorted(enumerate(ordered), key=lambda pair: _rank_for_full_text(pair[1])):
+    # The first operation that is visited keeps a description, so this order differs from that of the page.
+    visiting_order = sorted(range(len(ordered)), key=lambda index: _rank_for_full_text(ordered[index]))
+    for index in visiting_order:
+        section = ordered[index]
         title = _choose_link_title(section)
         ordered[index] = replace(section, groups=tuple(shorten_group(group, title) for group in section.groups))
     return tuple(ordered)
@@ -52,20 +55,20 @@ def _rank_for_full_text(section: OperationSection) -> tuple[bool, bool]:
 
 
 def _choose_link_title(section: OperationSection) -> Phrase:
-    # A summary would stay in English here.
+    # A summary would stay untranslated here.
     if section.summary:
         return phrases.OTHER_OPERATION.filled(method=section.method, path=section.path)
     return section.title
 
 
 @lru_cache(maxsize=4_096)
-def _link_saves_space(whole: WholeText, details: Details) -> bool:
-    """Return whether a link needs less HTML than the rest of the description, measured in English."""
+def _link_saves_space(full_text: WholeText, details: Details) -> bool:
+    """Return whether a link needs less HTML than the rest of the description, measured before translation."""
     _, later_blocks = split_first_sentence(details.blocks)
     values = (details.values,) if details.values else ()
     texts = list(iter_texts((*later_blocks, *details.item_blocks, *values)))
     texts += map(str, (*details.constraints, *details.item_constraints))
     texts += (rule.code for rule in details.rules)
     rest = "".join(f"<p>{text}</p>\n" for text in texts)
-    title = phrases.MORE_OF.filled(operation=str(whole.operation))
-    return len(f'<a class="again" href="#{whole.anchor}">{title}</a>') < len(rest)
+    title = phrases.MORE_OF.filled(operation=str(full_text.operation))
+    return len(f'<a class="again" href="#{full_text.anchor}">{title}</a>') < len(rest)

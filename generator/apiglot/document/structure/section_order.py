@@ -29,7 +29,8 @@ def sort_sections(sections: tuple[Section, ...], definitions: Mapping[str, Defin
         name = stack.pop()
         if name in remaining:
             ordered.append(remaining.pop(name))
-            stack += reversed(used_types(definitions[name])) if name in definitions else ()
+            if name in definitions:
+                stack += reversed(used_types(definitions[name]))
     return tuple(ordered)
 
 
@@ -43,4 +44,7 @@ def follow_contents(sections: tuple[Section, ...]) -> tuple[Section, ...]:
             below[section.under].append(section)
         else:
             outermost.append(section)
-    return tuple(each for section in outermost for each in (section, *below[section.anchor]))
+    ordered = []
+    for section in outermost:
+        ordered += [section, *below[section.anchor]]
+    return tuple(ordered)

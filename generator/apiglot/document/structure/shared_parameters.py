@@ -54,26 +54,33 @@ def find_common_keys(api: Api) -> set[str]:
     """
     # Without their keys, identical parameters compare equal.
     wordings = {parameter.key: omit_key(parameter) for parameter in api.parameters if parameter.location == "query"}
-    kinds: defaultdict[Parameter, set[tuple[str, str]]] = defaultdict(set)
+    kinds_by_wording: defaultdict[Parameter, set[tuple[str, str]]] = defaultdict(set)
     for resource in api.resources:
         keys = {key for operation in resource.operations for key in operation.parameters}
         for key in keys & wordings.keys():
-            kinds[wordings[key]].add((resource.group, resource.kind))
+            kinds_by_wording[wordings[key]].add((resource.group, resource.kind))
+
     rest_uses: Counter[Parameter] = Counter()
-    of_kubernetes = set(kinds)
+    kubernetes_wordings = set(kinds_by_wording)
     for operation in api.discovery:
         used = [wordings[key] for key in operation.parameters if key in wordings]
         if not operation.is_rest:
-            of_kubernetes.update(used)
+            kubernetes_wordings.update(used)
         elif not operation.webhook:
             rest_uses.update(used)
 
-    shared = {wording for wording in wordings.values() if len(kinds.get(wording, ())) + rest_uses[wording] > 1}
+    shared = set()
+    for wording in wordings.values():
+        user_count = len(kinds_by_wording.get(wording, ())) + rest_uses[wording]
+        if user_count > 1:
+            shared.add(wording)
     # In an API of one kind, its operations are what shares the parameters.
-    if len(set().union(*kinds.values())) == 1:
-        shared.update(kinds)
+    all_kinds = {kind for users in kinds_by_wording.values() for kind in users}
+    if len(all_kinds) == 1:
+        shared.update(kinds_by_wording)
+
     names = {wording.name for wording in shared}
-    described = shared | {wording for wording in of_kubernetes if wording.name in names}
+    described = shared | {wording for wording in kubernetes_wordings if wording.name in names}
     used_keys = {key for operation in api.operations() for key in operation.parameters}
     return {key for key in used_keys if wordings.get(key) in described}
 
@@ -86,25 +93,21 @@ def build_parameters_page(api: Api, pages: Iterable[Page], build_entry: Callable
         pages: The pages that show its operations, after large tags were split.
         build_entry: Returns a parameter with its whole description.
     """
-    uses: defaultdict[str, list[_Use]] = defaultdict(list)
-    kind_uses: defaultdict[Phrase, list[_Use]] = defaultdict(list)
-    for operation, use in _locate_operations(api, pages):
-        for key in operation.parameters:
-            uses[key].append(use)
-        if isinstance(use.page, ResourcePage):
-            kind_uses[use.section.title].append(use)
-
+    uses, kind_uses = _index_uses(api, pages)
     common_keys = find_common_keys(api)
     names = {parameter.name for parameter in api.parameters if parameter.key in common_keys}
-    namesakes: defaultdict[str, list[Parameter]] = defaultdict(list)
+    by_name: defaultdict[str, list[Parameter]] = defaultdict(list)
     for parameter in api.parameters:
         if parameter.location == "query" and parameter.name in names and uses[parameter.key]:
-            namesakes[parameter.name].append(parameter)
+            by_name[parameter.name].append(parameter)
+
+    def rank_wording(parameter: Parameter) -> tuple[bool, int, str]:
+        """Put the main wording first, whose key is the bare name, and then the most used ones."""
+        return parameter.key != parameter.name, -len(uses[parameter.key]), parameter.key
 
     entries = []
-    for name in sorted(namesakes, key=lambda name: (name.casefold(), name)):
-        # The main wording, whose key is the bare name, is followed by the most used ones.
-        ranked = sorted(namesakes[name], key=lambda each: (each.key != name, -len(uses[each.key]), each.key))
+    for name in sorted(by_name, key=lambda name: (name.casefold(), name)):
+        ranked = sorted(by_name[name], key=rank_wording)
         # Parameters that a source has made identical keep their keys, but are one wording.
         identical: defaultdict[Parameter, list[Parameter]] = defaultdict(list)
         own_wordings = []
@@ -135,9 +138,21 @@ def omit_parameters_page(outline: Outline) -> Outline:
     return replace(outline, pages=tuple(pages))
 
 
+def _index_uses(api: Api, pages: Iterable[Page]) -> tuple[defaultdict[str, list[_Use]], dict[Phrase, list[_Use]]]:
+    """Return all operations by the key of each parameter, and the operations of kinds by their title."""
+    by_key: defaultdict[str, list[_Use]] = defaultdict(list)
+    by_title: defaultdict[Phrase, list[_Use]] = defaultdict(list)
+    for operation, use in _locate_operations(api, pages):
+        for key in operation.parameters:
+            by_key[key].append(use)
+        if isinstance(use.page, ResourcePage):
+            by_title[use.section.title].append(use)
+    return by_key, by_title
+
+
 def _locate_operations(api: Api, pages: Iterable[Page]) -> Iterator[tuple[Operation, _Use]]:
     """Yield the operations that a reader can call, in the order of the pages."""
-    of_kinds = {(page.gvk, each.request): each for page in api.resources for each in page.operations}
+    of_kinds = {(page.gvk, operation.request): operation for page in api.resources for operation in page.operations}
     others = {operation.request: operation for operation in api.discovery}
     for page in pages:
         if not isinstance(page, ResourcePage | DiscoveryPage):
@@ -166,10 +181,11 @@ def _describe_wording(
         else:
             others.append(link_operation(use.section, use.page.src_uri))
     kind_operations = []
-    for title, own in by_title.items():
+    for title, titled_uses in by_title.items():
         # If the List operation of every kind has this wording, "List" needs no list of kinds.
-        is_general = len(own) == len(kind_uses[title])
-        kind_operations.append(KindOperation(title=title, kinds=() if is_general else tuple(map(_link_kind, own))))
+        is_general = len(titled_uses) == len(kind_uses[title])
+        kinds = () if is_general else tuple(map(_link_kind, titled_uses))
+        kind_operations.append(KindOperation(title=title, kinds=kinds))
     methods = sorted({use.section.method for use in uses})
     return SharedParameter(
         entry=entries[0],

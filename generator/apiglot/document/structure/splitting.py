@@ -30,8 +30,13 @@ _SMALL_DIVISOR = 8
 FRAME_SIZE = 40_000
 """The theme around a page's content."""
 # The estimated bytes of markup around one element of each kind.
-_OPERATION, _TYPE, _FIELD, _LISTED = 4_000, 700, 130, 70
-_USES, _FACTS, _VALUE = 300, 100, 20
+_OPERATION = 4_000
+_TYPE = 700
+_FIELD = 130
+_MOVED_LINK = 70
+_USES = 300
+_CONSTRAINTS = 100
+_VALUE = 20
 _RESERVED_SLUGS = frozenset({"index", "readme", "print"})
 """MkDocs takes `index.md` and `README.md` for the page of their folder, and print views are at `print/`."""
 
@@ -80,13 +85,14 @@ def estimate_page_size(resource: Resource) -> int:
 
 
 def _section_size(definition: Definition) -> int:
-    title = len(definition.short_name)
-    fields = (
+    """Estimate the bytes of HTML of a type. The weights decide which pages are split, so a change can move URLs."""
+    title_length = len(definition.short_name)
+    size = _TYPE + 8 * title_length + 2 * len(definition.description)
+    for field in definition.fields:
         # The anchor appears in the term, in its link to itself, and in the list of names.
-        3 * (title + len(field.name)) + 2 * (len(field.name) + len(field.description)) + _FIELD
-        for field in definition.fields
-    )
-    return 8 * title + 2 * len(definition.description) + _TYPE + sum(fields)
+        size += _FIELD + 3 * (title_length + len(field.name))
+        size += 2 * (len(field.name) + len(field.description))
+    return size
 
 
 def _read_text(value: Json | str) -> str:
@@ -96,34 +102,50 @@ def _read_text(value: Json | str) -> str:
 def _rest_section_size(definition: Definition) -> int:
     """Also count valid values and examples, which can be most of a REST type."""
     size = _section_size(definition) + _USES
-    for facts in (definition, *definition.fields):
-        size += _FACTS + _VALUE * (len(facts.enum) + len(facts.values))
-        for shown in (facts.enum, facts.values, facts.examples, facts.example, facts.items):
-            size += 2 * len(msgspec.json.encode(shown, enc_hook=_read_text)) if shown else 0
+    for keywords in (definition, *definition.fields):
+        size += _CONSTRAINTS + _VALUE * (len(keywords.enum) + len(keywords.values))
+        for shown in (keywords.enum, keywords.values, keywords.examples, keywords.example, keywords.items):
+            if shown:
+                size += 2 * len(msgspec.json.encode(shown, enc_hook=_read_text))
     return size
 
 
 def _link_size(definition: Definition) -> int:
     """Estimate the size of the link that a moved type leaves behind."""
-    return 3 * len(definition.short_name) + _LISTED
+    return 3 * len(definition.short_name) + _MOVED_LINK
 
 
 def split_resource(resource: Resource, max_page_size: int = MAX_PAGE_SIZE) -> PageSplit:
     """Distribute a kind's types over as many pages as its size requires."""
-    own = {definition.name: definition for definition in resource.definitions}
-    kind = resource.definitions[0]
+    types = {definition.name: definition for definition in resource.definitions}
+    heads = _find_heads(resource.definitions[0], types)
+    total_size = estimate_page_size(resource)
+
+    kept = tuple(types.values())
+    splitter = _Splitter(types, max_page_size)
+    if total_size > max_page_size:
+        kept_names = splitter.split(heads, types.keys(), total_size)
+        kept = tuple(definition for definition in kept if definition.name in kept_names)
+    parts = splitter.name_parts()
+
+    if not parts and total_size <= _PREVIOUS_MAX_PAGE_SIZE:
+        return PageSplit(kept=kept)
+    slugs = [part.slug for part in parts]
+    return PageSplit(kept=kept, parts=parts, former=tuple(_list_previous_subpages(heads, types, slugs)))
+
+
+def _find_heads(kind: Definition, types: Mapping[str, Definition]) -> dict[str, str]:
+    """Return the types that stay on a kind's page, each with its field path. The kind and its List have none."""
     heads = {kind.name: ""}
     for field in kind.fields:
         if field.name in {"spec", "status"}:
-            heads |= {name: field.name for name in iter_references(field.type) if name in own and name not in heads}
-    heads |= {name: "" for name, definition in own.items() if is_list(definition, kind)}
-    total_size = estimate_page_size(resource)
-    splitter = _Splitter(own, max_page_size)
-    kept = splitter.split(heads, own.keys(), total_size) if total_size > max_page_size else own.keys()
-    parts = splitter.name_parts()
-    slugs = [part.slug for part in parts]
-    former = tuple(_list_previous_subpages(heads, own, slugs)) if total_size > _PREVIOUS_MAX_PAGE_SIZE or parts else ()
-    return PageSplit(kept=tuple(each for each in own.values() if each.name in kept), parts=parts, former=former)
+            for name in iter_references(field.type):
+                if name in types:
+                    heads.setdefault(name, field.name)
+    for name, definition in types.items():
+        if is_list(definition, kind):
+            heads[name] = ""
+    return heads
 
 
 def split_shared_type(page: CommonDefinition, max_page_size: int) -> tuple[Subpage, ...]:
@@ -131,40 +153,40 @@ def split_shared_type(page: CommonDefinition, max_page_size: int) -> tuple[Subpa
     total_size = FRAME_SIZE + sum(map(_rest_section_size, page.definitions))
     if total_size <= max_page_size:
         return ()
-    own = {definition.name: definition for definition in page.definitions}
-    splitter = _Splitter(own, max_page_size, is_rest=True)
-    splitter.split({page.definitions[0].name: ""}, own.keys(), total_size)
+    types = {definition.name: definition for definition in page.definitions}
+    splitter = _Splitter(types, max_page_size, is_rest=True)
+    splitter.split({page.definitions[0].name: ""}, types.keys(), total_size)
     return splitter.name_parts()
 
 
 def split_type_list(pages: Sequence[CommonDefinition], max_page_size: int) -> tuple[Subpage, ...]:
-    """Return the subpages for those of some unrelated REST types that do not fit on one page with the first."""
+    """Fill pages with unrelated REST types in order, and return all pages but the first as subpages."""
     batches: list[list[CommonDefinition]] = []
     # The first page also links to all the others' types.
-    links = sum(_link_size(each) for page in pages for each in page.definitions)
+    links_size = sum(_link_size(definition) for page in pages for definition in page.definitions)
     room = 0
     for page in pages:
         size = sum(map(_rest_section_size, page.definitions))
         if size > room:
-            room = max_page_size - FRAME_SIZE - (0 if batches else links)
+            room = max_page_size - FRAME_SIZE - (0 if batches else links_size)
             batches.append([])
         batches[-1].append(page)
         room -= size
     parts: list[Subpage] = []
-    for batch in batches[1:]:
+    for number, batch in enumerate(batches[1:], start=2):
         names = tuple(page.definitions[0].short_name for page in batch)
-        definitions = tuple(each for page in batch for each in page.definitions)
-        parts.append(Subpage(paths=names, slug=f"part-{len(parts) + 2}", definitions=definitions))
+        definitions = tuple(definition for page in batch for definition in page.definitions)
+        parts.append(Subpage(paths=names, slug=f"part-{number}", definitions=definitions))
     return tuple(parts)
 
 
 class _Splitter:
     """Gathers the parts of one kind or shared type."""
 
-    def __init__(self, own: Mapping[str, Definition], max_page_size: int, *, is_rest: bool = False) -> None:
+    def __init__(self, types: Mapping[str, Definition], max_page_size: int, *, is_rest: bool = False) -> None:
         self._is_rest = is_rest
         self._measure = _rest_section_size if is_rest else _section_size
-        self._own = own
+        self._types = types
         self._max_page_size = max_page_size
         self.parts: list[tuple[tuple[str, ...], frozenset[str]]] = []
         """The field paths and type names of each subpage. A subpage precedes those that were split from it."""
@@ -180,42 +202,44 @@ class _Splitter:
     def _order(self, names: Iterable[str]) -> tuple[Definition, ...]:
         """Types in the order of a page."""
         chosen = frozenset(names)
-        return sort_for_reading(definition for name, definition in self._own.items() if name in chosen)
+        return sort_for_reading(definition for name, definition in self._types.items() if name in chosen)
 
     def split(self, heads: Mapping[str, str], names: Iterable[str], total_size: int) -> frozenset[str]:
         """Move branches to subpages and return the types that stay, which always include `heads`."""
-        types = {name: self._own[name] for name in names}
+        types = {name: self._types[name] for name in names}
         branches = tuple(_list_branches(heads, types, has_choices=self._is_rest))
         moved = self._choose_branches_to_move(branches, total_size)
-        for shared in self._group_by_page(branch for branch in branches if branch in moved):
+        for page_branches in self._group_by_page(branch for branch in branches if branch in moved):
             # The recursive call adds the subpages that must follow this one.
-            place = len(self.parts)
-            inner = frozenset(name for branch in shared for name in branch.names)
-            size = self._page_size(inner)
+            position = len(self.parts)
+            page_types = frozenset(name for branch in page_branches for name in branch.names)
+            size = self._page_size(page_types)
             if size > self._max_page_size:
-                first = {name: branch.path for branch in shared for name in branch.heads}
-                inner = self.split(first, inner, size)
-            self.parts.insert(place, (tuple(branch.path for branch in shared), inner))
+                page_heads = {name: branch.path for branch in page_branches for name in branch.heads}
+                page_types = self.split(page_heads, page_types, size)
+            self.parts.insert(position, (tuple(branch.path for branch in page_branches), page_types))
         return frozenset(names) - {name for branch in moved for name in branch.names}
 
     def _page_size(self, names: Iterable[str]) -> int:
-        return FRAME_SIZE + sum(self._measure(self._own[name]) for name in names)
+        return FRAME_SIZE + sum(self._measure(self._types[name]) for name in names)
+
+    def _measure_saving(self, branch: _Branch) -> int:
+        """Return the bytes that a page loses if links replace the types of a branch."""
+        return sum(self._measure(self._types[name]) - _link_size(self._types[name]) for name in branch.names)
 
     def _choose_branches_to_move(self, branches: tuple[_Branch, ...], total_size: int) -> tuple[_Branch, ...]:
         """Choose branches until the page fits: the largest first, then small ones from the end."""
-        small = self._max_page_size // _SMALL_DIVISOR
-        saved = {
-            branch.path: sum(self._measure(self._own[name]) - _link_size(self._own[name]) for name in branch.names)
-            for branch in branches
-        }
-        large = sorted(
-            (branch for branch in branches if saved[branch.path] >= small), key=lambda each: -saved[each.path]
-        )
-        minor = [branch for branch in reversed(branches) if branch not in large]
+        small_size = self._max_page_size // _SMALL_DIVISOR
+        saved = {branch.path: self._measure_saving(branch) for branch in branches}
+        candidates = [branch for branch in branches if saved[branch.path] >= small_size]
+        candidates.sort(key=lambda branch: saved[branch.path], reverse=True)
+        small_branches = [branch for branch in reversed(branches) if saved[branch.path] < small_size]
         # A few small types are not worth a subpage, even if the page stays too large.
-        worth = sum(saved[branch.path] for branch in minor) >= small
+        if sum(saved[branch.path] for branch in small_branches) >= small_size:
+            candidates += small_branches
+
         moved = []
-        for branch in (*large, *(minor if worth else ())):
+        for branch in candidates:
             if total_size <= self._max_page_size:
                 break
             total_size -= saved[branch.path]
@@ -229,7 +253,8 @@ class _Splitter:
         for branch in branches:
             size = self._page_size(branch.names) - FRAME_SIZE
             is_small = size < self._max_page_size // _SMALL_DIVISOR
-            if shared and not (is_small and total + size <= self._max_page_size - FRAME_SIZE):
+            can_join = is_small and total + size <= self._max_page_size - FRAME_SIZE
+            if shared and not can_join:
                 yield shared
                 shared, total = (), 0
             shared += (branch,)
@@ -240,7 +265,7 @@ class _Splitter:
 
 
 def _list_branches(
-    heads: Mapping[str, str], own: Mapping[str, Definition], *, has_choices: bool = False
+    heads: Mapping[str, str], types: Mapping[str, Definition], *, has_choices: bool = False
 ) -> Iterator[_Branch]:
     """Yield a branch for each field of `heads`, which maps type names to their field paths.
 
@@ -248,25 +273,25 @@ def _list_branches(
     """
     taken = set(heads)
     for head, path in heads.items():
-        ways = [(field.name, tuple(iter_references(field.type))) for field in own[head].fields]
+        edges = [(field.name, tuple(iter_references(field.type))) for field in types[head].fields]
         if has_choices:
-            options = (own[name] for name in iter_references(own[head].type) if name in own)
-            ways += [(each.label or each.short_name, (each.name,)) for each in options]
-        for step, targets in ways:
-            first = tuple(name for name in dict.fromkeys(targets) if name in own and name not in taken)
+            options = (types[name] for name in iter_references(types[head].type) if name in types)
+            edges += [(option.label or option.short_name, (option.name,)) for option in options]
+        for segment, targets in edges:
+            new_targets = tuple(name for name in dict.fromkeys(targets) if name in types and name not in taken)
             # A type that several fields use belongs to the first one's branch.
-            if not first:
+            if not new_targets:
                 continue
-            taken.update(first)
-            names = (*first, *claim_reachable(first, own, taken))
-            yield _Branch(path=f"{path}.{step}".lstrip("."), heads=first, names=names)
+            taken.update(new_targets)
+            names = (*new_targets, *claim_reachable(new_targets, types, taken))
+            yield _Branch(path=f"{path}.{segment}".lstrip("."), heads=new_targets, names=names)
 
 
 def _list_previous_subpages(
-    heads: Mapping[str, str], own: Mapping[str, Definition], slugs: Iterable[str]
+    heads: Mapping[str, str], types: Mapping[str, Definition], slugs: Iterable[str]
 ) -> Iterator[tuple[str, str]]:
     """Yield the subpages of the one-per-spec-field layout whose slugs are no longer in use."""
-    branches = [branch for branch in _list_branches(heads, own) if branch.path.startswith("spec.")]
+    branches = [branch for branch in _list_branches(heads, types) if branch.path.startswith("spec.")]
     for slug, branch in zip(make_slugs(branch.path for branch in branches), branches, strict=True):
         if slug not in slugs:
             yield slug, branch.heads[0]
@@ -283,6 +308,10 @@ def make_slugs(paths: Iterable[str]) -> tuple[str, ...]:
     for path in paths:
         slug = anchor_id(path.removeprefix("spec.")).strip(".") or "~"
         seen[slug.lower()] += 1
-        again = seen[slug.lower()]
-        slugs.append(f"{slug}~{again if again > 1 else ''}" if again > 1 or slug.lower() in _RESERVED_SLUGS else slug)
+        occurrence = seen[slug.lower()]
+        if occurrence > 1:
+            slug += f"~{occurrence}"
+        elif slug.lower() in _RESERVED_SLUGS:
+            slug += "~"
+        slugs.append(slug)
     return tuple(slugs)

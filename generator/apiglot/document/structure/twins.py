@@ -46,18 +46,13 @@ def copy_shared_specs(outline: Outline, api: Api) -> Outline:
 
     In the compact layout, the pages that had nothing but these types are gone.
     """
-    places = {
-        section.definition: (page.src_uri, section)
-        for page in outline.pages
-        for section in getattr(page, "sections", ())
-    }
+    places = _locate_sections(outline)
     shared = _find_shared_types(api)
-    definitions = {each.name: each for each in api.definitions()}
+    definitions = {definition.name: definition for definition in api.definitions()}
     pages: list[Page] = []
     first_copies: dict[_Place, str] = {}
     for page in outline.pages:
-        names = shared.get(page.sections[0].definition, ()) if isinstance(page, ResourcePage) else ()
-        if isinstance(page, ResourcePage) and names:
+        if isinstance(page, ResourcePage) and (names := shared.get(page.sections[0].definition)):
             copy, moved = _add_sections(page, [places[name] for name in names])
             # The right side wins, so links to a removed page lead to the first kind that has a copy.
             first_copies = moved | first_copies
@@ -66,7 +61,9 @@ def copy_shared_specs(outline: Outline, api: Api) -> Outline:
             pages.append(page)
     if not first_copies:
         return outline
-    return replace(outline, pages=_remove_copied_pages(pages, first_copies) if outline.is_compact else tuple(pages))
+    if outline.is_compact:
+        return replace(outline, pages=_remove_copied_pages(pages, first_copies))
+    return replace(outline, pages=tuple(pages))
 
 
 def complete_kind_pages(outline: Outline, api: Api) -> Outline:
@@ -74,82 +71,98 @@ def complete_kind_pages(outline: Outline, api: Api) -> Outline:
 
     The copied types keep their own pages, whose URLs may be published. A page stops growing at the size ceiling.
     """
-    custom = {each.name: each for each in api.definitions() if not is_built_in(each.name)}
-    places = {
-        section.definition: (page.src_uri, section)
-        for page in outline.pages
-        for section in getattr(page, "sections", ())
-    }
-    kinds = {name for name, each in custom.items() if is_kind(each)}
+    custom = {definition.name: definition for definition in api.definitions() if not is_built_in(definition.name)}
+    places = _locate_sections(outline)
+    kinds = {name for name, definition in custom.items() if is_kind(definition)}
 
-    def complete(page: ResourcePage) -> ResourcePage:
-        own = {each.definition for each in page.sections}
+    def find_missing_sections(page: ResourcePage) -> list[tuple[str, Section]]:
+        present = {section.definition for section in page.sections}
         specs = [entry.target for entry in page.sections[0].fields if entry.name == "spec" and entry.target in custom]
-        size = sum(_estimate_size(custom[name]) for name in own if name in custom)
+        size = sum(_estimate_size(custom[name]) for name in present if name in custom)
         missing = []
-        # A page that is split has reached the ceiling already.
-        for name in () if page.moved else claim_reachable(specs, custom, {*kinds, *specs}):
-            if name not in own and name in places:
+        for name in claim_reachable(specs, custom, {*kinds, *specs}):
+            if name not in present and name in places:
                 size += _estimate_size(custom[name])
                 if size > MAX_PAGE_SIZE:
                     break
                 missing.append(places[name])
-        page = _add_sections(page, missing)[0] if missing else page
+        return missing
+
+    def complete(page: ResourcePage) -> ResourcePage:
+        # A page that is split has reached the ceiling already.
+        if not page.moved and (missing := find_missing_sections(page)):
+            page, _ = _add_sections(page, missing)
         return replace(page, sections=sort_sections(page.sections, custom))
 
-    pages = (
-        complete(page) if isinstance(page, ResourcePage) and page.sections[0].definition in custom else page
-        for page in outline.pages
-    )
+    pages: list[Page] = []
+    for page in outline.pages:
+        if isinstance(page, ResourcePage) and page.sections[0].definition in custom:
+            pages.append(complete(page))
+        else:
+            pages.append(page)
     return replace(outline, pages=tuple(pages))
 
 
+def _locate_sections(outline: Outline) -> dict[str, tuple[str, Section]]:
+    """Return the `src_uri` and the section of each type, by its full name."""
+    places = {}
+    for page in outline.pages:
+        for section in getattr(page, "sections", ()):
+            places[section.definition] = (page.src_uri, section)
+    return places
+
+
 def _estimate_size(definition: Definition) -> int:
-    return sum(_ROW_SIZE + len(each.description.encode()) for each in (definition, *definition.fields))
+    return sum(_ROW_SIZE + len(row.description.encode()) for row in (definition, *definition.fields))
 
 
 def _find_shared_types(api: Api) -> dict[str, list[str]]:
     """Map the full name of each kind to the types that its page lacks, in reading order."""
-    definitions = {each.name: each for each in api.definitions()}
+    definitions = {definition.name: definition for definition in api.definitions()}
     # The kinds that have each type as their spec or status.
     twins: defaultdict[str, set[str]] = defaultdict(set)
-    for kind, *_ in (resource.definitions for resource in api.resources):
+    for resource in api.resources:
+        kind = resource.definitions[0]
         for field in kind.fields:
             if field.name in {"spec", "status"} and isinstance(field.type, Ref) and field.type.name in definitions:
                 twins[field.type.name].add(kind.name)
 
-    custom = {name: each for name, each in definitions.items() if not is_built_in(name)}
+    custom = {name: definition for name, definition in definitions.items() if not is_built_in(name)}
     kinds = {resource.definitions[0].name for resource in api.resources} & custom.keys()
     shared: dict[str, list[str]] = {}
     for resource in api.resources:
-        kind, own = resource.definitions[0], {each.name for each in resource.definitions}
-        heads = [name for name in used_types(kind) if kind.name in twins.get(name, ()) and name in custom]
-        if all(name in own and len(twins[name]) == 1 for name in heads):
+        kind = resource.definitions[0]
+        on_page = {definition.name for definition in resource.definitions}
+        heads = [name for name in used_types(kind) if name in custom and kind.name in twins.get(name, ())]
+        shares_heads = any(name not in on_page or len(twins[name]) > 1 for name in heads)
+        if not shares_heads:
             continue
-        # A type that other kinds use apart from this spec keeps to its own page.
-        others = kinds.difference(*(twins[head] for head in heads))
-        taken = {*heads, *(name for name, each in custom.items() if is_kind(each))}
-        # This adds the other kinds' types to `taken`, so that the next search skips them.
-        claim_reachable(others, custom, taken)
-        shared[kind.name] = [name for name in (*heads, *claim_reachable(heads, custom, taken)) if name not in own]
+
+        # A type that unrelated kinds use apart from this spec keeps to its own page. The first search adds those
+        # types to `taken`, so that the second skips them.
+        related_kinds = {name for head in heads for name in twins[head]}
+        taken = {name for name, definition in custom.items() if is_kind(definition)} | set(heads)
+        claim_reachable(kinds - related_kinds, custom, taken)
+        needed = (*heads, *claim_reachable(heads, custom, taken))
+        shared[kind.name] = [name for name in needed if name not in on_page]
     return shared
 
 
-def _add_sections(page: ResourcePage, found: list[tuple[str, Section]]) -> tuple[ResourcePage, dict[_Place, str]]:
+def _add_sections(page: ResourcePage, originals: list[tuple[str, Section]]) -> tuple[ResourcePage, dict[_Place, str]]:
     """Return a page with the sections of other pages, and the places that now link to it."""
-    taken = {each.anchor for each in page.sections} | {each.anchor for each in page.operations}
+    taken = {section.anchor for section in page.sections} | {operation.anchor for operation in page.operations}
     added = []
     moved: dict[_Place, str] = {}
-    for src_uri, section in found:
+    for src_uri, section in originals:
         if section.anchor not in taken:
             taken.add(section.anchor)
             added.append(replace(section, paths=None))
             anchors = (section.anchor, *(entry.anchor for entry in section.fields))
             moved |= {(src_uri, anchor): page.src_uri for anchor in anchors}
-    kind, *own = page.sections
+    kind, *existing = page.sections
     heads = {entry.target for entry in kind.fields}
     # The types of the kind's own fields come first, and its List type last.
-    sections = sorted((*added, *own), key=lambda each: (each.is_list, each.definition not in heads))
+    sections = sorted((*added, *existing), key=lambda section: (section.is_list, section.definition not in heads))
     return _relink(replace(page, sections=(kind, *sections)), moved), moved
 
 
@@ -158,7 +171,7 @@ def _remove_copied_pages(pages: list[Page], copies: Mapping[_Place, str]) -> tup
         return all((page.src_uri, section.anchor) in copies for section in page.sections)
 
     gone = {page.src_uri for page in pages if isinstance(page, DefinitionPage) and has_only_copies(page)}
-    moved = {place: src_uri for place, src_uri in copies.items() if place[0] in gone}
+    moved = {(old_uri, anchor): new_uri for (old_uri, anchor), new_uri in copies.items() if old_uri in gone}
     return tuple(_relink(page, moved) for page in _unlist_pages(pages, gone))
 
 
@@ -181,7 +194,7 @@ def _relink(node: _Node, moved: Mapping[_Place, str]) -> _Node:
     if isinstance(node, Link):
         result = replace(node, src_uri=moved.get((node.src_uri, node.anchor), node.src_uri))
     elif type(node) is tuple:
-        result = tuple(_relink(each, moved) for each in result)
+        result = tuple(_relink(item, moved) for item in result)
     elif isinstance(node, Struct) and not isinstance(node, BLOCK_TYPES):
         result = replace(node, **{name: _relink(getattr(node, name), moved) for name in node.__struct_fields__})
     relinked: _Node = result
