@@ -13,11 +13,7 @@ from urllib.parse import quote
 
 from msgspec import UNSET
 
-from apiglot.document.requests import (
-    Pair,
-    Pieces,
-    Variable,
-)
+from apiglot.document.requests import Pair, Pieces, Variable
 from apiglot.document.rest.bodies.forms import RESERVED, format_plain
 from apiglot.document.rest.bodies.samples import BodySamples
 from apiglot.document.rest.variables import VariableNames

@@ -10,11 +10,7 @@ import json
 import re
 from collections.abc import Iterable
 
-from apiglot.document.requests import (
-    FormPart,
-    Pair,
-    RequestBody,
-)
+from apiglot.document.requests import FormPart, Pair, RequestBody, Variable
 from apiglot.document.rest.bodies.choices import BodySample, FormValue
 from apiglot.document.rest.bodies.forms import encode_name
 from apiglot.document.rest.bodies.samples import BodySamples
@@ -84,11 +80,11 @@ class RequestBodyBuilder:
         return _build_multipart(clean_header(sample.media_type), map(self._build_part, parts))
 
     def _build_field(self, part: FormValue) -> Pair:
-        value = (
-            self._variables.name("form", part.name)
-            if part.is_placeholder
-            else part.encoded or percent_encode(part.text)
-        )
+        value: str | Variable
+        if part.is_placeholder:
+            value = self._variables.name("form", part.name)
+        else:
+            value = part.encoded or percent_encode(part.text)
         return encode_name(part.name), (value,)
 
     def _build_part(self, part: FormValue) -> FormPart:

@@ -19,14 +19,7 @@ from urllib.parse import quote, unquote
 
 from msgspec.structs import replace
 
-from apiglot.document.requests import (
-    SERVER_VARIABLE,
-    ExpectedResponse,
-    Pair,
-    Pieces,
-    Request,
-    Variable,
-)
+from apiglot.document.requests import SERVER_VARIABLE, ExpectedResponse, Pair, Pieces, Request, Variable
 from apiglot.document.rest.bodies.choices import BodySample
 from apiglot.document.rest.bodies.samples import BodySamples
 from apiglot.document.rest.parameter_styles import ParameterSerializer, clean_header, join_pieces, percent_encode

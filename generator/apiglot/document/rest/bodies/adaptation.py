@@ -76,6 +76,8 @@ class ExampleAdapter:
         inner: dict[Shape, None] = {}
         for shape in shapes:
             field = None if name is None else shape.fields.get(name)
-            found = self._finder.list_shapes(field.type, field) if field else self._finder.list_item_shapes(shape)
-            inner |= dict.fromkeys(found)
+            inner_shapes = (
+                self._finder.list_shapes(field.type, field) if field else self._finder.list_item_shapes(shape)
+            )
+            inner |= dict.fromkeys(inner_shapes)
         return tuple(inner)

@@ -35,18 +35,22 @@ class BodyAlternative(NamedTuple):
         """Its name, if that is the author's title and not the value of a discriminator."""
         shape = self.shapes[0]
         is_value = any(self.name in values for values in shape.selectors.values())
-        return self.name if shape.alternative and shape.alternative.title == self.name and not is_value else ""
+        is_title = shape.alternative is not None and shape.alternative.title == self.name
+        return self.name if is_title and not is_value else ""
 
 
 def list_alternatives(finder: ShapeFinder, shapes: tuple[Shape, ...]) -> list[BodyAlternative]:
     """Return the alternatives of a body in the author's order. A body of one type has none."""
     is_list = len(shapes) == 1 and isinstance(shapes[0].type, Array)
+    if is_list:
+        shapes = finder.list_item_shapes(shapes[0])
     # An alternative that contains a further choice has several shapes.
     groups: dict[Type, list[Shape]] = {}
-    for shape in finder.list_item_shapes(shapes[0]) if is_list else shapes:
-        # An alternative that allows any value has nothing to show.
-        if shape.options and (shape.fields or not isinstance(shape.type, AnyType)):
-            groups.setdefault(Ref(shape.alternative.name) if shape.alternative else shape.options[-1], []).append(shape)
+    for shape in shapes:
+        has_nothing_to_show = isinstance(shape.type, AnyType) and not shape.fields
+        if shape.options and not has_nothing_to_show:
+            option = Ref(shape.alternative.name) if shape.alternative else shape.options[-1]
+            groups.setdefault(option, []).append(shape)
     if len(groups) < 2:  # noqa: PLR2004 - a choice
         return []
 
@@ -56,7 +60,8 @@ def list_alternatives(finder: ShapeFinder, shapes: tuple[Shape, ...]) -> list[Bo
     alternatives = []
     for number, (type_, group) in enumerate(groups.items(), 1):
         names = candidates[type_]
-        name = next((name for name in names if counts[name] == 1), f"{names[0]} ({number})")
+        unique_names = [name for name in names if counts[name] == 1]
+        name = unique_names[0] if unique_names else f"{names[0]} ({number})"
         alternatives.append(BodyAlternative(name, type_, tuple(group), is_list))
     return alternatives
 
@@ -76,7 +81,10 @@ def identify_alternative(
         if selectors and all(fields.get(name) in values for name, values in selectors):
             return alternative
 
-    closest_first = sorted(alternatives, key=lambda each: -len(fields.keys() & each.shapes[0].fields.keys()))
+    def count_common_fields(alternative: BodyAlternative) -> int:
+        return len(fields.keys() & alternative.shapes[0].fields.keys())
+
+    closest_first = sorted(alternatives, key=count_common_fields, reverse=True)
     with budget.lend_validator(value) as validator:
         for alternative in closest_first:
             if not validator.check(converter.refer(alternative.type), value).violation:
@@ -96,7 +104,9 @@ def _list_names(finder: ShapeFinder, shape: Shape) -> list[str]:
     for field_name, values in shape.selectors.items():
         constants = _list_constants(finder, shape, field_name)
         # Prefer a discriminator value that the field's `enum` confirms, then that constant, then any value.
-        names += ([value for value in values if value in constants] or constants or list(values))[:1]
+        confirmed = [value for value in values if value in constants]
+        if best := confirmed or constants or list(values):
+            names.append(best[0])
     if owner := shape.alternative:
         names.append(owner.title)
         if owner.heading:
@@ -110,5 +120,9 @@ def _list_names(finder: ShapeFinder, shape: Shape) -> list[str]:
 def _list_constants(finder: ShapeFinder, shape: Shape, field_name: str) -> list[str]:
     """Return the only value of a field, or nothing if it can have several."""
     field = shape.fields.get(field_name)
-    layers = finder.list_shapes(field.type, field)[0].layers if field else ()
-    return [str(layer.enum[0].value) for layer in layers if len(layer.enum) == 1][:1]
+    if field:
+        first_shape = finder.list_shapes(field.type, field)[0]
+        for layer in first_shape.layers:
+            if len(layer.enum) == 1:
+                return [str(layer.enum[0].value)]
+    return []

@@ -24,9 +24,11 @@ from apiglot.schema.validation import ExampleBudget
 from apiglot.schema.verdicts import Violation
 
 
-def list_schema_examples(facts: Facts) -> list[Example]:
+def list_schema_examples(keywords: Facts) -> list[Example]:
     """Return the `example` and the `examples` of a schema."""
-    return [*([] if facts.example is UNSET else [Example(value=facts.example)]), *facts.examples]
+    if keywords.example is UNSET:
+        return list(keywords.examples)
+    return [Example(value=keywords.example), *keywords.examples]
 
 
 class ExampleReader:
@@ -82,9 +84,10 @@ class ExampleReader:
 
     def _read_verbatim(self, sample: BodySample, text: str, serializer: Serializer) -> BodySample:
         """Return an example that is written in the syntax of its media type, which the schema seldom describes."""
-        if serializer.syntax != "text" and [shape.type for shape in serializer.shapes] == [FILE]:
+        types = [shape.type for shape in serializer.shapes]
+        if serializer.syntax != "text" and types == [FILE]:
             return replace(sample, text=text)  # It only stands for the file that the command sends.
-        is_described = serializer.syntax == "json" or [shape.type for shape in serializer.shapes] == [Scalar("string")]
+        is_described = serializer.syntax == "json" or types == [Scalar("string")]
         violation = self._find_violation(text, serializer) if is_described else None
         language = "" if serializer.syntax == "json" else serializer.language
         return replace(sample, text=text, language=language, value=text, violation=violation)
@@ -94,8 +97,10 @@ class ExampleReader:
         violation = self._budget.find_violation(schema, value)
         if violation and serializer.syntax == "json-lines" and isinstance(value, list):
             # The schema may describe one line.
-            violations = (self._budget.find_violation(schema, record) for record in value)
-            return next(filter(None, violations), None)
+            for record in value:
+                if violation := self._budget.find_violation(schema, record):
+                    return violation
+            return None
         return violation
 
 
@@ -105,8 +110,8 @@ def _may_be_scalar(serializer: Serializer) -> bool:
 
 def _parse_embedded_json(value: Any, serializer: Serializer) -> Any:
     """Many authors write the example of an object or list as a string of JSON."""
-    is_string = all(isinstance(shape.type, Scalar) for shape in serializer.shapes)
-    if isinstance(value, str) and serializer.syntax in ("json", "form", "multipart", "xml") and not is_string:
+    is_scalar = all(isinstance(shape.type, Scalar) for shape in serializer.shapes)
+    if isinstance(value, str) and serializer.syntax in ("json", "form", "multipart", "xml") and not is_scalar:
         with suppress(ValueError, RecursionError):
             parsed = json.loads(value)
             if isinstance(parsed, dict | list):

@@ -114,4 +114,6 @@ def find_side(operation: Operation, payload: Body | Response) -> Side:
 
 def is_success(response: Response, operation: Operation) -> bool:
     """Return whether a response is what a correct request gets."""
-    return response.code.startswith(("1", "2", "3")) or (response.code == "default" and not operation.responses[1:])
+    if response.code == "default":
+        return len(operation.responses) <= 1
+    return response.code.startswith(("1", "2", "3"))

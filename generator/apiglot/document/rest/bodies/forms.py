@@ -51,7 +51,10 @@ class Form:
         self._finder = finder
         self._is_multipart = find_syntax(media_type) == "multipart"
         self._is_form_data = "form" in media_type.lower()
-        self._encodings = {each.field: each for each in encodings if each.media_type in (media_type, "")}
+        # An encoding without a media type applies to every form.
+        self._encodings = {
+            encoding.field: encoding for encoding in encodings if encoding.media_type in (media_type, "")
+        }
 
     def add_files(self, shape: Shape, value: dict[str, Any]) -> dict[str, Any]:
         """Return the value of an upload with its required files, or else with its first. Examples seldom have them."""
@@ -71,20 +74,21 @@ class Form:
             UnwritableError: A part has no text in its content type.
         """
         parts: list[FormValue] = []
-        for name, inner in value.items():
+        for name, field_value in value.items():
             field = fields.get(name) or Field(name=name, type=AnyType())
             if name in invented and name in fields and self._may_be_file(field):
                 field = replace(field, type=FILE)
-            own_parts = list(self._split_field(field, inner))
+            field_parts = list(self._split_field(field, field_value))
             # A command takes a placeholder from a shell variable, which can stand only for one scalar.
-            is_single = len(own_parts) == 1 and not isinstance(next(iter(_as_list(inner)), None), dict | list)
-            parts += [replace(own_parts[0], is_placeholder=True)] if name in invented and is_single else own_parts
+            if name in invented and len(field_parts) == 1 and not _has_structure(field_value):
+                field_parts = [replace(field_parts[0], is_placeholder=True)]
+            parts += field_parts
         return tuple(parts)
 
     def write(self, parts: tuple[FormValue, ...]) -> str:
         """Return the body that consists of some parts."""
         if not self._is_multipart:
-            return "&".join(f"{encode_name(part.name)}={part.encoded or quote(part.text, safe='')}" for part in parts)
+            return "&".join(map(_encode_pair, parts))
         boundary = _BOUNDARY
         # RFC 2046 forbids the boundary inside a part.
         while any(f"--{boundary}" in part.text for part in parts):
@@ -96,7 +100,8 @@ class Form:
             disposition = "form-data" if self._is_form_data else "attachment"
             file_name = f'; filename="{name}"' if part.is_file else ""
             lines += [f"--{boundary}", f'Content-Disposition: {disposition}; name="{name}"{file_name}']
-            lines += [f"Content-Type: {part.content_type}"] if part.content_type else []
+            if part.content_type:
+                lines.append(f"Content-Type: {part.content_type}")
             lines += ["", part.text]
         return "\n".join((*lines, f"--{boundary}--"))
 
@@ -136,12 +141,14 @@ class Form:
         else:
             # A form has no parts of its own type, so a list that is said to be JSON is one value there.
             is_whole = not self._is_multipart and find_syntax(content_types[0]) == "json"
-            for item in [value] if is_whole else _as_list(value):
+            items = [value] if is_whole else _as_list(value)
+            for item in items:
                 yield self._write_item(field, item, _name_content_type(content_types[0]))
 
     def _write_item(self, field: Field, value: Any, content_type: str) -> FormValue:
         is_structured = isinstance(value, dict | list)
-        content_type = content_type or ("application/json" if is_structured else "")
+        if is_structured and not content_type:
+            content_type = "application/json"
         syntax = find_syntax(content_type)
         text: str | None = None if is_structured else format_plain(value)
         if syntax == "json":
@@ -172,21 +179,39 @@ def _as_list(value: Any) -> list[Any]:
     return value if isinstance(value, list) else [value]
 
 
+def _has_structure(value: Any) -> bool:
+    """Return whether a value is an object, or a list that starts with an object or a list."""
+    items = _as_list(value)
+    return bool(items) and isinstance(items[0], dict | list)
+
+
+def _encode_pair(part: FormValue) -> str:
+    value = part.encoded or quote(part.text, safe="")
+    return f"{encode_name(part.name)}={value}"
+
+
 def _split_by_style(name: str, value: Any, encoding: Encoding) -> Iterator[FormValue]:
-    style, safe = encoding.style or "form", RESERVED if encoding.allow_reserved else ""
-    is_exploded = style == "form" if encoding.explode is None else encoding.explode
+    style = encoding.style or "form"
+    delimiter = _DELIMITERS.get(style, ",")
+    safe = RESERVED if encoding.allow_reserved else ""
+    is_exploded = encoding.explode
+    if is_exploded is None:
+        is_exploded = style == "form"
 
     def create_part(part_name: str, items: list[Any]) -> FormValue:
-        delimiter, texts = _DELIMITERS.get(style, ","), list(map(format_plain, items))
+        texts = [format_plain(item) for item in items]
         encoded = quote(delimiter, safe=",").join(quote(text, safe=safe) for text in texts)
         text = delimiter.join(texts)
-        return FormValue(name=part_name, text=text, encoded="" if encoded == quote(text, safe="") else encoded)
+        is_usual_encoding = encoded == quote(text, safe="")
+        return FormValue(name=part_name, text=text, encoded="" if is_usual_encoding else encoded)
 
     if style == "deepObject":
         yield from (create_part(path, [leaf]) for path, leaf in _iter_leaves(name, value))
     elif is_exploded:
         named = value if isinstance(value, dict) else {name: value}
-        yield from (create_part(key, [item]) for key, inner in named.items() for item in _as_list(inner))
+        for key, inner in named.items():
+            for item in _as_list(inner):
+                yield create_part(key, [item])
     elif isinstance(value, dict):
         yield create_part(name, [word for pair in value.items() for word in pair])
     else:
@@ -196,7 +221,8 @@ def _split_by_style(name: str, value: Any, encoding: Encoding) -> Iterator[FormV
 def _iter_leaves(path: str, value: Any) -> Iterator[tuple[str, Any]]:
     """Yield each scalar of a value with its name in brackets: `items[0][price]`."""
     if isinstance(value, dict | list):
-        for step, inner in value.items() if isinstance(value, dict) else enumerate(value):
+        children = value.items() if isinstance(value, dict) else enumerate(value)
+        for step, inner in children:
             yield from _iter_leaves(f"{path}[{step}]", inner)
     elif value is not None:
         yield path, value

@@ -8,9 +8,10 @@ from __future__ import annotations
 import re
 from collections.abc import Collection, Iterator
 
+from apiglot.document.rest.bodies.composed import Composed, is_default_object
 from apiglot.document.rest.bodies.references import is_identifier, says_nothing
 from apiglot.document.rest.bodies.shapes import Shape
-from apiglot.document.rest.bodies.values import Composed, ValueComposer, is_default_object
+from apiglot.document.rest.bodies.values import ValueComposer
 from apiglot.model.api import Field
 from apiglot.model.types import Scalar
 
@@ -42,7 +43,7 @@ class PatchComposer(ValueComposer):
             yield from super()._iter_field_sets(shape, optional, levels, needed=needed)
             return
         if not says_nothing(shape, needed):
-            yield []
+            yield []  # The required fields change something already.
         for field in sorted(optional, key=self._rank_field):
             if self._shows_change(shape, field, levels):
                 yield [field]
@@ -57,7 +58,8 @@ class PatchComposer(ValueComposer):
         is_text = all(map(_is_free_text, shapes)) and "email" not in field.name.lower()
         is_prose = bool(_PROSE.search(field.name))
         is_label = bool(_LABEL.search(field.name))
-        return names_something, not is_scalar, not is_text, not is_prose, not self._has_example(field, 0), not is_label
+        has_example = self._has_example(field, levels=0)
+        return names_something, not is_scalar, not is_text, not is_prose, not has_example, not is_label
 
     def _shows_change(self, shape: Shape, field: Field, levels: int) -> bool:
         """Return whether an optional field has a value that is worth sending alone."""
@@ -65,8 +67,10 @@ class PatchComposer(ValueComposer):
         composed = self._compose_field(shape, field, levels)
         if is_constant or composed is None or composed.value in _EMPTY_VALUES or is_default_object(composed):
             return False
-        # A default is meant for new objects, and would reset the stored value.
-        return not isinstance(composed.value, bool) or self._has_example(field, 0)
+        if isinstance(composed.value, bool):
+            # Without an example, it is a default. That is meant for new objects, and would reset the stored value.
+            return self._has_example(field, levels=0)
+        return True
 
 
 def _is_free_text(shape: Shape) -> bool:

@@ -24,11 +24,11 @@ _DECIMALS = ("1.00", "1", ".1")
 
 def iter_placeholders(shape: Shape) -> Iterator[Any]:
     """Yield candidates for a scalar, the plainest first. Some are invalid."""
-    name, format_ = (shape.type.type, shape.type.format) if isinstance(shape.type, Scalar) else ("string", "")
-    if name == "boolean":
+    scalar = shape.type if isinstance(shape.type, Scalar) else Scalar("string")
+    if scalar.type == "boolean":
         yield from (False, True)
-    elif name == "string":
-        yield from _iter_strings(shape, format_)
+    elif scalar.type == "string":
+        yield from _iter_strings(shape, scalar.format)
     else:
         bounds = [bound for layer in shape.layers for bound in (layer.minimum, layer.maximum)]
         step = next((layer.multiple_of for layer in shape.layers if layer.multiple_of), None)
@@ -54,8 +54,10 @@ def iter_variations(value: Any, number: int) -> Iterator[Any]:
     elif isinstance(value, dict):
         for name, inner in value.items():
             yield from (value | {name: varied} for varied in iter_variations(inner, number))
-    elif value:
-        yield from ([varied, *value[1:]] for varied in iter_variations(value[0], number))
+    elif value:  # A list varies in its first item.
+        first, *others = value
+        for varied in iter_variations(first, number):
+            yield [varied, *others]
 
 
 def _iter_strings(shape: Shape, format_: str) -> Iterator[str]:

@@ -8,7 +8,7 @@ with that minimum.
 
 from __future__ import annotations
 
-from collections.abc import Iterable
+from collections.abc import Iterable, Iterator
 from typing import Any
 
 from apiglot.model.api import Definition, Facts, Field
@@ -30,8 +30,8 @@ _LIMITS: dict[str, tuple[str, tuple[type, ...]]] = {
 
 def read_positions(layers: Iterable[Facts]) -> tuple[RawPart, ...]:
     """Return the type of each position of a tuple. Any other list has none."""
-    for rule in (rule for layer in layers for rule in layer.other_rules):
-        match rule.value:
+    for rule in _iter_raw_rules(layers):
+        match rule:
             case {"prefixItems": list(schemas)} | {"items": list(schemas)}:
                 return tuple(map(_read_schema, schemas))
     return ()
@@ -39,56 +39,65 @@ def read_positions(layers: Iterable[Facts]) -> tuple[RawPart, ...]:
 
 def read_rule(layers: Iterable[Facts], keyword: str) -> RawPart | None:
     """Return the type that a keyword such as `propertyNames` states, if a value has that keyword."""
-    for rule in (rule.value for layer in layers for rule in layer.other_rules):
+    for rule in _iter_raw_rules(layers):
         if isinstance(rule, dict) and isinstance(rule.get(keyword), dict):
             return _read_schema(rule[keyword])
     return None
 
 
+def _iter_raw_rules(layers: Iterable[Facts]) -> Iterator[Any]:
+    for layer in layers:
+        for rule in layer.other_rules:
+            yield rule.value
+
+
 def _read_schema(schema: Any) -> RawPart:
     if not isinstance(schema, dict):
         return AnyType(), Facts()
-    facts = _read_facts(schema)
+    keywords = _read_keywords(schema)
     match schema:
         case {"$ref": str(reference)}:
-            return Ref(reference.rpartition("/")[2]), Facts(**facts)
+            return Ref(reference.rpartition("/")[2]), Facts(**keywords)
         case {"properties": dict(properties)}:
             fields = tuple(_read_field(name, inner) for name, inner in properties.items())
-            return Object(), Definition(name="", fields=fields, **facts)
-    return _read_type(schema), Facts(**facts)
+            return Object(), Definition(name="", fields=fields, **keywords)
+    return _read_type(schema), Facts(**keywords)
 
 
 def _read_field(name: str, schema: Any) -> Field:
     if not isinstance(schema, dict):
         return Field(name=name, type=AnyType())
-    return Field(name=name, type=_read_schema(schema)[0], **_read_facts(schema))
+    type_, _ = _read_schema(schema)
+    return Field(name=name, type=type_, **_read_keywords(schema))
 
 
 def _read_type(schema: dict[str, Any]) -> Type:
     stated = schema.get("type")
-    for name in stated if isinstance(stated, list) else [stated]:
+    names = stated if isinstance(stated, list) else [stated]
+    for name in names:
         if name in _SCALARS:
             return Scalar(name, str(schema.get("format", "")))
         if name == "array":
-            return Array(_read_schema(schema.get("items"))[0])
+            item_type, _ = _read_schema(schema.get("items"))
+            return Array(item_type)
         if name == "object":
             return Object()
     return AnyType()
 
 
-def _read_facts(schema: dict[str, Any]) -> dict[str, Any]:
-    facts: dict[str, Any] = {"other_rules": (Json(schema),)}
+def _read_keywords(schema: dict[str, Any]) -> dict[str, Any]:
+    keywords: dict[str, Any] = {"other_rules": (Json(schema),)}
     for keyword, (attribute, types) in _LIMITS.items():
         if type(schema.get(keyword)) in types:
-            facts[attribute] = schema[keyword]
+            keywords[attribute] = schema[keyword]
     for keyword in ("example", "default"):
         if keyword in schema:
-            facts[keyword] = Json(schema[keyword])
+            keywords[keyword] = Json(schema[keyword])
     match schema:
         case {"const": constant}:
-            facts["enum"] = (Json(constant),)
+            keywords["enum"] = (Json(constant),)
         case {"enum": list(members)}:
-            facts["enum"] = tuple(map(Json, members))
+            keywords["enum"] = tuple(map(Json, members))
         case {"examples": [first, *_]}:
-            facts["example"] = Json(first)
-    return facts
+            keywords["example"] = Json(first)
+    return keywords

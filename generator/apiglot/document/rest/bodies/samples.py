@@ -29,10 +29,11 @@ from apiglot.document.rest.bodies.alternatives import (
 )
 from apiglot.document.rest.bodies.author_examples import ExampleReader, list_schema_examples
 from apiglot.document.rest.bodies.choices import MORE, BodySample, Choices, FormValue, find_side, is_success
+from apiglot.document.rest.bodies.composed import Composed
 from apiglot.document.rest.bodies.patches import PatchComposer
 from apiglot.document.rest.bodies.serializer import Serializer, Written
 from apiglot.document.rest.bodies.shapes import FILE, Shape, ShapeFinder
-from apiglot.document.rest.bodies.values import MAX_LINES, Composed, ValueComposer
+from apiglot.document.rest.bodies.values import MAX_LINES, ValueComposer
 from apiglot.model.api import Body, Definition, Facts, Field, MediaType, Operation, Response
 from apiglot.model.media_types import rank_media_type
 from apiglot.model.types import AnyType, Array, Type
@@ -48,7 +49,7 @@ class _CachedChoices(NamedTuple):
     """The samples of a body, with the records that they were made from.
 
     The caches of this module identify records by `id()`, because hashing one would visit all of its content. Python
-    may reuse the id of a freed object, so this entry keeps the records, and the facts inside them, alive.
+    may reuse the id of a freed object, so this entry keeps the records, and the keywords inside them, alive.
     """
 
     choices: Choices
@@ -113,17 +114,17 @@ class BodySamples:
             examples += self._read_examples(payload, serializer, side)
         return examples
 
-    def find_stated_value(self, type_: Type, facts: Facts) -> Any:
+    def find_stated_value(self, type_: Type, keywords: Facts) -> Any:
         """Return a valid value for a request that has no invented parts, or UNSET."""
         composer = ValueComposer(self._finder, self._converters["request"])
-        composed = composer.compose_parameter(type_, facts)
+        composed = composer.compose_parameter(type_, keywords)
         if composed is None or composed.has_placeholders:
             return UNSET
         return composed.value
 
-    def list_needed_fields(self, type_: Type, facts: Facts) -> list[Field]:
+    def list_needed_fields(self, type_: Type, keywords: Facts) -> list[Field]:
         """Return the fields that a request must set in the first alternative of an object, or else its first field."""
-        shapes = self._finder.list_shapes(type_, facts)
+        shapes = self._finder.list_shapes(type_, keywords)
         if not shapes:
             return []
         first_shape = shapes[0]
@@ -141,9 +142,9 @@ class BodySamples:
         written = serializer.write(form_with_files, invented=blank_form)
         return written.parts if written else ()
 
-    def is_file(self, type_: Type, facts: Facts) -> bool:
+    def is_file(self, type_: Type, keywords: Facts) -> bool:
         """Return whether a value is a file or a list of files."""
-        return self._finder.is_file(type_, facts)
+        return self._finder.is_file(type_, keywords)
 
     def _list_serializers(self, operation: Operation, payload: Body | Response) -> list[Serializer]:
         """Return a serializer for each media type of a body, the preferred one first."""
@@ -235,8 +236,8 @@ class _ValueKey(NamedTuple):
 
     side: Side
     body_type: Type
-    facts_id: int
-    """The `id()` of the facts beside the type, which `_CachedChoices` keeps alive."""
+    keywords_id: int
+    """The `id()` of the keywords beside the type, which `_CachedChoices` keeps alive."""
     alternative_type: Type | None
 
 
@@ -347,7 +348,9 @@ class _SampleGenerator:
             shape = self._unwrap_collection(shape)
 
         fields = _list_sent_fields(shape, self._converters[side])
-        optional_rows = 0 if self._is_patch and any(field.name in shape.required for field in fields) else MAX_LINES
+        # A PATCH overwrites every field that it names.
+        shows_only_required = self._is_patch and any(field.name in shape.required for field in fields)
+        optional_rows = 0 if shows_only_required else MAX_LINES
         rows = []
         for index, field in enumerate(fields):
             if index < optional_rows or field.name in shape.required:

@@ -73,11 +73,12 @@ class Serializer:
         """Return whether an object has or needs a file, which only a multipart body can upload."""
         if self.syntax == "multipart" or not isinstance(value, dict):
             return False
-        for shape in self._finder.find_closest(self.shapes, value)[:1]:
-            sent = (field for name, field in shape.fields.items() if name in value or name in shape.required)
-            if any(self._finder.is_file(field.type, field) and not field.read_only for field in sent):
-                return True
-        return False
+        closest = self._finder.find_closest(self.shapes, value)
+        if not closest:
+            return False
+        shape = closest[0]
+        sent = (field for name, field in shape.fields.items() if name in value or name in shape.required)
+        return any(self._finder.is_file(field.type, field) and not field.read_only for field in sent)
 
     def write(self, value: Any, invented: Collection[str] = ()) -> Written | None:
         """Return the body for a value, or None if it has none in this syntax. `invented` names placeholder fields."""

@@ -94,7 +94,10 @@ class Shape:
         """The chosen type that readers know this shape by: the outermost one that has fields, else the innermost."""
         named = {owner.name: owner for owner in self.definitions}
         chosen = [named[option.name] for option in self.options if isinstance(option, Ref) and option.name in named]
-        return next((owner for owner in chosen if owner.fields), chosen[-1] if chosen else None)
+        for owner in chosen:
+            if owner.fields:
+                return owner
+        return chosen[-1] if chosen else None
 
     @cached_property
     def selectors(self) -> dict[str, tuple[str, ...]]:
@@ -105,14 +108,18 @@ class Shape:
             if layer.discriminator is None:
                 continue
             # Without a mapping, the value is the name of the chosen alternative or of the subtype.
-            # A discriminator is either beside a `oneOf`, whose chosen type is a later layer, or on a parent type, whose
-            # subtype is an earlier one. A type with a `heading` is inline, and has no name to send.
-            is_choice = not isinstance(layer, Definition) or isinstance(layer.type, OneOf)
-            chosen = self.layers[index + 1 :] if is_choice else self.layers
-            implied = [owner.name for owner in chosen if isinstance(owner, Definition) and not owner.heading][:1]
-            # The value of an ancestor does not select a subtype.
-            own_names = names if is_choice else implied
-            mapped = [value for name in own_names for value, target in layer.discriminator.mapping if target == name]
+            is_beside_choice = not isinstance(layer, Definition) or isinstance(layer.type, OneOf)
+            if is_beside_choice:
+                # The chosen type of a `oneOf` is a later layer.
+                implied = _list_sendable_names(self.layers[index + 1 :])[:1]
+                type_names = names
+            else:
+                # The discriminator is on a parent type. The subtype comes first, and no ancestor's value selects it.
+                implied = _list_sendable_names(self.layers)[:1]
+                type_names = implied
+            mapped: list[str] = []
+            for name in type_names:
+                mapped += [value for value, target in layer.discriminator.mapping if target == name]
             selectors.setdefault(layer.discriminator.field, tuple(mapped or implied))
         return selectors
 
@@ -125,14 +132,16 @@ class ShapeFinder:
         self._subtypes = Subtypes(definitions)
         self._shapes: dict[tuple[Type, int], tuple[tuple[Shape, ...], Facts]] = {}
 
-    def list_shapes(self, type_: Type, facts: Facts) -> tuple[Shape, ...]:
+    def list_shapes(self, type_: Type, keywords: Facts) -> tuple[Shape, ...]:
         """Return the shapes of a value in the order of its alternatives. Their number is limited."""
-        # Hashing the facts would visit all their parts. They are kept, so that their id stays unique.
-        key = (type_, id(facts))
+        # Hashing the keywords would visit all their parts. They are kept, so that their id stays unique.
+        key = (type_, id(keywords))
         if key not in self._shapes:
-            types = (self._choose_subtypes(type_, facts), *_list_raw_types(facts))
-            self._shapes[key] = (tuple(islice(self._expand(Shape(AnyType(), (facts,)), types), _MAX_SHAPES)), facts)
-        return self._shapes[key][0]
+            types = (self._choose_subtypes(type_, keywords), *_list_raw_types(keywords))
+            expanded = self._expand(Shape(AnyType(), layers=(keywords,)), types)
+            self._shapes[key] = (tuple(islice(expanded, _MAX_SHAPES)), keywords)
+        shapes, _ = self._shapes[key]
+        return shapes
 
     def list_item_shapes(self, shape: Shape) -> tuple[Shape, ...]:
         """Return the shapes of the items of a list or the values of a map."""
@@ -156,50 +165,61 @@ class ShapeFinder:
         best = max(map(rate, objects), default=None)
         return [shape for shape in objects if rate(shape) == best]
 
-    def is_file(self, type_: Type, facts: Facts) -> bool:
+    def is_file(self, type_: Type, keywords: Facts) -> bool:
         """Return whether a value is a file or a list of files."""
-        shapes = self.list_shapes(type_, facts)
+        shapes = self.list_shapes(type_, keywords)
         if shapes and isinstance(shapes[0].type, Array):
             shapes = self.list_item_shapes(shapes[0])
         return bool(shapes) and shapes[0].type == FILE
 
-    def _choose_subtypes(self, type_: Type, facts: Facts) -> Type:
+    def _choose_subtypes(self, type_: Type, keywords: Facts) -> Type:
         """Replace a parent type that has a discriminator with its subtypes, since it is seldom sent itself."""
-        names = self._subtypes.find(type_.name, facts.discriminator) if isinstance(type_, Ref) else ()
+        names = self._subtypes.find(type_.name, keywords.discriminator) if isinstance(type_, Ref) else ()
         return OneOf(tuple(map(Ref, names))) if names else type_
 
     def _expand(self, shape: Shape, pending: tuple[Type, ...]) -> Iterator[Shape]:
         """Add the `pending` types to a shape, and yield one result for each choice among their alternatives."""
-        while pending and not isinstance(pending[0], OneOf):
+        while pending:
             type_, pending = pending[0], pending[1:]
-            if not isinstance(type_, Ref):
-                # The first specific type wins: only "any" and a plain object can be narrowed.
-                is_open = isinstance(shape.type, AnyType | Object) and not isinstance(type_, AnyType)
-                shape = replace(shape, type=type_) if is_open else shape
-            elif (found := self._definitions.get(type_.name)) is None:
-                # An undefined type stays a reference, for which no value is generated.
-                shape = replace(shape, type=type_) if isinstance(shape.type, AnyType) else shape
-            elif not any(found is layer for layer in shape.layers):
-                shape = replace(shape, layers=(*shape.layers, found))
-                pending = (found.type, *map(Ref, found.bases), *_list_raw_types(found), *pending)
-        if not pending or not isinstance(pending[0], OneOf):
-            yield shape
-            return
+            if isinstance(type_, OneOf):
+                # A subtype that extends the choice between it and its siblings has made that choice.
+                if any(Ref(owner.name) in type_.options for owner in shape.definitions[:-1]):
+                    continue
+                for option in type_.options:
+                    chosen = replace(shape, options=(*shape.options, option))
+                    yield from self._expand(chosen, (option, *pending))
+                return
 
-        options = pending[0].options
-        # A subtype that extends the choice between it and its siblings has made that choice.
-        if any(Ref(owner.name) in options for owner in shape.definitions[:-1]):
-            yield from self._expand(shape, pending[1:])
-            return
-        for option in options:
-            yield from self._expand(replace(shape, options=(*shape.options, option)), (option, *pending[1:]))
+            if isinstance(type_, Ref) and type_.name in self._definitions:
+                definition = self._definitions[type_.name]
+                if not any(definition is layer for layer in shape.layers):
+                    shape = replace(shape, layers=(*shape.layers, definition))
+                    bases = map(Ref, definition.bases)
+                    pending = (definition.type, *bases, *_list_raw_types(definition), *pending)
+            elif _narrows(type_, shape.type):
+                shape = replace(shape, type=type_)
+        yield shape
 
 
-def _list_raw_types(facts: Facts) -> Iterator[Type]:
+def _narrows(new: Type, current: Type) -> bool:
+    """Return whether a type replaces that of a shape. The first specific one wins over "any" and a plain object."""
+    if isinstance(new, Ref):
+        # An undefined type stays a reference, for which no value is generated.
+        return isinstance(current, AnyType)
+    return isinstance(current, AnyType | Object) and not isinstance(new, AnyType)
+
+
+def _list_sendable_names(layers: tuple[Facts, ...]) -> list[str]:
+    """Return the type names that a discriminator can have as its value. An inline type has only a `heading`."""
+    return [layer.name for layer in layers if isinstance(layer, Definition) and not layer.heading]
+
+
+def _list_raw_types(keywords: Facts) -> Iterator[Type]:
     """Yield the choices between named types that the model keeps as raw JSON Schema, such as a second `oneOf`."""
-    for rule in facts.other_rules:
+    for rule in keywords.other_rules:
         match rule.value:
             case {"oneOf": list(options)} | {"anyOf": list(options)}:
                 refs = [option["$ref"] for option in options if isinstance(option, dict) and "$ref" in option]
                 if refs:
-                    yield OneOf(tuple(Ref(str(ref).rpartition("/")[2]) for ref in refs))
+                    names = [str(ref).rpartition("/")[2] for ref in refs]
+                    yield OneOf(tuple(map(Ref, names)))

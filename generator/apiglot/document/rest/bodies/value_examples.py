@@ -44,25 +44,26 @@ class ValueExamples:
             is_text: Whether the value is sent as text, so that `5` equals `"5"` and a list can be written `a,b`.
         """
         type_: Type = of.type
-        facts: Facts = of
+        keywords: Facts = of
         # Check the value itself, then its items, and so on through nested lists and maps.
         while True:
-            for example in list_schema_examples(facts):
-                if example.value is not UNSET and (
-                    violation := self._check(type_, facts, example.value.value, is_text=is_text)
-                ):
+            for example in list_schema_examples(keywords):
+                if example.value is UNSET:
+                    continue
+                if violation := self._check(type_, keywords, example.value.value, is_text=is_text):
                     yield example, violation
-            if facts.items is None or not isinstance(type_, Array | Map):
+            if keywords.items is None or not isinstance(type_, Array | Map):
                 return
-            type_, facts = type_.items if isinstance(type_, Array) else type_.values, facts.items
+            type_ = type_.items if isinstance(type_, Array) else type_.values
+            keywords = keywords.items
 
     def label(self, details: Details, of: Definition | Field | Parameter, *, is_text: bool = False) -> Details:
         """Add a note to the details of a value for each of its wrong examples."""
         labels = dict.fromkeys(label_wrong_example(violation) for _, violation in self.find_wrong(of, is_text=is_text))
         return replace(details, constraints=(*details.constraints, *labels)) if labels else details
 
-    def _check(self, type_: Type, facts: Facts, value: Any, *, is_text: bool) -> Violation | None:
-        shapes = self._finder.list_shapes(type_, facts)
+    def _check(self, type_: Type, keywords: Facts, value: Any, *, is_text: bool) -> Violation | None:
+        shapes = self._finder.list_shapes(type_, keywords)
         is_scalar = all(isinstance(shape.type, Scalar) for shape in shapes)
         if any(shape.type == FILE for shape in shapes):
             return None
@@ -80,7 +81,7 @@ class ValueExamples:
         violation = None
         for reading in readings:
             for converter in self._converters:
-                violation = self._budget.find_violation(converter.refer(type_, facts), reading)
+                violation = self._budget.find_violation(converter.refer(type_, keywords), reading)
                 if violation is None:
                     return None
         return violation

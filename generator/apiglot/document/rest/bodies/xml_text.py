@@ -59,10 +59,10 @@ def format_unnamed_xml(finder: ShapeFinder, shapes: tuple[Shape, ...], value: An
 
 def name_component(shapes: tuple[Shape, ...]) -> str:
     """Return the name of the schema that a value refers to, or "" for an inline schema."""
-    for shape in shapes[:1]:
-        for definition in shape.definitions[:1]:
-            return "" if definition.heading else definition.name
-    return ""
+    if not shapes or not shapes[0].definitions:
+        return ""
+    definition = shapes[0].definitions[0]
+    return "" if definition.heading else definition.name
 
 
 class _XmlWriter:
@@ -78,7 +78,8 @@ class _XmlWriter:
         if name == MORE:
             _add_comment(parent, f" {MORE} ")
             return
-        shape = next(iter(self._finder.find_closest(shapes, value)), None)
+        closest = self._finder.find_closest(shapes, value)
+        shape = closest[0] if closest else None
         hints = _merge_hints(shape)
         if isinstance(value, list):
             self._add_list(parent, shape, value, name, is_root=is_root)
@@ -131,7 +132,9 @@ def _merge_hints(shape: Shape | None) -> Xml:
 def _qualify(parent: _Element, name: str, hints: Xml) -> str:
     """Return a name with its namespace. A prefix alone refers to the namespace that an ancestor declared."""
     declared = {"xml": _XML_NAMESPACE, **parent.nsmap}
-    namespace = hints.namespace or (declared.get(hints.prefix) if hints.prefix else "")
+    namespace: str | None = hints.namespace
+    if not namespace and hints.prefix:
+        namespace = declared.get(hints.prefix)
     # lxml reads a name of the form `{namespace}name` as qualified.
     if namespace is None or name.startswith("{"):
         raise ValueError("the name has no known namespace")
