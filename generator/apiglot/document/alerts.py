@@ -54,49 +54,68 @@ def mark_alerts(sources: Sequence[Block], blocks: Sequence[Block], label: Labell
     for index, (source, block) in enumerate(zip(sources, blocks, strict=True)):
         if isinstance(source, ListBlock) and isinstance(block, ListBlock):
             items = []
-            for english, item in zip(source.items, block.items, strict=True):
-                items.append(replace(item, blocks=tuple(filter(None, mark_alerts(english.blocks, item.blocks, label)))))
+            for source_item, item in zip(source.items, block.items, strict=True):
+                items.append(replace(item, blocks=_mark_nested(source_item.blocks, item.blocks, label)))
             marked[index] = replace(block, items=tuple(items))
         elif isinstance(source, Quote | Fold) and isinstance(block, Quote | Fold):
-            marked[index] = replace(block, blocks=tuple(filter(None, mark_alerts(source.blocks, block.blocks, label))))
+            marked[index] = replace(block, blocks=_mark_nested(source.blocks, block.blocks, label))
         elif isinstance(source, Paragraph) and has_alert(source.text):
             end = _find_end(sources, index)
             marked[index:end] = _mark_alert(sources[index:end], blocks[index:end], label)
     return marked
 
 
+def _mark_nested(sources: Sequence[Block], blocks: Sequence[Block], label: Labeller) -> tuple[Block, ...]:
+    return tuple(block for block in mark_alerts(sources, blocks, label) if block)
+
+
 def _find_end(sources: Sequence[Block], start: int) -> int:
-    """Return the position after an alert. Two paragraphs without an empty quoted line between them are two quotes."""
-    previous, has_code = "", False
+    """Return the position after the alert that starts at `start`."""
+    previous = ""
+    has_code = False
     for index, source in enumerate(sources[start:], start):
         if not isinstance(source, Paragraph) or not source.text.startswith(">"):
             return index
-        is_apart = previous and not (has_code or _NOT_PROSE.match(previous) or _NOT_PROSE.match(source.text))
-        if index > start and (is_apart or has_alert(source.text)):
-            return index
-        has_code |= "```" in source.text
-        previous = "" if is_marker(source.text) else source.text
+        if index > start:
+            if has_alert(source.text):
+                return index
+            # Within one quote, an empty quoted line separates two paragraphs. Lines of code need none.
+            if _is_prose(previous) and _is_prose(source.text) and not has_code:
+                return index
+        if "```" in source.text:
+            has_code = True
+        previous = source.text
     return len(sources)
+
+
+def _is_prose(text: str) -> bool:
+    return not is_marker(text) and not _NOT_PROSE.match(text)
 
 
 def _mark_alert(sources: Sequence[Block], blocks: Sequence[Block], label: Labeller) -> Iterator[Block | None]:
     """Yield the paragraphs of one alert. The first that has words starts with the alert's label."""
-    english = [each.text for each in sources if isinstance(each, Paragraph)]
-    marker, *others = (each for each in blocks if isinstance(each, Paragraph))
-    kind = english[0].partition("[!")[2].partition("]")[0].lower()
-    is_alone = is_marker(english[0])
-    own_word = _read_own_word(marker.text, is_alone=is_alone)
-    paragraphs = [replace(marker, text="" if is_alone else _MARKER.sub("", marker.text)), *others]
-    texts = [_QUOTE_SIGN.sub("", each.text) for each in paragraphs]
+    source_texts = [block.text for block in sources if isinstance(block, Paragraph)]
+    _, _, after_bracket = source_texts[0].partition("[!")
+    kind = after_bracket.partition("]")[0].lower()
+    is_alone = is_marker(source_texts[0])
 
-    first = next((index for index, text in enumerate(texts) if text), 0)
-    if is_alone and (first == 0 or _NOT_PROSE.match(english[first])):
-        # No sentence follows, so the label is a paragraph of its own, in the language of the page.
-        first, paragraphs[0] = 0, Paragraph(text="")
+    marker, *others = (block for block in blocks if isinstance(block, Paragraph))
+    translators_label = _read_translators_label(marker.text, is_alone=is_alone)
+    after_marker = "" if is_alone else _MARKER.sub("", marker.text)
+    paragraphs = [replace(marker, text=after_marker), *others]
+    texts = [_QUOTE_SIGN.sub("", paragraph.text) for paragraph in paragraphs]
+
+    label_index = next((index for index, text in enumerate(texts) if text), 0)
+    has_sentence = label_index > 0 and not _NOT_PROSE.match(source_texts[label_index])
+    if is_alone and not has_sentence:
+        # The label is a paragraph of its own, in the language of the page.
+        label_index = 0
+        paragraphs[0] = Paragraph(text="")
+
     for index, (paragraph, text) in enumerate(zip(paragraphs, texts, strict=True)):
-        if index == first:
+        if index == label_index:
             # A paragraph that is marked with its source language must not start in another one.
-            word = own_word or label(phrases.ALERTS[kind], paragraph.lang)
+            word = translators_label or label(phrases.ALERTS[kind], paragraph.lang)
             labelled = f"<b>{make_literal(word)}</b> {text}".rstrip()
             yield replace(paragraph, text=labelled, quoted=True, alert=kind, starts_alert=True)
         else:
@@ -104,12 +123,16 @@ def _mark_alert(sources: Sequence[Block], blocks: Sequence[Block], label: Labell
             yield replace(paragraph, text=text, quoted=True, alert=kind) if text else None
 
 
-def _read_own_word(marker: str, *, is_alone: bool) -> str:
+def _read_translators_label(marker: str, *, is_alone: bool) -> str:
     """Return the word that a translator wrote in place of a marker, with a colon, or "".
 
     `> [!Порада]` gives `Порада:`. The unchanged `> [!TIP]` gives "", so that the built-in label is used.
     """
-    found = _MARKER.match(marker)
-    word = found[1] if found else plain_text(marker) if is_alone else ""
+    if match := _MARKER.match(marker):
+        word = match[1]
+    elif is_alone:
+        word = plain_text(marker)  # The translator has dropped the brackets: `> Порада`.
+    else:
+        return ""
     word = word.strip("> :")
     return "" if not word or word.lower() in phrases.ALERTS else f"{word}:"

@@ -70,7 +70,7 @@ class Brief(Record, frozen=True, kw_only=True):
     text: tuple[Block, ...] = ()
     values: EnumTable | None = None
     more: tuple[Block, ...] = ()
-    """Constraints, rules, and the English original of draft translations."""
+    """Constraints, rules, and the originals of draft translations."""
     address: str = ""
     """Its URL on the site, which is relative to the locale if the site has no URL yet."""
     default_json: str = ""
@@ -83,7 +83,7 @@ class Brief(Record, frozen=True, kw_only=True):
     @property
     def described(self) -> tuple[Block, ...]:
         """The description, followed by the valid values."""
-        return (*self.text, *((self.values,) if self.values else ()))
+        return (*self.text, self.values) if self.values else self.text
 
 
 class TypeBrief(Record, frozen=True, kw_only=True):
@@ -99,7 +99,7 @@ class TypeBrief(Record, frozen=True, kw_only=True):
     properties: tuple[Block, ...] = ()
     """The properties and kubectl columns of that page."""
     at_paths: tuple[tuple[tuple[str, ...], Brief], ...] = ()
-    """For a kind: the field paths at which a field's facts differ from those in its type."""
+    """For a kind: the field paths at which a field's constraints differ from those in its type."""
 
 
 def build_briefs(document: Document, address: Address | None = None) -> dict[str, TypeBrief]:
@@ -113,12 +113,13 @@ class _BriefBuilder:
         self._locale = document.locale
         self._punctuation = self._locale.punctuation
         self._labels: dict[Phrase, str] = {}
-        self._sections: dict[str, tuple[Page, Section]] = {
-            section.definition: (page, section) for page in document.pages for section in getattr(page, "sections", ())
-        }
+        self._sections: dict[str, tuple[Page, Section]] = {}
+        for page in document.pages:
+            for section in getattr(page, "sections", ()):
+                self._sections[section.definition] = (page, section)
 
     def build(self) -> dict[str, TypeBrief]:
-        return {name: self._build_type(*found) for name, found in self._sections.items()}
+        return {name: self._build_type(page, section) for name, (page, section) in self._sections.items()}
 
     def _build_type(self, page: Page, section: Section) -> TypeBrief:
         owns_page = isinstance(page, (ResourcePage, DefinitionPage)) and page.sections[0] is section
@@ -137,41 +138,47 @@ class _BriefBuilder:
 
     def _list_paths(self, kind: ResourcePage) -> Iterator[tuple[tuple[str, ...], Brief]]:
         """Yield a brief for each path of a kind at which a field has other badges or constraints than in its type."""
-        for each in kind.path_facts:
-            page, section = self._sections[each.definition]
-            entry = next(entry for entry in section.fields if entry.name == each.path[-1])
-            constraints = (*each.constraints, *each.notes)
+        for at_path in kind.path_facts:
+            page, section = self._sections[at_path.definition]
+            entry = next(entry for entry in section.fields if entry.name == at_path.path[-1])
+            constraints = (*at_path.constraints, *at_path.notes)
             details = replace(
-                entry.details, badges=each.badges, constraints=constraints, default_json=each.default_json
+                entry.details, badges=at_path.badges, constraints=constraints, default_json=at_path.default_json
             )
-            yield each.path, self._build_brief(replace(entry, details=details), page)
+            yield at_path.path, self._build_brief(replace(entry, details=details), page)
 
     def _build_brief(self, node: Section | Entry, page: Page) -> Brief:
         details = _tabulate_values(node.details)
         text = (*details.title, *details.blocks)
         if not text and isinstance(node, Entry) and node.target in self._sections:
             # The site links to the type's description. A hover has to show it.
-            of_type = self._sections[node.target][1].details
-            text = (*of_type.title, *of_type.blocks)
+            _, type_section = self._sections[node.target]
+            text = (*type_section.details.title, *type_section.details.blocks)
         table = (details.values,) if details.values else ()
-        more = tuple(self._list_constraints(details))
-        sources = self._list_sources((*text, *table, *more))
-        required = (node.required,) if isinstance(node, Entry) and node.required else ()
+        constraints = tuple(self._list_constraints(details))
+        draft_originals = self._list_sources((*text, *table, *constraints))
+
+        required = node.required if isinstance(node, Entry) else None
+        labels = [required] if required else []
         # The default comes first, then the warnings.
         badges = sorted(details.badges, key=lambda badge: (badge.id != "default", not badge.warning))
-        labels = (*required, *(badge.label for badge in badges), *((phrases.DRAFT,) if sources else ()))
+        labels += [badge.label for badge in badges]
+        if draft_originals:
+            labels.append(phrases.DRAFT)
+
+        type_parts = spell_type(node.type, self._locale.phrase) if node.type else ()
         return Brief(
             name=node.name if isinstance(node, Entry) else node.title,
             type=str(node.type or ""),
-            type_label="".join(part.text for part in spell_type(node.type, self._locale.phrase)) if node.type else "",
+            type_label="".join(part.text for part in type_parts),
             target=node.target,
             default_json=details.default_json,
             required=bool(required),
             deprecated=any(badge.id == "deprecated" for badge in badges),
             marks=tuple(map(self._format, labels)),
             text=_without_state(text),
-            values=next((each for each in _without_state(table) if isinstance(each, EnumTable)), None),
-            more=_without_state((*more, *sources)),
+            values=next((block for block in _without_state(table) if isinstance(block, EnumTable)), None),
+            more=_without_state((*constraints, *draft_originals)),
             address=self._address(f"{folder_uri(page.src_uri)}#{node.anchor}"),
         )
 
@@ -179,7 +186,8 @@ class _BriefBuilder:
         if details.constraints:
             yield Paragraph(text=self._format_all(details.constraints))
         if details.item_label:
-            label, constraints = self._format(details.item_label), self._format_all(details.item_constraints)
+            label = self._format(details.item_label)
+            constraints = self._format_all(details.item_constraints)
             yield Paragraph(text=join_parts((label, constraints)))
             yield from details.item_blocks
         if details.rules:
@@ -190,7 +198,8 @@ class _BriefBuilder:
         sources = draft_sources(blocks, self._locale.translations.source)
         if not sources:
             return ()
-        return (Paragraph(text=self._punctuation.label(self._format(title_draft_sources(sources)))), *sources)
+        title = self._format(title_draft_sources(sources))
+        return (Paragraph(text=self._punctuation.label(title)), *sources)
 
     def _list_notices(self, page: Page) -> Iterator[Block]:
         for notice in page.notices:
@@ -222,7 +231,9 @@ class _BriefBuilder:
         notes = list(map(self._format, value.notes))
         if value.link and value.link.url:
             notes.append(self._locale.translate_url(value.link.url))
-        return self._punctuation.annotate(_code(text) if value.style == "code" else text, self._punctuation.join(notes))
+        if value.style == "code":
+            text = _code(text)
+        return self._punctuation.annotate(text, self._punctuation.join(notes))
 
     def _format_uses(self, uses: Uses) -> str:
         note = self._punctuation.stop + self._format(uses.note) if uses.note else ""
@@ -255,15 +266,17 @@ class _BriefBuilder:
 
 def _tabulate_values(details: Details) -> Details:
     """Move an enum that pages list on one line into the table of values."""
-    enum = next((each for each in details.constraints if each.msgid == phrases.VALID_VALUES.msgid), None)
-    if enum is None:
-        return details
-    table = EnumTable(values=tuple(EnumValue(value=value) for _, given in enum.values for value in given))
-    return replace(details, values=table, constraints=tuple(each for each in details.constraints if each is not enum))
+    for constraint in details.constraints:
+        if constraint.msgid == phrases.VALID_VALUES.msgid:
+            values = dict(constraint.values)["values"]
+            table = EnumTable(values=tuple(EnumValue(value=value) for value in values))
+            others = tuple(other for other in details.constraints if other is not constraint)
+            return replace(details, values=table, constraints=others)
+    return details
 
 
 def _without_state(blocks: Iterable[Block]) -> tuple[Block, ...]:
-    """Drop languages and states, for which terminals and editors have no markup. The English decides the summary."""
+    """Drop languages and states, for which terminals and editors have no markup. The msgid decides the summary."""
     return map_texts(tuple(blocks), lambda text: replace(text, lang="", context="", state="", origin=""))
 
 

@@ -43,40 +43,43 @@ _RULE = re.compile(r">|([-=*_])\1{2,}")
 
 
 def find_commonmark_texts(api: Api) -> frozenset[str]:
-    """Return the English texts that are CommonMark and may contain markup."""
-    descriptions = (each.description for owner in api.definitions() for each in (owner, *owner.fields))
+    """Return the source texts that are CommonMark and may contain markup."""
+    descriptions = (schema.description for owner in api.definitions() for schema in (owner, *owner.fields))
     return _select_texts(filter(_EVIDENCE.search, descriptions), _MARKUP) | _select_rest_texts(api)
 
 
 def find_illustrated_texts(api: Api, texts: Iterable[str]) -> frozenset[str]:
     """Return the `texts` whose images are shown. In the descriptions of Kubernetes and CRDs, an image is a link."""
-    found = frozenset(filter(list_images, texts))
-    if not found:
-        return found
-    descriptions = (each.text for each in iter_descriptions(api) if isinstance(each.text, CommonMark))
-    return found & _select_texts(descriptions, _REST_MARKUP)
+    with_images = frozenset(filter(list_images, texts))
+    if not with_images:
+        return with_images
+    descriptions = (prose.text for prose in iter_descriptions(api) if isinstance(prose.text, CommonMark))
+    return with_images & _select_texts(descriptions, _REST_MARKUP)
 
 
 def _select_rest_texts(api: Api) -> frozenset[str]:
-    operations = tuple(each for each in api.discovery if each.is_rest)
+    operations = tuple(operation for operation in api.discovery if operation.is_rest)
     if not operations:
         return frozenset()
 
-    sources, keys = list_rest_sources(api), {key for each in operations for key in each.parameters}
+    sources = list_rest_sources(api)
+    keys = {key for operation in operations for key in operation.parameters}
     # `iter_descriptions` takes a model, so make one of only the REST parts.
     rest = Api(
         sources=api.sources,
         common=tuple(page for page in api.common if is_commonmark_page(page, sources)),
         discovery=operations,
-        parameters=tuple(each for each in api.parameters if each.key in keys),
+        parameters=tuple(parameter for parameter in api.parameters if parameter.key in keys),
     )
-    return _select_texts((each.text for each in iter_descriptions(rest)), _REST_MARKUP)
+    return _select_texts((prose.text for prose in iter_descriptions(rest)), _REST_MARKUP)
 
 
 def _select_texts(descriptions: Iterable[str], markup: re.Pattern[str]) -> frozenset[str]:
-    return frozenset(
-        text for each in descriptions for text in iter_texts(parse_description(each).blocks) if markup.search(text)
-    )
+    selected: set[str] = set()
+    for description in descriptions:
+        blocks = parse_description(description).blocks
+        selected.update(text for text in iter_texts(blocks) if markup.search(text))
+    return frozenset(selected)
 
 
 def translate_commonmark(
@@ -92,8 +95,10 @@ def translate_commonmark(
     if not locale.wholes.by_opening:
         return _convert(blocks, outline.commonmark, translate, locale)
     # Each row of a table of values has its own description, which may be translated as a whole.
-    if len(blocks) == 1 and isinstance(table := blocks[0], EnumTable):
-        return (replace(table, values=tuple(_translate_row(row, locale, outline, resolve) for row in table.values)),)
+    if len(blocks) == 1 and isinstance(blocks[0], EnumTable):
+        table = blocks[0]
+        rows = tuple(_translate_row(row, locale, outline, resolve) for row in table.values)
+        return (replace(table, values=rows),)
     translated: list[Block] = []
     for run, whole in locale.wholes.split(blocks):
         if whole:
@@ -119,13 +124,13 @@ def _read_whole(
     """Read the markup in the blocks of a whole translation. Only images from the hosts of its source are shown."""
     originals = iter_texts(parse_description(CommonMark(whole.source)).blocks) if locale.shows_images else ()
     images = SourceImages(url for original in originals for url in list_images(original))
+    context, _ = whole.key
 
     def read(node: Text) -> Text:
         text = node.text.strip("# ") if isinstance(node, Paragraph) and node.level else node.text
-        text = rewrite_urls(read_inline(settle_unspaced_bold(text), resolve, images), locale.url_map)
-        return replace(
-            node, text=text, context=whole.key[0], msgid=whole.source, state=whole.state, origin=whole.origin
-        )
+        text = read_inline(settle_unspaced_bold(text), resolve, images)
+        text = rewrite_urls(text, locale.url_map)
+        return replace(node, text=text, context=context, msgid=whole.source, state=whole.state, origin=whole.origin)
 
     return _convert(blocks, frozenset(iter_texts(blocks)), read, locale)
 
@@ -137,16 +142,20 @@ def _convert(
 
     def convert(source: Text) -> Text:
         result = translate(source)
-        if source.text in texts and isinstance(result, Paragraph) and QUOTE.match(source.text) and not result.level:
+        is_quote = source.text in texts and QUOTE.match(source.text)
+        if is_quote and isinstance(result, Paragraph) and not result.level:
             return replace(result, quoted=True)
         return result
 
-    converted: Sequence[Block | None] = map_texts(blocks, convert)
+    translated = map_texts(blocks, convert)
+    marked: Sequence[Block | None] = translated
     if texts and any(text in texts and has_alert(text) for text in iter_texts(blocks)):
-        converted = mark_alerts(blocks, tuple(filter(None, converted)), locale.phrase_in)
+        marked = mark_alerts(blocks, translated, locale.phrase_in)
+
     kept = []
-    for source, block in zip(blocks, converted, strict=True):
-        if block and not (isinstance(source, Paragraph) and source.text in texts and _is_only_markup(source.text)):
+    for source, block in zip(blocks, marked, strict=True):
+        is_invisible = isinstance(source, Paragraph) and source.text in texts and _is_only_markup(source.text)
+        if block and not is_invisible:
             kept.append(block)
     return tuple(map(_unmark_quotes, kept))
 
@@ -155,7 +164,7 @@ def _unmark_quotes(block: Block) -> Block:
     """Clear `quoted` on the paragraphs inside a `Quote`, which would otherwise be shown as a quote within it."""
     match block:
         case Quote():
-            inner = (replace(each, quoted=False) if isinstance(each, Paragraph) else each for each in block.blocks)
+            inner = (replace(child, quoted=False) if isinstance(child, Paragraph) else child for child in block.blocks)
             return Quote(blocks=tuple(map(_unmark_quotes, inner)))
         case Fold():
             return replace(block, blocks=tuple(map(_unmark_quotes, block.blocks)))
@@ -168,7 +177,9 @@ def _unmark_quotes(block: Block) -> Block:
 def find_unseen_texts(api: Api, texts: Iterable[str]) -> frozenset[str]:
     """Return the `texts` that are CommonMark and consist only of markup, such as `> [!NOTE]` or `---`."""
     unseen = frozenset(text for text in texts if is_marker(text) or _is_only_markup(text))
-    return unseen and unseen & find_commonmark_texts(api)
+    if not unseen:
+        return unseen
+    return unseen & find_commonmark_texts(api)
 
 
 def _is_only_markup(text: str) -> bool:

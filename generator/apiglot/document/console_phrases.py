@@ -146,8 +146,10 @@ def needs_labels(locale: str) -> bool:
 
 def translate_labels(locale: str, gettext: Callable[[str, str], str]) -> dict[str, str]:
     """Return the translated labels by key. `gettext` takes a msgid and its context; Scalar fills the placeholders."""
+    if not needs_labels(locale):
+        return {}
     labels: dict[str, str] = {}
-    for phrase, keys in LABELS.items() if needs_labels(locale) else ():
+    for phrase, keys in LABELS.items():
         text = gettext(phrase.msgid, phrase.context)
         if text != phrase.msgid:
             labels |= dict.fromkeys(keys, text)

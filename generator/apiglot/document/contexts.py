@@ -23,7 +23,7 @@ from apiglot.model.api import Api, Definition, Link, Operation, Parameter, Sourc
 from apiglot.record import Record
 from apiglot.text.contexts import Contextual, create_contextual, read_contexts
 
-_TEXTS = frozenset({"description", "title", "summary", "message", "label", "deprecation_warning"})
+_TEXTS = frozenset({"description", "summary", "message", "deprecation_warning"})
 _Node = TypeVar("_Node", Api, Parameter)
 
 
@@ -32,9 +32,11 @@ def attach_contexts(api: Api, contexts: Contexts) -> Api:
 
     def iter_texts(model: Api) -> Iterator[tuple[str, tuple[str, ...]]]:
         untrimmed = find_untrimmed_descriptions(model)
-        for each in iter_descriptions(model):
-            if not is_tag_title(each.path):
-                yield untrimmed.get(each.path, each.text), contexts.list_for(each.path, list_msgids(each.text))
+        for prose in iter_descriptions(model):
+            if not is_tag_title(prose.path):
+                # A message can be a description without its boilerplate, but the model has the whole text.
+                stored_text = untrimmed.get(prose.path, prose.text)
+                yield stored_text, contexts.list_for(prose.path, list_msgids(prose.text))
 
     return _attach(api, iter_texts) if contexts else api
 
@@ -46,10 +48,12 @@ def attach_parameter_contexts(parameter: Parameter, operation: Operation, contex
     """
 
     def iter_texts(node: Parameter) -> Iterator[tuple[str, tuple[str, ...]]]:
-        for each, use in iter_parameter_use(node, operation):
-            msgids = list_msgids(each.text)
-            has_own = any(contexts.list_harvested([use], msgids))
-            yield each.text, contexts.list_for(each.path, msgids, use) if has_own else read_contexts(each.text)
+        for prose, use in iter_parameter_use(node, operation):
+            msgids = list_msgids(prose.text)
+            if any(contexts.list_harvested([use], msgids)):
+                yield prose.text, contexts.list_for(prose.path, msgids, use)
+            else:
+                yield prose.text, read_contexts(prose.text)
 
     return _attach(parameter, iter_texts) if contexts.harvested and operation.is_rest else parameter
 
@@ -59,12 +63,18 @@ def list_tag_titles(api: Api, contexts: Contexts, *, of_groups: bool) -> tuple[s
 
     `attach_contexts` leaves these titles out, because pages keep them as plain strings.
     """
-    found = []
-    for each in iter_descriptions(Api(sources=api.sources, discovery=api.discovery)) if contexts else ():
-        if is_tag_title(each.path) and each.path.part.startswith("tag-group.") == of_groups:
-            own = contexts.list_for(each.path, list_msgids(each.text))
-            found += [create_contextual(each.text, own)] if any(own) else []
-    return tuple(found)
+    if not contexts:
+        return ()
+    titles = []
+    for prose in iter_descriptions(Api(sources=api.sources, discovery=api.discovery)):
+        if not is_tag_title(prose.path):
+            continue
+        is_of_group = prose.path.part.startswith("tag-group.")
+        if is_of_group == of_groups:
+            title_contexts = contexts.list_for(prose.path, list_msgids(prose.text))
+            if any(title_contexts):
+                titles.append(create_contextual(prose.text, title_contexts))
+    return tuple(titles)
 
 
 def _attach(node: _Node, iter_texts: Callable[[_Node], Iterator[tuple[str, tuple[str, ...]]]]) -> _Node:
@@ -105,4 +115,6 @@ def _is_message(owner: Record, name: str) -> bool:
         return isinstance(owner, Link)
     if name == "title":
         return not isinstance(owner, Api | Tag | Source)
-    return name in _TEXTS and not (name == "label" and isinstance(owner, Definition))
+    if name == "label":
+        return not isinstance(owner, Definition)
+    return name in _TEXTS

@@ -15,7 +15,9 @@ def find_continuation(start: tuple[Block, ...], whole: tuple[Block, ...]) -> tup
     last = len(start) - 1
     if not start or len(whole) < len(start) or whole[:last] != start[:last]:
         return ()
-    short, long, following = start[last], whole[last], whole[last + 1 :]
+    # The last block of `start` may have more sentences in `whole`.
+    short, long = start[last], whole[last]
+    following = whole[last + 1 :]
     if short == long:
         return following
     if not (isinstance(short, Paragraph) and isinstance(long, Paragraph)):

@@ -20,15 +20,18 @@ def split_introduction(blocks: tuple[Block, ...]) -> tuple[tuple[Block, ...], tu
 
     Lengths are those of the source language, so every translation is divided at the same paragraph.
     """
-    rest = split_first_sentence(blocks)[1]
+    _, rest = split_first_sentence(blocks)
     heights = [_count_lines(block) for block in blocks]
-    fitting = sum(total <= _SHOWN_LINES for total in accumulate(heights))
+    if sum(heights) < _SHOWN_LINES + _MIN_FOLDED_LINES:
+        return rest, ()
+
+    fitting = len([total for total in accumulate(heights) if total <= _SHOWN_LINES])
     # A list or a code block stays with the paragraph that introduces it.
     while 0 < fitting < len(blocks) and not isinstance(blocks[fitting], Paragraph):
         fitting -= 1
-    if sum(heights) < _SHOWN_LINES + _MIN_FOLDED_LINES:
-        return rest, ()
-    start = max(len(rest) - len(blocks[fitting:]), 0)
+    # Count from the end, because `rest` lacks the first block if that is a single sentence.
+    collapsed_count = len(blocks) - fitting
+    start = max(len(rest) - collapsed_count, 0)
     return rest[:start], rest[start:]
 
 

@@ -31,7 +31,7 @@ class LocaleTranslations:
         folder: The locale's folder below docs/.
         url_map: Replacements for URLs in descriptions.
         shows_images: Whether descriptions show their images, or link to them.
-        punctuation: The signs that join labels and values.
+        punctuation: The characters that join labels and values.
     """
 
     def __init__(
@@ -109,14 +109,14 @@ class LocaleTranslations:
             text = self._prepare_markup(source, None, resolve, shows_images=shows_images)
             return replace(source, text=text)
 
-        found = self.translations.lookup(source.text, source.context)
-        if found.state == "fallback":
+        result = self.translations.lookup(source.text, source.context)
+        if result.state == "fallback":
             # The page marks the language of an untranslated text, for screen readers and for its notice.
-            translation, lang = None, language_tag(found.language)
+            translation, lang = None, language_tag(result.language)
         else:
-            translation, lang = found.text, ""
+            translation, lang = result.text, ""
         text = self._prepare_markup(source, translation, resolve, shows_images=shows_images)
-        return replace(source, text=text, lang=lang, msgid=source.text, state=found.state, origin=found.origin)
+        return replace(source, text=text, lang=lang, msgid=source.text, state=result.state, origin=result.origin)
 
     def _prepare_markup(
         self, source: Text, translation: str | None, resolve: LinkResolver | None, *, shows_images: bool
@@ -161,9 +161,9 @@ class LocaleTranslations:
 
     def find_title_lang(self, title: str) -> str:
         """Return the `lang` of a title that stays in a source language other than English, or else an empty string."""
-        for found in self._look_up_title(title):
-            if found.state == "fallback" and not self.translations.source.has_english(found.source):
-                return language_tag(found.language)
+        for result in self._look_up_title(title):
+            if result.state == "fallback" and not self.translations.source.has_english(result.source):
+                return language_tag(result.language)
         return ""
 
     def translate_url(self, url: str) -> str:
@@ -175,15 +175,15 @@ class LocaleTranslations:
         return replace(text, text=rewrite_urls(text.text, self.translations.urls))
 
     def title_links(self, text: Text) -> Text:
-        """Return a translated text with the link titles that its English has, in this language."""
+        """Return a translated text with the link titles that its source has, in this language."""
         if not text.msgid or text.state == "fallback" or "://" not in text.text:
             return text
-        english = rewrite_urls(text.msgid, self.url_map)
-        return replace(text, text=present_links(text.text, english, self._translate_link_title))
+        source_text = rewrite_urls(text.msgid, self.url_map)
+        return replace(text, text=present_links(text.text, source_text, self._translate_link_title))
 
     def _translate_link_title(self, title: LinkTitle) -> tuple[str, str]:
         """Return the text of a link's title, and its `lang` if it is untranslated. The URL's host is its msgctxt."""
-        found = self.translations.lookup(title.text, title.host)
-        shown = self.label_title(found.text, is_draft=found.state == "draft")
-        lang = language_tag(found.language) if found.state == "fallback" else ""
+        result = self.translations.lookup(title.text, title.host)
+        shown = self.label_title(result.text, is_draft=result.state == "draft")
+        lang = language_tag(result.language) if result.state == "fallback" else ""
         return shown, lang

@@ -336,7 +336,7 @@ class Document:
         if sentence:
             changes = self._show_as_title(node, sentence, format_title(sentence))
         if not node.blocks and not is_only_title(blocks):
-            # The English fits into the title, but its translation does not.
+            # The source text fits into the title, but its translation does not.
             changes["blocks"] = blocks
         return changes
 
@@ -396,9 +396,9 @@ class Document:
         states = set()
 
         def translate(text: str) -> str:
-            found = self.locale.translations.lookup(text)
-            states.add(found.state)
-            return found.text
+            result = self.locale.translations.lookup(text)
+            states.add(result.state)
+            return result.text
 
         title = translate_group_title(node.title, node.group, folder, translate)
         is_draft = "draft" in states and title != node.title
@@ -446,9 +446,9 @@ def translate_comments(example: Example, locale: LocaleTranslations) -> Example:
 
     def translate(manifest: str, comments: Comments) -> str:
         translations = {}
-        for english, words in comments:
+        for comment, words in comments:
             parts = join_words(words, locale.phrase)
-            translations[english] = "".join(part.text for part in parts)
+            translations[comment] = "".join(part.text for part in parts)
         return replace_comments(manifest, translations)
 
     return replace(

@@ -25,6 +25,12 @@ def _capitalized_words(text: str) -> frozenset[str]:
     return frozenset(_CAPITALIZED.findall(text))
 
 
+def _rank_match(named_match: tuple[str, re.Match[str]]) -> tuple[int, int]:
+    """Of overlapping matches, the leftmost wins, and then the longest."""
+    _, match = named_match
+    return match.start(), -match.end()
+
+
 class Mentions:
     """Tracks one description: only the first mention of each kind is linked, and never on the kind's own pages."""
 
@@ -44,8 +50,7 @@ class Mentions:
         names = [(match[0], match) for match in _NAME.finditer(prose)]
         names += self._find_local_names(prose)
         done = 0
-        # Of overlapping matches, the leftmost wins, and then the longest.
-        for name, match in sorted(names, key=lambda found: (found[1].start(), -found[1].end())):
+        for name, match in sorted(names, key=_rank_match):
             if match.start() >= done and (kind := self._lookup(name)):
                 self._seen.add(kind.word)
                 done = match.end()
@@ -58,5 +63,8 @@ class Mentions:
         """Return the kind that a word such as `ConfigMaps` or `StorageClasses` names, unless it gets no link here."""
         kind = self._kinds.get(word)
         if kind is None and word[-1] == "s":
-            kind = self._kinds.get(word[:-2] if word.endswith("ses") else word[:-1])
-        return kind if kind and self._src_uri not in kind.own and kind.word not in self._seen else None
+            singular = word[:-2] if word.endswith("ses") else word[:-1]
+            kind = self._kinds.get(singular)
+        if kind is None or self._src_uri in kind.own or kind.word in self._seen:
+            return None
+        return kind

@@ -1,6 +1,6 @@
 """The nodes of the reference: pages, sections, fields and operations.
 
-An outline contains them with English descriptions, and a Document with translated ones. UI strings are a `Phrase` in
+An outline contains them with source descriptions, and a Document with translated ones. UI strings are a `Phrase` in
 both. Templates read these attributes, so they are a stable interface: if you rename one, keep the old name in
 `compat/template_nodes.py`.
 """
@@ -248,7 +248,7 @@ class Entry(Record, frozen=True, kw_only=True):
     responses: tuple[Link, ...] = ()
     """The other responses that have the same header: each status, with the anchor that the header has for it."""
     title: str = ""
-    """The English title of an alternative that is named by it. In a Document, `name` is its translation."""
+    """The untranslated title of an alternative that is named by it. In a Document, `name` is its translation."""
 
 
 class Sample(Entry, frozen=True, kw_only=True):
@@ -331,7 +331,7 @@ class Section(Record, frozen=True, kw_only=True):
     is_list: bool = False
     """Whether it is the List type of the page's kind, which is collapsed."""
     qualifiers: tuple[str, ...] = ()
-    """The English titles of alternatives that `title` and `uses` have in brackets. A Document translates them there."""
+    """The source titles of alternatives that `title` and `uses` have in brackets. A Document translates them there."""
 
     @property
     def is_long(self) -> bool:
@@ -408,7 +408,7 @@ class Topic(Record, frozen=True, kw_only=True):
     title: Phrase
     entries: tuple[Entry, ...]
     alternative: str = ""
-    """The English title of the alternative whose fields it lists. In a Document, `title` has its translation."""
+    """The untranslated title of the alternative whose fields it lists. In a Document, `title` has its translation."""
     connection: Connection | None = None
     """The choices for the commands of its entries, on a page that continues an operation."""
     variables: tuple[str, ...] = ()
@@ -420,7 +420,8 @@ class Topic(Record, frozen=True, kw_only=True):
         nested: list[tuple[Entry, list[Entry]]] = []
         for entry in self.entries:
             if entry.anchor in self.variables:
-                nested[-1][1].append(entry)
+                _, variables = nested[-1]
+                variables.append(entry)
             else:
                 nested.append((entry, []))
         return nested
@@ -889,7 +890,7 @@ class CommonParameter(Record, frozen=True, kw_only=True):
     @property
     def wordings(self) -> tuple[SharedParameter, ...]:
         """The shared wordings, followed by those of single operations."""
-        return (*self.shared_wordings, *(each.in_full for each in self.own_wordings))
+        return (*self.shared_wordings, *(wording.in_full for wording in self.own_wordings))
 
 
 class ParametersPage(Page, frozen=True, kw_only=True):
@@ -901,11 +902,12 @@ class ParametersPage(Page, frozen=True, kw_only=True):
     @property
     def parameters(self) -> tuple[SharedParameter, ...]:
         """Each wording with a partial to include. One with a relative link has the partial without that link."""
-        wordings = (each for common in self.entries for each in common.wordings)
-        return tuple(
-            replace(each, entry=replace(each.entry, partial=each.entry.partial or each.entry.anchor))
-            for each in wordings
-        )
+        wordings = []
+        for common in self.entries:
+            for wording in common.wordings:
+                entry = replace(wording.entry, partial=wording.entry.partial or wording.entry.anchor)
+                wordings.append(replace(wording, entry=entry))
+        return tuple(wordings)
 
 
 class GroupRow(Record, frozen=True, kw_only=True):
@@ -1002,7 +1004,7 @@ class Outline(Record, frozen=True, kw_only=True):
     """The kind names to link in descriptions, sorted."""
     redirects: tuple[Redirect, ...] = ()
     commonmark: frozenset[str] = frozenset()
-    """The English texts whose markup, and that of their translations, is CommonMark."""
+    """The source texts whose markup, and that of their translations, is CommonMark."""
     illustrated: frozenset[str] = frozenset()
     """Those of them whose images are shown."""
     link_targets: tuple[tuple[str, str], ...] = ()

@@ -40,7 +40,7 @@ _MIN_SIMILARITY = 0.7
 
 _Path = tuple[str, ...]
 _Overrides = dict[_Path, Brief]
-"""The fields whose facts at some path of a kind differ from those in their type, by that path."""
+"""The fields whose constraints at some path of a kind differ from those in their type, by that path."""
 
 
 class NamedKind(GroupVersionKind, frozen=True, kw_only=True):
@@ -158,7 +158,7 @@ def _parse_query(query: str) -> tuple[str, list[str]]:
 
 
 def list_fields(reference: Reference, answer: Answer, *, recursive: bool = False) -> tuple[NestedField, ...]:
-    """Return the fields of an answer, each with the facts that hold at its path.
+    """Return the fields of an answer, each with the constraints that hold at its path.
 
     With `recursive`, nested fields are included until a type contains itself. Types that link to each other have
     too many paths for that, so in a very long listing each type is expanded only once, at its shortest path.
@@ -166,13 +166,7 @@ def list_fields(reference: Reference, answer: Answer, *, recursive: bool = False
     if not answer.type:
         return ()
     overrides = _path_overrides(reference, answer)
-    expanded: set[_Path] = set()
-    if recursive:
-        for path, count in _iter_nested_types(reference, answer.type, answer.path, once=False):
-            if count > _MAX_REPEATING_FIELDS:
-                expanded = {path for path, _ in _iter_nested_types(reference, answer.type, answer.path, once=True)}
-                break
-            expanded.add(path)
+    expanded = _choose_expanded_paths(reference, answer.type, answer.path) if recursive else set()
 
     def expand(field: Brief, parent_path: _Path) -> NestedField:
         path = (*parent_path, field.name)
@@ -182,6 +176,15 @@ def list_fields(reference: Reference, answer: Answer, *, recursive: bool = False
         return NestedField(brief, tuple(expand(child, path) for child in reference.types[field.target].fields))
 
     return tuple(expand(field, answer.path) for field in answer.type.fields)
+
+
+def _choose_expanded_paths(reference: Reference, root: TypeBrief, start: _Path) -> set[_Path]:
+    paths = set()
+    for path, field_count in _iter_nested_types(reference, root, start, once=False):
+        if field_count > _MAX_REPEATING_FIELDS:
+            return {shortest for shortest, _ in _iter_nested_types(reference, root, start, once=True)}
+        paths.add(path)
+    return paths
 
 
 def _iter_nested_types(
@@ -196,9 +199,12 @@ def _iter_nested_types(
     count = 0
     while waiting:
         owner, path, enclosing_types = waiting.popleft()
-        for field in owner.fields if len(enclosing_types) < _MAX_LISTED_DEPTH else ():
+        if len(enclosing_types) >= _MAX_LISTED_DEPTH:
+            continue
+        skipped_types = seen if once else enclosing_types
+        for field in owner.fields:
             field_type = reference.types.get(field.target)
-            if field_type is None or field.target in (seen if once else enclosing_types):
+            if field_type is None or field.target in skipped_types:
                 continue
             seen.add(field.target)
             count += len(field_type.fields)

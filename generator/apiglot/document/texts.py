@@ -16,12 +16,14 @@ from apiglot.text.inline import has_only_images, plain_text
 
 def first_sentence(blocks: tuple[Block, ...], default: str = "") -> Paragraph:
     """Return the first sentence of a description, or `default` if it does not start with a paragraph."""
-    return split_first_sentence(blocks[:1])[0] or Paragraph(text=default)
+    sentence, _ = split_first_sentence(blocks[:1])
+    return sentence or Paragraph(text=default)
 
 
 def describe_page(blocks: tuple[Block, ...]) -> str:
     """Return the plain first sentence of a page, for its metadata. A logo or a badge before it says nothing."""
-    return plain_text(first_sentence(tuple(dropwhile(_has_only_images, blocks))).text)
+    after_images = tuple(dropwhile(_has_only_images, blocks))
+    return plain_text(first_sentence(after_images).text)
 
 
 def _has_only_images(block: Block) -> bool:

@@ -71,8 +71,11 @@ def join_words(words: Sequence[Link | TypeWord], translate: Callable[[Phrase], s
     links = [_spell(word, translate) if isinstance(word, TypeWord) else word for word in words]
     if len(links) == 1 and links[0].text:
         return (links[0],)
-    groups = groupby((link for link in links if link.text), lambda link: replace(link, text=""))
-    return tuple(replace(target, text="".join(link.text for link in group)) for target, group in groups)
+    visible = (link for link in links if link.text)
+    parts = []
+    for target, neighbours in groupby(visible, key=lambda link: replace(link, text="")):
+        parts.append(replace(target, text="".join(link.text for link in neighbours)))
+    return tuple(parts)
 
 
 @lru_cache(maxsize=256)

@@ -24,7 +24,7 @@ class Usage(Record, frozen=True, kw_only=True):
     """The pages of an outline, as `src_uri`, by what they show. It is the same in every locale."""
 
     texts: Mapping[MessageKey, frozenset[str]]
-    """By context and English text, including the texts of a page's partials."""
+    """By context and source text, including the texts of a page's partials."""
     partials: Mapping[str, frozenset[str]]
     """By the name of the partial."""
 
@@ -104,8 +104,8 @@ def _record_lookups(outline: Outline, node: object) -> set[MessageKey]:
 def iter_partial_names(node: object) -> Iterator[str]:
     """Yield the name of each partial that a node includes, once per use."""
     if isinstance(node, tuple):
-        for each in node:
-            yield from iter_partial_names(each)
+        for child in node:
+            yield from iter_partial_names(child)
     elif isinstance(node, Entry):
         if node.partial:
             yield node.partial

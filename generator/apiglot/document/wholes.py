@@ -31,10 +31,14 @@ class Wholes:
     def __init__(self, translations: Translations) -> None:
         self.by_opening: dict[MessageKey, list[tuple[_Blocks, Localized]]] = {}
         for whole in sorted(translations.list_wholes(), key=lambda whole: -len(whole.source)):
-            context = whole.key[0].removeprefix(WHOLE).lstrip()
+            msgctxt, _ = whole.key
+            context = msgctxt.removeprefix(WHOLE).lstrip()
             # A msgid does not say which parser reads its description.
-            for blocks in dict.fromkeys(parse_description(syntax(whole.source)).blocks for syntax in (CommonMark, str)):
-                self.by_opening.setdefault((context, next(iter_texts(blocks), "")), []).append((blocks, whole))
+            as_commonmark = parse_description(CommonMark(whole.source)).blocks
+            as_go_comment = parse_description(str(whole.source)).blocks
+            for blocks in dict.fromkeys((as_commonmark, as_go_comment)):
+                first_text = next(iter_texts(blocks), "")
+                self.by_opening.setdefault((context, first_text), []).append((blocks, whole))
 
     def split(self, blocks: _Blocks) -> Iterator[tuple[_Blocks, Localized | None]]:
         """Yield the blocks of each whole translation, and the source's blocks between them with None.
@@ -43,24 +47,36 @@ class Wholes:
         """
         done = 0
         for start in range(len(blocks)):
-            if start >= done and (found := self._match(blocks[start:])):
-                source, whole = found
+            if start >= done and (match := self._match(blocks[start:])):
+                source, whole = match
                 yield blocks[done:start], None
                 yield _parse_translation(whole.text, source), whole
                 done = start + len(source)
         yield blocks[done:], None
 
     def _match(self, blocks: _Blocks) -> tuple[_Blocks, Localized] | None:
-        opening = next(((text.context, text.text) for _, text in iter_translatable(blocks)), ("", ""))
-        for source, whole in self.by_opening.get(opening, ()):
-            if source and _list_content(blocks[: len(source)]) == _list_content(source):
-                return blocks[: len(source)], whole
+        """Return the blocks at the start that are translated as a whole, with that translation."""
+        for source, whole in self.by_opening.get(_find_opening(blocks), ()):
+            start = blocks[: len(source)]
+            if source and _list_content(start) == _list_content(source):
+                return start, whole
         return None
+
+
+def _find_opening(blocks: _Blocks) -> MessageKey:
+    for _, text in iter_translatable(blocks):
+        return text.context, text.text
+    return "", ""
 
 
 def _list_content(blocks: _Blocks) -> list[object]:
     """Return a key that compares blocks by type and text, without the anchors and contexts that a page adds."""
-    return [(type(block), list(iter_texts((block,))) or block) for block in blocks]
+    content: list[object] = []
+    for block in blocks:
+        texts = list(iter_texts((block,)))
+        # A block without translatable text, such as code, is compared as it is.
+        content.append((type(block), texts or block))
+    return content
 
 
 def list_anchors(blocks: _Blocks) -> list[str]:
@@ -70,10 +86,15 @@ def list_anchors(blocks: _Blocks) -> list[str]:
 
 def _parse_translation(translation: str, source: _Blocks) -> _Blocks:
     """Return the blocks of a translation. Its headings get the anchors of the source, if that has equally many."""
-    blocks, anchors = parse_description(CommonMark(translation)).blocks, list_anchors(source)
+    blocks = parse_description(CommonMark(translation)).blocks
+    anchors = list_anchors(source)
     if not anchors:
         return blocks
     blocks = mark_headings(blocks)
     if len(list_anchors(blocks)) != len(anchors):
         return blocks
-    return tuple(replace(each, anchor=anchors.pop(0)) if list_anchors((each,)) else each for each in blocks)
+    anchored = list(blocks)
+    for index, block in enumerate(blocks):
+        if isinstance(block, Paragraph) and block.anchor:
+            anchored[index] = replace(block, anchor=anchors.pop(0))
+    return tuple(anchored)

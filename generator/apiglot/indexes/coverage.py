@@ -28,7 +28,9 @@ def _iter_own_texts(page: Page, document: Document) -> Iterator[Text]:
     on every page, and would outweigh the descriptions of a small resource many times.
     """
     sections = tuple(section for section in getattr(page, "sections", ()) if not section.is_list)
-    own = (page.blocks, page.notices, sections, getattr(page, "columns", ())) if sections else page
+    nodes: object = page
+    if sections:
+        nodes = (page.blocks, page.notices, sections, getattr(page, "columns", ()))
     # A text that was written in the page's language has no msgid. In an English project, no such page is measured.
     counts_native = not document.locale.translations.source.is_english
 
@@ -37,19 +39,37 @@ def _iter_own_texts(page: Page, document: Document) -> Iterator[Text]:
             return True
         return counts_native and bool(text.text)
 
-    return filter(is_counted, document.iter_texts(own, shared=False))
+    return filter(is_counted, document.iter_texts(nodes, shared=False))
 
 
 def is_untranslated(page: Page, document: Document) -> bool:
     """Return whether a page has descriptions of its own, and shows none of them in its language."""
-    states = (text.state for text in _iter_own_texts(page, document)) if hasattr(page, "sections") else iter(())
-    return next(states, "") == "fallback" and all(state == "fallback" for state in states)
+    if not hasattr(page, "sections"):
+        return False
+    has_texts = False
+    for text in _iter_own_texts(page, document):
+        if text.state != "fallback":
+            return False
+        has_texts = True
+    return has_texts
 
 
 def _locate_built_in(own_texts: list[Text], all_texts: list[Text]) -> Literal["", "own", "shared"]:
     if any(text.origin == "built-in" for text in own_texts):
         return "own"
     return "shared" if any(text.origin == "built-in" for text in all_texts) else ""
+
+
+def _count_words_by_state(texts: list[Text]) -> Counter[str]:
+    """Count each distinct text once. One that was written in the page's language counts as translated."""
+    states = {}
+    for text in texts:
+        source_text = text.msgid or text.text
+        states[source_text, text.context] = text.state or "translated"
+    words: Counter[str] = Counter()
+    for (source_text, _), state in states.items():
+        words[state] += count_words(source_text)
+    return words
 
 
 def measure_page(page: Page, document: Document, find_link: LinkFinder) -> PageCoverage | None:
@@ -59,16 +79,19 @@ def measure_page(page: Page, document: Document, find_link: LinkFinder) -> PageC
         return None
     own_texts = list(_iter_own_texts(page, document))
     all_texts = [text for text in (*own_texts, *document.iter_texts(page)) if text.msgid]
-    # The percentages come from `own`, if there are any. The links come from `states`, which includes shared texts.
-    own = {(text.msgid or text.text, text.context): text.state or "translated" for text in own_texts}
-    states = {(text.msgid, text.context): text.state for text in all_texts}
-    if not states:
+    if not all_texts:
         return None
-    words: Counter[str] = Counter()
-    for (msgid, _), state in (own or states).items():
-        words[state] += count_words(msgid)
+    words = _count_words_by_state(own_texts or all_texts)
+
+    # Unlike the percentages, the links always include the shared texts.
+    states = {(text.msgid, text.context): text.state for text in all_texts}
     fallbacks = [msgid for (msgid, _), state in states.items() if state == "fallback"]
-    links = {message_id(*key): find_link(*key) for key, state in states.items() if state != "translated"}
+    links = {}
+    for (msgid, context), state in states.items():
+        if state != "translated":
+            links[message_id(msgid, context)] = find_link(msgid, context)
+    urls = [link.url for link in links.values() if link.url]
+    first_text = all_texts[0]
     return PageCoverage(
         percent=Coverage(words=words.total(), translated_words=words["translated"]).percent,
         draft_percent=Coverage(words=words.total() or 1, translated_words=words["draft"]).percent,
@@ -76,6 +99,6 @@ def measure_page(page: Page, document: Document, find_link: LinkFinder) -> PageC
         has_fallback=bool(fallbacks),
         has_other_fallback=not all(map(translations.source.has_english, fallbacks)),
         built_in=_locate_built_in(own_texts, all_texts),
-        url=next((link.url for link in links.values() if link.url), "") or find_link(*next(iter(states))).url,
+        url=urls[0] if urls else find_link(first_text.msgid, first_text.context).url,
         links={key: link for key, link in links.items() if link.url or link.suggestion},
     )

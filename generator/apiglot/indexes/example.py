@@ -28,7 +28,8 @@ def link_example(text: str) -> str:
         root = None
     parts: list[str] = []
     done = 0
-    for node, start_tag, end_tag in _mark_up(root, (), set()) if root else ():
+    scalars = _mark_up(root, path=(), seen=set()) if root else ()
+    for node, start_tag, end_tag in scalars:
         start, end = node.start_mark.index, node.end_mark.index
         if done <= start < end:
             parts += (escape(text[done:start]), start_tag, escape(text[start:end]), end_tag)
@@ -44,17 +45,19 @@ def _mark_up(node: yaml.Node, path: _Path, seen: set[yaml.Node]) -> Iterator[_Ma
     if isinstance(node, yaml.MappingNode):
         for key, value in node.value:
             if isinstance(key, yaml.ScalarNode):
-                yield key, f'<a href="#path={quote(_join((*path, key.value)))}">', "</a>"
-                yield from _mark_up(value, (*path, key.value), seen)
+                key_path = (*path, key.value)
+                yield key, f'<a href="#path={quote(_join(key_path))}">', "</a>"
+                yield from _mark_up(value, key_path, seen)
     elif isinstance(node, yaml.SequenceNode):
         for index, item in enumerate(node.value):
             yield from _mark_up(item, (*path, index), seen)
     else:
         # YAML fragments reuse these values. Taking them from first items only keeps them consistent with each other.
-        in_first_item = not any(step for step in path if isinstance(step, int))
+        in_first_item = all(step == 0 for step in path if isinstance(step, int))
         reusable = in_first_item and node.start_mark.line == node.end_mark.line
         attribute = f' data-value="{escape(_join(path))}"' if reusable else ""
-        yield node, f'<span class="{"string" if node.tag == _STRING else "literal"}"{attribute}>', "</span>"
+        css_class = "string" if node.tag == _STRING else "literal"
+        yield node, f'<span class="{css_class}"{attribute}>', "</span>"
 
 
 def _join(path: _Path) -> str:

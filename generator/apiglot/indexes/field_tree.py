@@ -83,7 +83,8 @@ class TreeBuilder:
         name = "".join(part.text for part in parts)
         urls = self._find_urls(type_.parts)
         # An alternative that has a title is shown by that title, so its type goes into the label.
-        label = TreeLink(text=name if type_.title else self._locale.phrase(phrases.CHOICE), url=urls[0] if urls else "")
+        label_text = name if type_.title else self._locale.phrase(phrases.CHOICE)
+        label = TreeLink(text=label_text, url=urls[0] if urls else "")
         return TreeField(
             name=name,
             type=(label,),
@@ -149,9 +150,9 @@ class TreeBuilder:
             options.append((name, label))
         return tuple(options)
 
-    def _list_gates(self, facts: Details | PathFacts) -> tuple[str, ...]:
+    def _list_gates(self, details: Details | PathFacts) -> tuple[str, ...]:
         """Return the text of each constraint that names a feature gate."""
-        gate_constraints = filter(is_about_gate, facts.constraints)
+        gate_constraints = filter(is_about_gate, details.constraints)
         return tuple(map(self._locale.phrase, gate_constraints))
 
     def build_fields(self, entries: Iterable[Entry]) -> tuple[TreeField, ...]:
@@ -225,9 +226,9 @@ class TreeBuilder:
         urls = map(self._find_url, links)
         return tuple(filter(None, urls))
 
-    def _build_badges(self, facts: Details | PathFacts) -> tuple[TreeBadge, ...]:
+    def _build_badges(self, details: Details | PathFacts) -> tuple[TreeBadge, ...]:
         # The tree shows no constraints, so a default has to be a badge.
-        badges = add_short_default(facts.badges, facts.default_json)
+        badges = add_short_default(details.badges, details.default_json)
         return build_badges(badges, self._locale)
 
     def _build_paths(self) -> dict[str, TreePath]:
@@ -235,10 +236,12 @@ class TreeBuilder:
         if not isinstance(self._page, ResourcePage):
             return {}
         paths = {}
-        for facts in self._page.path_facts:
-            note = join_parts(map(self._locale.phrase, facts.notes))
-            dotted_path = ".".join(facts.path)
-            paths[dotted_path] = TreePath(badges=self._build_badges(facts), gates=self._list_gates(facts), note=note)
+        for details in self._page.path_facts:
+            note = join_parts(map(self._locale.phrase, details.notes))
+            dotted_path = ".".join(details.path)
+            paths[dotted_path] = TreePath(
+                badges=self._build_badges(details), gates=self._list_gates(details), note=note
+            )
         return paths
 
     def _build_example(self) -> TreeExample | None:

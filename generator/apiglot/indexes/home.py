@@ -21,18 +21,20 @@ from apiglot.text.inline import plain_text
 
 def build_home(root: ReferencePage, document: Document) -> Home:
     """Return the home page's links. Each kind appears once, in its preferred version."""
-    pages = [page for row in root.groups if isinstance(page := document.page(row.src_uri), GroupPage)]
-    kinds = {row.src_uri: _link_kind(row, page.group, document.locale) for page in pages for row in page.kinds}
-    groups = (
-        HomeLink(
-            title=page.title,
-            src_uri=page.src_uri,
-            anchor=_last_segment(page.src_uri),
-            api=page.group,
-            kinds=tuple(kinds[row.src_uri] for row in page.kinds if row.src_uri not in root.featured),
+    kinds = {}
+    groups = []
+    for group_row in root.groups:
+        page = document.page(group_row.src_uri)
+        if not isinstance(page, GroupPage):
+            continue
+        for row in page.kinds:
+            kinds[row.src_uri] = _link_kind(row, page.group, document.locale)
+        not_featured = tuple(kinds[row.src_uri] for row in page.kinds if row.src_uri not in root.featured)
+        anchor = _last_segment(page.src_uri)
+        groups.append(
+            HomeLink(title=page.title, src_uri=page.src_uri, anchor=anchor, api=page.group, kinds=not_featured)
         )
-        for page in pages
-    )
+
     apis = tuple(_link_apis(root, document))
     home = Home(
         release=root.release,
@@ -47,7 +49,9 @@ def build_home(root: ReferencePage, document: Document) -> Home:
 
 
 def _link_apis(root: ReferencePage, document: Document) -> Iterator[HomeLink]:
-    pages = [page for tag in root.tags if isinstance(page := document.page(tag.src_uri), DiscoveryPage)]
+    """Yield a link to the overview of each REST API, with its tags as `kinds`."""
+    listed = (document.page(tag.src_uri) for tag in root.tags)
+    pages = [page for page in listed if isinstance(page, DiscoveryPage)]
     for overview in pages:
         if overview.template == "overview.md.j2":
             tags = (page.src_uri for page in pages if page.source == overview.source and page is not overview)

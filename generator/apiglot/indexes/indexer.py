@@ -34,7 +34,7 @@ class Indexer:
         self._shared_sections = find_shared_sections(document.groups)
         self._positions = {src_uri: position for position, src_uri in enumerate(self._titles)}
         overviews = [page.src_uri for page in document.outline.pages if page.template == "overview.md.j2"]
-        self._overview = "" if overviews[1:] else "".join(overviews)
+        self._overview = overviews[0] if len(overviews) == 1 else ""
         """The only overview, whose title would repeat the name of the site."""
         self._former_urls = defaultdict(list)
         for redirect in document.outline.redirects:
@@ -49,12 +49,26 @@ class Indexer:
         """Return the indexes of one page, without translating any other."""
         page = self._document.page(src_uri)
         trees = TreeBuilder(page, self._document.locale)
+
+        phrase = self._document.locale.phrase
+        rest_operations = [operation for operation in getattr(page, "operations", ()) if operation.is_rest]
+        requests = {}
+        webhooks = {}
+        deprecated = {}
+        for operation in rest_operations:
+            if operation.is_webhook:
+                webhooks[operation.anchor] = phrase(phrases.EVENT)
+            else:
+                requests[operation.anchor] = f"{operation.method} {operation.path}"
+            if operation.deprecated:
+                deprecated[operation.anchor] = phrase(phrases.DEPRECATED_OPERATION)
+
         return PageIndex(
             position=self._positions[src_uri],
             nav_title=self._choose_nav_title(src_uri),
             nav_group=self._choose_nav_group(src_uri),
             nav_parent=find_parent(page),
-            toc_parents={each.anchor: each.under for each in getattr(page, "sections", ()) if each.under},
+            toc_parents={section.anchor: section.under for section in getattr(page, "sections", ()) if section.under},
             fields=trees.build_types(),
             tree=trees.build_tree(self._filters),
             search=build_search_page(page, self._document),
@@ -62,22 +76,10 @@ class Indexer:
             originals=self._originals.collect(page),
             former_urls=tuple(self._former_urls[src_uri]),
             has_requests=any(topic.connection for topic in getattr(page, "topics", ())),
-            methods={each.anchor: each.method for each in getattr(page, "operations", ()) if each.is_rest},
-            requests={
-                each.anchor: f"{each.method} {each.path}"
-                for each in getattr(page, "operations", ())
-                if each.is_rest and not each.is_webhook
-            },
-            webhooks={
-                each.anchor: self._document.locale.phrase(phrases.EVENT)
-                for each in getattr(page, "operations", ())
-                if each.is_webhook
-            },
-            deprecated={
-                each.anchor: self._document.locale.phrase(phrases.DEPRECATED_OPERATION)
-                for each in getattr(page, "operations", ())
-                if each.is_rest and each.deprecated
-            },
+            methods={operation.anchor: operation.method for operation in rest_operations},
+            requests=requests,
+            webhooks=webhooks,
+            deprecated=deprecated,
             home=build_home(page, self._document) if isinstance(page, ReferencePage) else None,
         )
 

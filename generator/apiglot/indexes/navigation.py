@@ -29,6 +29,13 @@ class SharedSection(NamedTuple):
     """The name of the group, by which the section lists it: `apps`."""
 
 
+class _NavEntry(NamedTuple):
+    src_uri: str
+    """Empty for an optional page that the reference lacks."""
+    title: str = ""
+    """Empty if the sidebar shows the page's own title."""
+
+
 def find_shared_sections(groups: tuple[GroupRow, ...]) -> dict[str, SharedSection]:
     """Return the section of each group whose title is not its alone, by the `src_uri` of the group's page."""
     counts = Counter(row.title for row in groups)
@@ -50,50 +57,69 @@ def build_navigation(outline: Outline, groups: tuple[GroupRow, ...] = ()) -> dic
     return listed | {uri: "" for uri in pages if uri not in listed}
 
 
-def _iter_entries(
-    root: ReferencePage, groups: tuple[GroupRow, ...], pages: dict[str, Page]
-) -> Iterator[tuple[str, str]]:
-    # The subpages of each split page. Below Pod, the title "Pod spec.volumes" becomes "spec.volumes".
-    parts = defaultdict(list)
-    for page in sorted(pages.values(), key=lambda page: page.title):
-        if isinstance(page, SplitPage):
-            kind_title = pages[page.kind.src_uri].title
-            parts[page.kind.src_uri].append((page.src_uri, page.title.removeprefix(f"{kind_title} ")))
-    yield root.src_uri, ""
+def _iter_entries(root: ReferencePage, groups: tuple[GroupRow, ...], pages: dict[str, Page]) -> Iterator[_NavEntry]:
+    subpages = _index_subpages(pages)
+    yield _NavEntry(root.src_uri)
     # The groups of one title follow the first of them, whatever their own `order` is.
     titles = [row.title for row in groups]
     for row in sorted(groups, key=lambda row: titles.index(row.title)):
-        group = pages[row.src_uri]
-        yield group.src_uri, ""
-        for kind in group.kinds if isinstance(group, GroupPage) else ():
-            for uri in dict.fromkeys((kind.src_uri, *(version.src_uri for version in kind.versions))):
-                yield uri, ""
-                yield from parts[uri]
+        yield from _iter_group(pages[row.src_uri], subpages)
     for tag in root.tags:
         yield from _iter_tag(tag.src_uri, pages)
-    yield root.definitions, ""
-    for uri, title in _iter_definitions([page for page in pages.values() if isinstance(page, DefinitionPage)]):
-        yield uri, title
-        yield from parts[uri]
-    yield root.parameters, ""
+
+    yield _NavEntry(root.definitions)
+    definitions = [page for page in pages.values() if isinstance(page, DefinitionPage)]
+    for entry in _iter_definitions(definitions):
+        yield entry
+        yield from subpages[entry.src_uri]
+
+    yield _NavEntry(root.parameters)
     yield from _iter_tag(root.discovery, pages)
-    yield root.changes, ""
+    yield _NavEntry(root.changes)
 
 
-def _iter_tag(src_uri: str, pages: dict[str, Page]) -> Iterator[tuple[str, str]]:
+def _index_subpages(pages: dict[str, Page]) -> defaultdict[str, list[_NavEntry]]:
+    """Return the subpages of each split page. Below Pod, the title "Pod spec.volumes" becomes "spec.volumes"."""
+    subpages: defaultdict[str, list[_NavEntry]] = defaultdict(list)
+    for page in sorted(pages.values(), key=lambda page: page.title):
+        if isinstance(page, SplitPage):
+            parent = pages[page.kind.src_uri]
+            title = page.title.removeprefix(f"{parent.title} ")
+            subpages[parent.src_uri].append(_NavEntry(page.src_uri, title))
+    return subpages
+
+
+def _iter_group(group: Page, subpages: defaultdict[str, list[_NavEntry]]) -> Iterator[_NavEntry]:
+    """Yield the index of an API group, then each version of its kinds."""
+    yield _NavEntry(group.src_uri)
+    if not isinstance(group, GroupPage):
+        return
+    for kind in group.kinds:
+        version_uris = [version.src_uri for version in kind.versions]
+        for src_uri in dict.fromkeys((kind.src_uri, *version_uris)):
+            yield _NavEntry(src_uri)
+            yield from subpages[src_uri]
+
+
+def _iter_tag(src_uri: str, pages: dict[str, Page]) -> Iterator[_NavEntry]:
     """Yield a page of operations, then the pages of its operations if they have their own."""
-    yield src_uri, ""
+    yield _NavEntry(src_uri)
     tag = pages.get(src_uri)
-    for linked in tag.subpages if isinstance(tag, DiscoveryPage) else ():
-        yield linked.link.src_uri, ""
+    if not isinstance(tag, DiscoveryPage):
+        return
+    for linked in tag.subpages:
         page = pages[linked.link.src_uri]
-        yield from ((each.page.src_uri, "") for each in (page.moved if isinstance(page, OperationPage) else ()))
+        yield _NavEntry(page.src_uri)
+        if isinstance(page, OperationPage):
+            for continuation in page.moved:
+                yield _NavEntry(continuation.page.src_uri)
 
 
-def _iter_definitions(pages: list[DefinitionPage]) -> Iterator[tuple[str, str]]:
+def _iter_definitions(pages: list[DefinitionPage]) -> Iterator[_NavEntry]:
     """Yield definitions by name. Where names repeat, all but the newest show their version."""
     newest_first = sorted(pages, key=lambda page: version_priority(page.version), reverse=True)
     seen = set()
     for page in sorted(newest_first, key=lambda page: (page.package, page.title)):
-        yield page.src_uri, f"{page.title} {page.version}".rstrip() if page.title in seen else ""
+        title = f"{page.title} {page.version}".rstrip() if page.title in seen else ""
+        yield _NavEntry(page.src_uri, title)
         seen.add(page.title)

@@ -22,7 +22,7 @@ class Corrections:
     """How the readers of one locale can correct its translations."""
 
     find: Callable[[str, str], Correction | None]
-    """Takes an English text and its context."""
+    """Takes a source text and its context."""
     issue_form: IssueForm | None
 
 
@@ -44,15 +44,17 @@ class OriginalCollector:
         translations = filter(is_translation, self._document.iter_texts(node))
         by_id: dict[str, Original] = {}
         ambiguous = set()
-        for message in dict.fromkeys((text.msgid, text.context) for text in translations):
-            original = self._build_original(*message)
-            if by_id.setdefault(original.id, original) is not original:
+        for msgid, context in dict.fromkeys((text.msgid, text.context) for text in translations):
+            original = self._build_original(msgid, context)
+            if original.id in by_id:
                 ambiguous.add(original.id)
+            else:
+                by_id[original.id] = original
         # Ids are short. If two messages share one, no original is better than the wrong one.
         texts = tuple(original for original in by_id.values() if original.id not in ambiguous)
         issue_form = self._corrections.issue_form if self._corrections else None
-        has_own = any(text.lang == language_tag(self._source.locale) for text in texts)
-        locale = self._source.locale if has_own else ENGLISH
+        has_source_locale = any(text.lang == language_tag(self._source.locale) for text in texts)
+        locale = self._source.locale if has_source_locale else ENGLISH
         return PageOriginals(texts=texts, issue_form=issue_form, locale=locale) if texts else None
 
     def refresh(self, node: object, previous: PageOriginals | None) -> PageOriginals | None:
@@ -61,10 +63,11 @@ class OriginalCollector:
 
     def _build_original(self, msgid: str, context: str) -> Original:
         if (msgid, context) not in self._originals:
-            english = settle_unspaced_bold(rewrite_urls(msgid.replace("\n", " "), self._document.locale.url_map))
+            source_text = rewrite_urls(msgid.replace("\n", " "), self._document.locale.url_map)
+            source_text = settle_unspaced_bold(source_text)
             if msgid in self._document.outline.commonmark:
-                english = read_inline(english, self._document.resolve_link, images=())
-            first, rest = _split_into_runs(english)
+                source_text = read_inline(source_text, self._document.resolve_link, images=())
+            first, rest = _split_into_runs(source_text)
             correction = self._corrections.find(msgid, context) if self._corrections else None
             lang = language_tag(self._source.of(msgid))
             self._originals[msgid, context] = Original(
@@ -74,8 +77,8 @@ class OriginalCollector:
 
 
 @lru_cache(maxsize=16_384)
-def _split_into_runs(english: str) -> tuple[Runs, Runs]:
-    first, rest = split_summary(english, "")
+def _split_into_runs(source_text: str) -> tuple[Runs, Runs]:
+    first, rest = split_summary(source_text, "")
     return tuple(map(_convert_span, parse_spans(first))), tuple(map(_convert_span, parse_spans(rest)))
 
 

@@ -123,12 +123,12 @@ class FieldTree(Record, frozen=True, kw_only=True):
     @property
     def path_badges(self) -> dict[str, str]:
         """Badges as HTML, for the dotted paths at which they differ from those of the type."""
-        return {path: format_badges(each.badges) for path, each in self.schema.paths.items()}
+        return {path: format_badges(override.badges) for path, override in self.schema.paths.items()}
 
     @property
     def path_notes(self) -> dict[str, str]:
         """Text that qualifies a shared description, by dotted path."""
-        return {path: each.note for path, each in self.schema.paths.items() if each.note}
+        return {path: override.note for path, override in self.schema.paths.items() if override.note}
 
 
 class HomeLink(Record, frozen=True, kw_only=True):
@@ -242,7 +242,7 @@ class PageIndex(Record, frozen=True, kw_only=True):
     @property
     def anchors(self) -> list[str]:
         """The anchors that search results and the field tree link to."""
-        return [each.anchor for entry in self.search.entries for each in (entry, *entry.children)]
+        return [result.anchor for entry in self.search.entries for result in (entry, *entry.children)]
 
 
 Indexes = dict[str, PageIndex]

@@ -44,25 +44,21 @@ _KUBECTL_COMMAND = re.compile(r"kubectl [a-z-]+")
 
 def build_search_page(page: Page, document: Document) -> SearchPage:
     """Return everything that can be found on a page."""
-    version, intro = "", page.summary if isinstance(page, SplitPage) else page.intro
+    version = ""
     aliases: tuple[str, ...] = ()
     apis: tuple[str, ...] = ()
-    summary = _find_summary(page.blocks)
-    opening = _find_opening(page.blocks, summary)
-    if opening is None:
-        opening = document.locale.phrase(intro or "")
-    texts = [opening]
     if isinstance(page, ResourcePage):
-        version, aliases, apis = (
-            page.gvk.version,
-            (page.plural, *page.short_names),
-            (page.gvk.api_version, page.go_import),
-        )
+        version = page.gvk.version
+        aliases = (page.plural, *page.short_names)
+        apis = (page.gvk.api_version, page.go_import)
     elif isinstance(page, DefinitionPage):
-        version, apis = page.version, (page.group_version, page.go_import)
+        version = page.version
+        apis = (page.group_version, page.go_import)
     elif isinstance(page, GroupPage):
-        apis, texts = (page.group,), [", ".join(kind.title for kind in page.kinds)]
-    text, rest = split_search_text(texts, summary)
+        apis = (page.group,)
+
+    summary = _find_summary(page.blocks)
+    text, rest = split_search_text([_describe_page(page, summary, document)], summary)
     return SearchPage(
         name=page.title,
         src_uri=page.src_uri,
@@ -75,30 +71,39 @@ def build_search_page(page: Page, document: Document) -> SearchPage:
         apis=tuple(api for api in apis if "/" in api or "." in api),
         older=isinstance(page, ResourcePage) and bool(page.canonical),
         tag=page.tag.src_uri if isinstance(page, OperationPage) else "",
-        entries=(
-            *(_index_section(section, page, document) for section in getattr(page, "sections", ())),
-            *(_index_topic(topic, document) for topic in getattr(page, "topics", ())),
-            *_index_operations(getattr(page, "operations", ()), document),
-            *(_index_shared_parameters(page, document) if isinstance(page, ParametersPage) else ()),
-            *(_index_releases(page, document) if isinstance(page, ChangesPage) else ()),
-        ),
+        entries=tuple(_iter_page_entries(page, document)),
     )
+
+
+def _iter_page_entries(page: Page, document: Document) -> Iterator[SearchEntry]:
+    for section in getattr(page, "sections", ()):
+        yield _index_section(section, page, document)
+    for topic in getattr(page, "topics", ()):
+        yield _index_topic(topic, document)
+    yield from _index_operations(getattr(page, "operations", ()), document)
+    if isinstance(page, ParametersPage):
+        yield from _index_shared_parameters(page, document)
+    if isinstance(page, ChangesPage):
+        yield from _index_releases(page, document)
 
 
 def _label_drafts(blocks: tuple[Block, ...], document: Document) -> str:
     return document.locale.phrase(phrases.DRAFT) if draft_sources(blocks, document.locale.translations.source) else ""
 
 
-def _find_opening(blocks: tuple[Block, ...], summary: str) -> str | None:
-    """Return the `summary`, or else the first sentence of the first block. Return None if that block has no text."""
-    first_text = next(_iter_plain(blocks[:1]), None)
-    if first_text is None:
-        return None
-    return summary or split_sentence(first_text)[0]
+def _describe_page(page: Page, summary: str, document: Document) -> str:
+    """Return the text of a page's own result: a group's kinds, the start of a description, or else a UI string."""
+    if isinstance(page, GroupPage):
+        return ", ".join(kind.title for kind in page.kinds)
+    first_text = next(_iter_plain(page.blocks[:1]), None)
+    if first_text is not None:
+        return summary or split_sentence(first_text)[0]
+    intro = page.summary if isinstance(page, SplitPage) else page.intro
+    return document.locale.phrase(intro or "")
 
 
 def _find_summary(blocks: tuple[Block, ...]) -> str:
-    """Return the summary of a translation, which can have several sentences; empty for English."""
+    """Return the summary of a translation, which can have several sentences; empty in the source language."""
     if not (blocks and isinstance(blocks[0], Paragraph) and blocks[0].msgid):
         return ""
     return " ".join(plain_text(first_sentence(blocks).text).split())
@@ -158,12 +163,12 @@ def _index_operations(operations: Iterable[OperationSection], document: Document
     shown = [operation for operation in operations if is_shown(operation)]
     shown.sort(key=lambda operation: operation.deprecated)
     owners: dict[str, str] = {}
-    for operation in sorted(shown, key=lambda each: each.method != "GET"):
+    for operation in sorted(shown, key=lambda operation: operation.method != "GET"):
         for entry in _iter_parameters(operation):
             owners.setdefault(entry.name, operation.anchor)
     for operation in shown:
         request = f"{operation.method} {operation.path}"
-        own = (entry for entry in _iter_parameters(operation) if owners[entry.name] == operation.anchor)
+        parameters = (entry for entry in _iter_parameters(operation) if owners[entry.name] == operation.anchor)
         yield SearchEntry(
             kind="operation",
             name=document.locale.phrase(operation.title),
@@ -172,7 +177,7 @@ def _index_operations(operations: Iterable[OperationSection], document: Document
             draft_label=_label_drafts(operation.blocks, document),
             rest=" ".join(_describe_operation(operation, document)),
             badges=_index_badges(operation.badges, document),
-            children=tuple(_index_entry(entry, document, is_field=False) for entry in own),
+            children=tuple(_index_entry(entry, document, is_field=False) for entry in parameters),
             operation_id=operation.id if operation.is_rest else "",
             inputs=tuple(_index_inputs(operation, document)) if operation.is_rest else None,
         )
@@ -181,22 +186,27 @@ def _index_operations(operations: Iterable[OperationSection], document: Document
 def _index_inputs(operation: OperationSection, document: Document) -> Iterator[SearchInput]:
     """Yield the parameters, headers and body fields that a REST operation shows."""
     for group in operation.groups:
-        entries = [(entry, fields.anchor) for fields in group.fields for entry in fields.entries]
         if group.role == "parameters":
-            entries = [*((entry, "") for entry in group.entries), *entries]
-        for entry, tree in entries:
-            details = document.details(entry)
-            summary, rest = _describe(details)
-            yield SearchInput(
-                name=entry.name,
-                anchor=entry.anchor,
-                # If the summary was cut, the rest repeats it in full.
-                text=rest if summary.endswith("…") else f"{summary} {rest}".strip(),
-                of_response=group.of_response,
-                targets=_list_targets(entry.type),
-                tree=tree,
-                values=_join_valid_values(details),
-            )
+            for entry in group.entries:
+                yield _index_input(entry, document, tree="", of_response=group.of_response)
+        for fields in group.fields:
+            for entry in fields.entries:
+                yield _index_input(entry, document, tree=fields.anchor, of_response=group.of_response)
+
+
+def _index_input(entry: Entry, document: Document, *, tree: str, of_response: bool) -> SearchInput:
+    details = document.details(entry)
+    summary, rest = _describe(details)
+    return SearchInput(
+        name=entry.name,
+        anchor=entry.anchor,
+        # If the summary was cut, the rest repeats it in full.
+        text=rest if summary.endswith("…") else f"{summary} {rest}".strip(),
+        of_response=of_response,
+        targets=_list_targets(entry.type),
+        tree=tree,
+        values=_join_valid_values(details),
+    )
 
 
 def _describe_operation(operation: OperationSection, document: Document) -> Iterator[str]:
@@ -205,13 +215,16 @@ def _describe_operation(operation: OperationSection, document: Document) -> Iter
         yield f"RBAC Role: {document.locale.phrase(operation.rbac)}."
     yield from _iter_plain(operation.blocks)
     yield from map(document.locale.phrase, operation.facts)
-    yield from (f"({found[0]})" for command in operation.commands if (found := _KUBECTL_COMMAND.match(command)))
+    for command in operation.commands:
+        if match := _KUBECTL_COMMAND.match(command):
+            yield f"({match[0]})"
 
 
 def _index_topic(topic: Topic, document: Document) -> SearchEntry:
-    text, rest = split_search_text(
-        text for each in topic.entries for text in (each.name, *_iter_plain(each.details.blocks))
-    )
+    texts = []
+    for entry in topic.entries:
+        texts += [entry.name, *_iter_plain(entry.details.blocks)]
+    text, rest = split_search_text(texts)
     return SearchEntry(
         kind="heading", name=document.locale.phrase(topic.title), anchor=topic.anchor, text=text, rest=rest
     )
@@ -245,8 +258,11 @@ def _index_releases(page: ChangesPage, document: Document) -> Iterator[SearchEnt
 
 def _index_badges(badges: Iterable[Badge], document: Document) -> tuple[SearchBadge, ...]:
     """Return the distinct badges. A kind's page and its type can have the same warning with different labels."""
-    distinct = {badge.id if badge.warning else badge.label: badge for badge in badges}.values()
-    return tuple([SearchBadge(name=document.locale.phrase(badge.label), warning=badge.warning) for badge in distinct])
+    distinct = {}
+    for badge in badges:
+        key = badge.id if badge.warning else badge.label
+        distinct[key] = SearchBadge(name=document.locale.phrase(badge.label), warning=badge.warning)
+    return tuple(distinct.values())
 
 
 @lru_cache(maxsize=4096)
@@ -254,12 +270,10 @@ def _describe(details: Details) -> tuple[str, str]:
     """Return the summary and the remaining searchable text of a type, field or parameter."""
     blocks = _searchable_blocks(details)
     text, rest = split_search_text(_iter_plain(blocks), _find_summary(blocks))
-    values = (
-        each
-        for phrase in (*details.constraints, *details.item_constraints)
-        for _, some in phrase.values
-        for each in some
-    )
+    values: list[str] = []
+    for phrase in (*details.constraints, *details.item_constraints):
+        for _, placeholder_values in phrase.values:
+            values += placeholder_values
     # Names such as feature gates have a capital letter; keywords such as `atomic` are on too many fields to help.
     names = dict.fromkeys(value for value in values if value != value.lower())
     return text, " ".join(filter(None, (rest, *names)))
@@ -274,7 +288,10 @@ def _join_valid_values(details: Details) -> str:
 
 
 def _searchable_blocks(details: Details) -> tuple[Block, ...]:
-    blocks = [*details.blocks, *details.title, *filter(None, (details.values,)), *details.item_blocks]
+    blocks = [*details.blocks, *details.title]
+    if details.values:
+        blocks.append(details.values)
+    blocks += details.item_blocks
     for rule in details.rules:
         blocks += (*rule.message, CodeBlock(text=rule.code))
     return tuple(blocks)

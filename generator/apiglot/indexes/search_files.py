@@ -12,7 +12,7 @@ from collections.abc import Iterable, Iterator, Mapping
 import msgspec
 from msgspec.structs import replace
 
-from apiglot.i18n.glossary.terms import Glossary
+from apiglot.i18n.glossary.terms import Glossary, Term
 from apiglot.indexes.records import SearchBadge, SearchEntry, SearchPage
 from apiglot.indexes.search_words import encode_synonyms, encode_translations
 from apiglot.indexes.urls import REFERENCE
@@ -36,6 +36,7 @@ _MAX_SUMMARY = 80
 
 def build_search_files(pages: Iterable[SearchPage], glossary: Glossary) -> dict[str, bytes]:
     """Return the data files of one locale's search, by path."""
+    # The reference comes first, then the hand-written pages, and the older versions of kinds last.
     ordered = sorted(_gather_tags(pages), key=lambda page: (page.older, not page.url.startswith(REFERENCE), page.url))
     index, texts = encode_pages(ordered)
     words = {"synonyms": encode_synonyms(ordered), "translations": encode_translations(glossary, ordered)}
@@ -62,7 +63,9 @@ def split_search_text(paragraphs: Iterable[str], summary: str = "") -> tuple[str
         sentence, rest = summary, first.removeprefix(summary).lstrip()
     if len(sentence) > _MAX_SUMMARY:
         start = sentence[:_MAX_SUMMARY]
-        sentence, rest = (start.rpartition(" ")[0] or start).rstrip(",;:") + "…", first
+        whole_words = start.rpartition(" ")[0] or start
+        sentence = whole_words.rstrip(",;:") + "…"
+        rest = first
     return sentence, " ".join(filter(None, (rest, *others)))
 
 
@@ -85,11 +88,12 @@ def _gather_tags(pages: Iterable[SearchPage]) -> list[SearchPage]:
 def _drop_repeated_parameters(entries: list[SearchEntry]) -> Iterator[SearchEntry]:
     """Keep each parameter under one operation, preferably a GET, as on the page of a small tag."""
     owners: dict[str, str] = {}
-    for entry in sorted(entries, key=lambda each: not each.text.startswith("GET ")):
+    for entry in sorted(entries, key=lambda entry: not entry.text.startswith("GET ")):
         for child in entry.children:
             owners.setdefault(child.name, entry.anchor)
     for entry in entries:
-        yield replace(entry, children=tuple(each for each in entry.children if owners[each.name] == entry.anchor))
+        children = tuple(child for child in entry.children if owners[child.name] == entry.anchor)
+        yield replace(entry, children=children)
 
 
 def encode_pages(pages: Iterable[SearchPage]) -> tuple[dict[str, object], dict[str, object]]:
@@ -121,7 +125,7 @@ def encode_pages(pages: Iterable[SearchPage]) -> tuple[dict[str, object], dict[s
                 badges.setdefault(badge, []).append(number)
     index = {
         "pages": [_encode_page(page, numbers) for page in pages],
-        "marks": [[badge.name, int(badge.warning), *where] for badge, where in badges.items()],
+        "marks": [[badge.name, int(badge.warning), *entry_numbers] for badge, entry_numbers in badges.items()],
         "drafts": drafts,
         **_encode_texts(entry.text for _, entry in entries),
     }
@@ -154,14 +158,15 @@ def _encode_rest_operations(entries: Mapping[int, SearchEntry], numbers: Mapping
     for number, entry in entries.items():
         if entry.inputs is None:
             continue
-        rows = (
-            (each.name, each.text, int(each.of_response), find_numbers(each.targets), each.values)
-            for each in entry.inputs
-        )
-        own = [inputs.setdefault(row, len(inputs)) for row in rows]
-        anchors = [each.anchor.removeprefix(entry.anchor) for each in entry.inputs]
-        trees = [each.tree.removeprefix(entry.anchor) for each in entry.inputs]
-        operations.append([number, entry.operation_id, own, anchors, trees])
+        input_numbers = []
+        for item in entry.inputs:
+            row = (item.name, item.text, int(item.of_response), find_numbers(item.targets), item.values)
+            if row not in inputs:
+                inputs[row] = len(inputs)
+            input_numbers.append(inputs[row])
+        anchors = [item.anchor.removeprefix(entry.anchor) for item in entry.inputs]
+        trees = [item.tree.removeprefix(entry.anchor) for item in entry.inputs]
+        operations.append([number, entry.operation_id, input_numbers, anchors, trees])
     targets = {number: find_numbers(entry.targets) for number, entry in entries.items() if entry.targets}
     sides = {number: entry.only_in for number, entry in entries.items() if entry.only_in}
     values = {number: entry.values for number, entry in entries.items() if entry.values}
@@ -171,15 +176,28 @@ def _encode_rest_operations(entries: Mapping[int, SearchEntry], numbers: Mapping
 def encode_glossary(glossary: Glossary) -> list[list[str]]:
     """Return rows of [English term, local word, pattern of its stems, inflected forms...]."""
     rows = []
-    for term in filter(lambda term: term.en, glossary.terms):
-        preferred = [term.reading] if term.reading else [word.partition(" (")[0] for word in term.terms[:1]]
-        forms = [form for _, form in term.forms if " " not in form]
-        stems = "|".join(filter(None, map(_encode_stems, (term.stems, *term.forbidden))))
-        for number, word in enumerate((*preferred, *term.search_synonyms)):
-            # The stems and forms go with the first word. The other words get an empty pattern.
-            variants = (stems, *(form for form in forms if form != word)) if number == 0 else ("",)
-            rows.append([term.en, word, *dict.fromkeys(variants)])
+    for term in glossary.terms:
+        words = _list_local_words(term)
+        if not term.en or not words:
+            continue
+        # The stems and forms go with the first word. The other words get an empty pattern.
+        first, *others = words
+        patterns = [_encode_stems(pattern) for pattern in (term.stems, *term.forbidden)]
+        stems = "|".join(pattern for pattern in patterns if pattern)
+        forms = [form for _, form in term.forms if " " not in form and form != first]
+        rows.append([term.en, first, *dict.fromkeys((stems, *forms))])
+        rows += [[term.en, word, ""] for word in others]
     return rows
+
+
+def _list_local_words(term: Term) -> list[str]:
+    """Return a term's reading, or else its first translation without any note in brackets, and then its synonyms."""
+    if term.reading:
+        return [term.reading, *term.search_synonyms]
+    if term.terms:
+        translation, _, _ = term.terms[0].partition(" (")
+        return [translation, *term.search_synonyms]
+    return list(term.search_synonyms)
 
 
 def _encode_stems(stems: str) -> str:
@@ -191,7 +209,9 @@ def _iter_entries(pages: Iterable[SearchPage]) -> Iterator[tuple[str, SearchPage
     for page in pages:
         yield page.src_uri, page
         for entry in page.entries:
-            yield from ((page.src_uri, each) for each in (entry, *entry.children))
+            yield page.src_uri, entry
+            for child in entry.children:
+                yield page.src_uri, child
 
 
 def _encode_texts(texts: Iterable[str]) -> dict[str, object]:
@@ -200,6 +220,7 @@ def _encode_texts(texts: Iterable[str]) -> dict[str, object]:
     >>> _encode_texts(["One.", "One.", "", "Two."])
     {'texts': ['One.', 'Two.'], 'says': [0, 1, -1, 0]}
     """
+    # The empty text is not stored. It also makes `len(numbers)` count the others from 1.
     numbers = {"": -1}
     references = []
     for text in texts:
@@ -218,12 +239,22 @@ def _encode_section(section: SearchEntry, numbers: Mapping[str, int]) -> list[ob
 
     The type PodSpec with a string field `hostname` and the usual anchors is `[1, "PodSpec", 0, ["hostname"]]`.
     """
-    usual_anchor, prefix = section.name, f"{section.anchor}-"
     if section.kind == "operation":
-        usual_anchor, prefix = section.name.lower().replace(" ", "-"), f"{section.anchor}-query-"
-    row = [_KINDS[section.kind], section.name, 0 if section.anchor == usual_anchor else section.anchor]
-    names = [each.name if each.anchor == prefix + each.name else [each.name, each.anchor] for each in section.children]
-    types = [len(_SHAPES) * numbers.get(each.type, 0) + _SHAPES.index(each.shape) for each in section.children]
+        usual_anchor = section.name.lower().replace(" ", "-")
+        child_prefix = f"{section.anchor}-query-"
+    else:
+        usual_anchor = section.name
+        child_prefix = f"{section.anchor}-"
+    anchor = 0 if section.anchor == usual_anchor else section.anchor
+    row: list[object] = [_KINDS[section.kind], section.name, anchor]
+
+    names: list[object] = []
+    types = []
+    for child in section.children:
+        has_usual_anchor = child.anchor == child_prefix + child.name
+        names.append(child.name if has_usual_anchor else [child.name, child.anchor])
+        type_number = numbers.get(child.type, 0)
+        types.append(len(_SHAPES) * type_number + _SHAPES.index(child.shape))
     if any(types):
         return [*row, names, types]
     return [*row, names] if names else row

@@ -31,7 +31,8 @@ def encode_translations(glossary: Glossary, pages: Sequence[SearchPage]) -> list
     rows = [[row.en, *row.terms, *row.search_synonyms] for row in (*glossary.everyday_words, *paraphrases)]
     for term in glossary.terms:
         # The index has a term's reading, or else its first translation.
-        others = [word.partition("(")[0].strip() for word in term.terms[0 if term.reading else 1 :]]
+        unindexed = term.terms if term.reading else term.terms[1:]
+        others = [word.partition("(")[0].strip() for word in unindexed]
         rows.append([term.en, *(word for word in others if word and word != term.reading)])
     return [row for row in rows if len(row) > 1]
 
@@ -58,4 +59,5 @@ def _iter_names(pages: Sequence[SearchPage]) -> Iterator[str]:
         yield page.name if is_built_in and page.aliases else ""
         for entry in page.entries:
             yield f"{page.name}#{entry.anchor}" if is_built_in and entry.kind == "operation" else ""
-            yield from (f"{entry.name}.{child.name}" if is_built_in else "" for child in entry.children)
+            for child in entry.children:
+                yield f"{entry.name}.{child.name}" if is_built_in else ""

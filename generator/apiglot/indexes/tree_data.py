@@ -28,7 +28,7 @@ class TreeText(Record, frozen=True, kw_only=True):
     label: str = ""
     """The word "draft" in the page's language, if the text is one."""
     original: str = ""
-    """The id of a translation's English in the originals.json beside the field's page."""
+    """The id of a translation's source text in the originals.json beside the field's page."""
 
 
 class TreeBadge(Record, frozen=True, kw_only=True):
@@ -93,7 +93,7 @@ TreeTypes = dict[str, tuple[TreeField, ...]]
 
 
 class TreePath(Record, frozen=True, kw_only=True):
-    """The facts of a field at one path, which replace those of its type."""
+    """The badges and gates of a field at one path, which replace those of its type."""
 
     badges: tuple[TreeBadge, ...]
     gates: tuple[str, ...] = ()

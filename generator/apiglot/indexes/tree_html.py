@@ -49,21 +49,23 @@ def format_first_rows(schema: TreeSchema, *, released: bool = False) -> tuple[Tr
 
     rows = []
     for field in schema.fields:
-        rows.append(parent := format_row(field, schema.prefix, 1))
-        rows += [format_row(child, parent.path, 2) for child in schema.expanded.get(field.name, ())]
+        parent = format_row(field, schema.prefix, level=1)
+        rows.append(parent)
+        rows += [format_row(child, parent.path, level=2) for child in schema.expanded.get(field.name, ())]
     return tuple(rows)
 
 
 def format_released_rows(types: TreeTypes) -> dict[str, list[ReleasedRow]]:
     """Return the content of fields.json, which a user's copy of the released fields.js loads."""
-    return {
-        key: [
-            (each.url.partition("#")[2], _format_term(each, released=True), each.summary.text, each.summary.lang)
-            for each in fields
-            if not each.is_choice
-        ]
-        for key, fields in types.items()
-    }
+    rows = {}
+    for anchor, fields in types.items():
+        rows[anchor] = [_format_released_row(field) for field in fields if not field.is_choice]
+    return rows
+
+
+def _format_released_row(field: TreeField) -> ReleasedRow:
+    _, _, anchor = field.url.partition("#")
+    return anchor, _format_term(field, released=True), field.summary.text, field.summary.lang
 
 
 def format_badges(badges: Iterable[TreeBadge]) -> str:
@@ -73,9 +75,10 @@ def format_badges(badges: Iterable[TreeBadge]) -> str:
 
 def _format_term(field: TreeField, *, released: bool) -> str:
     # The released script finds lists, maps and scalars by the English words of their types.
-    type_ = (released and field.english_type) or field.type
+    type_ = field.english_type if released and field.english_type else field.type
+    more = " data-more" if field.has_more else ""
     parts = [
-        f'<a href="{escape(field.url)}"{" data-more" if field.has_more else ""}>{_format_code(field.name)}</a>',
+        f'<a href="{escape(field.url)}"{more}>{_format_code(field.name)}</a>',
         "".join(map(_format_link, type_)),
     ]
     if field.required:
@@ -95,8 +98,10 @@ def _format_link(link: TreeLink) -> str:
 
 @lru_cache(maxsize=4096)
 def _format_badge(badge: TreeBadge) -> str:
-    classes = " ".join((*(["warn"] if badge.warning else []), *_STYLED_BADGES & {badge.id}))
-    attributes = {"class": classes, "title": badge.note}
+    classes = ["warn"] if badge.warning else []
+    if badge.id in _STYLED_BADGES:
+        classes.append(badge.id)
+    attributes = {"class": " ".join(classes), "title": badge.note}
     start = "".join(f' {name}="{escape(value)}"' for name, value in attributes.items() if value)
     # A label alternates between text and code: `("default ", "TCP")`.
     parts = (_format_code(part) if index % 2 else escape(part, quote=False) for index, part in enumerate(badge.label))

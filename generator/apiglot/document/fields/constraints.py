@@ -35,35 +35,35 @@ _KEYWORDS_WITHOUT_PHRASE = frozenset({"description", "title", "readOnly", "depre
 _ANY_IP_ADDRESS = {"anyOf": [{"format": "ipv4"}, {"format": "ipv6"}]}
 
 
-def list_constraints(facts: Facts, *, listed: bool = True) -> tuple[Phrase, ...]:
+def list_constraints(keywords: Facts, *, listed: bool = True) -> tuple[Phrase, ...]:
     """Return the constraints of a schema in page order, without those of its list items or map values.
 
     Pass `listed=False` to leave out the enum, if the page shows it as a table of values.
     """
     constraints = []
-    if facts.enum and listed:
-        constraints.append(phrases.VALID_VALUES.filled(values=tuple(map(format_value, facts.enum))))
-    constraints += _describe_values(facts)
-    constraints += _describe_bounds(facts)
-    constraints += _describe_sizes(facts)
-    constraints += _describe_merging(facts)
-    constraints += _describe_object(facts)
-    for fragment in facts.other_rules:
+    if keywords.enum and listed:
+        constraints.append(phrases.VALID_VALUES.filled(values=tuple(map(format_value, keywords.enum))))
+    constraints += _describe_values(keywords)
+    constraints += _describe_bounds(keywords)
+    constraints += _describe_sizes(keywords)
+    constraints += _describe_merging(keywords)
+    constraints += _describe_object(keywords)
+    for fragment in keywords.other_rules:
         constraints += _describe_fragment(fragment)
     return tuple(constraints)
 
 
-def list_rules(facts: Facts, *, marked: bool) -> tuple[Rule, ...]:
+def list_rules(keywords: Facts, *, marked: bool) -> tuple[Rule, ...]:
     """Return the CEL rules, then the JSON Schema fragments that no constraint expresses.
 
     `marked` says that the value has the immutable badge. A rule that only repeats that badge is then left out.
     """
     rules = []
-    for validation in facts.validations:
+    for validation in keywords.validations:
         if marked and _is_plain_immutability_rule(validation):
             continue
         rules.append(_build_rule(validation))
-    for fragment in facts.other_rules:
+    for fragment in keywords.other_rules:
         if _describe_fragment(fragment):
             continue
         # The keyword itself was kept because it restricts the value, even if it is an extension.
@@ -191,7 +191,7 @@ def _is_plain_immutability_rule(validation: Validation) -> bool:
     return validation.rule.strip() in IMMUTABLE_RULES and not has_message
 
 
-def split_values(blocks: tuple[Block, ...], facts: Facts) -> tuple[tuple[Block, ...], EnumTable | None]:
+def split_values(blocks: tuple[Block, ...], keywords: Facts) -> tuple[tuple[Block, ...], EnumTable | None]:
     """Separate a description from its table of values, and add the enum values that the table lacks.
 
     If the description has no such table, the result has none: the enum is shown as a constraint.
@@ -205,16 +205,16 @@ def split_values(blocks: tuple[Block, ...], facts: Facts) -> tuple[tuple[Block, 
     for table in tables:
         rows += table.values
     described = {row.value for row in rows}
-    enum = _enum(facts)
+    enum = _enum(keywords)
     rows += [EnumValue(value=value, text="") for value in map(format_value, enum) if value not in described]
 
     is_open = not enum and all(table.open for table in tables)
     return prose, EnumTable(values=tuple(rows), open=is_open)
 
 
-def _enum(facts: Facts) -> tuple[Json, ...]:
+def _enum(keywords: Facts) -> tuple[Json, ...]:
     """Return the enum of a value or of its items, which descriptions do not distinguish."""
-    return facts.enum or (facts.items.enum if facts.items else ())
+    return keywords.enum or (keywords.items.enum if keywords.items else ())
 
 
 def fixed_values(definition: Definition) -> dict[str, str]:
@@ -248,16 +248,16 @@ def value_phrase(phrase: Phrase, value: Json) -> Phrase:
     return phrase.filled(value=format_value(value))
 
 
-def _describe_values(facts: Facts) -> Iterator[Phrase]:
-    if facts.default is not UNSET:
-        formatter = format_value if isinstance(facts, Parameter) else format_default
-        yield phrases.DEFAULT.filled(value=formatter(facts.default))
-    if facts.example is not UNSET:
-        yield value_phrase(phrases.EXAMPLE, facts.example)
-    if facts.nullable:
+def _describe_values(keywords: Facts) -> Iterator[Phrase]:
+    if keywords.default is not UNSET:
+        formatter = format_value if isinstance(keywords, Parameter) else format_default
+        yield phrases.DEFAULT.filled(value=formatter(keywords.default))
+    if keywords.example is not UNSET:
+        yield value_phrase(phrases.EXAMPLE, keywords.example)
+    if keywords.nullable:
         yield phrases.NULLABLE
-    if isinstance(facts, Parameter):
-        yield from _describe_serialization(facts)
+    if isinstance(keywords, Parameter):
+        yield from _describe_serialization(keywords)
 
 
 def _describe_serialization(parameter: Parameter) -> Iterator[Phrase]:
@@ -272,82 +272,82 @@ def _describe_serialization(parameter: Parameter) -> Iterator[Phrase]:
         yield phrases.SERIALIZATION.filled(style=(style, f"explode: {Json(parameter.explode)}"))
 
 
-def _describe_bounds(facts: Facts) -> Iterator[Phrase]:
-    if facts.minimum is not None:
-        phrase = phrases.ABOVE if facts.exclusive_minimum else phrases.MINIMUM
-        yield phrase.filled(value=_format_number(facts.minimum))
-    if facts.maximum is not None:
-        phrase = phrases.BELOW if facts.exclusive_maximum else phrases.MAXIMUM
-        yield phrase.filled(value=_format_number(facts.maximum))
-    if facts.multiple_of is not None:
-        yield phrases.MULTIPLE_OF.filled(value=_format_number(facts.multiple_of))
+def _describe_bounds(keywords: Facts) -> Iterator[Phrase]:
+    if keywords.minimum is not None:
+        phrase = phrases.ABOVE if keywords.exclusive_minimum else phrases.MINIMUM
+        yield phrase.filled(value=_format_number(keywords.minimum))
+    if keywords.maximum is not None:
+        phrase = phrases.BELOW if keywords.exclusive_maximum else phrases.MAXIMUM
+        yield phrase.filled(value=_format_number(keywords.maximum))
+    if keywords.multiple_of is not None:
+        yield phrases.MULTIPLE_OF.filled(value=_format_number(keywords.multiple_of))
 
 
 def _format_number(value: Number) -> str:
     return str(int(value)) if isinstance(value, float) and value.is_integer() else str(value)
 
 
-def _describe_sizes(facts: Facts) -> Iterator[Phrase]:
+def _describe_sizes(keywords: Facts) -> Iterator[Phrase]:
     sizes = (
-        (phrases.MIN_LENGTH, facts.min_length),
-        (phrases.MAX_LENGTH, facts.max_length),
-        (phrases.MIN_ITEMS, facts.min_items),
-        (phrases.MAX_ITEMS, facts.max_items),
-        (phrases.MIN_PROPERTIES, facts.min_properties),
-        (phrases.MAX_PROPERTIES, facts.max_properties),
+        (phrases.MIN_LENGTH, keywords.min_length),
+        (phrases.MAX_LENGTH, keywords.max_length),
+        (phrases.MIN_ITEMS, keywords.min_items),
+        (phrases.MAX_ITEMS, keywords.max_items),
+        (phrases.MIN_PROPERTIES, keywords.min_properties),
+        (phrases.MAX_PROPERTIES, keywords.max_properties),
     )
     for phrase, size in sizes:
         if size is not None:
             yield phrase.filled(value=str(size))
-    if facts.unique_items:
+    if keywords.unique_items:
         yield phrases.UNIQUE_ITEMS
-    if facts.pattern is not None:
-        yield phrases.PATTERN.filled(value=format_value(Json(facts.pattern)))
+    if keywords.pattern is not None:
+        yield phrases.PATTERN.filled(value=format_value(Json(keywords.pattern)))
 
 
-def _describe_merging(facts: Facts) -> Iterator[Phrase]:
+def _describe_merging(keywords: Facts) -> Iterator[Phrase]:
     """Yield how server-side apply, and then a strategic merge patch, treat the value."""
-    if facts.list_type == "map" and facts.list_map_keys:
-        yield phrases.LIST_MAP.filled(type="map", keys=facts.list_map_keys)
-    elif facts.list_type == "map":
+    if keywords.list_type == "map" and keywords.list_map_keys:
+        yield phrases.LIST_MAP.filled(type="map", keys=keywords.list_map_keys)
+    elif keywords.list_type == "map":
         yield phrases.LIST_MAP_KEYLESS.filled(type="map")
-    elif facts.list_type == "set":
+    elif keywords.list_type == "set":
         yield phrases.LIST_SET.filled(type="set")
-    elif facts.list_type:
-        yield phrases.LIST_ATOMIC.filled(type=facts.list_type)
+    elif keywords.list_type:
+        yield phrases.LIST_ATOMIC.filled(type=keywords.list_type)
 
-    if facts.map_type == "atomic":
+    if keywords.map_type == "atomic":
         yield phrases.MAP_ATOMIC.filled(type="atomic")
-    elif facts.map_type:
-        yield phrases.MAP_GRANULAR.filled(type=facts.map_type)
-    yield from _describe_patching(facts)
+    elif keywords.map_type:
+        yield phrases.MAP_GRANULAR.filled(type=keywords.map_type)
+    yield from _describe_patching(keywords)
 
 
-def _describe_patching(facts: Facts) -> Iterator[Phrase]:
+def _describe_patching(keywords: Facts) -> Iterator[Phrase]:
     """Yield how a strategic merge patch treats the value. The strategy can be a list: `merge,retainKeys`."""
-    if not (facts.patch_strategy or facts.patch_merge_key):
+    if not (keywords.patch_strategy or keywords.patch_merge_key):
         return
-    strategies = tuple(filter(None, facts.patch_strategy.split(",")))
+    strategies = tuple(filter(None, keywords.patch_strategy.split(",")))
     others = tuple(strategy for strategy in strategies if strategy != "merge")
-    if "merge" in strategies and facts.patch_merge_key:
+    if "merge" in strategies and keywords.patch_merge_key:
         phrase = phrases.PATCH_MERGE_AND if others else phrases.PATCH_MERGE_ON
-        yield phrase.filled(key=facts.patch_merge_key, strategy=others)
+        yield phrase.filled(key=keywords.patch_merge_key, strategy=others)
         return
     if strategies == ("merge",):
         yield phrases.PATCH_MERGE
     elif strategies:
         yield phrases.PATCH_STRATEGY.filled(strategy=strategies)
-    if facts.patch_merge_key:
-        yield phrases.PATCH_MERGE_KEY.filled(key=facts.patch_merge_key)
+    if keywords.patch_merge_key:
+        yield phrases.PATCH_MERGE_KEY.filled(key=keywords.patch_merge_key)
 
 
-def _describe_object(facts: Facts) -> Iterator[Phrase]:
-    if facts.preserve_unknown_fields:
+def _describe_object(keywords: Facts) -> Iterator[Phrase]:
+    if keywords.preserve_unknown_fields:
         yield phrases.PRESERVE_UNKNOWN
-    if facts.embedded_resource:
+    if keywords.embedded_resource:
         yield phrases.EMBEDDED_RESOURCE
-    yield from filter(None, map(_describe_union, facts.unions))
-    yield from filter(None, map(_describe_required_set, facts.required_sets))
+    yield from filter(None, map(_describe_union, keywords.unions))
+    yield from filter(None, map(_describe_required_set, keywords.required_sets))
 
 
 def _describe_union(union: Union) -> Phrase | None:

@@ -69,9 +69,11 @@ def build_details(
         rules += list_rules(schema, marked=False)
     for schema in item_schemas:
         item_constraints += tuple(_iter_annotations(schema))
-    if len(item_constraints) == 1 and item_constraints[0].msgid == phrases.VALID_VALUES.msgid and not subject.enum:
-        # "Each item: Valid values: ..." would stack two labels. A table of the items' values has only the second too.
-        constraints, item_constraints = (*item_constraints, *constraints), ()
+    has_only_item_enum = len(item_constraints) == 1 and item_constraints[0].msgid == phrases.VALID_VALUES.msgid
+    if has_only_item_enum and not subject.enum:
+        # "Each item: Valid values: ..." would stack two labels, so the enum is shown as that of the list.
+        constraints = (*item_constraints, *constraints)
+        item_constraints = ()
     item_label = phrases.VALUES_OF_MAP_LABEL if isinstance(subject.type, Map) else phrases.ITEMS_LABEL
 
     return Details(
@@ -126,7 +128,7 @@ def _find_default_json(resolved: tuple[BadgeFact, ...]) -> str:
 
 
 def _iter_annotations(schema: Facts) -> Iterator[Phrase]:
-    """Yield the facts that follow the constraints: the discriminator, short examples and the Go type."""
+    """Yield the notes that follow the constraints: the discriminator, short examples and the Go type."""
     yield from describe_discriminator(schema)
     yield from plain_examples(schema)
     if schema.go_type:

@@ -20,30 +20,32 @@ _MAX_PATHS = 100
 def find_field_paths(resources: Iterable[Resource], sitemap: SiteMap) -> dict[str, FieldPaths]:
     """Return the paths to each type that a kind owns, by the type's full name. Recursion adds no paths."""
     shown = _PATHS_SHOWN_IF_COMPACT if sitemap.is_compact else _PATHS_SHOWN
-    return {
-        name: FieldPaths(kind=resource.kind, paths=tuple(links[:shown]), more=max(0, len(links) - shown))
-        for resource in resources
-        for name, links in _paths_in_kind(resource, sitemap).items()
-    }
+    paths = {}
+    for resource in resources:
+        for name, links in _paths_in_kind(resource, sitemap).items():
+            paths[name] = FieldPaths(kind=resource.kind, paths=tuple(links[:shown]), more=len(links[shown:]))
+    return paths
 
 
 def _paths_in_kind(resource: Resource, sitemap: SiteMap) -> dict[str, list[Link]]:
     """Return the links to the fields that have each type. The search is breadth first, so short paths come first."""
-    own = {definition.name: definition for definition in resource.definitions}
+    definitions = {definition.name: definition for definition in resource.definitions}
     kind = resource.definitions[0]
-    found: dict[str, list[Link]] = {}
+    links_by_type: dict[str, list[Link]] = {}
     # Each item is a type, the path that leads to it, and the types on that path, which must not recur.
     queue = deque([(kind, "", frozenset({kind.name}))])
     while queue:
-        owner, above, within = queue.popleft()
+        owner, prefix, ancestors = queue.popleft()
         for field, name in referenced_types(owner):
-            if name not in own or name in within:
+            if name not in definitions or name in ancestors:
                 continue
-            links = found.setdefault(name, [])
-            links.append(sitemap.field_link(owner.name, field.name, f"{above}{field.name}"))
+            links = links_by_type.setdefault(name, [])
+            path = prefix + field.name
+            links.append(sitemap.field_link(owner.name, field.name, path))
             if len(links) <= _MAX_PATHS:
-                queue.append((own[name], f"{above}{field.name}{path_suffix(field.type)}.", within | {name}))
-    return found
+                inner_prefix = f"{path}{path_suffix(field.type)}."
+                queue.append((definitions[name], inner_prefix, ancestors | {name}))
+    return links_by_type
 
 
 def path_suffix(type_: Type) -> str:
@@ -59,4 +61,6 @@ def path_suffix(type_: Type) -> str:
 
 def referenced_types(definition: Definition) -> Iterator[tuple[Field, str]]:
     """Yield each field of a definition with the full name of each type that it refers to."""
-    yield from ((field, name) for field in definition.documented_fields for name in iter_references(field.type))
+    for field in definition.documented_fields:
+        for name in iter_references(field.type):
+            yield field, name

@@ -36,25 +36,40 @@ class ObjectReferences:
         for family in sitemap.families:
             by_name.setdefault(family[0].kind, []).append(family)
         # A name that several groups use is ambiguous.
-        self._kinds = {kind: found[0] for kind, found in by_name.items() if len(found) == 1}
-        self._kind_of_type = {each.definitions[0].name: kind for kind, family in self._kinds.items() for each in family}
-        self._referrers: dict[str, dict[str, Link]] = {}
-        routes = _find_routes(self._definitions, sitemap.families)
-        # A long list shows only its first entries, so the everyday uses come first.
-        for name, route in sorted(routes.items(), key=lambda item: (item[1].deprecated, item[1].kind != "Pod")):
-            for field in self._definitions[name].fields:
-                if kind := self._referenced_kind(self._definitions[name], field):
+        self._kinds = {kind: families[0] for kind, families in by_name.items() if len(families) == 1}
+        self._kind_of_type: dict[str, str] = {}
+        for kind, family in self._kinds.items():
+            for resource in family:
+                self._kind_of_type[resource.definitions[0].name] = kind
+        self._referrers = self._find_referrers()
+
+    def _find_referrers(self) -> dict[str, dict[str, Link]]:
+        """Return the links to the fields that refer to each kind, by the kind and then by the link's text."""
+        routes = list(_find_routes(self._definitions, self._sitemap.families).values())
+        # A long list shows only its first entries, so the uses in a Pod come first, and deprecated ones last.
+        routes.sort(key=lambda route: (route.deprecated, route.kind != "Pod"))
+        referrers: dict[str, dict[str, Link]] = {}
+        for route in routes:
+            owner = self._definitions[route.target]
+            for field in owner.fields:
+                if kind := self._referenced_kind(owner, field):
                     text = f"{route.kind} {route.prefix}{field.name}"
-                    self._referrers.setdefault(kind, {}).setdefault(text, sitemap.field_link(name, field.name, text))
+                    link = self._sitemap.field_link(owner.name, field.name, text)
+                    referrers.setdefault(kind, {}).setdefault(text, link)
+        return referrers
 
     def kind(self, definition: Definition, field: Field) -> Link | None:
         """Return a link to the kind that a field refers to."""
         kind = self._referenced_kind(definition, field)
-        return self._sitemap.link(self._kinds[kind][0].definitions[0].name) if kind else None
+        if not kind:
+            return None
+        preferred = self._kinds[kind][0]
+        return self._sitemap.link(preferred.definitions[0].name)
 
     def referrers(self, name: str) -> tuple[Link, ...]:
         """Return links to the fields that refer to a kind, given the full name of its type."""
-        return tuple(self._referrers.get(self._kind_of_type.get(name, ""), {}).values())
+        kind = self._kind_of_type.get(name, "")
+        return tuple(self._referrers.get(kind, {}).values())
 
     def words(self) -> Iterator[KindWord]:
         """Yield the words that link to a kind when a description contains them, sorted."""
@@ -72,7 +87,8 @@ class ObjectReferences:
                 return kind if kind in self._kinds else ""
         kind = core_kind_selected_by(field, self._definitions)
         # A selector such as `secretKeyRef` means the core kind, and not a custom kind of the same name.
-        return kind if kind in self._kinds and not self._kinds[kind][0].group else kind_named_by(field, self._kinds)
+        is_core_kind = kind in self._kinds and not self._kinds[kind][0].group
+        return kind if is_core_kind else kind_named_by(field, self._kinds)
 
 
 class _Route(NamedTuple):
@@ -82,8 +98,10 @@ class _Route(NamedTuple):
     depth: int
     order: int
     target: str
+    """The full name of the type."""
     kind: str
     prefix: str
+    """The field path with a final dot: `spec.volumes[].`"""
 
 
 def _find_routes(definitions: Mapping[str, Definition], families: Iterable[Family]) -> dict[str, _Route]:
@@ -92,7 +110,10 @@ def _find_routes(definitions: Mapping[str, Definition], families: Iterable[Famil
     This is Dijkstra's algorithm, started from all kinds at once. `order` breaks ties in favour of the earlier route.
     """
     order = count()
-    queue = [_Route(False, 0, next(order), each.definitions[0].name, each.kind, "") for each, *_ in families]
+    queue = []
+    for preferred, *_ in families:
+        root = preferred.definitions[0].name
+        queue.append(_Route(deprecated=False, depth=0, order=next(order), target=root, kind=preferred.kind, prefix=""))
     routes: dict[str, _Route] = {}
     while queue:
         route = heappop(queue)

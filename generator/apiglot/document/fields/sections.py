@@ -141,7 +141,7 @@ class TypeSections:
         return self._sitemap.speller.type_text(type_, is_rest=owner.name in self._rest_types)
 
     def path_facts(self, resource: Resource) -> Iterator[PathFacts]:
-        """Yield the facts of a kind's fields that depend on their path.
+        """Yield the badges and constraints of a kind's fields that depend on their path.
 
         `Container.env` is immutable at `spec.containers.env` in a Pod, but not in the template of a Deployment.
         """
@@ -193,6 +193,7 @@ class TypeSections:
         # Leave out the raw JSON Schema of what the page shows in a better form: as fields, or as links to types.
         if definition.pattern_fields:
             shown = _drop_raw_rules(shown, '{"patternProperties":')
+        # The model stores each `oneOf` after the first as a base type with such a name.
         if any(base.startswith(f"{definition.name}.choice") for base in definition.bases):
             shown = _drop_raw_rules(shown, '{"oneOf":', '{"anyOf":')
         details = build_details(shown, self._badges.for_definition(shown))
@@ -226,7 +227,7 @@ class TypeSections:
         return self._examples.label(details, subject)
 
     def _build_field_details(self, field: Field, owner: Definition, badges: tuple[BadgeFact, ...]) -> Details:
-        """Return a field's own details from `build_details`, plus the facts that come from the rest of the API."""
+        """Return a field's own details from `build_details`, plus the notes that come from the rest of the API."""
         if field.since and self._badges.overrides_since(owner, field.name):
             field = replace(field, since="")
         trimmed = replace(field, description=trim_field_description(field, owner))

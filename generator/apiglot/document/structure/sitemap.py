@@ -29,9 +29,7 @@ from apiglot.kubernetes.linking import load_website_urls
 from apiglot.model.api import Api, CommonDefinition, Operation, Page, Resource
 from apiglot.model.paths import Stems, operation_stem
 from apiglot.model.rest import find_rest_pages
-from apiglot.model.types import (
-    version_priority,
-)
+from apiglot.model.types import version_priority
 
 ROOT = "reference"
 INDEX = f"{ROOT}/index.md"

@@ -24,18 +24,7 @@ from apiglot.document import phrases
 from apiglot.document.nodes import WIDE_CHOICE, Link, Phrase, Shape, TypeText, TypeWord
 from apiglot.document.type_words import join_words, read_short_title, spell_count
 from apiglot.model.api import Api, Definition
-from apiglot.model.types import (
-    AnyType,
-    Array,
-    IntOrString,
-    Map,
-    Object,
-    OneOf,
-    Ref,
-    Scalar,
-    Type,
-    iter_references,
-)
+from apiglot.model.types import AnyType, Array, IntOrString, Map, Object, OneOf, Ref, Scalar, Type, iter_references
 from apiglot.model.views.named_values import find_base_type
 
 _Words = tuple[Link | TypeWord, ...]

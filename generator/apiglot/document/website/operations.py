@@ -40,6 +40,7 @@ def map_operation_anchors(operations: Iterable[OperationSection]) -> dict[str, s
         anchors[operation.anchor] = f"{operation.method.lower()}-{operation.anchor}"
         labels = (group.label.msgid.lower().replace(" ", "-") for group in operation.groups)
         for heading in ("http-request", *labels, "response"):
-            anchors[f"{operation.anchor}-{heading}"] = f"{heading}-{uses[heading]}" if uses[heading] else heading
+            suffix = f"-{uses[heading]}" if uses[heading] else ""
+            anchors[f"{operation.anchor}-{heading}"] = heading + suffix
             uses[heading] += 1
     return anchors

@@ -67,7 +67,7 @@ def _adapt_page(page: Page, descriptions: dict[tuple[str, str], str]) -> Page:
 
 
 def _find_standard_descriptions(api: Api) -> Iterator[tuple[tuple[str, str], str]]:
-    """Yield the type, name and English of the fields whose boilerplate can be shown in every language.
+    """Yield the type, name and description of the fields whose boilerplate can be shown in every language.
 
     Catalogs omit the descriptions of a kind's `apiVersion`, `kind` and `metadata`. But they have most of those texts,
     because types such as DeleteOptions use them too.
@@ -102,7 +102,10 @@ def _build_group_versions(api: Api) -> GroupVersionsPage:
             versions[groups[package] or "core"].add(version)
     for resource in api.resources:
         versions[resource.group or "core"].add(resource.version)
-    rows = ((group, tuple(sorted(versions[group], key=version_priority, reverse=True))) for group in sorted(versions))
+    rows = []
+    for group in sorted(versions):
+        preferred_first = sorted(versions[group], key=version_priority, reverse=True)
+        rows.append((group, tuple(preferred_first)))
     return GroupVersionsPage(
         src_uri=GROUP_VERSIONS,
         template="formats/hugo/group_versions.md.j2",

@@ -35,20 +35,26 @@ class Owners:
     """The pages of the types of a Kubernetes API. Types and pages are identified by full names."""
 
     def __init__(self, api: Api) -> None:
-        self._names = parse_type_names(api)
+        self._built_in_names = parse_type_names(api)
         self._groups = find_api_groups(api)
-        self._imported = {each.name: page.definitions[0].name for page in api.pages() for each in page.definitions}
+        self._imported: dict[str, str] = {}
+        """The page that the import gave each type."""
+        for page in api.pages():
+            for definition in page.definitions:
+                self._imported[definition.name] = page.definitions[0].name
         self._kinds = {resource.definitions[0].name for resource in api.resources}
         # `import --only` drops the discovery endpoints, and the kinds that might be closer to a type.
-        self._is_whole = bool(api.discovery)
-        self._superseded = _find_superseded(self._names)
-        self._hosts = _find_hosts(self._names)
+        self._has_all_kinds = bool(api.discovery)
+        self._superseded = _find_superseded(self._built_in_names)
+        self._hosts = _find_hosts(self._built_in_names)
         listable = {resource.definitions[0].name for resource in api.resources if is_listable(resource)}
-        self._claimants = ((listable & self._names.keys()) - self._superseded) | {_TOKEN_REQUEST}
+        built_in_listable = listable & self._built_in_names.keys()
+        self._claimants = (built_in_listable - self._superseded) | {_TOKEN_REQUEST}
         self._users: defaultdict[str, set[str]] = defaultdict(set)
         for definition in api.definitions():
-            for name in used_types(definition) if definition.name in self._names else ():
-                self._users[name].add(definition.name)
+            if definition.name in self._built_in_names:
+                for name in used_types(definition):
+                    self._users[name].add(definition.name)
 
     def is_superseded(self, name: str) -> bool:
         """Return whether a type has a newer version, so that the site omits it."""
@@ -76,17 +82,19 @@ class Owners:
         for page in api.pages():
             for definition in page.definitions:
                 # A type that the site does not know follows the first one on its page.
-                leader = definition.name if definition.name in self._names else page.definitions[0].name
-                target = self._find_page(leader) if leader in self._names else leader
+                leader = definition.name if definition.name in self._built_in_names else page.definitions[0].name
+                target = self._find_page(leader) if leader in self._built_in_names else leader
                 members[target if target in visible else leader].append(definition)
-        unchanged = {page.definitions[0].name: page.definitions for page in api.pages()}
-        return {
-            name: unchanged[name] if unchanged.get(name) == tuple(types) else sort_for_reading((visible[name], *types))
-            for name, types in members.items()
-        }
+
+        imported = {page.definitions[0].name: page.definitions for page in api.pages()}
+        pages = {}
+        for name, types in members.items():
+            is_unchanged = imported.get(name) == tuple(types)
+            pages[name] = imported[name] if is_unchanged else sort_for_reading((visible[name], *types))
+        return pages
 
     def _create_page(self, definition: Definition) -> CommonDefinition:
-        package, version, _ = self._names[definition.name]
+        package, version, _ = self._built_in_names[definition.name]
         return CommonDefinition(group=self._groups.get(package, package), version=version, definitions=(definition,))
 
     def _find_page(self, name: str) -> str:
@@ -100,7 +108,7 @@ class Owners:
 
     def _find_published_page(self, name: str) -> str:
         """Return the page on which the site has a type, or "" if it has none or that cannot be known."""
-        if name not in self._names:
+        if name not in self._built_in_names:
             return ""
         if host := self._hosts.get(name):
             # Only the companions of a page's first type have a section, directly or through other companions.
@@ -108,17 +116,19 @@ class Owners:
             return page if page == host or host in self._hosts else ""
         if name in self._superseded:
             return ""
-        if name in self._claimants or is_common(name) or self._names[name].name in _ALWAYS_SHARED:
+        if name in self._claimants or is_common(name) or self._built_in_names[name].name in _ALWAYS_SHARED:
             return name
-        if not self._is_whole:
+        if not self._has_all_kinds:
             return ""
         return self._find_closest_kind(name) or name
 
     def _find_closest_kind(self, name: str) -> str:
         """Return the kind from which the fewest references lead to a type, or "" if there is a tie or none."""
-        level, seen = {name}, {name}
+        level = {name}
+        seen = {name}
         while level:
-            level = set().union(*(self._users[inner] for inner in level)) - seen
+            users = {user for inner in level for user in self._users[inner]}
+            level = users - seen
             seen |= level
             if closest := level & self._claimants:
                 return closest.pop() if len(closest) == 1 else ""
@@ -128,7 +138,9 @@ class Owners:
 def _find_superseded(names: dict[str, TypeName]) -> set[str]:
     """Return the types whose package has the same name in a version of higher priority."""
     newest: dict[tuple[str, str], str] = {}
-    for full_name, parts in sorted(names.items(), key=lambda item: version_priority(item[1].version)):
+    oldest_first = sorted(names, key=lambda full_name: version_priority(names[full_name].version))
+    for full_name in oldest_first:
+        parts = names[full_name]
         newest[parts.package, parts.name] = full_name
     return names.keys() - newest.values()
 
